@@ -3,10 +3,10 @@
  * at once (`verify-accelerated.ts`). docs/accelerators.md explains why they are sound and why they reveal
  * nothing.
  *
- * An accelerator holds one eighth of each point that the exact verification decodes or recomputes, as affine
- * coordinates, in this order: the credential; the commitment of the signature; for each question, alpha and
- * beta of every choice, then A and B of every branch of every proof (`homomorphic/proofs.ts`). So its length
- * depends only on the questions.
+ * An accelerator holds the eighth (`core/crypto/eighths.ts`) of each point that the exact verification
+ * decodes or recomputes, as affine coordinates. First come the credential and the commitment of the
+ * signature. Then each question has alpha and beta of all its ciphertexts, followed by A and B of every
+ * branch of every proof (`homomorphic/proofs.ts`). So an accelerator's length depends only on the questions.
  */
 import { assert, concatAll, ok, type Result } from '../base/index.ts'
 import {
@@ -34,7 +34,7 @@ export interface AcceleratorLayout {
  */
 export interface AnswerLayout {
   readonly question: Question
-  /** Place of the first choice's alpha. */
+  /** The place of the alpha of the answer's first ciphertext. */
   readonly choices: number
   readonly statements: readonly (AnswerStatement & {
     /** Place of the first branch's commitment A. */
@@ -110,7 +110,7 @@ function eighthOfProof({ challenge, response }: Proof): Proof {
 }
 
 /**
- * Builds equations that yield the eighths of an answer's ciphertexts, and then those of its proofs'
+ * Builds equations that yield the eighths of an answer's ciphertexts, and then the eighths of its proofs'
  * commitments.
  */
 function eighthsOf(question: Question, answer: EncryptedAnswer): CiphertextGroup {

@@ -2,8 +2,8 @@
  * The `.bel` archive of an election (specification 4.4): a BELENIOS header, then data and event files, each
  * named by the SHA-256 of its content.
  *
- * No hash covers the timestamp, which is in the BELENIOS header and must be the same in every tar header. So
- * two archives that differ only in the timestamp are equally valid.
+ * No hash covers the archive's timestamp. It is in the BELENIOS header, and every tar header must repeat it.
+ * So two archives that differ only in the timestamp are equally valid.
  */
 import {
   assert,
@@ -38,7 +38,7 @@ export interface ArchiveEntry {
 
 export type HashedEntry = ArchiveEntry & { readonly hash: Uint8Array }
 
-/** A data file that is written in pieces because it may have tens of megabytes. Used for the roll. */
+/** A data file that is written in pieces, because it may have tens of megabytes. The roll is such a file. */
 export interface LongEntry {
   readonly kind: 'long'
   /** Hash of the whole text, which is ASCII. */
@@ -69,7 +69,7 @@ export function writeArchive(timestamp: number, entries: Iterable<ArchiveEntry>)
 }
 
 /**
- * Like {@link writeArchive}, but for boards larger than memory. Yields pieces of less than twice
+ * Like {@link writeArchive}, but for boards larger than memory. Each yielded piece is shorter than 2 *
  * `pieceBytes`. The caller must not pass an event twice.
  */
 export async function* archivePieces(

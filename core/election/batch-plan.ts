@@ -1,12 +1,13 @@
 /**
  * Builds the plan by which `core/crypto/batch.ts` verifies an election's ballots, for any format of their
- * records. The code that writes ballots for voters writes a *marked ballot*, in which every point and every
- * scalar is a unique number, its mark. The offset of a mark is the offset of that value in every ballot.
- * Texts are split at their marks in the same way.
+ * records. To find the offsets of the values, this module writes a *marked ballot* with the code that also
+ * writes real ballots. Each point and each scalar of that ballot is a unique number, called a mark. The
+ * offset of a mark is the offset of that value in every ballot. Texts are split at their marks in the same
+ * way.
  *
- * Marks are only searched for in bytes that hold nothing but marks and the format's own words. An
- * administrator chooses the uuid and could make it equal to a mark. So the election's uuid, hash and
- * fingerprint are put in after the search.
+ * An administrator chooses the uuid, and could make it equal to a mark. So the election's uuid, hash and
+ * fingerprint are inserted only after the search for marks. The searched bytes hold nothing but marks and the
+ * format's fixed words.
  */
 import { assert, bigEndian, concatAll, toBase64, toBigEndian, toHex, utf8 } from '../base/index.ts'
 import {
@@ -46,12 +47,12 @@ type Offsets = ReadonlyMap<string, number>
 
 /**
  * The batch plan of an election's ballots. `text` describes their JSON, and `fixed` lists the bytes that are
- * the same in all of them.
+ * the same in all these ballots.
  */
 export interface BallotPlan extends BatchPlan {
   readonly text: readonly MessagePart[]
   readonly fixed: readonly { readonly at: number; readonly bytes: Uint8Array }[]
-  /** The place and the offset of each choice's alpha, in order. Each beta directly follows its alpha. */
+  /** The place and the offset of each ciphertext's alpha, in order. Each beta directly follows its alpha. */
   readonly choices: BatchPlan['written']
 }
 
@@ -108,8 +109,8 @@ function isPart(part: Uint8Array, bytes: Uint8Array, at: number): boolean {
 }
 
 /**
- * Returns the range of places that holds an answer's ciphertexts, without that of the blank vote. The alphas
- * are at from, from + 2, ... below `to`.
+ * Returns the range of places that holds an answer's ciphertexts, without the ciphertext for a blank vote.
+ * The alphas are at from, from + 2, ... below `to`.
  */
 function countedOf({ question, choices }: AnswerLayout): readonly [from: number, to: number] {
   return [choices + 2 * firstCounted(question), choices + 2 * choiceCount(question)]
@@ -149,7 +150,7 @@ function markBallot(election: Election, answers: readonly AnswerLayout[], places
     [ballot.uuid, textShape(MAX_UUID_LENGTH).write(election.uuid).slice(1, -1)],
     [toBase64(ballot.electionHash), toBase64(election.hash)],
     [FINGERPRINT_MARK, election.fingerprint],
-    // The signature covers the hash of the first message.
+    // The signature covers the hash of the plan's first message, which is the JSON of the unsigned ballot.
     [toBase64(ballotCommitment(ballot)), { hash: 0 }],
   ])
   return { ballot, others, points, markAt }
@@ -161,8 +162,7 @@ function scalarsOf({ answers, signature }: Ballot): readonly bigint[] {
 }
 
 /**
- * Concatenates all values of a ballot. The result serves as the record of a ballot that was read from its
- * text.
+ * Concatenates all values of a ballot. Ballots that are read from their JSON use this layout as their record.
  */
 export function ballotValues(ballot: Ballot): Uint8Array {
   const choices = ballot.answers.flatMap((answer) =>

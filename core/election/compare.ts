@@ -1,8 +1,8 @@
 /**
  * Compares two copies of one archive (specification 3.5.1; T25). The later copy must begin with the earlier
- * one. Unlike the official tool's `verify-diff`, this lists every event that is missing, changed, moved or
- * inserted. It recognises an event by its type and payload, because one missing event changes the heights and
- * parents of all later events.
+ * copy. Unlike the official tool's `verify-diff`, the comparison lists every event that is missing, changed,
+ * moved or inserted. It recognises an event by its type and payload, because one missing event changes the
+ * heights and parents of all later events.
  */
 import { fromUtf8, ok, type Refusal, type Result, refuse, toBase64, toHex } from '../base/index.ts'
 import { type ArchiveFile, archiveParts, isNamedByItsHash } from './archive.ts'
@@ -29,7 +29,8 @@ export function compareArchives(
   let [was, is] = next()
   while (was !== undefined && was.name === is?.name) [was, is] = next()
   const lost = was === undefined ? [] : [was, ...before]
-  // Read the rest of the later archive even if the earlier one has ended, because it must be valid too.
+  // Read the rest of the later archive even if the earlier archive has ended, because both archives must be
+  // valid.
   const found = is === undefined ? [] : [is, ...after]
   const [fault] = faults
   if (fault !== undefined) return { ok: false, error: fault }
@@ -59,7 +60,7 @@ function* partsOf(
   const fail = (what: string): void => {
     faults.push(refuse('archive-malformed', `${which}: ${what}`).error)
   }
-  /** The trustees' payloads since the last event, by hash. */
+  /** The payloads of shuffle and decryption events that were read since the last event, by hash. */
   const payloads = new Map<string, OwnedPayload>()
   for (const part of archiveParts(archive instanceof Uint8Array ? sourceOf(archive) : archive)) {
     if (!part.ok) return void fail(part.error.detail)
@@ -170,8 +171,8 @@ function shortened(lines: readonly string[]): readonly string[] {
 }
 
 /**
- * Finds the indexes of a smallest set of numbers whose removal leaves the others in increasing order
- * (Schensted 1961). All numbers must be different.
+ * Finds the indexes of a smallest set of numbers whose removal leaves the remaining numbers in increasing
+ * order (Schensted 1961). All numbers must be different.
  */
 function outOfOrder(numbers: readonly number[]): readonly number[] {
   /** For each length, the index of the smallest number that ends an increasing subsequence of that length. */

@@ -1,10 +1,10 @@
 /**
  * Encrypts and signs ballots with questions of any type (specification 4.11, 4.16, 4.17).
  *
- * All answers to a question take the same steps, use as many random bytes and have the same length (T35),
- * except that the time to encode rankings and grades varies slightly (`numbers/points.ts`). Only the
- * signature, which comes last, needs the secret credential. Until then the voter can have the ballot opened
- * instead of cast (`opening.ts`).
+ * Encrypting any answer to a question takes the same steps and the same number of random bytes, and gives the
+ * same length (T35). Only the time to encode rankings and grades varies slightly (`numbers/points.ts`). Only
+ * the signature, which comes last, needs the secret credential. Before signing, the voter can have the
+ * ballot opened instead of cast (`opening.ts`).
  */
 import { assert, ok, type Refusal, type Result, refuse, toHex } from '../base/index.ts'
 import {
@@ -56,8 +56,8 @@ export interface EncryptedBallot {
 
 /**
  * A voter's answer to one question: a 0 or 1 for each choice, or a rank or grade for each option. For a
- * question with lists, each list's own 0 or 1 is followed by those of its candidates, either in one flat row
- * or in one row per list.
+ * question with lists, each list's own 0 or 1 is followed by a 0 or 1 for each of its candidates, either in
+ * one flat row or in one row per list.
  */
 export type PlainAnswer = readonly number[] | readonly (readonly number[])[]
 
@@ -151,7 +151,10 @@ function answerProblem(question: AnyQuestion, answer: readonly number[]): string
   return isNumbers(question) ? numbersProblem(question, answer) : choicesProblem(question, answer)
 }
 
-/** Encrypts one answer. Only homomorphic answers have eighths, because only they have accelerators. */
+/**
+ * Encrypts one answer. Only homomorphic answers have eighths, because accelerators exist only for such
+ * answers.
+ */
 function encryptAnswer(
   key: Point,
   question: AnyQuestion,

@@ -1,7 +1,7 @@
 /**
  * Credentials (specification 4.8). A private credential has 22 base58 characters, which the voter keeps
- * secret. A secret exponent is derived from it for one election, and gives the public credential on the roll.
- * This file also has the base58 functions for identifiers.
+ * secret. A secret exponent x is derived from the credential and the election's uuid. The public credential
+ * on the roll is g^x. This file also has the base58 functions for identifiers.
  */
 import {
   assert,
@@ -52,8 +52,8 @@ export function isCredential(text: string): boolean {
 }
 
 /**
- * Derives the secret exponent of a private credential: 512 bits of SHA-256 modulo q. Asserts that the
- * credential has the right form.
+ * Derives the secret exponent of a private credential: two SHA-256 hashes, read as one number modulo q.
+ * Asserts that the credential has the right form.
  */
 export function credentialSecret(uuid: string, credential: string): bigint {
   assert(isCredential(credential), 'a secret is derived from a credential of the right form')
@@ -84,8 +84,8 @@ const LOOKS_LIKE: Readonly<Record<string, string>> = { 0: 'o, D or Q', I: '1 or 
 
 /**
  * Converts a text that a person typed or copied to the credential's standard form. A refusal names the typing
- * error and no other part of the credential. The function never guesses a character, because there is no
- * check digit, and after a wrong guess the voter would seem to be missing from the roll.
+ * error, but reveals no other part of the credential. The function never guesses a character, because there
+ * is no check digit, and after a wrong guess the voter would seem to be missing from the roll.
  */
 export function parseCredential(text: string): Result<string, Refusal<'credential-mistyped'>> {
   // Credentials never contain a capital O, so read it as a lower-case o.

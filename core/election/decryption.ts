@@ -1,7 +1,7 @@
 /**
  * Partial decryptions (specification 4.20). A trustee with private key x publishes alpha^x for every
- * ciphertext of the tally, each with a proof that x belongs to its public key. A refusal names the place of
- * the fault, and the key identifies the trustee (T19).
+ * ciphertext of the tally, each with a proof that x belongs to its public key. A refusal names the faulty
+ * ciphertext, and the public key identifies the trustee at fault (T19).
  */
 import { assert, ok, type Refusal, type Result, remembered, toHex } from '../base/index.ts'
 import {
@@ -25,7 +25,7 @@ import { MAX_CHOICES, MAX_DECRYPTION_JSON, MAX_QUESTIONS } from './limits.ts'
 import { proveSamePowers } from './schnorr.ts'
 import type { Election, EncryptedTally, PartialDecryption, Place } from './types.ts'
 
-/** The field of an election that the proofs of a decryption hash. */
+/** The only field of an election that a decryption's proofs include in their hashes. */
 type Decrypted = Pick<Election, 'fingerprint'>
 
 export type DecryptionRefusal = Refusal<
@@ -147,7 +147,7 @@ export function partialDecryptionJson(decryption: PartialDecryption): string {
   return decryptionShape().write(decryption)
 }
 
-/** Parses a partial decryption from canonical JSON. Does not check points and proofs. */
+/** Parses a partial decryption from canonical JSON. Checks neither its points nor its proofs. */
 export function parsePartialDecryption(
   json: string,
 ): Result<PartialDecryption, Refusal<'decryption-malformed'>> {

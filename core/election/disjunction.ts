@@ -7,9 +7,9 @@
  * challenges must add up to the hash of a text and all commitments. The text binds election, credential and
  * ciphertexts (T01, T02, T03).
  *
- * The prover knows the randomness r and the plaintext m of every ciphertext. So it computes each commitment
- * from g and y alone, even in false branches: A_j = g^(response + r challenge), B_j = y^(same) g^(challenge
- * (m - M_j)). All branches take the same steps with secret scalars.
+ * The prover knows the randomness r and the plaintext m of every ciphertext. So the prover computes each
+ * commitment from g and y alone, even in false branches. With e = response + r challenge, the commitments are
+ * A_j = g^e and B_j = y^e g^(challenge (m - M_j)). All branches take the same steps with secret scalars.
  */
 import { toHex } from '../base/index.ts'
 import {

@@ -2,7 +2,7 @@
  * Elections (specification 4.10): the JSON that every voter gets. Its hash phi is part of every proof.
  *
  * `Ed25519` is the only group that is read or written (T07). Stricter than the specification: the election
- * key may not be the neutral element, because it would encrypt nothing.
+ * key may not be the neutral element, because ballots encrypted with that key would be readable by anyone.
  *
  * `language` is not in the specification. The official server writes it from release 3.3.0 on: the language
  * of the election's texts and its writing direction.
@@ -85,7 +85,7 @@ export function electionJson<W>(
   return fields.write({ ...parameters, version: 1, group: 'Ed25519' } as Parameters<typeof fields.write>[0])
 }
 
-/** Parses an election whose questions have the given shape. `read` checks them. */
+/** Parses an election whose questions have the given shape. `read` checks the questions. */
 export function parseElectionWith<W, Q>(
   shape: Shape<readonly W[]>,
   read: (written: readonly W[]) => Result<readonly Q[], Refusal<'questions-invalid'>>,

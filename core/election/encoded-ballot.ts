@@ -15,7 +15,7 @@ import type { Ballot, Election } from './types.ts'
 
 /**
  * The highest byte of the group order q. A scalar whose highest byte is smaller is certainly below q. This
- * quick test accepts all but one in 2^120 valid scalars.
+ * quick test rejects fewer than one in 2^120 valid scalars.
  */
 const ORDER_TOP = Number(ORDER >> 248n)
 const TOP_AT = 31
@@ -87,7 +87,10 @@ export class EncodedBallot implements Ballot {
     return this.#id
   }
 
-  /** Returns alpha and beta of all choices, concatenated. Callers must not change the returned bytes. */
+  /**
+   * Returns alpha and beta of all the ballot's ciphertexts, concatenated. Callers must not change the
+   * returned bytes.
+   */
   choicePoints(): Uint8Array {
     const { choices } = ballotPlan(this.#election)
     const first = this.#at + choices[0]!.at
@@ -115,7 +118,7 @@ export class EncodedBallot implements Ballot {
   }
 
   /**
-   * Finds the voter's place on a roll with `find`. Caches the result, because searching a long roll is slow.
+   * Finds the voter's index on a roll with `find`. Caches the result, because searching a long roll is slow.
    */
   placeOn<R extends object>(
     roll: R,
@@ -135,7 +138,7 @@ export class EncodedBallot implements Ballot {
   }
 }
 
-/** Returns the part of an accelerator for the choices whose alphas are at the places `from` to `to`. */
+/** Returns the part of an accelerator for the ciphertexts whose alphas are at the places `from` to `to`. */
 function eighthsIn(accelerator: Uint8Array, from: number, to: number): Uint8Array {
   return accelerator.subarray(from * COORDINATES_BYTES, (to + 2) * COORDINATES_BYTES)
 }

@@ -2,9 +2,9 @@
  * Enrolment: a voter's device creates the credential itself and submits only the public part, so no registrar
  * ever has the private part.
  *
- * The device adds a proof that it knows the private part (Schnorr, as in specification 4.5), which covers the
- * election and the voter's name. So a copied public credential cannot be enrolled. Belenios has no such
- * step, but the resulting roll is an ordinary one.
+ * The device adds a proof that it knows the private part (Schnorr, as in specification 4.5), which is bound
+ * to the election and the voter's name. So another person cannot enrol a copy of the public credential.
+ * Belenios has no such step, but the resulting roll is an ordinary one.
  */
 import { equalBytes, ok, type Refusal, type Result, refuse, toHex } from '../base/index.ts'
 import { decodePoint, encodePoint, IDENTITY, type Random } from '../crypto/index.ts'
@@ -22,8 +22,8 @@ export interface Enrolment {
 }
 
 /**
- * An enrolment with all values as text. These are the fields of the submitted JSON object and, in this order,
- * the columns of a CSV line.
+ * An enrolment with all values as text. The properties are the fields of the submitted JSON object. In this
+ * order, they are also the columns of a CSV line.
  */
 export interface EnrolmentTexts {
   readonly name: string

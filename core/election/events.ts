@@ -116,8 +116,8 @@ export function ownedDecryptionJson(owner: number, payload: Uint8Array): string 
 }
 
 /**
- * Creates the event that follows `parent`. Returns its JSON, and its hash and height as the board's new head.
- * Only the Setup event has no parent.
+ * Creates the event that follows `parent`. Returns the event's JSON, and its hash and height in `head`. Only
+ * the Setup event has no parent.
  */
 export function nextEvent(
   parent: BoardHead | undefined,
@@ -180,8 +180,8 @@ const [ZERO, NINE] = [0x30, 0x39]
 
 /**
  * Whether `json` is exactly the Ballot event with this parent, height (from 1) and payload. The hashes are
- * given as hexadecimal digits. Comparing takes a tenth of the time of parsing, which matters because an
- * archive has an event for each ballot.
+ * given as hexadecimal digits. Comparing is ten times as fast as parsing, which matters because an archive
+ * has an event for each ballot.
  */
 export function isBallotAfter(
   json: Uint8Array,

@@ -1,16 +1,17 @@
 /**
- * The factor proof: one proof that all factors of a partial decryption are right. docs/protocol.md defines
- * its bytes.
+ * The factor proof: one proof that all factors of a partial decryption are right. A factor is a ciphertext's
+ * alpha to the power of the trustee's private key. docs/protocol.md defines the proof's bytes.
  *
  * The challenge of Belenios' own proof (specification 4.20) does not hash the factor. So a trustee can choose
- * a false factor after the challenge, and that proof still verifies. Here a digest first fixes the key, all
- * alphas and all factors. The digest determines a 128-bit weight for each alpha and its factor. Let A be the
- * weighted sum of the alphas, and F that of the factors. One Chaum-Pedersen proof shows that F = [x]A for the
- * same x as in key = [x]g (the small exponents test of Bellare, Garay and Rabin 1998).
+ * a false factor after it knows the challenge, and Belenios' proof still verifies. In the factor proof, a
+ * digest first fixes the key, all alphas and all factors. The digest determines a 128-bit weight for each
+ * alpha and its factor. Let A be the weighted sum of the alphas, and F the weighted sum of the factors. One
+ * Chaum-Pedersen proof shows that F = [x]A for the same x as in key = [x]g (the small exponents test of
+ * Bellare, Garay and Rabin 1998).
  *
- * A weighted sum can hide a component of small order, so the subgroup of every factor is checked. The key and
- * the alphas are `Point`s, which are in the subgroup. For an empty tally, the proof only shows knowledge of
- * the key.
+ * A weighted sum can hide a component of small order, so the verifier checks that every factor is in the
+ * subgroup. The key and the alphas are `Point`s, which are in the subgroup. For an empty tally, the proof
+ * only shows knowledge of the key.
  */
 import { assert, concatAll, toHex, utf8 } from '../base/index.ts'
 import {
@@ -63,8 +64,8 @@ export function proveFactors(
   assert(hasShapeOf(tally, factors), 'there is one factor for each ciphertext')
   const statement = statementOf(election, tally, multiplySecret(GENERATOR, privateKey), factors)
   const base = weightedSum(statement.alphas, weightsOf(statement))
-  // The nonce also depends on the key and the statement, so that a random source that repeats itself does not
-  // reveal the key.
+  // The nonce also depends on the key and the statement, so that the private key stays secret even if the
+  // random source repeats its output.
   const w = deriveScalar(
     concatAll([random(32), utf8(privateKey.toString(16))]),
     `factor-nonce|${statement.digest}`,

@@ -3,12 +3,16 @@
  * right. The total cost of the tests is limited.
  */
 
-/** `unknown`: the search reached its limit before it could decide. */
+/**
+ * The search's finding for one item. `unknown` means that the search reached its limit before it could
+ * decide.
+ */
 export type Found = 'right' | 'wrong' | 'unknown'
 
 /**
- * Classifies each item. The search stops when the tests have covered `passes` times the number of items. The
- * first test of all items is one pass; finding one wrong item takes up to two more passes.
+ * Classifies each item as right, wrong or unknown. A test costs as much as it has items, and the search stops
+ * when the total cost reaches `passes` times the number of all items. The first test of all items is one
+ * pass; finding one wrong item takes up to two more passes.
  */
 export function findWrong<T>(
   items: readonly T[],

@@ -1,7 +1,7 @@
 /**
  * Every limit for the values of the Belenios protocol, with its reason. The limits bound the cost of hostile
- * input. All are far above the requirements of the design (1,000,000 voters, 100 trustees, ballots of 50
- * options).
+ * input. All limits are far above the requirements of the design (1,000,000 voters, 100 trustees, ballots of
+ * 50 options).
  */
 import { COORDINATES_BYTES, MAX_LOGARITHM } from '../crypto/index.ts'
 
@@ -9,8 +9,8 @@ import { COORDINATES_BYTES, MAX_LOGARITHM } from '../crypto/index.ts'
 /** Maximum number of questions in one election. The voter sees one screen per question. */
 export const MAX_QUESTIONS = 64
 /**
- * Maximum number of ciphertexts in one ballot, over all questions, including those for blank votes. The
- * design asks for 50 options.
+ * Maximum number of ciphertexts in one ballot, over all questions, including the ciphertexts for blank votes.
+ * The design asks for 50 options.
  */
 export const MAX_CHOICES = 512
 /** Maximum length of a name, question or answer in UTF-16 units: far more than a voter reads. */
@@ -21,8 +21,8 @@ export const MAX_TEXT_LENGTH = 8192
  */
 export const MAX_EXTRA_LENGTH: number = 64 * 1024
 /**
- * Maximum number of ranks or grades in one ciphertext, which has one for each answer. The official tool does
- * not encrypt more (found by running it).
+ * Maximum number of answers in a question with ranks or grades. One ciphertext holds a number for each
+ * answer, and the official tool encrypts no more than 30 numbers (found by running it).
  */
 export const MAX_NUMBERS = 30
 /** Maximum length of a language tag (RFC 5646 recommends room for 35). */
@@ -45,8 +45,8 @@ export const MAX_BALLOT_JSON: number = 512 * 1024
  */
 export const MAX_BALLOT_BYTES: number = 192 * 1024
 /**
- * Maximum number of points in an accelerator. The largest ballot has this many if every question allows a
- * blank vote.
+ * Maximum number of points in an accelerator. The largest ballot has this many points if every question
+ * allows a blank vote.
  */
 export const MAX_ACCELERATOR_POINTS: number = 8 * MAX_CHOICES + 6 * MAX_QUESTIONS + 2
 /** Maximum size of an accelerator: 287 kB for the largest ballot. */
@@ -57,8 +57,9 @@ export const MAX_ACCELERATOR_BYTES: number = MAX_ACCELERATOR_POINTS * COORDINATE
  */
 export const MAX_BATCH_BALLOTS = 256
 /**
- * Maximum cost of a search for invalid ballots, measured in checks of the whole batch. This is enough to find
- * eight invalid ballots among 256. The limit keeps an attacker who sends more of them from doubling the work.
+ * Maximum cost of a search for invalid ballots, as a multiple of the cost of checking the whole batch once.
+ * This is enough to find eight invalid ballots among 256. The limit keeps an attacker who sends more invalid
+ * ballots from doubling the work.
  */
 export const MAX_SEARCH_PASSES = 6
 
@@ -66,20 +67,20 @@ export const MAX_SEARCH_PASSES = 6
 /** Maximum number of voters on a roll. The design asks for 1,000,000. */
 export const MAX_ROLL_ENTRIES: number = 2 ** 20
 /**
- * Maximum length of a roll's JSON. A line has 64 digits, a comma, a weight of up to 13 digits, quotes and a
- * comma.
+ * Maximum length of a roll's JSON. Each voter takes up to 81 characters: 64 digits, a weight of up to 13
+ * digits, two quotes and two commas.
  */
 export const MAX_ROLL_JSON: number = MAX_ROLL_ENTRIES * 81 + 2
 
 // ---- trustees and tally -----------------------------------------------------------------------------------
 /**
- * Maximum number of items in the list of trustees, and of members in one threshold item. The design asks for
- * 100 validators.
+ * Maximum number of items (single trustees or threshold groups) in the list of trustees, and of members in
+ * one threshold group. The design asks for 100 validators.
  */
 export const MAX_TRUSTEES = 256
 /**
- * Maximum product of a ceremony's size and threshold. It allows a threshold of 128 with 128 members, or of 64
- * with 256. Verifying a threshold of 256 with 256 members would take a minute.
+ * Maximum product of a ceremony's size and threshold. It allows a threshold of 128 with 128 members, or a
+ * threshold of 64 with 256 members. Verifying a threshold of 256 with 256 members would take a minute.
  */
 export const MAX_THRESHOLD_COEFFICIENTS = 16384
 /** Maximum length of the trustees' JSON. Enough for 256 threshold members with 64 coefficients each. */
@@ -96,8 +97,8 @@ export const MAX_DECRYPTION_JSON: number = MAX_CHOICES * 256 + MAX_QUESTIONS * 8
 /** Maximum size of a partial decryption's compact form: factors, proofs, and the offsets of two lists. */
 export const MAX_DECRYPTION_BYTES: number = MAX_CHOICES * 96 + MAX_QUESTIONS * 8 + 8
 /**
- * Maximum total weight of all voters, and so the most votes for one option. Votes are decrypted by searching
- * for a discrete logarithm, which has this limit.
+ * Maximum total weight of all voters, and so the maximum number of votes for one option. Decrypting a number
+ * of votes needs a search for a discrete logarithm, and that search has this limit.
  */
 export const MAX_TOTAL_WEIGHT: bigint = MAX_LOGARITHM
 

@@ -2,10 +2,11 @@
  * Enrolment with a log-in: one log-in at an identity provider (OpenID Connect) authorises the tickets of one
  * voter.
  *
- * A ticket is a public credential on a roll whose voters the registrars know by name: the roll of the
- * election itself, or of an exchange (`exchange/exchange.ts`). The device sends the provider a nonce, which
- * the provider signs into its token. The nonce is a hash of the tickets and of random bytes. So a token is
- * valid for these tickets only, and the provider learns nothing about them.
+ * A ticket is a public credential whose owner the registrars know by name. It is on the roll of the election
+ * itself, or on the roll of an exchange (`exchange/exchange.ts`). The voter's device sends the provider a
+ * nonce, and the provider includes the nonce in its signed token. The nonce is a hash of the tickets and of
+ * random bytes. So a token is valid for these tickets only, and the provider learns nothing about the
+ * tickets.
  */
 import { assert, toHex } from '../base/index.ts'
 import { sha256 } from '../crypto/index.ts'
@@ -20,7 +21,7 @@ export interface Ticket {
 export const SALT_BYTES = 32
 /**
  * Maximum number of tickets for one log-in. For each weight, a voter needs one ticket for the exchange and
- * one for its reserve.
+ * one for the reserve exchange.
  */
 export const MAX_TICKETS = 64
 

@@ -1,9 +1,9 @@
 /**
- * Opened ballots (Benaloh, Simple verifiable elections, 2006; T39), by which a voter detects a device that
- * encrypts other answers than it shows. The device commits to a ballot before it learns whether the voter
- * casts or opens it. To open it, the device reveals all random bytes of the encryption, so that any other
- * device can repeat the encryption. The random bytes of the signature are never kept, because they would
- * reveal the credential.
+ * Opened ballots (Benaloh, Simple verifiable elections, 2006; T39). They let a voter detect a device that
+ * shows one answer but encrypts another. The device commits to a ballot before it learns whether the voter
+ * casts or opens the ballot. To open the ballot, the device reveals all random bytes of the encryption, so
+ * that any other device can repeat the encryption. The random bytes of the signature are never kept, because
+ * they would reveal the credential's secret.
  */
 import { assert, concatAll, equalBytes, ok, type Refusal, type Result, refuse, toHex } from '../base/index.ts'
 import type { Random } from '../crypto/index.ts'
@@ -24,8 +24,8 @@ import {
 import { choiceCount } from './questions.ts'
 
 /**
- * The data that opens a ballot: the answers that it is said to encrypt, and all random bytes of the
- * encryption.
+ * The data that opens a ballot: the answers that the device claims to have encrypted, and all random bytes of
+ * the encryption.
  */
 export interface Opening {
   /**
@@ -38,7 +38,9 @@ export interface Opening {
 
 export const DRAW_BYTES = 64
 
-/** Returns the number of random bytes needed to encrypt a ballot. It does not depend on the answers. */
+/**
+ * Returns the number of random bytes needed to encrypt a ballot. The number does not depend on the answers.
+ */
 export function encryptionBytes(questions: readonly AnyQuestion[]): number {
   return DRAW_BYTES * questions.reduce((sum, question) => sum + drawsFor(question), 0)
 }
@@ -56,7 +58,7 @@ function drawsFor(question: AnyQuestion): number {
   return choiceCount(question) + 2 * branches + (isLists(question) ? 3 : 0)
 }
 
-/** Wraps a random source; `drawn` returns all bytes that it has given so far. */
+/** Wraps a random source; `drawn` returns all bytes that the source has returned so far. */
 export function recorded(random: Random): { readonly random: Random; readonly drawn: () => Uint8Array } {
   const draws: Uint8Array[] = []
   return {

@@ -2,9 +2,10 @@
  * Codes with which voters give up their credential to vote on paper. The voter's device shows the code to a
  * polling station, and registrars strike the credential off.
  *
- * The code has the public credential and a proof that its maker knows the private one (Schnorr, as in
- * specification 4.5). The proof covers the election and the polling station. So only a credential's owner can
- * give it up, and a code that one station has seen is of no use at another one. Belenios has no such codes.
+ * The code holds the public credential, and a proof that the code's maker knows the private credential
+ * (Schnorr, as in specification 4.5). The proof is bound to the election and the polling station. So only a
+ * credential's owner can give the credential up, and a code made for one station is invalid at every other
+ * station. Belenios has no such codes.
  */
 import {
   equalBytes,
@@ -99,8 +100,8 @@ export function isPaperCode(text: string): boolean {
 }
 
 /**
- * Parses the text of a code, but does not verify it. Ignores spaces and line breaks, which copying may have
- * added.
+ * Parses the text of a code, but does not verify its proof. Ignores spaces and line breaks, which copying may
+ * have added.
  */
 export function parsePaperCode(copied: string): Result<PaperCode, Refusal<'paper-code-invalid'>> {
   const text = copied.replace(/\s+/g, '')

@@ -1,16 +1,18 @@
 /**
- * Elections whose questions may be of any type of the specification (4.9). The types for homomorphic
- * questions are narrower: every `Election` is an `AnyElection`, and every `Ballot` an `AnyBallot`.
+ * Elections whose questions may be of any type of the specification (4.9). The types in `types.ts` allow only
+ * homomorphic questions, so every `Election` is an `AnyElection`, and every `Ballot` an `AnyBallot`.
  */
 import type { Ballot, Election, EncodedCiphertext, EncryptedAnswer, Proof, Question } from './types.ts'
 
-/** A question about lists (4.9.2): voters choose one list, and at least one candidate of it. */
+/** A question about lists (4.9.2): voters choose one list, and at least one of that list's candidates. */
 export interface ListsQuestion {
   readonly type: 'Lists'
   readonly question: string
   /** The name of each list, followed by its candidates. */
   readonly answers: readonly (readonly string[])[]
-  /** Any JSON, exactly as it is written in the election. No proof depends on it. */
+  /**
+   * Any JSON, exactly as it is written in the election. It does not change which answers a ballot may have.
+   */
   readonly extra?: string
 }
 
@@ -20,12 +22,13 @@ export interface NumbersQuestion {
   readonly question: string
   readonly answers: readonly string[]
   /**
-   * Any JSON, exactly as it is written in the election. The official server names the counting method in it.
+   * Any JSON, exactly as it is written in the election. The official server uses this field to name the
+   * counting method.
    */
   readonly extra?: string
 }
 
-/** A homomorphic question has no `type`. */
+/** A question of any type. Only homomorphic questions have no `type` field. */
 export type AnyQuestion = Question | ListsQuestion | NumbersQuestion
 
 export type AnyElection = Omit<Election, 'questions'> & { readonly questions: readonly AnyQuestion[] }
@@ -39,7 +42,7 @@ export interface ListsAnswer {
   readonly individualProofs: readonly (readonly (readonly Proof[])[])[]
   /** Proves that exactly one list is chosen. */
   readonly overallProof: Proof
-  /** For each list, two branches: the list is chosen, or none of its candidates is. */
+  /** For each list, a proof that the list is chosen or that none of its candidates is chosen. */
   readonly listProofs: readonly (readonly Proof[])[]
   /** Proves that at least one candidate is chosen. */
   readonly nonzeroProof: NonzeroProof

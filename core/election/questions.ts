@@ -5,8 +5,8 @@
  * Stricter than the specification: every question must have an answer, and min must not be negative. Drafts
  * must also have at least one question, and each question must have min <= max <= number of answers, so that
  * voters can answer it. As in the official tool, these two rules for drafts do not apply to archives of other
- * servers. `formats/questions-json.ts` also has the two other types of question, `Lists` and `NonHomomorphic`
- * (4.9.2, 4.9.3), which this module refuses with the type's name.
+ * servers. This module refuses the two other types of question, `Lists` and `NonHomomorphic` (4.9.2, 4.9.3);
+ * `formats/questions-json.ts` reads all types.
  */
 import { ok, type Refusal, type Result, refuse } from '../base/index.ts'
 import {
@@ -27,8 +27,8 @@ import type { Question } from './types.ts'
 export type QuestionsRefusal = Refusal<'questions-invalid' | 'question-type-unsupported'>
 
 /**
- * A question as its JSON has it. An absent `blank` means false; existing elections use both an absent field
- * and `"blank":false`.
+ * A question in the form of its JSON. An absent `blank` means false. In existing elections, some questions
+ * omit the field and others have `"blank":false`.
  */
 export interface WrittenQuestion {
   readonly answers: readonly string[]
@@ -70,7 +70,7 @@ export function parseQuestions(json: unknown): Result<readonly Question[], Quest
   return written.ok ? checkQuestions(written.value.questions) : written
 }
 
-/** Puts a question's fields in the order of the specification, with unknown ones last. */
+/** Puts a question's fields in the order of the specification, with unknown fields last. */
 function inOrder(question: unknown): unknown {
   if (typeof question !== 'object' || question === null || Array.isArray(question)) return question
   const fields = Object.entries(question)
@@ -88,9 +88,9 @@ export function writtenQuestion(question: Question): WrittenQuestion {
 }
 
 /**
- * Counts a question's choices whose votes are added up. A homomorphic question has one per answer, plus one
- * if blank is allowed. A question with lists has one per list and per candidate. Rankings and grades have
- * none, because they are not added up.
+ * Returns the number of ciphertexts that are added up for a question. A homomorphic question has one
+ * ciphertext per answer, plus one if blank is allowed. A question with lists has one per list and per
+ * candidate. For rankings and grades the result is 0, because their ciphertexts are not added up.
  */
 export function choiceCount(question: AnyQuestion): number {
   if (isNumbers(question)) return 0
@@ -109,15 +109,14 @@ export function choiceNames(question: AnyQuestion, blank: string): readonly stri
 }
 
 /**
- * Whether one ballot can give votes to several choices, so that their shares may add up to more than 100 %.
+ * Whether one ballot can give votes to several answers, so that the answers' shares may add up to more than
+ * 100 %.
  */
 export function isForSeveral(question: AnyQuestion): boolean {
   return isLists(question) || (!isNumbers(question) && question.max > 1)
 }
 
-/**
- * Checks the questions of a draft: voters must be able to answer them, and they must be within the limits.
- */
+/** Checks that voters can answer the questions of a draft, and that the questions are within the limits. */
 export function checkQuestions(
   written: readonly WrittenQuestion[],
 ): Result<readonly Question[], Refusal<'questions-invalid'>> {
@@ -132,8 +131,8 @@ export function checkQuestions(
 }
 
 /**
- * Checks the questions of an archive: they must be within the limits. An empty list and any min and max are
- * accepted.
+ * Checks that the questions of an archive are within the limits. Unlike {@link checkQuestions}, accepts an
+ * empty list of questions, and any min and max.
  */
 export function readQuestions(
   written: readonly WrittenQuestion[],

@@ -1,10 +1,10 @@
 /**
  * The result (specification 4.21): combines partial decryptions to [m]G for every ciphertext, and computes
- * the logarithm m. For rankings and grades, it reads the numbers in the point instead.
+ * the logarithm m. For rankings and grades, the numbers are read from the decrypted point instead.
  *
- * For a `Single` item the factor is the trustee's own. For a `Pedersen` item it is interpolated from the
- * factors of the first `threshold` members, in the order of their numbers. Any other set of `threshold`
- * members would give the same factor.
+ * A `Single` trustee's decryption factor is used as it is. For a threshold group (`Pedersen`), the factor is
+ * interpolated from the factors of the `threshold` members with the lowest numbers among the members that
+ * decrypted. Any other `threshold` members would give the same factor.
  */
 import { assert, concatAll, ok, type Refusal, type Result, refuse } from '../base/index.ts'
 import { arithmetic, modOrder, ORDER, type Point } from '../crypto/index.ts'
@@ -34,8 +34,8 @@ export function canCombine(trustees: readonly TrusteeKind[], owners: ReadonlySet
 }
 
 /**
- * Returns one sentence for each single trustee or threshold group that lacks decryptions, given that the
- * trustees in `owners` have decrypted. Empty if the tally can be decrypted.
+ * Returns one sentence for each single trustee or threshold group that still lacks decryptions. `owners`
+ * holds the numbers of the trustees that have decrypted. The list is empty if the tally can be decrypted.
  */
 export function missingDecryptions(
   trustees: readonly TrusteeKind[],
@@ -83,8 +83,8 @@ export function computeAnyResult(
 
 /**
  * Decrypts a tally. Each row is decrypted to vote counts, unless its entry in `questions` has rankings or
- * grades. The ledger stores a refusal's detail in its state, so the texts from both callers' `placeText` must
- * never change.
+ * grades. The ledger stores a refusal's detail in its state, so the texts that `placeText` returns must never
+ * change.
  */
 function decrypt(
   questions: readonly AnyQuestion[],
@@ -119,8 +119,8 @@ function decrypt(
 }
 
 /**
- * Computes [m]G for every question and choice: removes the combined decryption factors from the tally's
- * betas.
+ * Computes [m]G for every ciphertext of the tally, where m is the plaintext. It subtracts the combined
+ * decryption factors from each beta.
  */
 export function combineDecryptions(
   trustees: readonly TrusteeKind[],

@@ -1,6 +1,6 @@
 /**
- * Reads the canonical JSON of a roll piece by piece, so that neither its text nor its credentials need to be
- * in memory. `roll.ts` says what a roll is.
+ * Reads the canonical JSON of a roll piece by piece, so that the whole roll never has to be in memory.
+ * `roll.ts` says what a roll is.
  */
 import { hexDigit, ok, type Refusal, type Result, refuse } from '../base/index.ts'
 import { POINT_BYTES } from '../crypto/index.ts'
@@ -41,8 +41,8 @@ const NO_LIST = 'not the canonical JSON of a list'
 const NO_LINE = 'is not "point" or "point,weight"'
 
 /**
- * Yields the pieces in order, and stops after the first refusal. The credentials are not checked here, but by
- * `credentialsRefusal`.
+ * Yields a roll's pieces in order, and stops after the first refusal. Does not check the credentials;
+ * `credentialsRefusal` does that.
  */
 export function* rollPieces(
   json: ByteSource,
@@ -67,7 +67,7 @@ export function* rollPieces(
 }
 
 /**
- * Reads up to PIECE_VOTERS lines, or fewer if the roll ends. `before` is the number of lines in earlier
+ * Reads up to PIECE_VOTERS lines, or fewer if the roll ends. `before` is the number of lines in the preceding
  * pieces.
  */
 function readLines(
@@ -112,7 +112,10 @@ function readLines(
   return ok({ piece, length: at })
 }
 
-/** Decodes the hexadecimal digits of a point into `bytes`. Returns false if there is any other character. */
+/**
+ * Decodes the hexadecimal digits of a point into `bytes`. Returns false if a character is not a lower-case
+ * hexadecimal digit.
+ */
 export function readHex(digits: Uint8Array, at: number, bytes: Uint8Array, to: number): boolean {
   for (let i = 0; i < POINT_BYTES; i++) {
     const high = hexDigit(digits[at + 2 * i]!)

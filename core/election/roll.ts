@@ -2,10 +2,10 @@
  * The roll: Belenios' `public_credentials` (specification 4.8), a list of `point` or `point,weight`.
  *
  * The specification says "sorted" but not how. The official tool sorts the encoded points as little-endian
- * numbers (by their last digits first), and so does this module. Stricter than the specification: weights
- * have no leading zeros and are on every line or on none, no credential is the neutral element (its secret is
- * 0), and none appears twice. Weights are at least 1. The official server also accepts 0, so archives of
- * other servers are read with `leastWeight` 0.
+ * numbers (by their last digits first), and so does this module. The rules are stricter than the
+ * specification's. Weights have no leading zeros, and are on every line or on none. No credential appears
+ * twice, or is the neutral element (whose secret is 0). Weights are at least 1. The official server also
+ * accepts the weight 0, so archives of other servers are read with `leastWeight` 0.
  */
 import { assert, equalBytes, ok, type Result, refuse, toHex, utf8 } from '../base/index.ts'
 import { encodePoint, IDENTITY, POINT_BYTES, pointRefusals } from '../crypto/index.ts'
@@ -17,8 +17,8 @@ import type { RollEntry } from './types.ts'
 const NEUTRAL = /* @__PURE__ */ encodePoint(IDENTITY)
 
 /**
- * Writes a roll as a sorted list. With `weighted`, every line has a weight; otherwise none has, and all
- * weights must be 1.
+ * Writes a roll as a sorted list. With `weighted`, every line has a weight; otherwise no line has a weight,
+ * and all weights must be 1.
  */
 export function publicCredentialsJson(entries: readonly RollEntry[], weighted: boolean): string {
   assert(weighted || entries.every(({ weight }) => weight === 1n), 'a roll without weights has weights of 1')
@@ -70,7 +70,10 @@ export function weightRefusal(totalWeight: bigint): Result<never, RollRefusal> |
     : undefined
 }
 
-/** Finds the place of a credential on the roll, or undefined if it is not there. Safe for untrusted bytes. */
+/**
+ * Finds the index of a credential on the roll; undefined if the roll does not list it. Safe for untrusted
+ * bytes.
+ */
 export function placeOnRoll({ voters, credentials }: FlatRoll, credential: Uint8Array): number | undefined {
   if (credential.length !== POINT_BYTES) return undefined
   let [low, high] = [0, voters]

@@ -3,9 +3,9 @@
  * the register's author knows the secrets of all these credentials. The proof also binds each credential to
  * its owner. docs/protocol.md defines its bytes.
  *
- * A digest of all lines gives a weight to each credential, and a Schnorr proof shows knowledge of the
- * weighted sum's secret. Without weights, a forger could choose one credential that cancels all the others in
- * the sum.
+ * A hash of all lines determines a weight for each credential. A Schnorr proof then shows knowledge of the
+ * secret of the credentials' weighted sum. Without weights, a forger could choose one credential that cancels
+ * all other credentials in the sum.
  */
 import { concatAll, toHex } from '../base/index.ts'
 import { arithmetic, combination, IDENTITY, modOrder, type Random, sha256Hex } from '../crypto/index.ts'

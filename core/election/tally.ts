@@ -1,9 +1,9 @@
 /**
  * The encrypted tally (specification 4.18): for each question and choice, the product of the ballots'
  * ciphertexts, each raised to the weight of its voter. The row of a question with rankings or grades is
- * empty, because its ciphertexts are shuffled instead of added up. A replaced ballot is removed by adding it
- * with the negated weight. Without ballots, every ciphertext is a pair of neutral elements, as in the
- * official tool (found by running it).
+ * empty, because that question's ciphertexts are shuffled instead of added up. A replaced ballot is removed
+ * by adding it with the negated weight. Without ballots, every ciphertext is a pair of neutral elements, as
+ * in the official tool (found by running it).
  */
 import { assert, concatAll, ok, type Refusal, type Result, refuse } from '../base/index.ts'
 import {
@@ -58,8 +58,8 @@ export interface WeightedBallot {
 }
 
 /**
- * Adds ballots to a tally. They must be VERIFIED, because their points are decoded without the subgroup
- * check. One call with many ballots is faster than one call per ballot.
+ * Adds ballots to a tally. The ballots must be VERIFIED, because their points are decoded without the
+ * subgroup check. One call with many ballots is faster than one call per ballot.
  */
 export function addBallots(tally: EncryptedTally, ballots: readonly WeightedBallot[]): EncryptedTally {
   if (ballots.length === 0 || tally.ciphertexts.flat().length === 0) return tally
@@ -99,7 +99,7 @@ function choicePoints({ answers }: AnyBallot, counts: readonly number[]): Uint8A
 }
 
 /**
- * Finds the ciphertexts in which two tallies differ. A question or choice that only one tally has counts as a
+ * Finds the ciphertexts in which two tallies differ. A ciphertext that exists in only one tally counts as a
  * difference.
  */
 export function differingCiphertexts(

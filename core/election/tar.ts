@@ -142,8 +142,8 @@ export async function* arrivingTarFiles(
   const next = createReader(limits)
   let waiting: Uint8Array[] = []
   /**
-   * The offset of the buffered bytes in the tar, the number of buffered bytes, and the number that the next
-   * file needs.
+   * The offset of the buffered bytes in the tar, the number of buffered bytes, and the number of bytes needed
+   * to read the next file.
    */
   let [start, length, needed] = [0, 0, BLOCK]
   for await (const piece of pieces) {
@@ -251,7 +251,7 @@ function writeHeader(block: Uint8Array, name: string, size: number, time: number
   return block
 }
 
-/** Writes ASCII text over zeros and returns the sum of its bytes. */
+/** Writes ASCII text into a header, and returns the sum of the text's bytes for the checksum. */
 function put(block: Uint8Array, at: number, text: string): number {
   let sum = 0
   for (let i = 0; i < text.length; i++) {

@@ -1,11 +1,12 @@
 /**
  * Verifies the parameters that a Pedersen ceremony produces (specification 4.6), as far as that is possible
- * without a secret. Each problem names its member; members count from 1. Stricter than the official tool: no
- * key may be the neutral element, and messages must be canonical JSON.
+ * without a secret. Each reported problem names the member at fault, numbered from 1. Stricter than the
+ * official tool: no key may be the neutral element, and messages must be canonical JSON.
  *
- * Releases before 2.5.1 made no signatures over certificates and no contexts. Such parameters can be read but
- * are invalid, as in the official tool (3.0): without these signatures, members cannot know that all of them
- * saw the same certificates. If the signatures were optional, an attacker could remove them unnoticed.
+ * Belenios releases before 2.5.1 wrote neither signatures over the certificates nor the certificates'
+ * `context`. Such parameters can be read but are invalid, as in the official tool (3.0): without these
+ * signatures, members cannot know that all of them saw the same certificates. If the signatures were
+ * optional, an attacker could remove them unnoticed.
  */
 import { type Refusal, type Result, refuse } from '../base/index.ts'
 import { IDENTITY, type Point, pointToHex } from '../crypto/index.ts'
@@ -54,8 +55,8 @@ export function thresholdProblems(parameters: ThresholdParameters): readonly str
 }
 
 /**
- * Checks a member's certificate, coefficients and signatures. Returns its commitments, or an empty list if
- * they cannot be read.
+ * Checks a member's certificate, coefficients and signatures. Returns the commitments to the member's
+ * coefficients, or an empty list if the commitments cannot be parsed.
  */
 function verifyMember(
   parameters: ThresholdParameters,
@@ -99,7 +100,7 @@ function verifyMember(
 
 /**
  * Checks members' keys: the key of member j must be the product over all i and k of A_ik to the power of j^k
- * (4.6.6).
+ * (4.6.6). A_ik is member i's commitment to its coefficient k.
  */
 function verificationKeyProblems(
   { verificationKeys }: ThresholdParameters,

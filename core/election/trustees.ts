@@ -1,13 +1,14 @@
 /**
  * The trustees of an election (specification 4.5 and 4.7). The list of trustees has two kinds of items. A
  * `Single` item is one trustee, who must decrypt. A `Pedersen` item is a group, of which `threshold` members
- * must decrypt. The election's key is the product of the public keys of all items. Each key share has a proof
- * that the trustee knows its private part, so no trustee can choose a share that cancels out the others.
+ * must decrypt. The election's key is the product of the public keys of all items. Each trustee proves that
+ * it knows the private part of its key, so no trustee can choose a key that cancels out the other trustees'
+ * keys.
  *
- * The official server adds `name`, which is not in the specification. Stricter than the specification: no key
- * is the neutral element; a `Single` key has no signature, because nothing could verify it; and no two
- * trustees have the same key, because a trustee that copies a key can copy its proofs and decryptions, too,
- * and adds no security.
+ * The official server adds the field `name`, which is not in the specification. Three rules are stricter than
+ * the specification. No key may be the neutral element. A `Single` key must have no signature, because there
+ * is no key to verify that signature with. No two trustees may have the same key, because a trustee that
+ * copies a key can also copy its proofs and decryptions, and adds no security.
  */
 import { assert, ok, type Refusal, type Result, refuse, unwrap } from '../base/index.ts'
 import {
@@ -116,7 +117,7 @@ export function verifyTrustees(trustees: readonly TrusteeKind[]): Result<void, R
   return problems.length === 0 ? ok(undefined) : refuse('trustees-invalid', problems.join('; '))
 }
 
-/** Describes every problem of a trustees structure in one sentence each; empty if it is valid. */
+/** Describes every problem of a list of trustees in one sentence each; empty if the list is valid. */
 export function trusteesProblems(trustees: readonly TrusteeKind[]): readonly string[] {
   const problems: string[] = []
   if (trustees.length === 0) problems.push('no trustee')
@@ -132,8 +133,8 @@ export function trusteesProblems(trustees: readonly TrusteeKind[]): readonly str
 }
 
 /**
- * Finds keys that two trustees share. Only members of an item with threshold 1 may have the same key, because
- * each of them can decrypt alone.
+ * Finds keys that two trustees share. Only the members of a group with threshold 1 may have the same key,
+ * because each such member can decrypt alone.
  */
 function copiedKeys(trustees: readonly TrusteeKind[]): readonly string[] {
   const problems: string[] = []

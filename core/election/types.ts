@@ -40,7 +40,7 @@ export interface Election extends ElectionParameters {
 /** One line of the roll: a public credential (encoded point) and its voter's weight. */
 export interface RollEntry {
   readonly credential: Uint8Array
-  /** At least 1. Rolls in other servers' archives may have 0. */
+  /** The voter's weight, at least 1. Only the rolls in other servers' archives may have the weight 0. */
   readonly weight: bigint
 }
 
@@ -62,11 +62,11 @@ export interface EncryptedAnswer {
   /** A 0/1 proof (two branches) for each choice. */
   readonly individualProofs: readonly (readonly Proof[])[]
   /**
-   * One branch for each value in min..max. If blank is allowed, an extra branch for the blank vote comes
-   * first.
+   * The proof that the number of chosen answers is allowed: one branch for each number in min..max. If blank
+   * is allowed, an extra branch for the blank vote comes first.
    */
   readonly overallProof: readonly Proof[]
-  /** Two branches; present only if blank is allowed. */
+  /** The proof that a blank vote chooses no answer, in two branches. Present only if blank is allowed. */
   readonly blankProof?: readonly Proof[]
 }
 
@@ -131,7 +131,7 @@ export interface TrusteePublicKey {
   readonly signature?: Proof
   /**
    * The trustee's name, which the official server writes but psephos never does. No proof or signature covers
-   * it.
+   * the name.
    */
   readonly name?: string
 }
@@ -146,12 +146,17 @@ export interface ThresholdParameters {
   readonly threshold: number
   readonly certificates: readonly SignedMessage[]
   readonly coefficients: readonly SignedMessage[]
-  /** Absent in archives of releases before 2.5.1. Such parameters are invalid. */
+  /**
+   * Each member's signature over all certificates. Absent in archives of Belenios releases before 2.5.1,
+   * which makes their parameters invalid.
+   */
   readonly signatures?: readonly Proof[]
   readonly verificationKeys: readonly TrusteePublicKey[]
 }
 
-/** One item of the trustees structure (4.7): a single trustee, or the members of a threshold key. */
+/**
+ * One item in the list of trustees (4.7): a single trustee, or a group whose members share a threshold key.
+ */
 export type TrusteeKind =
   | { readonly kind: 'single'; readonly key: TrusteePublicKey }
   | { readonly kind: 'pedersen'; readonly parameters: ThresholdParameters }
@@ -165,7 +170,10 @@ export interface PartialDecryption {
   readonly proofs: readonly (readonly Proof[])[]
 }
 
-/** Votes for each question and choice. If a question allows blank votes, its row begins with their number. */
+/**
+ * The votes for each answer of each question. If a question allows blank votes, its row begins with the
+ * number of blank votes.
+ */
 export type Counts = readonly (readonly bigint[])[]
 
 export type EventType =

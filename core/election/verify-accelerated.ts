@@ -1,10 +1,10 @@
 /**
  * Verifies many ballots at once with their accelerators, even if they belong to different elections. Two sums
  * with random weights cover all equations of all proofs (the small exponents test of Bellare, Garay and Rabin
- * 1998, with the sparse exponents of Cheon and Lee 2006). docs/accelerators.md has the argument.
+ * 1998, with the sparse exponents of Cheon and Lee 2006). docs/accelerators.md explains why this is sound.
  *
- * If a ballot passes, `verifyBallot` would accept it. A ballot that fails may still be valid: only
- * `verifyBallot` decides that.
+ * If a ballot passes the batch check, `verifyBallot` would accept it. A ballot that fails the batch check may
+ * still be valid; only `verifyBallot` decides that.
  */
 import { assert, ok, type Result } from '../base/index.ts'
 import {
@@ -44,15 +44,15 @@ export interface BallotOutcome {
    */
   readonly accelerator: 'none' | 'right' | 'wrong'
   /**
-   * The accelerator that this node computed. Present only if the ballot is valid, came without one, and
-   * `wantsAccelerator` was set.
+   * The accelerator that this node computed. Present only if the ballot is valid, came without an
+   * accelerator, and `wantsAccelerator` was set.
    */
   readonly made?: Uint8Array
 }
 
 export interface BatchTools {
   readonly withBatch: WithProofBatch
-  /** The system's random source. An attacker who can predict it can pass invalid ballots. */
+  /** The system's random source. An attacker who can predict its output can make invalid ballots pass. */
   readonly random: Random
 }
 
@@ -111,7 +111,8 @@ function verifyExactly(sent: readonly SentBallot[]): readonly BallotOutcome['ver
 
 /**
  * Verifies ballots using only their accelerators. `wrong` means that the accelerator is missing or wrong, or
- * the ballot is invalid. `unknown` means that the search for invalid ballots reached its limit first.
+ * the ballot is invalid. `unknown` means that the search for invalid ballots reached its limit before it
+ * could decide on this ballot.
  */
 export function verifyAccelerated(
   sent: readonly SentBallot[],
@@ -143,7 +144,7 @@ interface Candidates extends BatchGroup {
 
 /**
  * Divides the ballots into batches within MAX_BATCH_BALLOTS and MAX_BATCH_POINTS. Different elections share
- * batches, because a ballot that is verified alone costs several times as much as one in a large batch.
+ * batches, because a ballot that is verified alone costs several times as much as a ballot in a large batch.
  */
 function batchesOf(sent: readonly SentBallot[]): readonly (readonly Candidates[])[] {
   const batches: Candidates[][] = []

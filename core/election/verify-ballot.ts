@@ -2,11 +2,11 @@
  * Verifies ballots with questions of any type (specification 4.11 to 4.17), except for the checks that need
  * the roll.
  *
- * Cheap checks come first (T10): election and shape, then credential and signature, which only the owner of a
- * credential can make, and last the ciphertexts and their proofs. Each point must be canonical, on the curve
- * and in the subgroup before any result that depends on it is used (T05, T06). Many ballots are verified
- * together, so that they can share computations. Each ballot gets the same result as if it were verified
- * alone.
+ * Cheap checks come first (T10): the election and the shape. Next come the credential and the signature,
+ * which only a credential's owner can make. The ciphertexts and their proofs come last. Each point must be
+ * canonical, on the curve and in the subgroup before any result that depends on it is used (T05, T06). Many
+ * ballots are verified together, so that they can share computations. Each ballot gets the same result as if
+ * it were verified alone.
  */
 import { ok, type Result, toHex } from '../base/index.ts'
 import { type Arithmetic, arithmetic, GOOD_POINT, hashToScalar } from '../crypto/index.ts'
@@ -36,7 +36,7 @@ export function verifyBallot(election: Election, ballot: Ballot): Verdict {
 
 /**
  * Verifies many ballots and returns one result per ballot, in order. Tests and benchmarks use `by` to choose
- * another arithmetic than the fastest one.
+ * an arithmetic other than the fastest.
  */
 export function verifyBallots(
   election: Election,

@@ -2,16 +2,17 @@
  * Estimates how many votes the published totals of a weighted election reveal.
  *
  * The weights, the list of voters who voted, and each answer's total are public. With weights 1, 2, 4 and 8,
- * for example, a total of 5 can only consist of the votes of the first and the third voter. The measure is
- * the number of voters whose vote an observer can name with a certainty of 95 percent or more, if every voter
- * chose one of two equally likely answers.
- * - For small electorates the count is exact: it enumerates all combinations of votes, and groups them by
- *   their total.
- * - For larger electorates it is an estimate that takes the weights from the smallest up. Each weight's votes
- *   add uncertainty and widen the range of totals (both in bits, as in a normal distribution). Votes stay
- *   readable if the range grows faster than the uncertainty. If 2^D combinations of votes give the same
- *   total, a vote is the same in all of them with a probability of about exp(-2^(D-1)). A vote is also
- *   readable if its weight is far above the standard deviation of all lighter voters' total.
+ * for example, a total of 5 can only consist of the votes of the first and the third voter. This module
+ * computes the number of voters whose vote an observer can name with a certainty of 95 percent or more. It
+ * assumes that every voter chose one of two equally likely answers.
+ * - For small electorates the number is exact: the code enumerates all combinations of votes, and groups them
+ *   by their total.
+ * - For larger electorates the number is an estimate, which goes through the weights from the smallest up.
+ *   The votes of each weight add uncertainty, and widen the range of possible totals. Both effects are
+ *   measured in bits, as for a normal distribution. Votes are revealed if the range grows faster than the
+ *   uncertainty. If 2^D combinations of votes give the same total, a vote is the same in all these
+ *   combinations with a probability of about exp(-2^(D-1)). A vote is also revealed if its weight is far
+ *   above the standard deviation of all lighter voters' total.
  *
  * Limits: observers can learn more if the result is lopsided (a unanimous one reveals every vote), if many
  * voters do not vote, if there are more answers or questions, or if they know some votes. The estimate can be
@@ -43,8 +44,8 @@ export interface CoarserWeights {
 /** A vote counts as revealed if it is known with this certainty. */
 const CERTAINTY = 0.95
 /**
- * Maximum number of vote combinations that the exact count enumerates. This covers 18 voters with different
- * weights, and takes 50 ms.
+ * Maximum number of vote combinations that are enumerated for an exact result. This covers 18 voters with
+ * different weights, and takes 50 ms.
  */
 const MAX_COUNTED = 2 ** 18
 /**
@@ -189,8 +190,8 @@ function outweighing(deviations: number): number {
 const normal = (x: number): number => 1 / (1 + Math.exp(-1.702 * x))
 
 /**
- * Computes the probability that a group votes so nearly unanimously that its number of votes for an answer
- * reveals each member's vote.
+ * Computes the probability that the voters of one weight are so nearly unanimous that their number of votes
+ * for an answer reveals each voter's vote.
  */
 function nearlyUnanimous(voters: number): number {
   if (voters === 1) return 1

@@ -1,13 +1,13 @@
 /**
  * The audit of an archive (specification 3.5): verifies everything that can be verified without a secret, and
- * reports each failing check with its place.
+ * reports each failing check with the place where it fails.
  *
  * The audit is stricter than the official tool. That tool's `election verify` (releases 3.0 to 3.3.0) accepts
- * archives with forged, copied, dropped and late ballots, and does not count these ballots. The audit accepts
- * a growing archive and notes its missing parts.
+ * archives with forged, copied, dropped and late ballots, and does not count these ballots. The audit also
+ * accepts the archive of an unfinished election, and notes which parts are still missing.
  *
- * An archive alone does not prove its decryptions (`factors.ts`). The audit takes their proofs from a second
- * file.
+ * An archive alone does not prove that its decryptions are correct (`factors.ts`). The audit takes the
+ * missing proofs from a second file (`proofs-file.ts`).
  *
  * An audit of one archive cannot detect the following changes, because the changed archive is valid, too:
  * - another timestamp in the header, which no hash covers;
@@ -45,7 +45,7 @@ export interface Audit extends Omit<BallotAudit, 'counted' | 'dropRoll'> {
   judgeRoll(bad: BadCredential | undefined): void
   /**
    * Makes the report once every ballot has been examined. `proofs` is the content of the file of factor
-   * proofs.
+   * proofs (`proofs-file.ts`).
    */
   report(proofs?: Uint8Array): AuditReport
 }
@@ -53,7 +53,10 @@ export interface Audit extends Omit<BallotAudit, 'counted' | 'dropRoll'> {
 export interface AuditHelp {
   /** Called with the list of ballots to examine, as soon as that list is known. */
   readonly onWork?: (work: BallotWork) => void
-  /** Whether the caller checks the roll's credentials itself. It must then call `judgeRoll` before `take`. */
+  /**
+   * Whether the caller checks the roll's credentials itself. The caller must then call `judgeRoll` before
+   * `take`.
+   */
   readonly rollElsewhere?: boolean
 }
 
@@ -104,8 +107,8 @@ export function openAudit(
   }
   // Other threads can examine ballots while this thread checks the roll.
   if (roll !== undefined && !rollElsewhere) judgeRoll(findBadCredential(rollAt(source, roll.place)))
-  // Check only the names of the files before the ballots. The ballots' file names are checked when the
-  // ballots are examined.
+  // Here, check the names of only those files that precede the ballots in the archive. A ballot's file names
+  // are checked when the ballot is examined.
   const { count, run } = board.files
   board.checkNames(0, run.from)
   return {

@@ -1,6 +1,6 @@
 /**
  * Finds an archive's *run*: the consecutive ballots right after its first event, each as a data file and an
- * event. A valid archive has all its ballots there. Only four bytes are kept for each ballot, because
+ * event. A valid archive has all its ballots in the run. Only four bytes are kept for each ballot, because
  * everything else can be read again.
  */
 import { fromUtf8 } from '../../base/index.ts'
@@ -38,8 +38,8 @@ const LEAST_BLOCKS = 3
 
 export function createRunFinder(source: ByteSource): RunFinder {
   /**
-   * Sized for the most ballots that the archive could hold. Pages that are never written use no physical
-   * memory.
+   * The header position of each ballot in the run, with room for as many ballots as the archive could hold.
+   * Memory pages that are never written use no physical memory.
    */
   const headers = new Uint32Array(source.length / TAR_BLOCK_BYTES / LEAST_BLOCKS)
   let [files, count] = [0, 0]

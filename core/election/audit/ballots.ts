@@ -1,7 +1,7 @@
 /**
- * A11 to A14: the ballots, including those that a later ballot of the same credential replaced. First, each
- * ballot's credential is read, to know which ballots will count. Then the caller examines the ballots
- * (`examine.ts`) in any order.
+ * The audit's checks A11 to A14: the ballots, including the ballots that a later ballot of the same
+ * credential replaced. First, each ballot's credential is read, to know which ballots will count. Then the
+ * caller examines the ballots (`examine.ts`) in any order.
  *
  * Every proof covers the credential, so a copied ballot is invalid (T03, T04). Equal ciphertexts alone are
  * valid, because a voter with two credentials can use the same randomness for both.
@@ -25,8 +25,8 @@ import { type BallotWork, ballotBytes, ballotWeight, ballotWork } from './work.t
 /** The ballots that count: the last ballot of each credential, if it is valid. */
 export interface CountedBallots {
   /**
-   * The encrypted sum of the counted ballots. For a question with rankings or grades, the row lists each
-   * ballot's ciphertext instead.
+   * The encrypted sum of the counted ballots. For a question with rankings or grades, the tally lists each
+   * ballot's ciphertext instead of a sum.
    */
   readonly tally: EncryptedTally
   readonly count: number
@@ -41,7 +41,7 @@ export interface BallotAudit {
   readonly done: number
   /** Records the findings for a range of ballots. Ranges may come in any order, but each ballot only once. */
   take(seen: BallotsSeen): void
-  /** Continues without the roll, because it is invalid. Call this only before `take`. */
+  /** Continues the audit without the roll, because the roll is invalid. Call this only before `take`. */
   dropRoll(): void
   /** Adds up the ballots that count; undefined if the election or the roll is unknown. */
   counted(): CountedBallots | undefined
@@ -113,7 +113,7 @@ function weightOf({ weights }: ArchivedRoll, voter: number): number {
   return weights === undefined ? 1 : weights[voter]!
 }
 
-/** Finds each voter's last ballot that `isWanted` accepts, or NONE. */
+/** Finds each voter's last ballot among the ballots that `isWanted` accepts; NONE if the voter has none. */
 function lastOf(roll: ArchivedRoll, voters: Int32Array, isWanted: (index: number) => boolean): Int32Array {
   const last = new Int32Array(roll.voters).fill(NONE)
   for (let index = 0; index < voters.length; index++)
@@ -121,7 +121,10 @@ function lastOf(roll: ArchivedRoll, voters: Int32Array, isWanted: (index: number
   return last
 }
 
-/** Completes the tally. Each voter's last readable ballot counts, if it is valid. */
+/**
+ * Completes the tally. For each voter, only the last readable ballot counts, and only if that ballot is
+ * valid.
+ */
 function count(
   work: BallotWork,
   { questions }: AnyElection,

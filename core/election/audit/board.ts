@@ -1,10 +1,12 @@
 /**
- * A01 to A06: the archive, its files and its chain of events (specification 4.4), without the payloads.
+ * The audit's checks A01 to A06: the archive, its files and its chain of events (specification 4.4), without
+ * the payloads.
  *
- * Stricter than the official tool: heights increase by one from 0, the types of events have one order,
- * nothing follows the Result, and exactly one event refers to each data file and comes after it. A file that
- * no event needs is a fault, like a missing file, because someone could claim that the extra file is part of
- * the board. If two events have equal data, the archive has a file for each.
+ * The audit is stricter than the official tool. Heights must increase by one from 0, the types of events must
+ * come in a fixed order, and nothing may follow the Result. Exactly one event must refer to each data file,
+ * and must come after that file. A file that no event needs is a fault, like a missing file, because someone
+ * could claim that the extra file is part of the board. If two events have equal data, the archive has a file
+ * for each event.
  */
 import { assert, fromUtf8, sha256Hex, sha256HexOf, toHex } from '../../base/index.ts'
 import { type ArchiveFile, nameOf } from '../archive.ts'
@@ -24,7 +26,7 @@ export interface PlacedEvent {
   readonly index: number
 }
 
-/** The board's last event: its height, from 0, and its hash in hexadecimal. */
+/** The board's last event: its height (counted from 0) and its hash in hexadecimal. */
 export interface BoardEnd {
   readonly height: number
   readonly hash: string
@@ -47,17 +49,17 @@ export interface Board {
    */
   takeBallot(ballot: number): boolean
   /**
-   * Marks the data file that an event refers to as used, and returns its number. A06 fails if the file is
-   * missing, comes after the event, or belongs to another event.
+   * Marks the data file that an event refers to as used, and returns the file's index. Check A06 fails if the
+   * file is missing, comes after the event, or belongs to another event.
    */
   takeFile(hash: Uint8Array, by: PlacedEvent, what: string): number | undefined
   takeText(hash: Uint8Array, by: PlacedEvent, what: string): string | undefined
   /**
-   * Fails A02 for each of the files from..to-1 that is not named by the hash of its content. No other check
-   * depends on this one.
+   * Reports a failure of check A02 for each of the files from..to-1 that is not named by the hash of its
+   * content. No other check depends on A02.
    */
   checkNames(from: number, to: number): void
-  /** Fails A06 for every data file that no event refers to. */
+  /** Reports a failure of check A06 for every data file that no event refers to. */
   reportUnused(): void
 }
 
@@ -134,7 +136,7 @@ export function payloadOf(board: Board, by: PlacedEvent): string | undefined {
   return by.event.payload === undefined ? undefined : board.takeText(by.event.payload, by, 'payload')
 }
 
-/** Decodes a file as text. Fails A02 if it is not UTF-8. */
+/** Decodes a file as text. Reports a failure of check A02 if the file is not UTF-8. */
 export function textOf(file: ArchiveFile, findings: Findings): string | undefined {
   const text = fromUtf8(file.content)
   if (text === undefined) findings.fail('A02', `${nameOf(file)}: not UTF-8`)
@@ -268,7 +270,8 @@ function dataFiles(
     },
     reportUnused: () => {
       for (let index = 0; index < files.count; index++) {
-        // Skip the run of ballots, because an event refers to each of its data files.
+        // Skip the consecutive ballots (`ballot-run.ts`), because an event is known to refer to each ballot's
+        // file.
         if (index === from) index += 2 * headers.length
         if (index === files.count || !files.isData(index) || owners.get(index) !== undefined) continue
         const hash = files.hash(index)
@@ -284,7 +287,10 @@ function dataFiles(
 /** The finding for a file whose name is not the hash of its content. */
 export const MISNAMED = 'its content has another hash'
 
-/** Maximum bytes hashed at once, so that a roll of tens of megabytes need not be in memory. */
+/**
+ * Maximum number of bytes hashed at once, so that a roll of tens of megabytes need not be in memory as a
+ * whole.
+ */
 const HASHED_BYTES: number = 1024 * 1024
 
 function contentHash(archive: ByteSource, { at, length }: FilePlace): string {

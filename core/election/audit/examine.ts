@@ -22,7 +22,7 @@ export interface BallotsSeen {
   readonly from: number
   readonly to: number
   readonly faults: readonly BallotFault[]
-  /** The names of these ballots' files that do not match the hashes of their contents. */
+  /** The names of these ballots' files, if a name is not the hash of the file's content. */
   readonly misnamed: readonly string[]
   /** The encrypted sums of the valid ballots that count, as input for {@link addSums}. */
   readonly sums: readonly Uint8Array[]
@@ -83,8 +83,8 @@ export function createExaminer(
 const NO_BYTES = new Uint8Array()
 
 /**
- * Returns the parser for ballots with answers to these questions. Without questions, it accepts answers of
- * any type.
+ * Returns the parser for ballots with answers to these questions. If the questions are unknown, the parser
+ * accepts answers of any type.
  */
 export function ballotParser(
   questions: readonly AnyQuestion[] | undefined,
@@ -92,7 +92,7 @@ export function ballotParser(
   return questions?.every((question) => !('type' in question)) === true ? parseBallot : parseAnyBallot
 }
 
-/** Verifies parsed ballots, and returns the faults of each. */
+/** Verifies parsed ballots, and returns each ballot's faults. */
 function faultsOf(
   election: AnyElection,
   read: readonly { readonly ballot: AnyBallot; readonly index: number }[],
@@ -118,8 +118,8 @@ function homomorphicFaults(election: Election, ballot: Ballot, verify: Verify): 
 }
 
 /**
- * Adds up ballots. Returns the sums as affine coordinates, because those can be decoded without a square
- * root.
+ * Adds up ballots. Returns the sums as affine coordinates, because coordinates can be decoded without a
+ * square root.
  */
 function sumOf(
   { questions }: AnyElection,

@@ -1,7 +1,7 @@
 /**
- * Checks that the factors of each decryption are correct (`factor-proof.ts`). This is the part of A16 that an
- * archive alone cannot prove, so the proofs come in a separate file. A decryption without such a proof gets a
- * note in the report.
+ * Checks that the factors of each decryption are correct (`factor-proof.ts`). This is the part of check A16
+ * that an archive alone cannot prove, so the proofs come in a separate file. A decryption without such a
+ * proof gets a note in the report.
  */
 import { equalBytes, listText, ok, type Result, refuse, toHex } from '../../base/index.ts'
 import { encodePoints, POINT_BYTES, type Point } from '../../crypto/index.ts'
@@ -29,7 +29,9 @@ export interface Decrypting extends Omit<SetupParts, 'roll'> {
   readonly points: readonly (readonly Point[])[] | undefined
 }
 
-/** Verifies the proofs of `file`, and notes the decryptions that have none. */
+/**
+ * Verifies the factor proofs in `file`, and adds a note to the report about decryptions without such a proof.
+ */
 export function auditFactors(
   { election, trustees, tally, decryptions, points }: Decrypting,
   file: Uint8Array | undefined,
@@ -53,8 +55,8 @@ export function auditFactors(
       )
     proofs.delete(owner)
   }
-  // A proof without a matching decryption is a fault only if the archive has a result. Before that, the file
-  // of proofs may simply be newer than the archive.
+  // A proof without a matching decryption is a fault only if the archive has a result. Without a result, the
+  // file of proofs may simply be newer than the archive.
   for (const owner of points === undefined ? [] : proofs.keys())
     findings.fail(
       'A16',

@@ -11,7 +11,7 @@ import { fileWithHeader, hashOf, type PlainFile, readPlainFiles } from './plain-
 
 export interface FileTable {
   readonly count: number
-  /** The run of consecutive ballots. If it is not empty, all file names are different. */
+  /** The run of consecutive ballots. If the run is not empty, all file names are different. */
   readonly run: BallotRun
   isData(index: number): boolean
   hash(index: number): Uint8Array
@@ -20,8 +20,8 @@ export interface FileTable {
   /** Finds the first data file with this hash in its name. */
   dataOf(hash: Uint8Array): number | undefined
   /**
-   * For each hexadecimal hash that names several data files, the indexes of all but the first file. This is
-   * rare.
+   * For each hexadecimal hash that names several data files, the indexes of all but the first file. Such
+   * duplicates are rare.
    */
   readonly more: ReadonlyMap<string, readonly number[]>
 }
@@ -34,8 +34,8 @@ export interface FilePlace {
 const HASH_BYTES = 32
 const FIRST_FILES = 1024
 /**
- * Maximum number of hash table slots probed for one file name. The limit stops names that were crafted to
- * collide; real hashes need less than a quarter of it.
+ * Maximum number of hash table slots probed for one file name. The limit protects against names that were
+ * crafted to collide. Real hashes need less than a quarter as many probes.
  */
 const MAX_STEPS = 1024
 const NO_RUN: BallotRun = { from: 0, headers: new Uint32Array() }
@@ -44,7 +44,8 @@ const NO_RUN: BallotRun = { from: 0, headers: new Uint32Array() }
 export function readFiles(source: ByteSource): Result<FileTable, Refusal<'archive-malformed'>> {
   const files = readWithRun(source) ?? readPlain(source)
   if (files !== undefined) return ok(files)
-  // The fast readers gave up. The slow reader accepts any archive, and explains what is wrong with it.
+  // The fast readers gave up. The slow reader accepts any archive, and names the fault of a malformed
+  // archive.
   const slow = createTable()
   for (const part of archiveParts(source)) {
     if (!part.ok) return part
@@ -81,8 +82,8 @@ function readWithRun(source: ByteSource): FileTable | undefined {
   const finder = createRunFinder(source)
   const others = createTable()
   /**
-   * The first 53 bits of each file name, to find duplicates. Pages that are never written use no physical
-   * memory.
+   * The first 53 bits of each file name, to find duplicates. Memory pages that are never written use no
+   * physical memory.
    */
   const names = new Float64Array(Math.min(source.length / TAR_BLOCK_BYTES, MAX_ARCHIVE_FILES))
   let count = 0
@@ -141,7 +142,9 @@ interface GrowingTable {
 function createTable(): GrowingTable {
   let count = 0
   let hashes = new Uint8Array(FIRST_FILES * HASH_BYTES)
-  /** Each content's position in tar blocks, because contents begin at whole blocks. */
+  /**
+   * The position of each file's content, counted in tar blocks, because a content always begins a new block.
+   */
   let blocks = new Uint32Array(FIRST_FILES)
   let lengths = new Uint32Array(FIRST_FILES)
   let kinds = new Uint8Array(FIRST_FILES)
@@ -212,7 +215,10 @@ function createTable(): GrowingTable {
   return { files, add }
 }
 
-/** Returns the first four bytes of a hash as a number. The search for its slot begins there. */
+/**
+ * Returns the first four bytes of a hash as a number, which selects the first slot to probe in the hash
+ * table.
+ */
 function beginOf(hash: Uint8Array): number {
   return ((hash[0]! << 24) | (hash[1]! << 16) | (hash[2]! << 8) | hash[3]!) >>> 0
 }

@@ -1,7 +1,7 @@
 /**
  * A file of hints for an archive: the accelerators of its ballots (`accelerator.ts`), with which an audit
- * verifies many ballots at once. The file need not be trusted: a ballot whose accelerator is missing or wrong
- * is verified like one without hints.
+ * verifies many ballots at once. The file need not be trusted: if a ballot's accelerator is missing or wrong,
+ * the ballot is verified without it.
  *
  * The file begins with 16 bytes of text and the hash of the election's JSON. The accelerators follow in the
  * order of the ballots. All accelerators have the same length. An invalid ballot's accelerator is filled with
@@ -37,8 +37,8 @@ export interface HintMaker {
 }
 
 /**
- * Prepares to compute an archive's hints. Returns undefined if the election is unreadable. Also returns
- * undefined if it has lists, rankings or grades, because such ballots have no accelerators.
+ * Prepares to compute an archive's hints. Returns undefined if the election is unreadable, or if it has
+ * lists, rankings or grades, because such ballots have no accelerators.
  */
 export function createHintMaker(work: BallotWork): HintMaker | undefined {
   const parsed = parseAnyElection(work.election ?? '')

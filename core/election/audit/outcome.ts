@@ -1,15 +1,15 @@
 /**
- * A15 to A18: from the end of the voting to the result (specification 4.18 to 4.21), as far as the archive
- * goes.
+ * The audit's checks A15 to A18: the steps from the end of the voting to the result (specification 4.18 to
+ * 4.21). Steps that the archive does not have yet are only noted.
  *
- * The audit checks each logarithm by [m]G = P instead of computing it, so it needs no table. It verifies
- * decryptions against the tally in the archive, not against its own, so that a wrong tally fails only one
- * check. A15 checks that this tally is the right one.
+ * The audit checks each claimed number of votes m by comparing [m]G with the decrypted point, so it needs no
+ * search for logarithms. It verifies decryptions against the tally in the archive, not against the tally that
+ * it recomputed. So a wrong tally fails only check A15, which compares the two tallies.
  *
  * From release 3.3.0 on, the official server keeps threshold trustees' decryptions even if their proofs are
  * wrong. Such decryptions do no harm if enough other decryptions are right, so the audit notes them and
- * leaves them out of the result. A wrong decryption fails the audit if the result needs it, or if it has the
- * wrong shape.
+ * leaves them out of the result. A wrong decryption fails the audit if the result cannot be computed without
+ * it, or if the decryption has the wrong shape.
  */
 import { combination, GENERATOR, type Point } from '../../crypto/index.ts'
 import { type DecryptionRefusal, decryptionProblems } from '../decryption.ts'
@@ -162,7 +162,9 @@ interface WrongDecryption {
   readonly problems: readonly DecryptionRefusal[]
 }
 
-/** Reports wrong decryptions: as a note if the result does not need them, otherwise as a failure. */
+/**
+ * Reports wrong decryptions: as a note if the other trustees' decryptions are enough, otherwise as a failure.
+ */
 function reportWrong(
   trustees: readonly TrusteeKind[],
   good: readonly OwnedDecryption[],
@@ -170,7 +172,7 @@ function reportWrong(
   isDecrypted: boolean,
   findings: Findings,
 ): void {
-  // Before the result, every trustee that has not sent a wrong decryption can still send a right one.
+  // Until there is a result, every trustee that has not sent a wrong decryption can still send a right one.
   const all = verificationKeys(trustees).map((_, index) => index + 1)
   const others = all.filter((owner) => wrong.every((one) => one.owner !== owner))
   const isEnough = canCombine(trustees, new Set(isDecrypted ? good.map(({ owner }) => owner) : others))

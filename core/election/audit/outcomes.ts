@@ -4,7 +4,10 @@ import type { AnyResult, Decrypted } from '../formats/tally-json.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../question-types.ts'
 import type { AuditReport, QuestionOutcome } from './report.ts'
 
-/** Splits a result by the types of its questions. Missing rows count as no votes. */
+/**
+ * Splits a result by the types of its questions. A question without a row in the result gets an empty list of
+ * votes.
+ */
 export function outcomesOf(
   questions: readonly AnyQuestion[],
   result: AnyResult | undefined,

@@ -1,6 +1,7 @@
 /**
- * Maps each data file of an archive to the event that refers to it, both by file number. Ballots in the run
- * take no memory, because each ballot's event is the file right after it.
+ * Maps each data file of an archive to the event that refers to it. Files and events are identified by their
+ * indexes in the archive. Ballots in the run (`ballot-run.ts`) take no memory, because each ballot's event is
+ * the next file.
  */
 import type { FileTable } from './files.ts'
 

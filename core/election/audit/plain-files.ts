@@ -1,7 +1,7 @@
 /**
  * Lists the files of an archive from the raw bytes of their tar headers, without decoding any name to a
- * string. This takes a fifth of the time of `archiveParts`. It only works for a *plain* archive, in which
- * every header is exactly as expected; otherwise the audit falls back on `archiveParts`.
+ * string. This is five times as fast as `archiveParts`. It works only for a *plain* archive, in which every
+ * header is exactly as expected; otherwise the audit falls back on `archiveParts`.
  */
 import { equalBytes, fromHex, fromUtf8, hexDigit } from '../../base/index.ts'
 import { archiveParts, nameOf } from '../archive.ts'
@@ -79,8 +79,8 @@ export function hashOf(digits: Uint8Array): Uint8Array {
 const padded = (size: number): number => Math.ceil(size / TAR_BLOCK_BYTES) * TAR_BLOCK_BYTES
 
 /**
- * Returns a function that reads a file's header: it writes the name's hash to `hash` and returns the file's
- * size, or -1 if the header is not exactly the expected one.
+ * Returns a function that reads a file's tar header. That function writes the hash in the file's name to
+ * `hash`. It returns the file's size, or -1 if the header is not exactly as expected.
  */
 function createHeaderReader(
   kind: (typeof KINDS)[number],

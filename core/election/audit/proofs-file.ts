@@ -42,7 +42,7 @@ export interface FactorProofs {
   readonly proofs: readonly OwnedFactorProof[]
 }
 
-/** Returns the JSON value of the file, with the proofs in the order of their owners. */
+/** Returns the JSON value of the file, with the proofs sorted by the trustees' numbers. */
 export function proofsJson({ uuid, electionHash, proofs }: FactorProofs): object {
   const sorted = [...proofs].sort((a, b) => a.owner - b.owner)
   return {

@@ -1,8 +1,8 @@
 /**
  * Verifies many ballots at once, directly from their texts. The result says which ballots are valid, but not
- * what is wrong with the rest. With hints (`hints.ts`), two randomly weighted sums check all equations of a
- * group of ballots (`verify-accelerated.ts`). If hints are missing or wrong, each commitment is computed and
- * hashed. Both methods accept only ballots that `verifyBallot` accepts.
+ * what is wrong with the other ballots. With hints (`hints.ts`), two randomly weighted sums check all
+ * equations of a group of ballots (`verify-accelerated.ts`). If hints are missing or wrong, each commitment
+ * is computed and hashed. Both methods accept only ballots that `verifyBallot` accepts.
  */
 import {
   arithmetic,
@@ -21,8 +21,8 @@ import { areHintsOf, HINTS_HEAD_BYTES } from './hints.ts'
 import { BALLOTS_AT_ONCE, type BallotWork, ballotWeight } from './work.ts'
 
 /**
- * A file of hints, and the randomness with which they are checked. An attacker who can predict the randomness
- * can pass invalid ballots.
+ * A file of hints (`hints.ts`), and the randomness for the batch verification. An attacker who can predict
+ * the randomness can make invalid ballots pass.
  */
 export interface Hints {
   readonly source: ByteSource
@@ -70,8 +70,8 @@ export function createProver(
 }
 
 /**
- * Divides the unproven ballots into groups of at most `most`. Groups are smaller if that many ballots would
- * exceed MAX_BATCH_POINTS.
+ * Divides the unproven ballots into groups of at most `most` ballots. Groups are smaller if that many ballots
+ * would exceed MAX_BATCH_POINTS.
  */
 function groupsOf(
   plan: BallotPlan,

@@ -2,9 +2,9 @@
 import type { ListsQuestion, NumbersQuestion } from '../question-types.ts'
 import type { Counts, Question } from '../types.ts'
 
-/** One check of an audit. If it fails, `detail` names the place. */
+/** One check of an audit. If the check fails, `detail` says where in the archive. */
 export interface AuditCheck {
-  /** The check's number, such as `A07`. It never changes its meaning. */
+  /** The check's number, such as `A07`. A number keeps its meaning in all releases. */
   readonly id: string
   readonly name: string
   readonly ok: boolean
@@ -15,15 +15,16 @@ export interface AuditCheck {
 export const NOT_YET = 'not there yet'
 
 /**
- * Whether the detail of a passed check only says that a part does not exist yet. Any other detail is a note.
+ * Whether the detail of a passed check only says that the archive does not have the checked part yet. Any
+ * other detail of a passed check is a note for the reader.
  */
 export function isNotYet(detail: string): boolean {
   return detail.startsWith(NOT_YET)
 }
 
-/** A question with the votes that the archive claims, if it has a result. */
+/** A question with the votes that the archive claims, if the archive has a result. */
 export type QuestionOutcome =
-  /** Votes for each choice. If blank is allowed, the first count is that of blank votes. */
+  /** The votes for each answer. If blank votes are allowed, the first number counts the blank votes. */
   | { readonly type: 'Homomorphic'; readonly question: Question; readonly votes?: readonly bigint[] }
   /** For each list, the list's votes, followed by the votes of its candidates. */
   | {
@@ -49,7 +50,7 @@ export interface AuditReport {
   readonly name: string
   readonly ballots: number
   readonly counted: number
-  /** The result that the archive claims, if it has one: the votes for `questions`. */
+  /** The votes for `questions` that the archive claims; absent if the archive has no result. */
   readonly result?: Counts
   /** Only the homomorphic questions. `outcomes` has the questions of all types. */
   readonly questions: readonly Question[]
@@ -68,8 +69,8 @@ export interface AuditReport {
    */
   readonly irregular?: number
   /**
-   * Every check in order. A failing check appears once for each place where it fails, up to a limit that the
-   * report states.
+   * Every check in order. A failing check appears once for each place where it fails, up to MAX_AUDIT_PLACES
+   * times. One more entry then counts the remaining failures.
    */
   readonly checks: readonly AuditCheck[]
 }

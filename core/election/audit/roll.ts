@@ -1,6 +1,6 @@
 /**
- * Reads the roll of an archive. To save memory, an audit reads its lines several times instead of keeping
- * them.
+ * Reads the roll of an archive. To save memory, an audit reads the roll's lines several times instead of
+ * keeping them.
  */
 import { fromUtf8, ok, type Result, toHex } from '../../base/index.ts'
 import { POINT_BYTES } from '../../crypto/index.ts'
@@ -15,7 +15,7 @@ export interface ArchivedRoll {
   readonly place: FilePlace
   readonly voters: number
   readonly totalWeight: bigint
-  /** The weight of each voter. Undefined if all have a weight of 1. */
+  /** The weight of each voter. Undefined if every voter has the weight 1. */
   readonly weights: Float64Array | undefined
 }
 

@@ -1,6 +1,6 @@
 /**
- * A07 to A10: the election, the roll and the trustees, which are fixed before the first ballot (specification
- * 4.10).
+ * The audit's checks A07 to A10: the election, the roll and the trustees, which are fixed before the first
+ * ballot (specification 4.10).
  */
 import type { Result } from '../../base/index.ts'
 import { parseSetup } from '../events.ts'

@@ -1,14 +1,14 @@
 /**
- * A19 and A20: the shuffles (specification 4.19) that unlink rankings and grades from their voters before
- * they are decrypted one by one.
+ * The audit's checks A19 and A20: the shuffles (specification 4.19) that unlink rankings and grades from
+ * their voters before they are decrypted one by one.
  *
- * Stricter than the official tool, which accepts a shuffle of a trustee that does not exist, two shuffles by
- * one trustee, and a decryption before the end of the shuffles. No proof names the author of a shuffle, so an
- * archive stays valid if it credits a shuffle to another trustee.
+ * The audit is stricter than the official tool, which accepts a shuffle by a trustee that does not exist, two
+ * shuffles by one trustee, and a decryption before the end of the shuffles. No proof names the author of a
+ * shuffle, so an archive stays valid if it credits a shuffle to another trustee.
  *
  * Together, the trustees that shuffled can link votes to voters. That adds no risk if these trustees could
- * also decrypt together. In elections of the official tool, often fewer trustees shuffle than are needed to
- * decrypt. The result is still correct, so the audit only notes this.
+ * also decrypt together. In elections run with the official tool, the trustees that shuffle are often fewer
+ * than the trustees needed to decrypt. The result is still correct, so the audit only adds a note.
  */
 import { listText } from '../../base/index.ts'
 import { parseOwned } from '../events.ts'

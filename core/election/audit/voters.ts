@@ -23,8 +23,8 @@ export const NONE = -1
 const BALLOTS_AT_ONCE: number = 2 ** 18
 
 /**
- * Returns the line of each ballot's credential on the roll, or NONE. The roll must be sorted, or the result
- * is wrong.
+ * Returns for each ballot the index of its credential on the roll, or NONE. The roll must be sorted, or the
+ * result is wrong.
  */
 export function findVoters(work: BallotWork, roll: ByteSource, atOnce: number = BALLOTS_AT_ONCE): Int32Array {
   const count = ballotCount(work)
@@ -71,7 +71,10 @@ function highestBits(credentials: Uint8Array, index: number): number {
   )
 }
 
-/** Completes the sort: orders ballots with equal highest bits by their whole credentials. */
+/**
+ * Completes the sort: ballots whose credentials share their 32 highest bits are ordered by the whole
+ * credentials.
+ */
 function inOrder(credentials: Uint8Array, sorted: Float64Array): Float64Array {
   const bitsOf = (place: number): number => Math.floor(sorted[place]! / BALLOTS_AT_ONCE)
   const placeOf = (key: number): number => (key % BALLOTS_AT_ONCE) * POINT_BYTES

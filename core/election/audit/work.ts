@@ -28,14 +28,14 @@ export interface BallotWork {
 
 /**
  * Number of ballots that are verified together, so that they can share computations. Progress is reported
- * after each group. With hints, a larger group (`BALLOTS_WITH_HINTS`) is faster.
+ * after each group. With hints (`hints.ts`), a larger group (`BALLOTS_WITH_HINTS`) is faster.
  */
 export const BALLOTS_AT_ONCE = 16
 export const BALLOTS_WITH_HINTS = 256
 
 /**
- * Creates the work for `count` ballots. `run` holds the header positions of the first ballots. The arrays are
- * in shared memory if the platform allows it.
+ * Creates a {@link BallotWork} for `count` ballots. `run` holds the tar header positions of the first
+ * ballots. The arrays are in shared memory if the platform allows it.
  */
 export function ballotWork(
   archive: ByteSource,
@@ -78,7 +78,7 @@ export function ballotWeight({ weights }: BallotWork, index: number): bigint {
   return BigInt(weights[index]!)
 }
 
-/** Reads a ballot, and checks the names of its files if they are in the run. */
+/** Reads a ballot, and checks the names of its files if the ballot is in the run (`ballot-run.ts`). */
 export function readBallot(work: BallotWork, index: number): ReadBallot {
   const { archive, headers, inRun } = work
   if (index >= inRun) return { json: ballotBytes(work, index), misnamed: [] }
@@ -92,7 +92,9 @@ export function readBallot(work: BallotWork, index: number): ReadBallot {
   }
 }
 
-/** Returns a file's name if it is not the hash of its content; otherwise an empty list. */
+/**
+ * Returns a list with the file's name if that name is not the hash of the content; otherwise an empty list.
+ */
 function misnamed(kind: ArchiveEntry['kind'], digits: Uint8Array, content: Uint8Array): readonly string[] {
   const hash = sha256Hex(content)
   for (let i = 0; i < digits.length; i++)

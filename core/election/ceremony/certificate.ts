@@ -1,11 +1,11 @@
 /**
- * Certificates (specification 4.6.2): a member's two public keys, signed together with their context. So a
- * certificate from another ceremony, size, threshold or member index is invalid here. Stricter than the
- * specification: no key may be the neutral element.
+ * Certificates (specification 4.6.2): a member's two public keys, signed together with the ceremony's size,
+ * its threshold and the member's index. So a certificate is invalid for any other size, threshold or index.
+ * Stricter than the specification: no key may be the neutral element.
  *
  * A certificate does not prove that the member knows its decryption key. A member that publishes another
- * member's encryption key as its own can neither read its shares nor complain about them. It gains nothing,
- * because every share is signed and fits only one index.
+ * member's encryption key as its own can neither read its shares nor complain about them. Such a member gains
+ * nothing, because every share is signed and is valid for only one member's index.
  */
 import { assert, bigEndian } from '../../base/index.ts'
 import { GENERATOR, modOrder, multiplySecrets, type Point, type Random, sha256 } from '../../crypto/index.ts'

@@ -1,7 +1,8 @@
 /**
- * Polynomials over Z_q and the commitments to their coefficients (specification 4.6.4 to 4.6.6): a_0, a_1,
- * ... and A_k = g^(a_k), the constant one first. Dealers evaluate the polynomial with {@link polynomialAt};
- * all other parties evaluate the commitments with {@link commitmentAt}.
+ * Polynomials over Z_q and the commitments to their coefficients (specification 4.6.4 to 4.6.6). The
+ * coefficients a_0, a_1, ... begin with the constant term, and their commitments are A_k = g^(a_k). A dealer
+ * (the member that chose a polynomial) evaluates it with {@link polynomialAt}; all other parties evaluate the
+ * commitments with {@link commitmentAt}.
  */
 import { assert, concat } from '../../base/index.ts'
 import {
@@ -28,8 +29,8 @@ export function polynomialAt(polynomial: readonly bigint[], index: number): bigi
 }
 
 /**
- * Computes g^f(index), for public points only. Horner's rule needs only small exponents, and is twenty times
- * as fast as a sum of multiples.
+ * Computes g^f(index) from the commitments to the coefficients of f, for public points only. Horner's rule
+ * needs only small exponents, so it is twenty times as fast as a sum of multiples.
  */
 export function commitmentAt(coefficients: readonly Point[], index: number): Point {
   const x = BigInt(index)

@@ -35,7 +35,9 @@ export function createComplaint(decryption: bigint, share: EncryptedShare, rando
   return { sharedSecret, proof: proveSamePower(decryption, share.alpha, text, random) }
 }
 
-/** Decides who is at fault: the dealer if the share is bad, the complainer if it is good. Never throws. */
+/**
+ * Decides who is at fault: the dealer if the share is bad, the complainer if the share is good. Never throws.
+ */
 export function judgeComplaint(
   place: SharePlace,
   share: EncryptedShare,

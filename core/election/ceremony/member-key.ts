@@ -1,8 +1,8 @@
 /**
- * Members' keys (specification 4.6.6). Member j decrypts with S_j, the sum of its shares. The member
- * publishes g^(S_j), signed, with a proof of knowledge that shows that it has opened its shares. Difference
- * from the specification: members do not publish `private_key` (S_j, encrypted to the member itself), because
- * the ledger keeps the shares.
+ * Members' keys (specification 4.6.6). Member j decrypts with S_j, the sum of its shares. The member signs
+ * and publishes g^(S_j), with a proof that it knows S_j. The proof shows that the member has opened its
+ * shares. Difference from the specification: members do not publish `private_key` (S_j, encrypted to the
+ * member itself), because the ledger keeps the shares.
  */
 import { assert, ok, type Refusal, type Result, refuse } from '../../base/index.ts'
 import { type Point, pointToHex, type Random } from '../../crypto/index.ts'
@@ -36,8 +36,8 @@ export function createMemberKey(signing: bigint, share: bigint, random: Random):
 }
 
 /**
- * Verifies that the key is not neutral and follows from the coefficients, and that its proof and signature
- * are valid. Never throws.
+ * Verifies that the key is not neutral and matches the dealers' commitments, and that the key's proof and
+ * signature are valid. Never throws.
  */
 export function verifyMemberKey(
   { certificate, index, combined }: MemberKeyPlace,

@@ -58,8 +58,8 @@ const certificatesShape = (): Shape<{
   })
 
 /**
- * Returns the text that a member signs as its certificate: its keys with their context. `index` counts from
- * 1.
+ * Returns the text that a member signs as its certificate: its keys, the ceremony's size and threshold, and
+ * its `index`, counted from 1.
  */
 export function certificateText(
   { size, threshold }: CeremonyContext,

@@ -1,7 +1,7 @@
 /**
  * The public part of a dealer's polynomial (specification 4.6.4): the signed commitments to its coefficients,
- * and a signature over all certificates and these commitments. This signature shows the members that they all
- * saw the same certificates.
+ * and a signature over all certificates and these commitments. The second signature shows the members that
+ * they all saw the same certificates.
  *
  * Difference from the specification: dealers do not publish the field `polynomial` (the polynomial, encrypted
  * to its own dealer), because a trustee derives the polynomial again from its seed. Stricter than the

@@ -1,15 +1,15 @@
 /**
  * Shares (specification 4.6.4, 4.6.5). Dealer i sends s_ij = f_i(j) to member j, who checks that g^(s_ij) is
- * the product of A_ik^(j^k). The member that opens a share and the validators that judge a complaint about it
- * call the same function with the same inputs ({@link shareWithin}), so they cannot disagree. The compact
- * form is alpha, beta (32 bytes each) and the encrypted data.
+ * the product of A_ik^(j^k). A member opens its share with {@link shareWithin}. Validators judge a complaint
+ * with the same function and inputs, so they cannot disagree with an honest member. A share's compact form is
+ * alpha, beta (32 bytes each) and the encrypted data.
  *
  * Messages between members (4.6.1, 4.6.3): `send(sk, recipient, message)` names the recipient, signs, and
  * encrypts with El Gamal and AES-256-CCM. The key is SHA256("key|" + g^s), the nonce the first 13 bytes of
  * SHA256("iv|" + g^r), and the tag has 8 bytes. The specification does not define the nonce and the tag's
  * length; both were found by opening messages of the official tool. To open a message, the shared secret
- * alpha^dk suffices. So a recipient can show the message to a judge without revealing dk. The content must be
- * canonical JSON, and is untrusted.
+ * alpha^dk suffices. So a recipient can show the message to the validators without revealing its decryption
+ * key dk. The content must be canonical JSON, and is untrusted.
  */
 import { assert, concat, fromUtf8, ok, type Refusal, type Result, refuse, utf8 } from '../../base/index.ts'
 import {
@@ -103,7 +103,9 @@ export function encodeShare(share: EncryptedShare): Uint8Array {
   return concat(CIPHERTEXT.encode(share), share.data)
 }
 
-/** Decodes an encrypted share from its compact form. Checks its points; its data may be anything. */
+/**
+ * Decodes an encrypted share from its compact form. Checks the share's points, but not its encrypted data.
+ */
 export function decodeShare(bytes: Uint8Array): Result<EncryptedShare, Refusal<'share-malformed'>> {
   if (bytes.length < MIN_SHARE_BYTES || bytes.length > MAX_SHARE_BYTES)
     return refuse(

@@ -2,13 +2,13 @@
 import type { Point } from '../../crypto/index.ts'
 import type { Proof } from '../types.ts'
 
-/** The number of members, and the number of them that must decrypt: 1 <= threshold <= size. */
+/** The number of members, and how many members are needed to decrypt: 1 <= threshold <= size. */
 export interface CeremonyContext {
   readonly size: number
   readonly threshold: number
 }
 
-/** The private keys of one trustee in one attempt (4.6.1), both in 0..q-1. */
+/** The private keys of one trustee for one attempt at a ceremony (4.6.1). Both keys are in 0..q-1. */
 export interface CeremonyKeys {
   readonly signing: bigint
   readonly decryption: bigint
@@ -40,8 +40,8 @@ export interface PublicPolynomial {
 }
 
 /**
- * An encrypted message of 4.6.1, as `send` (4.6.3) creates it. The points are checked; the data may be
- * anything.
+ * An encrypted message of 4.6.1, as `send` (4.6.3) creates it. The points are known to be in the group;
+ * `data` is unchecked.
  */
 export interface EncryptedMessage {
   readonly alpha: Point

@@ -1,6 +1,6 @@
 /**
- * Sorts ballots into valid, blank and invalid ones. Equal ballots are grouped, because the counting methods
- * only need to know how many there are.
+ * Sorts ballots into valid, blank and invalid ones. Equal ballots are grouped, because a counting method only
+ * needs to know how often each ballot occurs.
  */
 import { assert } from '../../base/index.ts'
 import type { Ballot, Outcome, Settings } from './types.ts'
@@ -16,8 +16,8 @@ export interface SortedBallots<T> extends Pick<Outcome, 'valid' | 'blank' | 'inv
 }
 
 /**
- * Sorts ballots. `read` returns undefined for an invalid ballot, and is never called for a blank one (all
- * zeros).
+ * Sorts ballots into valid, blank and invalid ones. `read` returns undefined for an invalid ballot, and is
+ * never called for a blank ballot (all zeros).
  */
 export function sortBallots<T>(
   ballots: readonly Ballot[],

@@ -14,14 +14,14 @@ export interface GradeSettings extends Settings {
   /** Number of grades. Grade 1 is the best. */
   readonly grades: number
   /**
-   * Which of two middle grades counts: the worse one, as Balinski and Laraki define, or the better one, as in
-   * Belenios.
+   * Which middle grade counts if the number of ballots is even: the worse grade, as Balinski and Laraki
+   * define, or the better grade, as in Belenios.
    */
   readonly middle: 'worse' | 'better'
 }
 
 export interface GradesOutcome extends RankedOutcome {
-  /** How many ballots give each answer the grades 1, 2, 3 and so on. */
+  /** For each answer, the number of ballots that give it grade 1, grade 2, and so on. */
   readonly grades: readonly (readonly number[])[]
   /** The median grade of each answer, where 1 is the best. It is 0 if there are no valid ballots. */
   readonly middles: readonly number[]

@@ -10,15 +10,16 @@ export interface Transfer {
   /** The votes that each answer received. */
   readonly votes: readonly Fraction[]
   /**
-   * Exhausted votes, which cannot be transferred because their ballots rank no answer that is still in the
-   * count.
+   * Exhausted votes, which cannot be transferred because their ballots rank no answer that is neither elected
+   * nor excluded yet.
    */
   readonly ended: Fraction
 }
 
 export interface Round {
   /**
-   * The votes of each answer when the round began; undefined for answers that were no longer in the count.
+   * The votes of each answer when the round began; undefined for answers that no longer took part in the
+   * counting.
    */
   readonly votes: readonly (Fraction | undefined)[]
   /** The answers that reach the quota in this round. */
@@ -42,14 +43,17 @@ export interface RoundsOutcome extends Outcome {
 interface Pile {
   readonly ranking: readonly number[]
   readonly count: bigint
-  /** Index in `ranking` of the answer for which these ballots count; past the end if they are exhausted. */
+  /**
+   * Index in `ranking` of the answer for which these ballots count; past the end if no ranked answer is left.
+   */
   at: number
   weight: bigint
 }
 
 /**
- * Maximum denominator of the exact ballot weights. Its number of digits doubles with each surplus transfer.
- * Above this limit, {@link Papers.scale} rounds the weights down to {@link KEPT_BITS} binary places.
+ * Maximum denominator of the exact ballot weights. The denominator's number of digits doubles with each
+ * surplus transfer. Above this limit, {@link Papers.scale} rounds the weights down to {@link KEPT_BITS}
+ * binary places.
  */
 const UNIT_MAX: bigint = 1n << 4096n
 const KEPT_BITS = 1024n
@@ -77,7 +81,7 @@ export class Papers {
   }
 
   /**
-   * Transfers the ballots of answer `from`, each to its next preference that is still in the count. `weigh`
+   * Transfers the ballots of answer `from`, each to its next preference for which `isOpen` is true. `weigh`
    * gives a ballot's new weight.
    */
   move(
@@ -114,8 +118,8 @@ export class Papers {
 }
 
 /**
- * Chooses the answer with the most or the fewest votes. Breaks ties by the `earlier` rounds, and then by
- * `tieOrder`.
+ * Chooses the answer with the most or the fewest votes. Breaks ties by the votes in the `earlier` rounds,
+ * latest round first, and then by `tieOrder`.
  */
 export function pick(
   which: 'most' | 'fewest',

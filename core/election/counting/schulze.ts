@@ -1,7 +1,7 @@
 /**
  * Condorcet's comparison of pairs with Schulze's method (M. Schulze, "A new monotonic, clone-independent,
- * reversal symmetric, and Condorcet-consistent single-winner election method", 2011), by winning votes, as
- * Belenios and Debian count.
+ * reversal symmetric, and Condorcet-consistent single-winner election method", 2011), measuring a defeat by
+ * the winner's votes, as Belenios and Debian do.
  *
  * An answer that beats every other one wins. Otherwise, chains of defeats decide. A chain is as strong as its
  * weakest defeat. Answer A is better than answer B if the strongest chain from A to B is stronger than the

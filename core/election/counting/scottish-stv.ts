@@ -3,16 +3,16 @@
  * 2007, schedule 1, rules 45 to 52).
  *
  * All answers with the quota are elected at once and receive no more votes. Then each round transfers the
- * votes of one answer: the one with the greatest surplus, or, if no answer has a surplus, the one with the
- * fewest votes, which drops out. Moved votes have five decimal places. A tie is decided by the latest round
- * in which the tied answers had different votes, or else by lot (here: `tieOrder`).
+ * greatest surplus. If no answer has a surplus, the answer with the fewest votes drops out, and its votes are
+ * transferred. Transferred votes have five decimal places. A tie is decided by the latest round in which the
+ * tied answers had different votes, or else by lot (here: `tieOrder`).
  */
 import { clearRanking, sortBallots } from './ballots.ts'
 import { Papers, pick, type Round, type RoundsOutcome } from './papers.ts'
 import { tieOrderOf } from './ties.ts'
 import type { Ballot, Settings, Tie } from './types.ts'
 
-/** Rule 48 (3): five decimal places. */
+/** The weight of a whole vote. Transferred votes have five decimal places, by rule 48 (3). */
 const UNIT = 100_000n
 
 /**

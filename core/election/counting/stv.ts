@@ -1,14 +1,14 @@
 /**
  * The single transferable vote as Belenios counts it; with one seat, it is the instant runoff.
  *
- * Each ballot counts for its first answer that is still in the count. Each round elects at most one answer
- * that has the Droop quota, and transfers its surplus: all its ballots move on, each with the same share of
- * its weight. If no answer has the quota, the one with the fewest votes drops out. If there are enough seats
- * for all remaining answers, all of them are elected.
+ * Each ballot counts for its best-ranked answer that is neither elected nor excluded. Each round elects at
+ * most one answer that has the Droop quota. All ballots of that answer move on, each with the same share of
+ * its weight, so that together they carry the surplus. If no answer has the quota, the answer with the fewest
+ * votes drops out. If there are enough seats for all remaining answers, they are all elected.
  *
- * Deviation: Belenios counts with floating-point numbers. It can mistake a total that is exactly the quota
- * for a smaller one, and overlooks ties. Here all weights are exact. Only after about eight surpluses are the
- * weights rounded down, to 1,024 binary places.
+ * Deviation: Belenios counts with floating-point numbers. So it can take a total that equals the quota for a
+ * total below the quota, and can overlook ties. Here the weights are exact for about the first eight surplus
+ * transfers. Then they are rounded down to 1,024 binary places.
  */
 import { sortBallots, strictRanking } from './ballots.ts'
 import { Papers, pick, type Round, type RoundsOutcome } from './papers.ts'

@@ -27,12 +27,13 @@ export interface Settings {
   readonly tieOrder?: readonly number[]
 }
 
-/** A tie that had to be broken. `answers` were tied, and the rule chose `chosen` from them. */
+/** A tie that had to be broken: `answers` were tied, and the rule in `by` picked the answers in `chosen`. */
 export interface Tie {
   readonly answers: readonly number[]
   readonly chosen: readonly number[]
   /**
-   * What the tie decided: who gets the last seats, whose surplus is transferred first, or who is excluded.
+   * What the tie decided: which answers get the last seats (`seat`), which answer's surplus is transferred
+   * first (`turn`), or which answer drops out (`exclusion`).
    */
   readonly about: 'seat' | 'turn' | 'exclusion'
   /** The rule that broke the tie: the votes in an earlier round (from 1), or {@link Settings.tieOrder}. */

@@ -9,7 +9,8 @@ import type { AnyBallot, AnyElection } from '../question-types.ts'
 import { exchangeIn, NEUTRAL } from './exchange.ts'
 
 /**
- * Creates the ballot by which a voter hands in a public credential. It is signed with the secret of a ticket.
+ * Creates the ballot by which a voter hands in a public credential. The ballot is signed with the secret of
+ * the voter's ticket.
  */
 export function createExchangeBallot(
   exchange: AnyElection,

@@ -2,11 +2,11 @@
  * An exchange of tickets for credentials that cannot be linked to the voters' names. An exchange is itself an
  * election. It is held first, and produces the roll of the main election.
  *
- * The roll of the exchange has tickets, whose owners the registrars know. Its only question is "your public
- * credential?". Each ballot is signed with a ticket and encrypts a credential that only the voter's device
- * knows, as a point. The trustees shuffle the ballots, then decrypt them. The decrypted credentials are the
- * roll of the election. Belenios has no such question, but it reads any point as some numbers, so its tools
- * verify the archive. The numbers mean nothing.
+ * The roll of the exchange lists tickets, and the registrars know who owns each ticket. The exchange's only
+ * question asks for the voter's public credential. Each ballot is signed with a ticket, and encrypts a
+ * credential (a point) that only the voter's device knows. The trustees shuffle the ballots, then decrypt
+ * them. The decrypted credentials are the roll of the main election. Belenios has no such question, but it
+ * decodes any point to a list of numbers, so its tools can verify the archive. These numbers mean nothing.
  *
  * All voters of an exchange get the same weight. A large roll has several exchanges, and the ticket decides
  * which exchange a voter takes part in. A reserve exchange has ballots of the same voters as a regular
@@ -41,9 +41,7 @@ export interface Exchange {
   readonly isReserve: boolean
 }
 
-/**
- * Whether the first exchange is the reserve of the second, which means that it has the same weight and group.
- */
+/** Whether the first exchange is the reserve of the second, which requires the same weight and group. */
 export function isReserveOf(
   one: Exchange,
   { isReserve, weight, group }: Pick<Exchange, 'isReserve' | 'weight' | 'group'>,
@@ -95,7 +93,7 @@ const UUID_LENGTH = 22
 
 /**
  * Derives the uuid of an election's exchange from the election's uuid and the exchange's index. So anyone who
- * knows the election can find all its exchanges, and prove that there are no more.
+ * knows the election's uuid can find all its exchanges, and prove that none is missing.
  */
 export function exchangeUuid(election: string, number: number): string {
   return base58Digits(bigEndian(sha256(`psephos/exchange/1|${election}|${number}`)), UUID_LENGTH)
@@ -115,9 +113,9 @@ export function* exchangeUuidsWhile(election: string, isTaken: (uuid: string) =>
 /**
  * Finds the exchanges in a list of elections, and maps each exchange's uuid to its main election's uuid. The
  * list must be in the order in which the elections were drafted. An exchange is drafted before its main
- * election, by the same administrator. From protocol version 4 on, the ledger ensures that such a draft has
- * the exchange question for that election. The list does not show which exchanges count; only the election's
- * records do.
+ * election, by the same administrator. From protocol version 4 on, the ledger ensures that such an exchange
+ * really has the exchange question for that election. Only the main election's records show which exchanges
+ * produced its roll.
  */
 export function exchangesAmong(
   uuids: readonly string[],
@@ -144,10 +142,10 @@ const READS_AT_ONCE = 4
 
 /**
  * Like {@link exchangesAmong}, but also safe before protocol version 4. In those versions, an administrator
- * could hide an ordinary election from the lists by drafting a second election that makes the first look like
- * its exchange. So on such a network, this function fetches the questions of each frozen or open exchange. If
- * `questionsOf` returns undefined, the remaining uuids are trusted unchecked, so that an unresponsive network
- * causes only one timeout.
+ * could hide an ordinary election from the lists: a second draft could make that election look like an
+ * exchange. So on such a network, this function fetches the questions of each frozen or open exchange. If
+ * `questionsOf` returns undefined, the remaining exchanges are accepted unchecked, so that an unresponsive
+ * network causes only one timeout.
  */
 export async function checkedExchangesAmong(
   { elections, administrators, hasSafeguards }: ListOfElections,
@@ -170,14 +168,14 @@ export async function checkedExchangesAmong(
 }
 
 /**
- * Derives a ticket's group from its hash, so that no registrar can choose which credentials are shuffled
- * together.
+ * Derives a ticket's group from the ticket's hash, so that no registrar can choose which credentials are
+ * shuffled together.
  */
 export function groupOf(ticket: Uint8Array, groups: number): number {
   return Number(bigEndian(sha256(ticket)) % BigInt(groups))
 }
 
-/** The neutral element. It is no valid credential, because its secret is known to be 0. */
+/** The neutral element. It is not a valid credential, because its secret is known to be 0. */
 export const NEUTRAL: Uint8Array = encodePoint(IDENTITY)
 
 /**

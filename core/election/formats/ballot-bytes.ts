@@ -1,7 +1,7 @@
 /**
  * The compact form of ballots with answers of any type. A ballot with only homomorphic answers is encoded by
- * `ballot-ssz.ts`. Any other ballot is encoded as its JSON, which has a different first byte. JSON is small
- * enough here: such ballots are few, and a ranking takes 700 bytes.
+ * `ballot-ssz.ts`. Any other ballot is encoded as its JSON, which has a different first byte. The larger size
+ * of JSON is acceptable, because such ballots are few, and a ranking takes only 700 bytes.
  */
 import { fromUtf8, type Refusal, type Result, refuse, utf8 } from '../../base/index.ts'
 import { MAX_BALLOT_BYTES } from '../limits.ts'
@@ -10,8 +10,8 @@ import { anyBallotJson, parseAnyBallot } from './ballot-json.ts'
 import { decodeBallot, encodeBallot } from './ballot-ssz.ts'
 
 /**
- * The first byte of a JSON object, "{". The SSZ form never begins with this byte, because it begins with the
- * length of its fixed part.
+ * The first byte of a JSON object, "{". A ballot's SSZ form begins with the length of its fixed part (136),
+ * so never with this byte.
  */
 const BRACE = 0x7b
 

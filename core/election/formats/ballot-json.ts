@@ -38,7 +38,7 @@ export const ciphertextShape: Shape<EncodedCiphertext> = objectShape({
   alpha: encodedPointShape,
   beta: encodedPointShape,
 })
-/** A proof of two branches. */
+/** A proof that one of two statements is true: a challenge and a response for each statement. */
 const BRANCHES: Shape<readonly Proof[]> = arrayShape(proofShape, 2, 2)
 
 export const answerShape: Shape<EncryptedAnswer> = mappedShape(
@@ -66,7 +66,10 @@ interface BallotForm<A> {
 
 const SIGNATURE = ',"signature":'
 
-/** The signed hashes of ballots that were parsed from JSON, so that they need not be computed again. */
+/**
+ * For each ballot that was parsed from JSON, the hash that its signature covers. Cached to avoid hashing
+ * twice.
+ */
 const signedHashes = new WeakMap<object, string>()
 
 function ballotForm<A>(answer: Shape<A>): BallotForm<A> {
@@ -168,8 +171,8 @@ export function parseUnsignedAnyBallot(json: string): Result<UnsignedAnyBallot, 
 }
 
 /**
- * Computes the SHA-256 of a ballot's JSON without the signature, which commits to the ballot before it is
- * signed. The signature contains this value as `hash` (4.16).
+ * Computes the SHA-256 of a ballot's JSON without the signature. This hash identifies the ballot before it is
+ * signed. The signature contains it in the field `hash` (4.16).
  */
 export function anyBallotCommitment(ballot: UnsignedAnyBallot): Uint8Array {
   return sha256(unsignedAnyBallotJson(ballot))
@@ -198,7 +201,8 @@ export function ballotCommitment(ballot: UnsignedBallot): Uint8Array {
 }
 
 /**
- * Returns the prefix of the text that a ballot's signature hashes (4.16). The commitment follows the prefix.
+ * Returns the prefix of the text that a ballot's signature hashes (4.16). The signature's commitment A
+ * follows the prefix.
  */
 export function signatureText(ballot: UnsignedAnyBallot): string {
   return `sig|${signedHashes.get(ballot) ?? toBase64(anyBallotCommitment(ballot))}|`
@@ -225,7 +229,8 @@ const CREDENTIAL_WITHIN = 6 * MAX_UUID_LENGTH + 256
 
 /**
  * Extracts the hexadecimal digits of a ballot's credential without parsing the JSON. Searching for the quoted
- * field name is safe, because quotes inside earlier strings are escaped. The caller checks the digits.
+ * field name is safe, because any quotes inside the preceding strings are escaped. The caller checks the
+ * digits.
  */
 export function writtenCredential(json: Uint8Array): Uint8Array | undefined {
   const { length } = BEFORE_CREDENTIAL

@@ -36,8 +36,8 @@ const ORDER_TOP = Number(ORDER >> 248n)
 const FIXED_BYTES = 136
 const FIXED_ANSWER_BYTES = 12
 /**
- * Position of the field that holds the offset of the answers. It follows the uuid's offset, the election's
- * hash and the credential.
+ * Position of the field that holds the offset of the answers. This field follows the uuid's offset, the
+ * election's hash and the credential.
  */
 const ANSWERS_OFFSET_AT = 68
 export const CREDENTIAL_AT: number = 4 + POINT_BYTES
@@ -92,8 +92,7 @@ function writeProofs(view: DataView, from: number, proofs: readonly Proof[]): vo
 /**
  * Decodes a ballot from its compact form. Its points and proofs are not verified. Never throws. The bytes
  * must not change afterwards, because proofs are converted to numbers only when they are first read. The SSZ
- * library is not used, because its decoder took longer than all other work on a ballot apart from verifying
- * the proofs.
+ * library is not used, because its decoder was too slow: only verifying the proofs took more time per ballot.
  */
 export function decodeBallot(bytes: Uint8Array): Result<Ballot, Refusal<'ballot-malformed'>> {
   if (bytes.length > MAX_BALLOT_BYTES)
@@ -118,8 +117,8 @@ export function decodeBallot(bytes: Uint8Array): Result<Ballot, Refusal<'ballot-
 }
 
 /**
- * Returns the bytes of an encoded ballot's uuid, without decoding the ballot; undefined if these bytes are no
- * ballot.
+ * Returns the bytes of an encoded ballot's uuid, without decoding the ballot; undefined if the uuid's end
+ * offset is impossible.
  */
 export function uuidBytesOf(bytes: Uint8Array): Uint8Array | undefined {
   // Reading the offset's lowest byte is enough, because the offset is below 256 even with the longest uuid.
@@ -192,7 +191,7 @@ function readAnswer({ bytes, view }: Source, from: number, to: number): Encrypte
 }
 
 /**
- * Counts the parts of `size` bytes between two offsets. Undefined unless the count is a whole number from 0
+ * Counts the parts of `size` bytes between two offsets. Undefined unless the result is a whole number from 0
  * to `limit`.
  */
 function countOf(from: number, to: number, size: number, limit: number): number | undefined {

@@ -28,7 +28,7 @@ const CODEC = codecOf(
 
 export const encodePartialDecryption: Encode<PartialDecryption> = CODEC.encode
 
-/** Decodes a partial decryption, whose scalars must be reduced. Does not check points and proofs. */
+/** Decodes a partial decryption, whose scalars must be reduced. Checks neither its points nor its proofs. */
 export function decodePartialDecryption(
   bytes: Uint8Array,
 ): Result<PartialDecryption, Refusal<'decryption-malformed'>> {

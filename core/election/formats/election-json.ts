@@ -6,8 +6,8 @@ import type { ElectionParameters } from '../types.ts'
 import { anyQuestionsShape, readAnyQuestions } from './questions-json.ts'
 
 /**
- * Parses an election from its canonical JSON. A question's `extra` may be any JSON, and is the only part that
- * need not be canonical.
+ * Parses an election from its canonical JSON. Only a question's `extra` need not be canonical; it may be any
+ * JSON.
  */
 export function parseAnyElection(
   json: string,

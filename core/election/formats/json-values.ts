@@ -65,7 +65,7 @@ export function base64Shape(maxBytes: number): Shape<Uint8Array> {
   return mappedShape(text, 'base64 without padding', (json) => fromBase64(json), toBase64)
 }
 
-/** The 32 bytes of a point in hexadecimal. They are NOT checked to be a point. */
+/** The 32 bytes of a point in hexadecimal. The parser does NOT check that the bytes encode a point. */
 export const encodedPointShape: Shape<Uint8Array> = hexShape(POINT_BYTES)
 
 /** A point. Its encoding must be canonical, and it must be on the curve and in the subgroup. */
@@ -79,18 +79,18 @@ export const pointShape: Shape<Point> = shapeOf({
   write: (point) => encodedPointShape.write(encodePoint(point)),
 })
 
-/** A proof: (challenge, response), 4.3. */
+/** A proof's challenge and response (specification 4.3). */
 export const proofShape: Shape<Proof> = objectShape({ challenge: scalarShape, response: scalarShape })
 
 /**
  * The smallest number that the official tool prints as a string (releases 2.5 to 3.3, found by running it).
- * Larger numbers than 2^30 - 1 do not fit into an integer on the tool's 32-bit platforms.
+ * Numbers from 2^30 on do not fit into the tool's integers on 32-bit platforms.
  */
 const FIRST_AS_STRING = 2n ** 30n
 
 /**
- * Builds the shape of a "small integer" of the specification (4.2, 4.18, 4.21): a JSON number below 2^30, a
- * decimal string from there on.
+ * Builds the shape of a "small integer" of the specification (4.2, 4.18, 4.21): a JSON number if it is below
+ * 2^30, otherwise a decimal string.
  */
 export function naturalShape(max: bigint): Shape<bigint> {
   return leafShape(

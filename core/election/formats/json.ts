@@ -5,18 +5,19 @@
  * A {@link Shape} writes one kind of value and accepts only the text that it would write. So each value has
  * only one JSON, and its hash is well defined. Spaces, reordered, unknown or repeated fields, other escapes,
  * `1.0`, `-0`, upper-case hexadecimal and scalars not reduced modulo q are refused (T05). A text is read in a
- * single pass, because ballots come by the million.
+ * single pass, because an audit may parse millions of ballots.
  *
- * Strings (found by running the official tool): `\b \t \n \f \r \" \\` by name, the other controls below
- * U+0020 and U+007F as `\u00xx` in lower case, everything else unescaped (also `/`, U+2028 and characters
- * beyond the basic plane). A lone surrogate has no UTF-8 and is refused.
+ * The escapes in strings were found by running the official tool. `\b \t \n \f \r \" \\` have their short
+ * escapes. The other control characters (below U+0020, and U+007F) are written as `\u00xx` in lower case. All
+ * other characters are unescaped, including `/`, U+2028 and characters beyond the basic plane. A lone
+ * surrogate has no UTF-8 form and is refused.
  */
 import { ok, type Refusal, type Result, refuse } from '../../base/index.ts'
 
 export interface Cursor {
   readonly text: string
   at: number
-  /** The first fault: its place, and the text that was expected there. */
+  /** The first fault: the path of the faulty value, and a description of what was expected there. */
   fault?: { path: string; readonly expected: string }
 }
 
@@ -105,8 +106,8 @@ export function decodeJson<T, C extends string = 'json-malformed'>(
 }
 
 /**
- * Parses any JSON text within the limit, canonical or not; undefined if it is not JSON. Success does not mean
- * that the text is canonical.
+ * Parses any JSON text of at most `maxLength` UTF-16 units, even if it is not canonical. Returns undefined if
+ * the text is too long or is not JSON.
  */
 export function parseJson(text: string, maxLength: number): unknown {
   if (text.length > maxLength) return undefined
@@ -142,7 +143,7 @@ export function scanPart<T>(shape: Shape<T>, cursor: Cursor, name: string | numb
   return value
 }
 
-/** Moves the cursor past `expected` if that text comes next. Returns whether it did. */
+/** Moves the cursor past `expected` if that text comes next. Returns whether the cursor moved. */
 export function skip(cursor: Cursor, expected: string): boolean {
   if (!cursor.text.startsWith(expected, cursor.at)) return false
   cursor.at += expected.length

@@ -2,9 +2,9 @@
  * The JSON of questions of any type (specification 4.9). `Lists` and `NonHomomorphic` questions begin with a
  * `type` field.
  *
- * Drafts have stricter limits than archives, because voters must be able to answer their questions. In a
- * question about lists, voters choose a list and at least one of its candidates, so each list needs a
- * candidate.
+ * The questions of a draft must meet stricter rules than the questions in an archive, because voters must be
+ * able to answer a draft's questions. In a question about lists, voters choose a list and at least one of its
+ * candidates, so each list needs a candidate.
  */
 import { type Refusal, type Result, refuse } from '../../base/index.ts'
 import { MAX_CHOICES, MAX_EXTRA_LENGTH, MAX_NUMBERS, MAX_QUESTIONS, MAX_TEXT_LENGTH } from '../limits.ts'
@@ -72,7 +72,10 @@ function questionShapes(): Shape<AnyQuestion> {
 
 let shape: Shape<readonly AnyQuestion[]> | undefined
 
-/** Creates the shape on first use, because many programs never read a question. */
+/**
+ * Returns the shape of a list of questions. It is created on first use, because many programs read no
+ * question.
+ */
 export function anyQuestionsShape(): Shape<readonly AnyQuestion[]> {
   shape ??= arrayShape(questionShapes(), MAX_QUESTIONS)
   return shape
@@ -100,9 +103,7 @@ export function parseAnyQuestions(
   }
 }
 
-/**
- * Checks the questions of a draft: voters must be able to answer them, and they must be within the limits.
- */
+/** Checks that voters can answer the questions of a draft, and that the questions are within the limits. */
 export function checkAnyQuestions(
   questions: readonly AnyQuestion[],
 ): Result<readonly AnyQuestion[], Refusal<'questions-invalid'>> {
@@ -127,7 +128,7 @@ function draftProblem(question: AnyQuestion): string | undefined {
     : undefined
 }
 
-/** Checks the questions of an archive: they must have answers and be within the limits. */
+/** Checks that each question of an archive has answers, and that the questions are within the limits. */
 export function readAnyQuestions(
   questions: readonly AnyQuestion[],
 ): Result<readonly AnyQuestion[], Refusal<'questions-invalid'>> {

@@ -1,7 +1,7 @@
 /**
  * Tables with a row for each question, such as tallies, decryptions and results. In JSON, the row of a
- * question about lists has a nested array for each list. In the program, every row is flat, with the choices
- * of all lists one after the other. So the same code adds up and decrypts answers of all types.
+ * question about lists has a nested array for each list. In the program, every row is flat, with all lists
+ * and their candidates one after the other. So the same code adds up and decrypts answers of all types.
  */
 
 import { MAX_CHOICES, MAX_ROLL_ENTRIES } from '../limits.ts'

@@ -58,7 +58,7 @@ export function anyDecryptionJson(questions: Questions, decryption: PartialDecry
   return decryptionShape(questions).write(decryption)
 }
 
-/** Parses a partial decryption from canonical JSON. Does not check points and proofs. */
+/** Parses a partial decryption from canonical JSON. Checks neither its points nor its proofs. */
 export function parseAnyDecryption(
   questions: Questions,
   json: string,

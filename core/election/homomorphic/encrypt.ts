@@ -1,4 +1,7 @@
-/** Encrypts the answer to a homomorphic question, and proves that it is allowed (specification 4.11.1). */
+/**
+ * Encrypts the answer to a homomorphic question, and proves that the answer is allowed (specification
+ * 4.11.1).
+ */
 import { fromHex } from '../../base/index.ts'
 import {
   multiplySecrets,
@@ -14,7 +17,7 @@ import { choiceCount } from '../questions.ts'
 import type { EncryptedAnswer, Question } from '../types.ts'
 import { answerOf, answerStatements, firstCounted, statementTexts } from './proofs.ts'
 
-/** Says why an answer is not allowed; undefined if it is. */
+/** Says why an answer is not allowed; undefined if the answer is allowed. */
 export function choicesProblem(question: Question, answer: readonly number[]): string | undefined {
   const choices = choiceCount(question)
   if (answer.length !== choices)
@@ -27,7 +30,10 @@ export function choicesProblem(question: Question, answer: readonly number[]): s
     : `${chosen} chosen, allowed are ${question.min} to ${question.max}`
 }
 
-/** Encrypts an answer. Also returns the eighths of its points in the order of an accelerator. */
+/**
+ * Encrypts an answer. Also returns the eighths of its points, in the order that an accelerator has them
+ * (`accelerator.ts`).
+ */
 export function encryptChoices(
   key: Point,
   question: Question,

@@ -16,7 +16,7 @@ export interface Branch {
   readonly value: number
 }
 
-/** The statement of one proof: one of its branches is true. The proof does not reveal which. */
+/** The statement of one proof: one of its branches is true. The proof does not reveal which branch. */
 export interface AnswerStatement {
   readonly proof: 'individual' | 'overall' | 'blank'
   readonly choice?: number
@@ -64,7 +64,10 @@ export function answerOf(
   return { choices, individualProofs, overallProof: overallProof!, ...(blankProof && { blankProof }) }
 }
 
-/** Returns `S0` = phi|credential. Every proof of a ballot is bound to this text. */
+/**
+ * Returns the specification's `S0`: the election's fingerprint, "|" and the credential. Every proof of a
+ * ballot is bound to this text.
+ */
 export function ballotText(fingerprint: string, credential: string): string {
   return `${fingerprint}|${credential}`
 }
@@ -82,12 +85,15 @@ export function intervalText(s: string, ciphertext: string): string {
   return `prove|${s}|${ciphertext}|`
 }
 
-/** Returns the prefix of the hashed text for the proof of "not blank, or nothing chosen". */
+/** Returns the prefix of the hashed text for the proof that a vote is not blank or has no answer chosen. */
 export function blankText(s: string): string {
   return `bproof0|${s}|`
 }
 
-/** Returns the prefix of the hashed text for the proof of "blank, or an allowed number chosen". */
+/**
+ * Returns the prefix of the hashed text for the proof that a vote is blank or has an allowed number of
+ * answers chosen.
+ */
 export function blankOverallText(s: string): string {
   return `bproof1|${s}|`
 }
@@ -120,8 +126,8 @@ export const BLANK_BRANCHES: readonly Branch[] = [
 ]
 
 /**
- * Returns the index of the first choice that counts towards min and max. A blank choice comes first and does
- * not count.
+ * Returns the index of the first ciphertext that counts towards min and max. If blank votes are allowed,
+ * ciphertext 0 stands for "blank" and does not count.
  */
 export function firstCounted(question: Question): number {
   return question.blank ? 1 : 0

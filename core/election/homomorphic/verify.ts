@@ -35,7 +35,10 @@ export function choicesFaults(
   return answers.map((stated, i) => answerFaults(stated, commitments[i]!))
 }
 
-/** Builds an answer's ciphertexts, their sum, and the equations of its proofs in order. */
+/**
+ * Builds the input for `ciphertextCommitments`: an answer's ciphertexts, their sum, and the equations of its
+ * proofs in order.
+ */
 export function ciphertextGroup(question: Question, answer: EncryptedAnswer): CiphertextGroup {
   const { choices } = answer
   const proofs = proofsOfAnswer(answer)

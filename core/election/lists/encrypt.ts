@@ -1,4 +1,7 @@
-/** Encrypts the answer to a question about lists, and proves that it is allowed (specification 4.11.2). */
+/**
+ * Encrypts the answer to a question about lists, and proves that the answer is allowed (specification
+ * 4.11.2).
+ */
 import { fromHex } from '../../base/index.ts'
 import {
   eighthOf,
@@ -21,7 +24,7 @@ import type { ListsAnswer, ListsQuestion, NonzeroProof } from '../question-types
 import type { EncodedCiphertext } from '../types.ts'
 import { listsLayout, listsTexts, nonzeroText } from './proofs.ts'
 
-/** Says why an answer is not allowed; undefined if it is. */
+/** Says why an answer is not allowed; undefined if the answer is allowed. */
 export function listsProblem({ answers }: ListsQuestion, answer: readonly number[]): string | undefined {
   const choices = answers.flat().length
   if (answer.length !== choices) return `${answer.length} numbers for ${choices} lists and candidates`
@@ -37,8 +40,8 @@ export function listsProblem({ answers }: ListsQuestion, answer: readonly number
 const NEUTRAL: Secret = { randomness: 0n, plaintext: 0 }
 
 /**
- * Encrypts 0 or 1 for each list and candidate. Computes all points in one call, including those of the
- * proofs.
+ * Encrypts 0 or 1 for each list and candidate. One call of `multiplySecrets` computes the points of all
+ * ciphertexts and proofs.
  */
 export function encryptLists(
   key: Point,
@@ -105,9 +108,9 @@ function chosenListsText(points: readonly Point[], lists: readonly (readonly num
 }
 
 /**
- * Prepares the proof that a ciphertext (alpha, beta) does not hold 0, without revealing what it holds. The
- * prover knows its randomness r and plaintext m, so it computes the commitments from g and y alone: beta^s
- * y^(-sr) = g^(ms), and alpha^w1 g^w2 and beta^w1 y^w2 in the same way.
+ * Prepares the proof that a ciphertext (alpha, beta) does not encrypt 0, without revealing its plaintext. The
+ * prover knows the ciphertext's randomness r and plaintext m. So it computes all three commitments from g and
+ * y alone: beta^s y^(-sr), which equals g^(ms); alpha^w1 g^w2; and beta^w1 y^w2.
  */
 function draftNonzero(
   key: Point,

@@ -1,11 +1,11 @@
 /**
- * The proofs of an answer about lists (specification 4.11.2): which ciphertexts and sums they are about, and
- * which texts are hashed with them, for the prover and the verifier. The ciphertexts of the chosen list and
- * of its chosen candidates encrypt 1.
+ * The statements that the proofs of an answer about lists prove (specification 4.11.2), and the texts that
+ * these proofs hash. The prover and the verifier share this code. The ciphertexts of the chosen list and of
+ * its chosen candidates encrypt 1.
  *
- * An answer's `CiphertextGroup` has the ciphertexts of all lists, then those of all candidates, and last a
- * neutral ciphertext. So every sum covers a contiguous range, and the sum of a list without candidates is
- * neutral.
+ * An answer's `CiphertextGroup` has the ciphertexts of all lists, then the ciphertexts of all candidates, and
+ * last a neutral ciphertext. So every sum covers a contiguous range, and the sum of a list without candidates
+ * is neutral.
  */
 import type { CiphertextGroup, EncodedPair, Equation } from '../../crypto/index.ts'
 import { encodePoint, IDENTITY } from '../../crypto/index.ts'
@@ -15,21 +15,21 @@ import type { Proof } from '../types.ts'
 
 /**
  * The statement of one proof: one of its branches is true. `of` is the index of a ciphertext or a sum in the
- * group.
+ * answer's `CiphertextGroup`.
  */
 export interface ListsStatement {
   readonly proof: 'individual' | 'overall' | 'list'
   /**
-   * `list` is the index of the list. `candidate` is 0 for the list itself, and counts its candidates from 1.
+   * `list` is the index of the list. `candidate` is 0 for the list itself, and 1, 2, ... for its candidates.
    */
   readonly list?: number
   readonly candidate?: number
   readonly branches: readonly { readonly of: number; readonly value: number }[]
 }
 
-/** The layout of an answer's ciphertexts, sums and statements in a group. */
+/** The layout of an answer's ciphertexts, sums and statements in its `CiphertextGroup`. */
 export interface ListsLayout {
-  /** The index of each ciphertext in the group, list by list. */
+  /** The index of each ciphertext in the `CiphertextGroup`, list by list. */
   readonly places: readonly (readonly number[])[]
   readonly sums: readonly (readonly [from: number, to: number])[]
   /**

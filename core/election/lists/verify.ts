@@ -65,8 +65,9 @@ export function listsFaults(
 }
 
 /**
- * Verifies that a ciphertext does not hold 0: A1 = alpha^t1 g^t2 and A2 = beta^t1 y^t2 A0^challenge, where A0
- * is not neutral.
+ * Verifies the proof that a ciphertext does not encrypt 0. Recomputes the commitments A1 = alpha^t1 g^t2 and
+ * A2 = beta^t1 y^t2 A0^challenge, where t1 and t2 are the responses. The given commitment A0 must not be
+ * neutral.
  */
 function isNonzero(
   key: Point,

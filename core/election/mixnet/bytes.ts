@@ -1,7 +1,7 @@
 /**
  * The compact forms of shuffles, and of decryptions with any number of ciphertexts: points of 32 bytes and
- * proofs one after the other, without lengths. So the reader has to know how many ciphertexts there are. Each
- * value has only one form, because scalars must be reduced.
+ * proofs one after the other, without lengths. So the decoder must be told how many ciphertexts there are.
+ * Each value has only one form, because scalars must be reduced.
  *
  *     shuffle     for each row: t1 t2 t3 t41 t42 s1 s2 s3 s4,
  *                 then for each ciphertext: alpha beta c c^ t^ s^ s'
@@ -49,7 +49,9 @@ export function encodeShuffle({ ciphertexts, proofs }: Shuffle): Uint8Array {
   return concatAll(words)
 }
 
-/** Decodes a shuffle of `rows` rows with `count` ciphertexts each. Does not check points and proofs. */
+/**
+ * Decodes a shuffle of `rows` rows with `count` ciphertexts each. Checks neither its points nor its proofs.
+ */
 export function decodeShuffle(
   bytes: Uint8Array,
   rows: number,
@@ -96,7 +98,7 @@ export function encodeLongDecryption({ factors, proofs }: PartialDecryption): Ui
   )
 }
 
-/** Decodes a decryption whose rows have these lengths. Does not check points and proofs. */
+/** Decodes a decryption whose rows have these lengths. Checks neither its points nor its proofs. */
 export function decodeLongDecryption(
   bytes: Uint8Array,
   lengths: readonly number[],

@@ -1,13 +1,13 @@
 /**
- * The hashes in the proof of a shuffle, for the prover and the verifier. Every element of a list is followed
- * by a comma, also the last one.
+ * The hashes in the proof of a shuffle, for the prover and the verifier. In the hashed texts, a comma follows
+ * every element of a list, including the last element.
  */
 import { toHex } from '../../base/index.ts'
 import { hashToScalar, type Point, pointToHex, sha256Hex } from '../../crypto/index.ts'
 import type { EncodedCiphertext } from '../types.ts'
 import type { ShuffleProof } from './shuffle.ts'
 
-/** The fields of an election that a shuffle proof hashes. */
+/** The fields of an election that a shuffle proof includes in its hashes. */
 export interface ShuffledElection {
   readonly fingerprint: string
   readonly publicKey: Point

@@ -1,7 +1,7 @@
 /**
- * Shuffles the ciphertexts of a question and proves it (`shuffle.ts`). The order and all randomness are
- * secret. Limit: the memory accesses depend on the order, and other programs on the same machine may observe
- * them.
+ * Shuffles the ciphertexts of a question and proves that the shuffle is correct (`shuffle.ts`). The order and
+ * all randomness are secret. A known weakness: the memory accesses depend on the order, and other programs on
+ * the same machine may observe these accesses.
  *
  * The chain c^_i = g^(r^_i) c^_(i-1)^(u'_i) is computed as g^R_i h^U_i with R_i = r^_i + u'_i R_(i-1) and U_i
  * = u'_i U_(i-1). So only g and h are multiplied, and no point of the chain needs the previous point.
@@ -25,7 +25,7 @@ import { challengeOf, challengesOf, permutationText, type ShuffledElection } fro
 import { generators } from './generators.ts'
 import type { Shuffle, ShuffleProof } from './shuffle.ts'
 
-/** Shuffles the valid ciphertexts of each question. */
+/** Shuffles the ciphertexts of each question. The ciphertexts must be valid. */
 export function createShuffle(
   election: ShuffledElection,
   rows: readonly (readonly EncodedCiphertext[])[],
@@ -73,7 +73,7 @@ function shuffleRow(
   return { ciphertexts, proof: prove(election, secrets, { after, hs, c, permutation }, random) }
 }
 
-/** The inputs of the proof. All except u and h are secret. */
+/** The inputs of the proof. All fields except `u` and `h` are secret. */
 interface Secrets {
   readonly order: readonly number[]
   /** r', the randomness of the re-encryption. */

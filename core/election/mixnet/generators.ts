@@ -1,7 +1,7 @@
 /**
- * The points h, h_1, h_2, ... to which shuffle proofs commit (specification 4.19). They are derived from
- * hashes, so no discrete logarithm between any two of them, or to g, is known. The points are the same for
- * all elections.
+ * The points h, h_1, h_2, ... from which shuffle proofs build their commitments (specification 4.19). The
+ * points are derived from hashes, so the discrete logarithm of any of them to g or to another of them is
+ * unknown. They are the same for all elections.
  */
 import { assert, bigEndian, concatAll, toBigEndian } from '../../base/index.ts'
 import {
@@ -47,8 +47,8 @@ export function generators(count: number): Generators {
 }
 
 /**
- * Derives the generators from..to-1, where h has number 0. For each generator, starts at a hash, counts up to
- * the first number that encodes a curve point, and multiplies that point by 8.
+ * Derives the generators from..to-1, where h has number 0. For each generator, it takes a hash as a number,
+ * and adds 1 until the number encodes a curve point. The generator is 8 times that point.
  */
 function createFrom(from: number, to: number): readonly Point[] {
   const numbers = Array.from({ length: to - from }, (_, i) => bigEndian(sha256(`ggen|${from + i - 1}`)) >> 2n)

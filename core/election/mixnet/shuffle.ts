@@ -1,9 +1,9 @@
 /**
  * Shuffles (specification 4.19): a trustee re-encrypts the ciphertexts of a question and puts them into a
  * secret order. The proof is that of Terelius and Wikstrom ("Proofs of Restricted Shuffles", 2010) in the
- * form of CHVote 1.3.2 (Haenni, Koenig, Locher, Dubuis), whose variable names this folder uses: e and e' are
- * the ciphertexts before and after the shuffle, c and c^ commit to the order, t are the commitments of the
- * proof, and s its responses.
+ * form of CHVote 1.3.2 (Haenni, Koenig, Locher, Dubuis), and this folder uses CHVote's variable names. e and
+ * e' are the ciphertexts before and after the shuffle, c and c^ commit to the order, t are the commitments of
+ * the proof, and s are its responses.
  */
 import type { Refusal, Result } from '../../base/index.ts'
 import { ciphertextShape } from '../formats/ballot-json.ts'
@@ -78,7 +78,7 @@ export function shuffleJson(shuffle: Shuffle): string {
   return shuffleShape().write(shuffle)
 }
 
-/** Parses a shuffle from canonical JSON. Does not check points and proofs. */
+/** Parses a shuffle from canonical JSON. Checks neither its points nor its proofs. */
 export function parseShuffle(json: string): Result<Shuffle, Refusal<'shuffle-malformed'>> {
   return decodeJson(shuffleShape(), json, MAX_ARCHIVE_FILE_BYTES, 'shuffle-malformed')
 }

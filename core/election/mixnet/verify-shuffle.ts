@@ -1,9 +1,9 @@
 /**
  * Verifies the proof of a shuffle (`shuffle.ts`), which consists of N + 5 equations between points. The proof
- * includes all its commitments, so the equations can be checked together: each is multiplied by a random
- * weight, and their sum must be the neutral element (Bellare, Garay, Rabin 1998). The weights come from a
- * hash of the whole shuffle, so every verifier gets the same result. The weights have as many bits as the
- * group's order, so an attacker cannot search for a shuffle whose faults cancel out.
+ * includes all its commitments, so the equations can be checked together: each equation is multiplied by a
+ * random weight, and their sum must be the neutral element (Bellare, Garay, Rabin 1998). The weights come
+ * from a hash of the whole shuffle, so every verifier gets the same result. The weights have as many bits as
+ * the group's order, so an attacker cannot search for a shuffle whose faults cancel out.
  */
 import { concatAll } from '../../base/index.ts'
 import {
@@ -21,8 +21,8 @@ import { generators } from './generators.ts'
 import type { ShuffleProof } from './shuffle.ts'
 
 /**
- * Verifies the shuffle of one question's ciphertexts, and describes its fault; undefined if it is valid. The
- * points in `before` must be valid.
+ * Verifies the shuffle of one question's ciphertexts, and describes its fault; undefined if the shuffle is
+ * valid. The points in `before` must be valid.
  */
 export function shuffleProblem(
   election: ShuffledElection,
@@ -54,7 +54,7 @@ export function shuffleProblem(
   return sum?.is0() === true ? undefined : 'its proof does not verify'
 }
 
-/** Computes the factor of each point in the sum of all equations. */
+/** Computes the scalar by which each point is multiplied in the weighted sum of all equations. */
 function factorsOf(
   election: ShuffledElection,
   before: readonly EncodedCiphertext[],
@@ -93,8 +93,8 @@ function factorsOf(
     ofH,
     // t1 = (c_1 ... c_N / h_1 ... h_N)^-C g^s1, and t3 = (c_1^u_1 ... c_N^u_N)^-C g^s3 h_1^s'_1 ... h_N^s'_N.
     ...sPrimes.map((response) => -w1 * challenge - w3 * response),
-    // t42 and t41 have the same form as t3: t42 over the ciphertexts' alphas and g, t41 over their betas and
-    // the key.
+    // The equations for t42 and t41 have the same form as the equation for t3. t42 uses the ciphertexts'
+    // alphas and g, and t41 uses their betas and the key.
     ...u.map((factor) => w42 * modOrder(challenge * factor)),
     ...u.map((factor) => w41 * modOrder(challenge * factor)),
     ...sPrimes.map((response) => -w42 * response),

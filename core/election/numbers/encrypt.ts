@@ -12,8 +12,8 @@ import { proveKnowledge } from '../schnorr.ts'
 import { numbersText } from './verify.ts'
 
 /**
- * Says why these ranks or grades cannot be encrypted; undefined if they can. The counting method may still
- * treat them as invalid.
+ * Says why these ranks or grades cannot be encrypted; undefined if they can be. Even then, the counting
+ * method may treat the ballot as invalid.
  */
 export function numbersProblem({ answers }: NumbersQuestion, answer: readonly number[]): string | undefined {
   if (answer.length !== answers.length) return `${answer.length} numbers for ${answers.length} answers`

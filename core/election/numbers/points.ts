@@ -2,10 +2,11 @@
  * Numbers as points (specification 4.11.3): one ciphertext holds a number from 0 to 255 for each answer of a
  * question.
  *
- * The numbers are digits in base 256, the first one highest. The lowest 14 bits are padding (the *filling*):
- * the smallest value that makes the 32 bytes encode a point of the subgroup. A voter can encrypt any other
- * point, too. Then the official tool still reads numbers from the same bits (found by running it), and so
- * does this code. The counting method says what the numbers mean.
+ * The numbers are the digits of a large number in base 256, with the first answer's number as the highest
+ * digit. The lowest 14 bits are padding (the *filling*): the smallest value that makes the 32 bytes encode a
+ * point of the subgroup. A voter can encrypt any other point, too. The official tool then still reads the
+ * numbers from the same bits (found by running it). This code does the same. The counting method says what
+ * the numbers mean.
  */
 import { assert, bigEndian, concatAll, toBigEndian } from '../../base/index.ts'
 import {

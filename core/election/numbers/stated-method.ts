@@ -7,14 +7,14 @@
  *     {"type":"PreferentialVoting","blank":true,"seats":2,"method":"STV"}
  *     {"type":"ScoreVoting","blank":true,"method":"MajorityJudgment","grades":["Good","Poor"]}
  *
- * No document names the field of the grades, so the first array of texts is taken. The official server does
- * not know the other methods; these methods use the same form with our own names. Majority judgment by
- * Balinski and Laraki's rule also has its own name, because it can elect a different candidate than Belenios'
- * rule.
+ * Belenios' documents do not name the field that holds the grades, so the parser takes the first array of
+ * strings. The official server does not know the other methods, so psephos writes them in the same form under
+ * names of its own. Majority judgment by Balinski and Laraki's rule also has its own name, because it can
+ * elect a different candidate than Belenios' rule.
  *
- * Our own fields, written only if they differ from the default: `seats` also for other methods, `points` (the
- * maximum for an answer), `ties` and `tieOrder` (all answers, numbered from 0, in the order in which they win
- * ties).
+ * Psephos adds these fields where they are needed: `seats` for methods other than STV, `points` (the maximum
+ * for an answer), `ties` (whether earlier rounds break ties) and `tieOrder` (all answers, numbered from 0, in
+ * the order in which they win ties).
  */
 import type { CountSettings, Method } from '../counting/index.ts'
 import { parseJson } from '../formats/json.ts'

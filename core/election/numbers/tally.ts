@@ -1,7 +1,7 @@
 /**
  * The rows of a tally for questions of type NonHomomorphic (specification 4.18): the encrypted numbers of
- * each ballot, which are shuffled later. The official tool requires a weight of 1 for each ballot. It also
- * requires the rows to be sorted like a roll, by alpha and then by beta (found by running it; the
+ * each ballot, which are shuffled later. The official tool requires a weight of 1 for each ballot. The tool
+ * also requires each row to be sorted like a roll, by alpha and then by beta (found by running it; the
  * specification says "in the order of the ballots").
  */
 import { concatAll } from '../../base/index.ts'
@@ -29,7 +29,8 @@ export function numbersRows(
 }
 
 /**
- * Sorts ciphertexts as a tally requires. Beta breaks ties, which occur if two voters use the same randomness.
+ * Sorts ciphertexts by alpha, as a tally requires. Two alphas are equal if two voters use the same
+ * randomness; beta then decides.
  */
 export function sortedRow(row: readonly EncodedCiphertext[]): readonly EncodedCiphertext[] {
   return [...row].sort((a, b) => compareCredentials(a.alpha, b.alpha) || compareCredentials(a.beta, b.beta))

@@ -2,8 +2,8 @@
  * Verifies answers with rankings or grades (specification 4.11.3). The proof shows that the voter knows the
  * randomness r of alpha = g^r. So no voter can copy another voter's answer.
  *
- * The specification says that the proof hashes `S`, which includes the ciphertexts. The official tool hashes
- * `S0`, which does not (found by running it), and so does this code.
+ * The specification says that the proof hashes the text `S`, which includes the ciphertexts. The official
+ * tool hashes `S0` instead, which lacks them (found by running it). This code follows the tool.
  */
 import { concatAll, toHex } from '../../base/index.ts'
 import { type Arithmetic, GOOD_POINT, hashToScalar, type Point, pointToHex } from '../../crypto/index.ts'

@@ -1,7 +1,7 @@
 /**
- * Makes and reads the key of an enrolment server. A registrar makes the key on their own machine, and signs
- * it for one election and until a date. So the registrar's key is never on a server, and a thief of the
- * server's key can only write receipts.
+ * Makes and reads the key of an enrolment server. A registrar makes this key on their own machine, and signs
+ * it for one election and with an expiry date. So the registrar's own key is never on a server, and a thief
+ * of the server's key can only write receipts.
  */
 import * as z from 'zod'
 import { deskKeyBytes, isSigned } from '../../client/index.ts'

@@ -2,13 +2,11 @@
 
 /** Maximum size of the settings file: a few dozen lines, and the texts of e-mails. */
 export const SETTINGS_BYTES_MAX: number = 64 * 1024
-/**
- * Maximum size of an entry: 64 tickets, each with a ballot of two kilobytes, and a token with many claims.
- */
+/** Maximum size of an entry: enough for 64 tickets with a ballot of 2 kB each, and a long token. */
 export const ENTRY_BYTES_MAX: number = 256 * 1024
 /**
- * Maximum total bytes of the large requests that are being read. One IP address may use the whole amount
- * while no other address needs memory.
+ * Maximum total bytes of the large requests that are being read. One IP address may use the whole amount as
+ * long as no other address needs any of it.
  */
 export const UNFINISHED_BYTES_MAX: number = 128 << 20
 /**
@@ -18,13 +16,13 @@ export const UNFINISHED_BYTES_MAX: number = 128 << 20
 export const SMALL_REQUEST_BYTES: number = 16 * 1024
 /** Maximum length of a token. Some universities put long lists of groups into their tokens. */
 export const TOKEN_LENGTH_MAX = 16_384
-/** Maximum length of the address to which a log-in returns. */
+/** Maximum length of the address to which the browser is sent after a log-in. */
 export const RETURN_LENGTH_MAX = 500
-/** How long a log-in may take at the provider. People need time to find their telephones and passwords. */
+/** How long a log-in may take at the identity provider. People need time to find phones and passwords. */
 export const LOG_IN_MS: number = 30 * 60_000
 /**
- * How long a token can be fetched by its reference. A slow device loads the page meanwhile, and some people
- * copy the address by hand.
+ * How long a token can be fetched by its reference (`references.ts`). In this time a slow device must load
+ * the page, or a person must copy the address by hand.
  */
 export const REFERENCE_MS: number = 5 * 60_000
 /** Maximum number of tokens that wait to be fetched: 80 MB at most. Devices fetch them within seconds. */
@@ -34,10 +32,7 @@ export const REFERENCES_MAX = 5_000
  * slow networks. A token from an older session is refused.
  */
 export const FRESH_S: number = 10 * 60
-/**
- * How long after the log-in an entry is accepted. A device tries again if an enrolment server was
- * unreachable.
- */
+/** How long after the log-in an entry is accepted. This lets a device retry an unreachable server. */
 export const ENTRY_AGE_S: number = 24 * 3600
 /** Maximum difference between two clocks. */
 export const CLOCK_SKEW_S = 120
@@ -55,7 +50,7 @@ export const PERSON_BURST = 10
 export const PERSON_PER_HOUR = 10
 /** Maximum number of people whose recent entries are remembered for the rate limit. */
 export const PERSONS_REMEMBERED = 100_000
-/** How long to wait for the provider's answer. A person is waiting, too. */
+/** How long to wait for the identity provider's answer. It is short because a voter waits meanwhile. */
 export const PROVIDER_TIMEOUT_MS = 10_000
 /** How long to wait before the next request after the provider has failed to answer. */
 export const PROVIDER_PAUSE_MS = 3_000
@@ -76,13 +71,13 @@ export const MAIL_PAUSE_MS: number = 60_000
 /** Maximum pause between two e-mails, even if the configured pace is slower. */
 export const MAIL_IDLE_MS = 10_000
 /**
- * How long to wait before resending an e-mail that the mail server deferred. Many mail servers defer a
- * stranger's first e-mail for some minutes.
+ * How long to wait before resending an e-mail that the mail server deferred. Many mail servers defer the
+ * first e-mail from an unknown sender for some minutes.
  */
 export const MAIL_LATER_MS: number = 10 * 60_000
 /** Maximum number of attempts to send an e-mail that the mail server defers. */
 export const MAIL_TRIES_MAX = 12
-/** Maximum size of the saved facts of an election: 256 exchanges of a kilobyte, and the registrars. */
+/** Maximum size of `election.json`: enough for 256 exchanges of 1 kB each, and the registrars. */
 export const FACTS_BYTES_MAX: number = 4 << 20
 /**
  * Maximum size of the file with ballots copied from other servers' evidence: enough for about 100,000 voters.
@@ -100,18 +95,22 @@ export const EVIDENCE_LINE_MAX: number = 8 << 20
  */
 export const MALFORMED_LINES_MAX = 1_000
 /**
- * Maximum number of one person's entries that count in one file. An honest enrolment server has at most two,
- * unless its list of voters has changed. A cheating server can make any number of entries from one log-in,
- * and verifying their proofs takes time.
+ * Maximum number of one person's entries that are verified in one evidence file. An honest enrolment server
+ * has at most two, unless its list of voters has changed. A cheating server can make any number of entries
+ * from one log-in, and verifying their proofs takes time.
  */
 export const PERSON_ENTRIES_MAX = 8
-/** Maximum number of entries in one file that are verified although they match no voter. They never count. */
+/**
+ * Maximum number of entries in one evidence file that are verified although they match no voter. These
+ * entries never get on a roll.
+ */
 export const STRANGERS_MAX = 1_000
-/** Maximum number of provider keys taken from one file: enough for a new key every hour for over a year. */
+/** Maximum number of provider keys taken from one evidence file: a new key every hour for over a year. */
 export const FILE_KEYS_MAX = 10_000
 /**
- * Maximum number of keys tried for a token when there is only one evidence file. That file's server supplies
- * all keys, and could supply thousands. A provider with several keys names the right one in each token.
+ * Maximum number of provider keys tried for a token when there is only one evidence file. That file's server
+ * supplies all keys, and could supply thousands. A real identity provider with several keys names the right
+ * key in each token.
  */
 export const LONE_FILE_TRIES_MAX = 16
 /**
@@ -130,7 +129,7 @@ export const QUOTE_LENGTH_MAX = 200
 export const BALLOTS_AT_ONCE = 64
 /** How long to wait between two checks of the exchanges. An exchange is open for about an hour. */
 export const CAST_PAUSE_MS = 10_000
-/** How long no request must have failed before the next failure is logged. */
+/** How long after a failed request further failures are not logged. Each failure restarts this time. */
 export const FAILURE_LOG_MS: number = 10 * 60_000
 /**
  * Maximum length of a claim that is matched against the list of voters. Normalising a long run of accents
@@ -138,7 +137,7 @@ export const FAILURE_LOG_MS: number = 10 * 60_000
  */
 export const CLAIM_LENGTH_MAX = 512
 /**
- * Maximum number of JSON values in a request. An entry has 5 values for each ticket. Without a limit, a body
- * of empty lists would take about 60 bytes of memory for each list.
+ * Maximum number of JSON values in a request. An entry has 5 values for each ticket. Without a limit, an
+ * attacker could send a body full of `[]`, each of which takes about 60 bytes of memory.
  */
 export const ENTRY_VALUES_MAX = 2048

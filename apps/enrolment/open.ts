@@ -1,6 +1,6 @@
 /**
  * Opens an enrolment server: reads all files that the settings name, asks the network about the election, and
- * starts.
+ * starts the server.
  */
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
@@ -34,14 +34,14 @@ export interface ServerFiles {
   readonly mailPassword?: string
 }
 
-/** Reads all files. Throws the first fault. */
+/** Reads all files that the settings name. Throws the first error. */
 export async function readServerFiles(settings: EnrolmentSettings): Promise<ServerFiles> {
   const read = await tryServerFiles(settings)
   if ('faults' in read) throw read.faults[0]
   return read
 }
 
-/** Reads all files, or returns all their faults. */
+/** Reads all files that the settings name. Returns their contents, or all errors. */
 export async function tryServerFiles(
   settings: EnrolmentSettings,
 ): Promise<ServerFiles | { readonly faults: readonly unknown[] }> {
@@ -107,8 +107,8 @@ async function readSecret(path: string | undefined): Promise<string | undefined>
 }
 
 /**
- * Opens the enrolment server. First waits until the trustees have made the keys of the exchanges, which
- * devices need.
+ * Opens the enrolment server. First waits until the trustees have made the keys of the exchanges, because
+ * voters' devices encrypt with these keys.
  */
 export async function openEnrolmentServer(
   settings: EnrolmentSettings,

@@ -1,7 +1,7 @@
 /**
- * The HTTP server of an enrolment server. Pages of any origin may send requests (CORS), because an entry goes
- * to the servers of all registrars. There are no cookies, and no log of requests. The limits apply to the
- * total work, because a whole office can share one IP address.
+ * The HTTP routes of an enrolment server. Pages of any origin may send requests (CORS), because an entry goes
+ * to the servers of all registrars. There are no cookies, and no log of requests. The limits apply to all
+ * clients together and not to each IP address, because a whole office can share one address.
  */
 import { createServer, type RequestListener, type Server } from 'node:http'
 import { createServer as createTlsServer } from 'node:https'
@@ -33,7 +33,7 @@ import type { EnrolmentServer } from './serving/enrolment-server.ts'
 
 export interface ServerOptions {
   readonly listen: HttpAddress
-  /** The address that voters use. A proxy may keep or remove its path in requests. */
+  /** The address that voters use. Requests are accepted with or without its path, which a proxy may strip. */
   readonly address: string
   /**
    * The paths of the certificate and its key in PEM format. If they are missing, a proxy must provide TLS.
@@ -110,7 +110,8 @@ function defineAddresses(
     const text = `This log-in cannot go on: ${message}. Go back to the page where you began it.\n`
     return isPerson ? reply.type('text/plain; charset=utf-8').send(text) : reply.send(refused.body)
   }
-  // The body is JSON whatever its content type, because browsers send plain text without a preflight request.
+  // Parse every body as JSON, whatever its content type. Pages send JSON as plain text, for which browsers
+  // make no preflight request.
   app.removeAllContentTypeParsers()
   app.addContentTypeParser('*', jsonParser())
   app.addHook('onRequest', async (_request, reply) => void reply.headers(HEADERS))
@@ -120,8 +121,8 @@ function defineAddresses(
     const { statusCode = 500 } = error
     if (statusCode < 500)
       return refuse(reply, new RefusedEntry('malformed', 'the request is malformed or too long'))
-    // Log neither the error's message nor every failure. The message could quote what a person sent, and a
-    // line for each request would show when people enrol.
+    // Log only the first of a series of failures, and never the error's message. The message could quote what
+    // a person sent, and a line for each request would show when people enrol.
     if (Date.now() - count.failedAt > FAILURE_LOG_MS)
       logger.error('requests fail', { error: error.name, code: (error as NodeJS.ErrnoException).code })
     count.failedAt = Date.now()
@@ -233,7 +234,7 @@ function serveTls(certificate: KeptCertificate, handler: RequestListener): Serve
   return server
 }
 
-/** Counts the brackets and commas of JSON outside its strings. */
+/** Estimates the number of values in JSON by counting opening brackets and commas outside strings. */
 function valuesIn(json: string): number {
   let count = 0
   let isInString = false

@@ -77,7 +77,7 @@ export interface EnrolmentSettings {
     readonly scopes: readonly string[]
     readonly acr: readonly string[]
     /**
-     * Whether the provider assigns e-mail addresses itself. If so, an address is accepted without
+     * Whether the identity provider assigns e-mail addresses itself. If so, an address is accepted without
      * `email_verified`.
      */
     readonly assignsAddresses?: boolean
@@ -164,7 +164,7 @@ const SETTINGS: z.ZodType<Written> = z.strictObject({
   logFormat: z.enum(LOG_FORMATS).default('auto'),
 })
 
-/** Reads the file. An error names the line and the setting. */
+/** Reads a settings file. An error names the line or the setting that is wrong. */
 export async function readSettings(path: string): Promise<EnrolmentSettings> {
   return parseSettings(await readText(path, SETTINGS_BYTES_MAX), path)
 }

@@ -31,8 +31,8 @@ export interface EnrolmentOptions {
   /** The name of the election, for e-mails. */
   readonly electionName: string
   /**
-   * Belenios' JSON of each exchange. Empty if the election has no exchange, so that tickets are its
-   * credentials.
+   * Each exchange as a Belenios election in JSON. Empty if the election has no exchange: the tickets are then
+   * the election's credentials.
    */
   readonly exchanges?: readonly string[]
   readonly voters: VoterList
@@ -47,7 +47,7 @@ export interface EnrolmentDependencies {
    * Options for submitting the ballots of exchanges. If missing, only other enrolment servers submit them.
    */
   readonly casting?: Omit<SubmitterOptions, 'exchanges'>
-  /** The enrolment server closes the database when it stops. */
+  /** The database for the entries. The enrolment server closes it when it stops. */
   readonly database: Database
   readonly logger: Logger
   /** Returns the time in milliseconds since 1970. */

@@ -1,17 +1,19 @@
 /**
- * Stores the entries of an enrolment server in its database. A person has one entry, from the latest log-in.
- * The stored entry also says whether it replaced an earlier one.
+ * Stores the entries of an enrolment server in its database. An entry is a voter's log-in with the tickets
+ * that it covers. A person has one entry, from the latest log-in. The stored entry also says whether it
+ * replaced an earlier one.
  *
- * A cheating enrolment server can use a person's visit to get further log-ins in the person's name for its
- * own tickets, also through other servers. So a new entry replaces a stored one only if its log-in was made
- * after the stored entry arrived here. If the provider's clock is ahead, two entries from one log-in can pass
- * this rule. They cancel each other, and both are kept as evidence.
+ * While a person logs in, a cheating enrolment server can obtain further log-ins in that person's name, also
+ * through other servers, and use them for its own tickets. So a new entry replaces a stored entry only if its
+ * log-in was made after the stored entry arrived here. If the identity provider's clock is ahead, two entries
+ * from one log-in can pass this rule. Such entries cancel each other, and both are kept as evidence.
  *
  * A cheating server can send a copy of an entry before the voter does. The copy may lack the proofs, or have
  * another person's log-in for the same nonce. So a copy with proofs replaces a copy without, and is never
  * refused because of an earlier copy. If two people claim one ticket, `standing.ts` decides between them.
  *
- * A promise resolves when the entry is on the disk. Entries that arrive together are written together.
+ * The promise of `enter` resolves when the entry is on the disk. Entries that arrive together are written
+ * together.
  */
 import type { JWK } from 'jose'
 import type { Entry, HandedTicket } from '../../../client/index.ts'
@@ -23,14 +25,14 @@ import { keyId } from '../log-in/token.ts'
 /** The state of the e-mail that tells a person about an entry. */
 export type Notice = 'waiting' | 'sent' | 'refused'
 
-/** An entry as it is stored. Tickets that do not count for the person are stored without proof or ballot. */
+/** A stored entry. Tickets for another number of votes than the person's have no proof or ballot here. */
 export interface Kept {
   readonly entry: Entry
   /** When the person logged in, in seconds since 1970. */
   readonly at: number
   /** When the entry arrived here, in seconds since 1970. Missing in entries of older releases. */
   readonly arrivedAt?: number
-  /** Whether this enrolment server has held an entry of the person with another nonce. */
+  /** Whether this server has held a different entry (with another nonce) of the same person. */
   readonly hasReplaced?: boolean
 }
 
@@ -45,7 +47,7 @@ export interface NewEntry extends Kept {
 /** The result of storing an entry: `new`, `same` if it was already stored, or the reason for refusing it. */
 export type Entered = 'new' | 'same' | 'newer-entry' | 'log-in-used' | 'log-in-early' | 'ticket-taken'
 
-/** The entries of one person. If there are two, they come from one log-in and cancel each other. */
+/** A summary of one person's entries. Two entries always come from one log-in, and cancel each other. */
 interface Standing {
   readonly at: number
   readonly arrivedAt: number
@@ -58,7 +60,7 @@ interface Standing {
 /** The person who has handed in a ticket. */
 interface Owner {
   readonly place: number
-  /** The log-in nonce that the ticket's proof names; undefined if the ticket has no proof. */
+  /** The nonce of the log-in to which a proof binds the ticket; undefined if the ticket has no proof. */
   readonly provenFor: string | undefined
 }
 
@@ -87,8 +89,8 @@ export class Book {
   }
 
   /**
-   * Opens the book. `placeOf` returns the current index of an entry's person, because the list of voters may
-   * have changed since the entry was made.
+   * Opens the store of entries. `placeOf` returns the current index of an entry's person in the list of
+   * voters, which may have changed since the entry was made.
    */
   static async open(
     database: Database,
@@ -122,7 +124,7 @@ export class Book {
     return ids.length === 1 ? nonceIn(ids[0]!) : undefined
   }
 
-  /** Whether this entry is already stored with its proofs, from a log-in at time `at` or later. */
+  /** Whether the person's valid entry has this nonce, has proofs, and is from a log-in at `at` or later. */
   has(place: number, nonce: string, at: number): boolean {
     const known = this.#people.get(place)
     return this.standing(place) === nonce && known!.isProven && known!.at >= at
@@ -159,7 +161,7 @@ export class Book {
     return notices
   }
 
-  /** Returns the keys of the provider that this enrolment server has seen. */
+  /** Returns the identity provider's public keys that this enrolment server has seen. */
   async keys(): Promise<readonly JWK[]> {
     const keys: JWK[] = []
     for await (const [, value] of this.#database.entries(rangeOf(KEYS))) keys.push(fromJson(value) as JWK)
@@ -196,8 +198,8 @@ export class Book {
         for (const { failed } of batch) failed(error)
       }
     }
-    // Reset the flag right after the loop, because a caller whose entry was just written may add another at
-    // once.
+    // Reset the flag without an `await` after the loop, because a caller may add an entry as soon as its
+    // previous entry is written.
     this.#isWriting = false
   }
 
@@ -222,7 +224,7 @@ export class Book {
 
   /**
    * Sets `hasReplaced` if the person has had an entry with another nonce. An entry that is sent again, for
-   * example with its proofs, keeps its first time of arrival.
+   * example with its proofs, keeps the time at which it first arrived.
    */
   #withHistory(entry: NewEntry): NewEntry {
     const { place, nonce, at } = entry
@@ -251,7 +253,7 @@ export class Book {
       if (!isBetter) return refuse('same')
     } else if (known !== undefined) {
       if (at < known.at) return refuse('newer-entry')
-      // A cancelled entry counts again only with a later log-in.
+      // An entry that was cancelled becomes valid again only if it comes with a later log-in.
       if (at === known.at && known.ids.map(nonceIn).includes(nonce)) return refuse('log-in-used')
     }
     if (countingIn(entry).some((ticket) => this.#isTaken(ticket, place, nonce))) return refuse('ticket-taken')
@@ -280,8 +282,8 @@ export class Book {
   }
 
   /**
-   * Whether the ticket is taken by another person. A new entry can still claim the ticket if the entry has a
-   * proof, and the present owner has either no proof or a proof for the same nonce.
+   * Whether another person holds the ticket and keeps it. A new entry with a proof can still claim the ticket
+   * if the present owner has no proof, or has a proof for the same nonce.
    */
   #isTaken({ credential, proof }: HandedTicket, place: number, nonce: string): boolean {
     const owner = this.#owners.get(credential)
@@ -316,9 +318,9 @@ export class Book {
 }
 
 /**
- * Returns the id under which a new entry and its notice are stored. Two people can log in with one nonce, so
- * the id also has the hash of the token, which names the person. In older releases the id was the nonce
- * alone.
+ * Returns the id under which a new entry and the state of its e-mail are stored. Two people can log in with
+ * one nonce, so the id also has the hash of the token, which names the person. In older releases the id was
+ * the nonce alone.
  */
 export function entryId(nonce: string, { token }: Entry): string {
   return nonce + sha256Hex(token)
@@ -328,7 +330,7 @@ function nonceIn(id: string): string {
   return id.slice(0, NONCE_DIGITS)
 }
 
-/** Returns the tickets that count: those with a proof or a ballot. */
+/** Returns the tickets that are meant for a roll. Only these tickets are stored with a proof or a ballot. */
 function countingIn({ tickets }: Entry): readonly HandedTicket[] {
   return tickets.filter(({ proof, ballot }) => (proof ?? ballot) !== undefined)
 }

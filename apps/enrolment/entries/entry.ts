@@ -39,7 +39,7 @@ const PROOF_BYTES = 64
 const BALLOT_LENGTH_MAX = 8_192
 
 const HEX = z.string().regex(/^[0-9a-f]+$/)
-/** The form of a ticket in JSON. */
+/** The JSON schema of a ticket. */
 export const TICKET: z.ZodType<HandedTicket> = z.object({
   election: z.string().max(64),
   credential: HEX.length(2 * CREDENTIAL_BYTES),
@@ -107,9 +107,9 @@ export class EntryCheck {
   }
 
   /**
-   * Verifies the tickets that count for a person, and returns only these tickets. Without exchanges, the
-   * election's ticket counts. With exchanges, one ticket for the person's number of votes counts, and one for
-   * the reserve exchange.
+   * Verifies and returns the tickets that go on a roll for this person. Without exchanges, that is the ticket
+   * for the election. With exchanges, it is one ticket for an exchange with the person's number of votes, and
+   * one ticket for the reserve exchange.
    *
    * A ticket for an exchange may lack a valid proof, because older devices made none, an enrolment server can
    * strip proofs, and older servers stored false ones. If any proof is invalid, all tickets are returned
@@ -124,8 +124,9 @@ export class EntryCheck {
       return refuse('ticket-invalid', 'there is no ticket for the number of votes that the list has')
     if (new Set(own.map(({ exchange }) => exchange?.isReserve)).size < own.length)
       return refuse('ticket-invalid', 'a voter has one ticket, and one in reserve')
-    // Both tickets must belong to one group. Otherwise the person would get two credentials if one group's
-    // first exchange and another group's reserve exchange both took place.
+    // The first ticket and the reserve ticket must belong to the same group of voters. Otherwise the person
+    // would get two credentials if one group's first exchange and another group's reserve exchange took
+    // place.
     if (new Set(own.map(({ exchange }) => `${exchange?.group}/${exchange?.groups}`)).size > 1)
       return refuse('ticket-invalid', 'the ticket in reserve belongs to another group than the first one')
     for (const { ticket, exchange } of own) {

@@ -1,14 +1,14 @@
 /**
- * Finds the person on the list of voters to whom a log-in belongs. Every claim that the settings name must
- * equal the cell in its column, except for capitals and blanks. If no person or several people match, a human
- * decides: there is no closest match.
+ * Finds the person on the list of voters to whom a log-in belongs. The settings pair claims of the log-in
+ * (such as `email`) with columns of the list. Each such claim must equal the person's cell, ignoring case and
+ * spacing. If no person or several people match, a human decides: there is no closest match.
  */
 import type { Voter, VoterList } from '../../office/index.ts'
 import { headingKey } from '../../office/reading/headings.ts'
 import { cleanName } from '../../office/voters/names.ts'
 import { CLAIM_LENGTH_MAX } from '../limits.ts'
 
-/** The provider's statements about a person. */
+/** The identity provider's statements about a person, such as `name` and `email`. */
 export type Claims = Readonly<Record<string, unknown>>
 
 /** Maps each claim to the column that it is compared with: a heading, or `name`, `id` or `email`. */
@@ -28,7 +28,7 @@ export interface Unfindable {
 
 export class People {
   readonly all: readonly Listed[]
-  /** The headings of the columns that are neither name, votes, number nor e-mail address. */
+  /** The headings of the list's columns, except those for name, votes, number and e-mail address. */
   readonly headings: readonly string[]
   readonly #claims: readonly string[]
   readonly #assignsAddresses: boolean
@@ -38,7 +38,7 @@ export class People {
 
   /**
    * `list` must have the columns that `rule` names; check this with {@link missingColumn}. Set
-   * `assignsAddresses` if people cannot choose their own e-mail addresses at the provider.
+   * `assignsAddresses` if people cannot choose their own e-mail addresses at the identity provider.
    */
   constructor(list: VoterList, rule: PersonRule, assignsAddresses = false) {
     this.#assignsAddresses = assignsAddresses
@@ -63,7 +63,7 @@ export class People {
     return another === undefined ? person : 'several'
   }
 
-  /** Whether the rule uses an e-mail address that the person may have typed in without verification. */
+  /** Whether people are matched by e-mail address, and the identity provider has not verified this one. */
   isUnverified({ email_verified: verified }: Claims): boolean {
     if (this.#assignsAddresses || !this.#claims.includes('email')) return false
     // Some providers send `email_verified` as a string.
@@ -116,14 +116,14 @@ function readerOf(
 }
 
 /**
- * The claims that hold a person's name. Other claims may identify an account, and two account names that look
- * alike can belong to different people.
+ * The claims that hold a person's name. Only these claims may contain the characters of `FOLDED`. Other
+ * claims may identify an account, and two account names that look alike can belong to different people.
  */
 const NAME_CLAIMS: ReadonlySet<string> = new Set(['name', 'given_name', 'middle_name', 'family_name'])
 
 /**
- * Matches characters that make different texts compare as equal: invisible marks, which the comparison drops,
- * and the signs for kelvin, angstrom and ohm, which it turns into ordinary letters.
+ * Matches characters that make different texts compare as equal. The comparison drops invisible marks, and
+ * turns the signs for kelvin, angstrom and ohm into ordinary letters.
  */
 const FOLDED = /[\p{Cf}\u212a\u212b\u2126]/u
 

@@ -1,6 +1,6 @@
 /**
  * Reads the stored entries of an enrolment server, whether it runs or not. A running server locks its
- * database, so this module reads a copy. The copy has names and log-ins, and is removed at once.
+ * database, so this module reads a copy. The copy has names and log-ins, so it is removed right after use.
  */
 import { randomUUID } from 'node:crypto'
 import { rm, stat } from 'node:fs/promises'
@@ -54,7 +54,7 @@ export interface Enrolled {
   readonly cancelled: number
   /** The number of people whose confirmation e-mail could not be delivered. */
   readonly untold: number
-  /** The progress of the exchanges' ballots. Empty until the first exchange opens. */
+  /** The progress of submitting each exchange's ballots. Empty until the first exchange opens. */
   readonly exchanges: CastStates
 }
 
@@ -108,7 +108,7 @@ export async function exportEvidence(settings: EnrolmentSettings, out: string): 
   const terms = termsOf(settings, { network, exchanges })
   const registrars = facts.registrars.map(([publicKey]) => publicKey)
   const names = Object.fromEntries(facts.registrars)
-  // Take the time before copying, so that the file has every entry that existed at that time.
+  // Take the time before copying the database, so that the file has every entry stored until then.
   const exportedAt = Date.now()
   const head = { terms, electionName, registrar: registrarOf(facts, key), registrars, names, exportedAt }
   return withRecords(settings, (_people, book) => writeEvidence(out, head, book, key))

@@ -1,6 +1,6 @@
 /**
- * The terms on which all enrolment servers of an election must agree, so that they and all registrars judge
- * an entry alike.
+ * The settings that all enrolment servers of an election must share. With the same terms, all servers and
+ * registrars accept the same entries.
  */
 
 import type { CertifiedExchange } from '../../../client/index.ts'
@@ -25,11 +25,11 @@ export interface Terms extends TokenRule {
   readonly opensAt: number
   readonly closesAt: number
   readonly person: PersonRule
-  /** Whether e-mail addresses are accepted even if the provider does not mark them as verified. */
+  /** Whether e-mail addresses are accepted even if the identity provider does not mark them as verified. */
   readonly assignsAddresses?: boolean
   /**
-   * Belenios' JSON of each exchange. Empty if the election has no exchange, so that tickets are its
-   * credentials.
+   * Each exchange as a Belenios election in JSON. Empty if the election has no exchange: the tickets are then
+   * the election's credentials.
    */
   readonly exchanges: readonly string[]
 }
@@ -61,8 +61,7 @@ export function parseExchange(json: string): KnownExchange | undefined {
 
 /**
  * Returns the exchanges of an election as Belenios' JSON; undefined while the trustees are making a key. An
- * exchange that was abandoned after its ceremony is included, because people's entries have tickets for it,
- * too.
+ * exchange that was abandoned after its key ceremony is included, because entries have tickets for it, too.
  */
 export function preparedExchanges(exchanges: readonly CertifiedExchange[]): readonly string[] | undefined {
   const prepared: string[] = []

@@ -1,4 +1,4 @@
-/** Finds the election's terms and the provider's keys on which most evidence files agree. */
+/** Finds the enrolment terms and the identity provider's keys on which most evidence files agree. */
 import type { JWK } from 'jose'
 import { isoTime } from '../../../core/base/index.ts'
 import { OfficeError } from '../../office/error.ts'
@@ -28,7 +28,7 @@ export function agreeingFiles<T extends { readonly head: EvidenceHead }>(files: 
   return files.filter((_, i) => texts[i] === most)
 }
 
-/** Returns the error for files without a majority. */
+/** Returns the error for evidence files among which no terms have a majority. */
 export function termsDiffer(heads: readonly EvidenceHead[]): OfficeError {
   const first = heads[0]!
   const other = heads.find(({ terms }) => termsText(terms) !== termsText(first.terms))!
@@ -55,7 +55,7 @@ function differenceText(one: EvidenceHead, other: EvidenceHead): string {
   return `${name} is ${shown(a[name])} at ${one.registrar}, and ${shown(b[name])} at ${other.registrar}`
 }
 
-/** Returns the keys of the provider that more than half of the enrolment servers have seen. */
+/** Returns the identity provider's keys that more than half of the enrolment servers have seen. */
 export function commonKeys(heads: readonly EvidenceHead[]): {
   readonly keys: readonly JWK[]
   readonly faults: readonly HeadFault[]
@@ -85,8 +85,8 @@ function isWellFormed(key: JWK): boolean {
 }
 
 /**
- * Strips a provider's key to the fields on which the enrolment servers agree. Otherwise one server could
- * change the key's `kid` or `use`, so that the key would verify no log-in.
+ * Keeps only the public-key fields of a provider's key, and its `kid` if all copies agree on it. Otherwise
+ * one server could change the key's `kid` or `use`, so that the key would verify no log-in.
  */
 function bareKey(copies: readonly JWK[]): JWK {
   const key = copies[0]!

@@ -1,5 +1,6 @@
 /**
- * Warns if the evidence files may lack entries. Every file matters, because one copy of an entry is enough.
+ * Warns if the evidence files may lack entries. Every file matters, because an entry counts even if only one
+ * file has it.
  */
 import { isoTime, listText } from '../../../core/base/index.ts'
 import type { Terms } from '../entries/terms.ts'
@@ -18,14 +19,17 @@ export function exportTime({ exportedAt }: EvidenceHead, receivedAt: number): nu
 }
 
 /**
- * Whether `one` was exported before `other`. A file without a time is from an older release, and counts as
- * older.
+ * Whether `one` was exported before `other`. A file without an export time is from an older release, and is
+ * taken to be the older file.
  */
 export function isOlder(one: EvidenceHead, other: EvidenceHead): boolean {
   return (one.exportedAt ?? -1) < (other.exportedAt ?? -1)
 }
 
-/** Returns warnings about missing, early and undated files. `heads` includes files with other terms. */
+/**
+ * Returns warnings about evidence files that are missing, were exported too early, or have no export time.
+ * `heads` also includes the files whose terms differ from `terms`.
+ */
 export function completenessWarnings(
   heads: readonly EvidenceHead[],
   terms: Terms,

@@ -1,6 +1,6 @@
 /**
- * Determines which entries would count with other selections of evidence files. The signers of an accepted
- * roll may have used different files from this registrar's, because a cheating enrolment server can sign
+ * Determines which entries would count if other evidence files were used. The registrars who signed an
+ * accepted roll may have used other files than this registrar, because a cheating enrolment server can sign
  * several files, and a file can be missing.
  */
 import { type Found, standingEntries } from './standing.ts'
@@ -13,22 +13,22 @@ export interface Source {
    * Whether the file is used to make the rolls that are not signed yet. At most one file per server is used.
    */
   readonly isCounting: boolean
-  /** Whether the file says that it was exported while entries could still come. */
+  /** Whether the file says that it was exported while its server still accepted entries. */
   readonly isEarly: boolean
 }
 
 /** The entries that count for one selection of evidence files. */
 export interface Count {
   readonly entries: readonly Found[]
-  /** All copies of entries in these files. */
+  /** Returns all entries in the selected files, including the entries that do not count. */
   readonly held: () => readonly Found[]
   readonly hasEarlyFile: boolean
 }
 
 /**
- * Yields the entries that count with the files in use. Then yields them for each variation in which the files
- * of one or two enrolment servers are swapped or left out, if at least two files remain. `fitting` drops the
- * entries for which the rolls have no room.
+ * Yields the entries that count, for several selections of evidence files. The first selection is the files
+ * in use. Each further selection replaces or omits the files of one or two enrolment servers, and has at
+ * least two files. `fitting` drops the entries for which the rolls have no room.
  */
 export function* countsOf(
   valid: readonly Found[],
@@ -60,7 +60,7 @@ export function* countsOf(
   }
 }
 
-/** Returns the entries of some files, as if there were no other files. */
+/** Returns the entries found in `files`, as if there were no other evidence files. */
 export function heldIn(valid: readonly Found[], files: readonly number[]): readonly Found[] {
   return valid
     .map((entry) => ({ ...entry, files: new Set(files.filter((file) => entry.files.has(file))) }))

@@ -153,10 +153,7 @@ export async function* readEntries(path: string): AsyncGenerator<Kept> {
     throw invalid(path, 'is incomplete or was altered; ask for it again')
 }
 
-/**
- * Returns 160 bits of the hash that the enrolment server has signed, in hexadecimal. It does not verify the
- * signature.
- */
+/** Returns the first 160 bits of the file's signed hash, in hexadecimal. Does not verify the signature. */
 export async function fingerprintOf(path: string): Promise<string> {
   const hash = createHash('sha256')
   let waiting = ''

@@ -30,9 +30,9 @@ export class Judge {
   /**
    * Returns a function that verifies the entries of one file. Its results do not depend on other files.
    *
-   * To limit the work, each entry is first charged to the person named in its token, and each person has a
-   * maximum. Limiting the number of invalid signatures instead would be unfair, because an honest file can
-   * use a provider's key that most enrolment servers lack.
+   * To limit the work, it verifies only a few entries for each person, going by the unverified claims of the
+   * token. A limit on invalid signatures would be unfair instead: an honest file can have many tokens that
+   * fail, if most enrolment servers lack the identity provider's key that signed them.
    */
   forFile(): (value: unknown) => Promise<Verdict> {
     const counts = new Map<Listed | undefined, number>()

@@ -1,7 +1,7 @@
 /**
  * Collects the exchange ballots that perhaps no honest enrolment server has. An entry counts even if only one
- * server holds it, and that server could withhold its ballot. So the registrar copies these ballots from the
- * evidence into a file for its own server (`ballot-submitter.ts`).
+ * server holds it, and that server could withhold the entry's ballot. So the registrar copies these ballots
+ * from the evidence into a file, and the registrar's own server submits them (`ballot-submitter.ts`).
  *
  * An entry on only one server must count. Otherwise, if an honest server missed a voter's entry, a cheating
  * server could remove the voter by dropping its own copy.
@@ -27,8 +27,8 @@ const fileIn = (directory: string): string => join(directory, 'ballots.json')
 const idOf = ({ person, nonce }: Found): string => `${person.place}/${nonce}`
 
 /**
- * Returns the entries of which at most half of the enrolment servers hold a usable copy, in the order of the
- * list of voters. Only the first `servers` files are counted.
+ * Returns each entry that at most half of the enrolment servers hold with usable tickets. The result is in
+ * the order of the list of voters. Only copies in the first `servers` evidence files are considered.
  */
 export function loneAmong(
   entries: readonly Found[],

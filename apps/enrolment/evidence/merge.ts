@@ -1,8 +1,8 @@
 /**
  * Merges the evidence of all enrolment servers. Each entry has a log-in that the identity provider has
  * signed, so a server cannot invent or change an entry. The majority of servers decides the terms of the
- * election, the provider's keys, and conflicts between entries (`standing.ts`). A file with other terms only
- * causes a note. The result depends only on the files and the list of voters.
+ * election, the provider's keys, and conflicts between entries (`standing.ts`). A file whose terms differ
+ * from the majority's is left out with a note. The result depends only on the files and the list of voters.
  */
 
 import type { HandedTicket } from '../../../client/index.ts'
@@ -58,12 +58,12 @@ export interface MergeFault {
 export interface Merged {
   readonly terms: Terms
   readonly electionName: string
-  /** The registrars whose files count. */
+  /** The names of the registrars whose evidence files were used. */
   readonly desks: readonly string[]
-  /** The first line of each enrolment server's newest file, even if that file does not count. */
+  /** The first line of each enrolment server's newest file, even if that file was left out. */
   readonly given: readonly EvidenceHead[]
   readonly people: People
-  /** The people on the roll of the election, or of each of its exchanges, by id (UUID). */
+  /** The people on each roll, by the id (UUID) of the roll's election or exchange. */
   readonly rolls: ReadonlyMap<string, readonly Enrollee[]>
   /** The number of people who have enrolled. */
   readonly enrolled: number
@@ -97,13 +97,13 @@ export interface MergedChoices {
    * entries on the merged rolls and the entries in `accepted`.
    */
   lone(accepted: readonly Found[]): readonly Found[]
-  /** Reads the ballots of entries. */
+  /** Reads the exchange ballots of `entries` from the evidence files. */
   ballots(entries: readonly Found[]): Promise<readonly HandedTicket[]>
 }
 
 const FILES_DIFFER = 'it has signed files with different entries after the end, so none of its files counts'
 
-/** Merges files of {@link writeEvidence}. */
+/** Merges evidence files that {@link writeEvidence} wrote. */
 export async function mergeEvidence(
   paths: readonly string[],
   voters: VoterList,
@@ -227,7 +227,7 @@ async function countingFiles(
   const faults: MergeFault[] = []
   for (const [i, head] of given.entries()) {
     if (agreeing.includes(all[i]!)) continue
-    // Verify the signature, or a forged first line could exclude an honest enrolment server.
+    // Verify the file's signature. Otherwise a forged first line could exclude an honest server.
     await verifyEvidence(all[i]!.path)
     if (i < counting.length) faults.push(otherTerms(heads[0]!, head))
     else faults.push({ code: 'files-differ', desk: head.registrar, people: [], detail: FILES_DIFFER })
@@ -257,7 +257,8 @@ function commonName(heads: readonly EvidenceHead[]): string {
 }
 
 /**
- * Refuses two files from one enrolment server if neither has an export time, or if their elections differ.
+ * Refuses two files from one enrolment server if neither has an export time, or if they are for different
+ * elections or networks.
  */
 function refuseDoubles(files: readonly File[]): void {
   const isDouble = (one: EvidenceHead, other: EvidenceHead): boolean =>
@@ -276,9 +277,9 @@ function refuseDoubles(files: readonly File[]): void {
 }
 
 /**
- * Refuses files whose key no registrar of the election has signed. Otherwise one registrar could sign several
- * server keys with invented keys, and so supply a majority of the files. Each file names the election's
- * registrars, and one honest file is enough to keep out all other keys.
+ * Fails if no registrar of the election has signed a file's server key. Otherwise one registrar could invent
+ * further registrars, and so supply a majority of the files. Each file lists the election's registrars, so
+ * one honest file is enough to expose the invented ones.
  */
 function refuseStrangers(files: readonly File[], certified: readonly string[] | undefined): void {
   for (const { path, head } of files) {
@@ -296,9 +297,9 @@ function refuseStrangers(files: readonly File[], certified: readonly string[] | 
 }
 
 /**
- * Lists the people whose entries an enrolment server claims to have replaced. The claim cannot be proved. So
- * each server gets its own list: in a shared list, a cheating server could hide an honest server's names
- * among many false ones.
+ * Lists the people whose entries an enrolment server claims to have replaced. The claim cannot be proved, so
+ * each server gets its own list. In a shared list, a cheating server could add many false names to hide the
+ * names that an honest server reports.
  */
 function replacedAt(registrar: string, replaced: ReadonlySet<Listed>): readonly MergeFault[] {
   if (replaced.size === 0) return []

@@ -1,8 +1,8 @@
 /**
  * Keeps each group of an exchange within the ledger's limit, because the ledger refuses a longer roll as a
  * whole. The voter's device chooses the group, so a cheating enrolment server can overfill a group. The
- * server can use stolen log-ins, or refuse entries for other groups: older releases of the voters' page
- * choose a new group at each try.
+ * server can use stolen log-ins. It can also refuse entries for other groups, because older releases of the
+ * voters' page choose a new group at each try.
  */
 import { MAX_MIXED } from '../../../core/ledger/index.ts'
 import { exchangesOf, type Terms } from '../entries/terms.ts'
@@ -18,8 +18,8 @@ export interface Capped {
 
 /**
  * Drops entries until each group is within the limit. An entry is dropped from both an exchange and its
- * reserve, so that the person can get a letter instead. Entries take precedence over letters, because the
- * maker of the letters knows their codes.
+ * reserve, so that the person can get a letter instead. Entries take precedence over tickets sent by letter,
+ * because the registrar who makes the letters knows their codes.
  */
 export function capGroups(entries: readonly Found[], terms: Pick<Terms, 'exchanges'>): Capped {
   const groups = new Map<string, string[]>()

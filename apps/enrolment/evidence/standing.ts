@@ -3,8 +3,8 @@
  *
  * An enrolment server passes the nonce to the identity provider, so a cheating server can get a person's
  * log-in for tickets of its own. A server also sees the tickets of all voters. So an entry replaces or
- * cancels another one only if most servers hold it: then an honest server has checked it (`book.ts`), and has
- * told the person.
+ * cancels another entry only if most servers hold it. An honest server has then checked the entry
+ * (`book.ts`), and has told the person.
  *
  * The decision ignores whether an entry's tickets are usable. An honest server keeps only the ballots for the
  * person's number of votes. If that number is corrected later, only a server that has kept all ballots has
@@ -22,7 +22,7 @@ export interface Found {
   readonly issuedAt: number
   /** The client id of the enrolment server through which the person logged in. */
   readonly client: string
-  /** The tickets that count for the person's number of votes. */
+  /** The tickets that match the person's number of votes, and so go on a roll. */
   readonly tickets: readonly { readonly election: string; readonly credential: string }[]
   /** Why the tickets of this copy cannot be used. If set, `tickets` is empty. */
   readonly problem?: string
@@ -79,7 +79,7 @@ const KEY_SHARED =
   'a letter, unless it is on the roll in that name'
 
 interface Standing {
-  /** At most one entry for each person, in the order of the list. */
+  /** The entries that count: at most one for each person, in the order of the list of voters. */
   readonly standing: readonly Found[]
   /** The entries that most enrolment servers hold, including entries that do not count. */
   readonly common: readonly Found[]
@@ -115,12 +115,13 @@ export function standingEntries(entries: readonly Found[], servers: number): Sta
 }
 
 /**
- * Finds the entries in `holders` that list another person's key, each with a note that names both people.
+ * Finds the entries in `holders` with a ticket that belongs to another person. Returns each such entry with a
+ * note that names both people.
  *
  * Every entry claims all tickets that it lists, even if the entry does not count. Tickets for other numbers
- * of votes are included, because all tickets of a device lead to one key. If the entry with the best claim
- * does not count, the key gets on no roll. A holder needs the best claim to all its tickets. Otherwise the
- * same key could come out of two exchanges, which would reveal its owner.
+ * of votes are included, because all tickets of a device are exchanged for the same key. If the entry with
+ * the best claim does not count, the key gets on no roll. An entry in `holders` needs the best claim to all
+ * its tickets. Otherwise the same key could come out of two exchanges, which would reveal its owner.
  */
 export function sharedKeys(
   holders: readonly Found[],
@@ -170,8 +171,8 @@ function ownersOf(ticket: string, copies: readonly Found[], servers: number): re
 }
 
 /**
- * Merges the copies of an entry. The log-in time of the result is the latest time for which most enrolment
- * servers hold a copy from that time or later. So one server alone cannot change the time.
+ * Merges the copies of an entry. The merged log-in time is the latest time t such that most enrolment servers
+ * hold a copy from t or later. So one server alone cannot change the time.
  */
 function joined(copies: readonly Found[], servers: number): Held {
   const latestFirst = copies.toSorted((a, b) => b.at - a.at)
@@ -194,8 +195,8 @@ function choose(held: readonly Held[]): { readonly entry?: Held; readonly confli
   if (held.length === 1) return { entry: held[0]! }
   const [latest, next] = held.filter(({ isCommon }) => isCommon).sort((a, b) => b.at - a.at)
   if (latest === undefined) {
-    // Choose none: any of the entries could come from a cheating enrolment server, which would get the
-    // person's vote.
+    // Choose no entry. Any of them could come from a cheating enrolment server, which could then vote in the
+    // person's place.
     const isOneLogIn = held.every(({ at }) => at === held[0]!.at)
     return { conflict: isOneLogIn ? 'log-in-used' : 'entries-disputed' }
   }

@@ -1,9 +1,9 @@
 /**
  * Chooses among several evidence files from one enrolment server. Normally the newest file counts.
  *
- * A server takes no entries after enrolment has ended. So two final files with different entries show that
- * the server tells registrars different things, and all its files are left out. A cheating server gains
- * nothing from being left out, because it could also export an empty file.
+ * A server takes no entries after enrolment has ended, so a file exported after the end is final. Two final
+ * files with different entries show that the server tells registrars different things, and all its files are
+ * left out. A cheating server gains nothing from being left out, because it could also export an empty file.
  */
 import { createHash } from 'node:crypto'
 import { readEntry } from '../entries/entry.ts'
@@ -19,18 +19,18 @@ export interface EvidenceFile {
 /** The newest file of each enrolment server, in the order of the registrars' keys. */
 export interface Chosen<T> {
   readonly counting: readonly T[]
-  /** The newest files of the enrolment servers whose final files differ. */
+  /** The newest file of each server that has signed final files with different entries. */
   readonly leftOut: readonly T[]
 }
 
-/** Whether the file says that it was exported when no more entries could come. */
+/** Whether the file says that it was exported after its server had stopped accepting entries. */
 export function isFinal({ exportedAt, terms }: EvidenceHead): boolean {
   return exportedAt !== undefined && exportedAt >= finalFrom(terms)
 }
 
 /**
- * Chooses the file of each enrolment server. The order of `files` matters only among files without a time:
- * the last one wins.
+ * Chooses one file for each enrolment server. The order of `files` matters only if none of a server's files
+ * has an export time: the last one is then chosen.
  */
 export async function chooseFiles<T extends EvidenceFile>(files: readonly T[]): Promise<Chosen<T>> {
   const counting: T[] = []
@@ -56,7 +56,7 @@ async function newest<T extends EvidenceFile>(files: readonly T[]): Promise<T> {
 
 /**
  * Whether two final files with the same terms have different entries. Other differences prove nothing,
- * because an honest enrolment server can export again with corrected settings or newer keys of the provider.
+ * because an honest server can export again with corrected settings or newer keys of the identity provider.
  */
 async function contradict(files: readonly EvidenceFile[]): Promise<boolean> {
   const byTerms = new Map<string, Set<string>>()

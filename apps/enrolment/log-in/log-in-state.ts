@@ -18,7 +18,7 @@ export interface LogInState {
 /** An encrypted log-in state, as it is sent to the provider. */
 export interface SealedLogInState {
   readonly state: string
-  /** The secret of PKCE, which only the enrolment server can compute from the state. */
+  /** PKCE's code verifier (RFC 7636). Only this enrolment server can compute it from `state`. */
   readonly verifier: string
 }
 

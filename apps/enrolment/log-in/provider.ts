@@ -23,11 +23,11 @@ export interface ProviderSettings {
 
 /** The parameters of a log-in request to the provider. */
 export interface LogInRequest {
-  /** The address of this enrolment server to which the provider answers. */
+  /** The address on this enrolment server to which the identity provider sends the browser back. */
   readonly redirect: string
   readonly nonce: string
   readonly state: string
-  /** The secret of PKCE. */
+  /** PKCE's code verifier (RFC 7636). */
   readonly verifier: string
 }
 
@@ -77,7 +77,8 @@ export class Provider {
   }
 
   /**
-   * Exchanges the provider's answer for the signed token. `address` is where the provider sent the browser.
+   * Trades the authorisation code for the signed token. `address` is the URL, with the code, to which the
+   * provider sent the browser.
    */
   async token(address: URL, { nonce, state, verifier }: Omit<LogInRequest, 'redirect'>): Promise<string> {
     const configuration = await this.#discover()
@@ -144,7 +145,7 @@ export class Provider {
     }
   }
 
-  /** Reads the provider's description, once. If that fails, the next call tries again after a pause. */
+  /** Reads the provider's OpenID configuration, and caches it. A failure is cached only for a short time. */
   #discover(): Promise<oidc.Configuration> {
     if (this.#configuration !== undefined) return this.#configuration
     const { issuer, clientId, clientSecret } = this.#settings
@@ -169,7 +170,10 @@ function down(cause: unknown): ProviderError {
   return new ProviderError('provider-down', 'the identity provider does not answer', cause)
 }
 
-/** Sends the secret in a way that the provider supports. The standard's default is `client_secret_basic`. */
+/**
+ * Sends the client secret in a way that the provider supports. The standard's default is
+ * `client_secret_basic`.
+ */
 function authentication(secret: string | undefined): oidc.ClientAuth {
   if (secret === undefined) return oidc.None()
   const [basic, post] = [oidc.ClientSecretBasic(secret), oidc.ClientSecretPost(secret)]

@@ -1,15 +1,13 @@
 /**
- * Keeps each token until the device of the person who has just logged in fetches it. A browser keeps every
- * address in its history, and no page can delete it there. So the address contains only a reference to the
- * token. The reference is valid once and for a short time.
+ * Keeps the token of a log-in until the voter's device fetches it. A browser keeps every address in its
+ * history, and no page can delete it there. So the address to which the log-in returns contains only a random
+ * reference to the token. The reference is valid once and for a short time.
  */
 import { randomBytes } from 'node:crypto'
 import { REFERENCE_MS, REFERENCES_MAX } from '../limits.ts'
 
 export class References {
-  /**
-   * The tokens by reference, oldest first. They are not stored: after a restart, the person logs in again.
-   */
+  /** The tokens by reference, oldest first. They are only in memory: after a restart, people log in again. */
   readonly #tokens = new Map<string, { readonly token: string; readonly until: number }>()
   readonly #now: () => number
 

@@ -11,11 +11,11 @@ import { CLOCK_SKEW_S, FRESH_S, TOKEN_LENGTH_MAX } from '../limits.ts'
 
 /** The requirements for a token. */
 export interface TokenRule {
-  /** The provider's address, as `URL` writes it. */
+  /** The identity provider's address, normalised by `new URL(...).href`. */
   readonly issuer: string
   /** The client ids of all enrolment servers. A log-in through one server is valid at all servers. */
   readonly audiences: readonly string[]
-  /** The ways of logging in that are strong enough (`acr`). An empty list accepts all. */
+  /** The accepted ways of logging in, as values of the `acr` claim. An empty list accepts every way. */
   readonly acr: readonly string[]
 }
 

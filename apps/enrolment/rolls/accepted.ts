@@ -1,8 +1,8 @@
 /**
  * Finds out who is on the rolls that the network has accepted; the network itself holds no names. For each
- * accepted roll, the module searches for a selection of evidence files that reproduces the roll. The
- * selection is only used to keep the people of an accepted group out of the other groups. The selection is
- * never used to make an unsigned roll, because a cheating registrar can pick which roll is accepted first.
+ * accepted roll, the module searches for a selection of evidence files that reproduces the roll. The names
+ * found are only used to keep these people off the rolls of other groups. The selection is never used to make
+ * an unsigned roll, because a cheating registrar can pick which roll is accepted first.
  */
 import { fromHex } from '../../../core/base/index.ts'
 import type { Listed } from '../entries/people.ts'
@@ -15,7 +15,7 @@ import { type Found, sharedKeys } from '../evidence/standing.ts'
 interface Named {
   /** One entry for each key of the roll. */
   readonly entries: readonly Found[]
-  /** All people whose names a signer may have seen on the roll. */
+  /** All people whom a signing registrar's files may have shown as being on the roll. */
   readonly claimants: ReadonlySet<Listed>
 }
 
@@ -41,8 +41,8 @@ export function withAcceptedRolls(
   const own = all[0]!.entries
   const nonces = new Map(own.map(({ person, nonce }) => [person, nonce]))
   /**
-   * Whether an entry has its key only because this selection of files omits the entry of the key's true
-   * owner.
+   * Whether one of `entries` has another person's key, and counts only because this selection of files omits
+   * that person's entry.
    */
   const hasTakenKey = (entries: readonly Found[], { held }: Count): boolean => {
     const others = entries.filter(({ person, nonce }) => nonces.get(person) !== nonce)
@@ -51,9 +51,7 @@ export function withAcceptedRolls(
   const rolls = new Map(merged.rolls)
   const named = new Map<string, Named>()
   const groupOf = (uuid: string): string => `${exchanges.get(uuid)?.weight} ${exchanges.get(uuid)?.group}`
-  /**
-   * Removes the people who are on another group's accepted roll. The signers of this roll removed them, too.
-   */
+  /** Removes the people who are on another group's accepted roll, as the signers of this roll did. */
   const withoutOtherGroups = (election: string, entries: readonly Found[]): readonly Found[] => {
     const others = [...named].filter(([uuid]) => groupOf(uuid) !== groupOf(election))
     return entries.filter(({ person }) => !others.some(([, { claimants }]) => claimants.has(person)))
@@ -109,11 +107,12 @@ function faultOf(code: keyof typeof DETAILS, listed: ReadonlySet<Listed>): reado
 
 /**
  * Finds the owner of each key on an accepted roll; undefined if no selection of files reproduces the roll.
- * `own` has the entries of the files in use, `servers` is the number of these files, and `matching` has the
+ * `own` has the entries of the files in use, and `servers` is the number of these files. `matching` has the
  * selections that reproduce the roll.
  *
- * Two selections can give the same roll with different names, if two people have logged in with one nonce. As
- * in `standing.ts`, the earlier log-in wins, unless most enrolment servers hold the key's entry in `own`.
+ * Two selections can give the same roll with different names, if two people have logged in with one nonce. If
+ * `own` has an entry with the key that most enrolment servers hold, that entry wins. Otherwise the earlier
+ * log-in wins, as in `standing.ts`.
  */
 function namedRoll(
   election: string,
@@ -124,7 +123,8 @@ function namedRoll(
   const keyOf = (entry: Found): string | undefined => keyIn(election, entry)
   const ownEntries = new Map(own.map((entry) => [entry.person, entry]))
   const isCommon = ({ files }: Found): boolean => 2 * files.size > servers
-  // An honest enrolment server's early file can have a key that the voter has replaced since.
+  // A file that an honest server exported before enrolment ended can have a key that the voter later
+  // replaced.
   const isReplaced = (entry: Found): boolean => {
     const current = ownEntries.get(entry.person)
     return current !== undefined && current.nonce !== entry.nonce && isCommon(current)
@@ -143,8 +143,8 @@ function namedRoll(
     const hasOtherKey = (ownEntries.get(entry.person) ?? entry).nonce !== entry.nonce
     if (order < 0 && !hasOtherKey) owners.set(keyOf(entry), entry)
   }
-  // If most servers hold a key's entry, no other file can change the key's owner, because one enrolment
-  // server can sign any number of files.
+  // If most servers hold the entry with a key, that entry names the key's owner. Further files must not
+  // overrule it, because one enrolment server can sign any number of files.
   for (const entry of own) if (isCommon(entry) && owners.has(keyOf(entry))) owners.set(keyOf(entry), entry)
   return { entries: [...owners.values()], claimants }
 }

@@ -1,7 +1,7 @@
 /**
- * Reads the letters of voters who did not log in. `psephos credentials generate` made their credentials, or
- * their tickets for an exchange, from the list of missing voters. The other registrars need only the public
- * parts: the register and the roll.
+ * Reads the credentials, or the tickets for an exchange, that go by letter to voters who did not log in.
+ * `psephos credentials generate` made them from the list of missing voters. The other registrars need only
+ * the register and the roll, which contain no voting codes.
  */
 import { join } from 'node:path'
 import { listText, toHex } from '../../../core/base/index.ts'
@@ -20,7 +20,7 @@ import { readRoll } from '../../office/voters/roll.ts'
 import type { Listed, People } from '../entries/people.ts'
 import type { Enrollee } from '../evidence/merge.ts'
 
-/** The letters for one roll. */
+/** The voters of one roll who get their credential or ticket by letter. */
 export interface LetterRoll {
   /** The id (UUID) of the election or exchange. */
   readonly election: string
@@ -28,7 +28,7 @@ export interface LetterRoll {
   /** Roll entries without names. They belong to a reserve exchange, whose directory has no register. */
   readonly unnamed: readonly RollEntry[]
   /**
-   * The owners of the `unnamed` entries, if the letters of the first exchange have `reserve-register.csv`.
+   * The owners of the `unnamed` entries. Set if the first exchange's directory has `reserve-register.csv`.
    */
   readonly owners?: readonly Enrollee[]
 }
@@ -114,7 +114,7 @@ interface ReserveRegister {
   readonly file: string
   /** The people in the register of the first exchange. */
   readonly holders: readonly Enrollee[]
-  /** The people in the file, with their tickets for the reserve. */
+  /** The people in `file`, with their tickets for the reserve exchange. */
   readonly owners: readonly Enrollee[]
 }
 
@@ -124,9 +124,7 @@ async function reserveRegisterIn(directory: string): Promise<string | undefined>
   return undefined
 }
 
-/**
- * Attaches the owners from a reserve's register to the matching tickets. The rolls themselves do not change.
- */
+/** Attaches the names from a reserve exchange's register to its tickets. The rolls do not change. */
 function withOwners(
   letters: readonly LetterRoll[],
   { reserve, file, holders, owners }: ReserveRegister,
@@ -173,7 +171,7 @@ function requireNewKeys(
     }
 }
 
-/** Refuses letters for which a group has no room, because the ledger would refuse its whole roll. */
+/** Refuses letters that would overfill a group, because the ledger would refuse the group's whole roll. */
 function requireRoom(letters: readonly LetterRoll[], rolls: ReadonlyMap<string, readonly Enrollee[]>): void {
   for (const [uuid, { length: enrolled }] of rolls) {
     const count = letters
@@ -202,8 +200,8 @@ function holderProblem(
 }
 
 /**
- * Refuses letters that have more tickets for a reserve exchange than people in the register of its first
- * exchange. The reserve has no register of its own to check the tickets against.
+ * Fails if a reserve exchange has more tickets by letter than the register of its first exchange has people.
+ * The reserve has no register of its own to check the tickets against.
  */
 function requireNamedReserves(
   letters: readonly LetterRoll[],

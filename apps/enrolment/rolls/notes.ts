@@ -3,7 +3,10 @@
 import type { MergeFault } from '../evidence/merge.ts'
 import { KEY_NOTES_MAX } from '../limits.ts'
 
-/** Merges the notes on shared keys beyond `KEY_NOTES_MAX` into one note, which names each pair of people. */
+/**
+ * Keeps the first `KEY_NOTES_MAX` notes about shared keys, and merges the rest into one note that names each
+ * pair of people.
+ */
 export function withFewKeyNotes(faults: readonly MergeFault[]): readonly MergeFault[] {
   const further = new Set(faults.filter(({ code }) => code === 'key-shared').slice(KEY_NOTES_MAX))
   const [first] = further

@@ -1,6 +1,6 @@
 /**
- * Makes the rolls from the evidence of all enrolment servers. Also writes the registers, which name each
- * entry's owner.
+ * Makes the rolls from the evidence of all enrolment servers. Also writes the registers, which say who owns
+ * each credential or ticket on a roll.
  */
 import { join } from 'node:path'
 import { toHex } from '../../../core/base/index.ts'
@@ -33,9 +33,9 @@ import { readLetters } from './letters.ts'
 import { withFewKeyNotes } from './notes.ts'
 
 export interface MakeRollOptions extends VoterOptions {
-  /** The list of voters. */
+  /** The path of the list of voters. */
   readonly voters: string
-  /** The directory for the files. */
+  /** The directory into which the rolls and registers are written. */
   readonly out: string
   readonly format?: TableFormat
   /** Directories with the letters of people who did not log in. */
@@ -55,7 +55,7 @@ export interface MakeRollOptions extends VoterOptions {
 }
 
 export interface WrittenRoll {
-  /** Whether the roll is for an exchange that only counts if another one is abandoned. */
+  /** Whether the roll is for a reserve exchange, which is used only if the first exchange is abandoned. */
   readonly isReserve: boolean
   /** The id (UUID) of the roll's election or exchange. */
   readonly election: string
@@ -70,16 +70,17 @@ export interface MadeRolls {
   readonly isExchange: boolean
   readonly desks: readonly string[]
   readonly enrolled: number
-  /** The number of people with letters. */
+  /** The number of people who get their credential or ticket by letter. */
   readonly byLetter: number
   readonly eligible: number
   readonly rolls: readonly WrittenRoll[]
   /** Exchanges for which nobody has a ticket. */
   readonly empty: readonly string[]
-  /** The list of people who are on no roll; undefined if all are on one. */
+  /** The path of the list of people who are on no roll; undefined if everybody is on a roll. */
   readonly missing?: string
   /**
-   * The file with ballots for the registrar's enrolment server; undefined if most servers have each ballot.
+   * The path of the ballots that the registrar's enrolment server must submit (`lone-ballots.ts`). Undefined
+   * if most servers hold every ballot.
    */
   readonly ballots?: string
   readonly faults: readonly MergeFault[]
@@ -174,8 +175,7 @@ export async function makeRolls(
 }
 
 /**
- * Writes the ballots that most enrolment servers lack, if there are any, and adds a note on them to the
- * faults.
+ * Writes the ballots that at most half of the servers hold, if any, and adds a note about them to `faults`.
  */
 async function withLoneBallots(
   choices: MergedChoices,

@@ -1,9 +1,9 @@
 /**
- * Submits the ballots of exchanges. Each enrolment server has the ballots of all voters, so no voter has to
- * return. The submitter retries, also after a restart, until every ballot is on the certified board or the
- * exchange closes. The servers of other registrars do the same, and the network takes each ballot once. The
- * submitter also sends the ballots that its registrar has copied from other servers' evidence
- * (`lone-ballots.ts`).
+ * Submits the ballots with which voters exchange their tickets for credentials. Each enrolment server has the
+ * ballots of all voters, so no voter has to come back when the exchange opens. The submitter retries, also
+ * after a restart, until every ballot is on the certified board or the exchange closes. The servers of other
+ * registrars do the same, and the network takes each ballot once. The submitter also sends the ballots that
+ * its registrar has copied from other servers' evidence (`lone-ballots.ts`).
  */
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
@@ -28,7 +28,7 @@ export interface CastState {
   readonly isOver: boolean
 }
 
-/** The states by the ids (UUID) of the exchanges. */
+/** The progress of each exchange, by its id (UUID). */
 export type CastStates = Readonly<Record<string, CastState>>
 
 export interface SubmitterOptions {

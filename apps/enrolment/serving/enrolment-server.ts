@@ -65,7 +65,7 @@ export interface EnrolmentParts {
   readonly onEntry?: (id: string) => void
 }
 
-/** The error for each reason why the book refuses an entry. */
+/** The error for each reason why `Book.enter` refuses an entry. */
 const REFUSED: Readonly<Record<Exclude<Entered, 'new' | 'same'>, RefusedEntry>> = {
   'newer-entry': new RefusedEntry('newer-entry', 'an entry from a later log-in of this person stands'),
   'log-in-used': new RefusedEntry(
@@ -83,8 +83,8 @@ const REFUSED: Readonly<Record<Exclude<Entered, 'new' | 'same'>, RefusedEntry>> 
 export class EnrolmentServer {
   readonly #parts: EnrolmentParts
   /**
-   * The log-ins that were already charged to their person's rate limit. Each is charged once, because another
-   * enrolment server sees all log-ins, and could replay one to use up the limit.
+   * The log-ins that were already charged to their person's rate limit. A log-in is charged only once,
+   * because another enrolment server sees all log-ins, and could replay one to use up the limit.
    */
   readonly #charged = new RecentMap<true>(PERSONS_REMEMBERED)
   readonly #ofPersons = new Budget({
@@ -106,9 +106,7 @@ export class EnrolmentServer {
     return { ...notice, key: publicPart(key) }
   }
 
-  /**
-   * Returns the address at which a person logs in. `returnTo` must be one that {@link returnAddress} accepts.
-   */
+  /** Returns the address at which a person logs in. {@link returnAddress} must have accepted `returnTo`. */
   async logIn(nonce: string, returnTo: string, isByReference = false): Promise<string> {
     const { logInStates, provider } = this.#parts
     if (!/^[0-9a-f]{64}$/.test(nonce))
@@ -188,8 +186,9 @@ export class EnrolmentServer {
     if (!book.has(place, nonce, at)) {
       const isFromElsewhere = client !== clientId
       const logIn = `${place} ${client} ${nonce} ${at}`
-      // The limit applies to each pair of person and log-in server, so a cheating enrolment server cannot use
-      // up the person's limit for other servers. `log-in-used` tells the person that another entry may count.
+      // A person has a separate rate limit for each server through which they log in. So a cheating server
+      // cannot use up the person's limit for other servers. The code `log-in-used` tells the person that
+      // another entry in their name may count.
       if (!this.#charged.has(logIn) && !this.#ofPersons.take(`${place} ${client}`, 1, now()))
         throw isFromElsewhere && book.standing(place) !== undefined
           ? new RefusedEntry(
@@ -204,7 +203,7 @@ export class EnrolmentServer {
       const isTold = onEntry !== undefined
       const arrivedAt = Math.floor(now() / 1000)
       // Check the deadline again, because verifying the token can take seconds. No entry may be stored after
-      // the deadline, because a file exported then counts as final.
+      // the deadline, because evidence exported after the deadline must be complete.
       this.#requireOpen(LATE_ENTRY_MS)
       const entered = await book.enter({ entry: kept, nonce, place, at, arrivedAt, isTold })
       if (entered === 'new') onEntry?.(entryId(nonce, entry))
@@ -277,10 +276,7 @@ export class EnrolmentServer {
   }
 }
 
-/**
- * Creates a queue in which one host, such as a proxy, may use all places. When the queue is full, hosts take
- * turns.
- */
+/** Creates a queue that one host, such as a proxy, may fill alone. When it is full, hosts take turns. */
 function queueOf(places: number): RequestQueue {
   return new RequestQueue({ atOnce: places, atOncePerHost: places, waiting: places, waitingPerHost: places })
 }
@@ -290,8 +286,8 @@ function publicPart({ privateKey: _, ...key }: EnrolmentSigner): DeskKey {
 }
 
 /**
- * Drops the proofs and ballots of tickets that do not count, to save space. The tickets themselves stay,
- * because the log-in's nonce is computed from all tickets.
+ * Drops the proofs and ballots of the tickets that are not in `own`, to save space. The tickets themselves
+ * stay, because the log-in's nonce is computed from all tickets.
  */
 function withoutOthers(
   tickets: readonly HandedTicket[],

@@ -20,7 +20,7 @@ export interface ElectionFacts {
   readonly opensAt: number
   /** Public keys of the registrars in hexadecimal, with their names. */
   readonly registrars: readonly (readonly [publicKey: string, name: string])[]
-  /** Belenios' JSON of each exchange. */
+  /** Each exchange as a Belenios election in JSON. */
   readonly exchanges: readonly string[]
 }
 

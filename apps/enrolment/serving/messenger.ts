@@ -1,6 +1,6 @@
 /**
- * Tells people by e-mail that somebody enrolled in their name. Neither the voters' page nor the identity
- * provider controls this channel. A person who did not enrol can then complain in time.
+ * Tells people by e-mail that somebody enrolled in their name, so that a person who did not enrol can
+ * complain in time. E-mail is used because neither the voters' page nor the identity provider controls it.
  */
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Logger } from '../../../node/log.ts'
@@ -81,7 +81,7 @@ export class Messenger {
         if (this.#isDown) this.#logger.info('the mail server takes e-mails again')
         this.#isDown = false
       } catch (error) {
-        // Log only the code, because the mail server's reason can quote an address.
+        // Log only the error code, because the mail server's message can quote an e-mail address.
         if (!this.#isDown)
           this.#logger.error('e-mails cannot be sent; they wait', {
             code: error instanceof OfficeError ? error.code : 'unknown',

@@ -1,7 +1,7 @@
 /**
  * Serves the metrics of an enrolment server for Prometheus. Only programs on the same machine can read them.
  * The metrics must reveal nothing about individuals, but a live count of entries would show when somebody
- * enrolled. So people's actions are counted by whole days (UTC), and processor time is left out.
+ * enrolled. So entries and refusals are counted by whole days (UTC), and processor time is not reported.
  */
 
 import { type HttpServer, startHttpServer } from '../../../node/http/server.ts'

@@ -1,6 +1,6 @@
 /**
- * Reads people's files up to a limit, writes files without overwriting others, and reports each error in one
- * clear line.
+ * Reads and writes the files that users name. Reading has a size limit, new files never overwrite existing
+ * ones, and each error is one line.
  */
 import { type FileHandle, mkdir, open, stat, unlink } from 'node:fs/promises'
 import { join, parse } from 'node:path'
@@ -41,8 +41,8 @@ export async function readInput(
 }
 
 /**
- * Reads a file straight into `bytes`. The result is shorter if the file has shrunk. This avoids the copy that
- * `readFile` makes when it joins its pieces.
+ * Reads a file straight into `bytes`, which avoids the copy that `readFile` makes. The result is shorter than
+ * `bytes` if the file has shrunk.
  */
 async function readWhole(file: FileHandle, bytes: Uint8Array): Promise<Uint8Array> {
   let length = 0
@@ -85,7 +85,7 @@ export function fileName(name: string): string {
   return name.replace(/[^\p{L}\p{N}]+/gu, '-').slice(0, 40) || 'unnamed'
 }
 
-/** Writes a whole file atomically and durably, and replaces an earlier one. */
+/** Writes a whole file atomically and durably. Replaces any existing file. */
 export async function replaceFile(path: string, content: Uint8Array | string, mode = 0o644): Promise<void> {
   await replaceFileBy(path, (draft) => draft.write(content), mode)
 }
@@ -112,7 +112,7 @@ export async function writeNewFile(path: string, content: Uint8Array | string, m
   await writeNewFileOf(path, [content], mode)
 }
 
-/** Writes a new file piece by piece. If a piece or the disk fails, the file is deleted. */
+/** Writes a new file piece by piece. Deletes the file if producing or writing a piece fails. */
 export async function writeNewFileOf(
   path: string,
   pieces: AsyncIterable<Uint8Array | string> | Iterable<Uint8Array | string>,

@@ -1,6 +1,6 @@
 /**
- * Builds HTML from untrusted values. A template escapes every value, unless it is HTML from another template.
- * So only this file has to keep a hostile name from becoming markup.
+ * Builds HTML from untrusted values. The `html` template escapes every value, unless the value is itself
+ * `Html`. So other files need no escaping of their own.
  */
 import { toBase64 } from '../../core/base/index.ts'
 import { sha256 } from '../../core/crypto/index.ts'
@@ -27,9 +27,9 @@ function written(part: Part): string {
 }
 
 /**
- * Replaces characters that change how other characters are shown: control characters and direction marks.
- * With a direction mark, a name could make a number beside it read backwards. Soft hyphens stay, and so do
- * joiners, which some scripts need.
+ * Replaces control characters and direction marks by U+FFFD, because they change how other characters are
+ * shown. With a direction mark, a name could make a number beside it read backwards. Soft hyphens stay, and
+ * so do joiners, which some scripts need.
  */
 export function visible(text: string): string {
   return text.replace(/[^\P{C}\n\t\u00ad\u200c\u200d]/gu, '\ufffd')
@@ -55,7 +55,7 @@ export function typed(text: string): Html {
   return new Html(escaped(text.replace(/[^\P{Cc}\n\t]/gu, '\ufffd')))
 }
 
-/** Escapes text from another party, and isolates its direction of writing from the text around it. */
+/** Escapes untrusted text, and isolates its direction of writing from the text around it. */
 export function foreign(text: string): Html {
   return html`<bdi>${text}</bdi>`
 }
@@ -69,7 +69,7 @@ export interface Head {
   readonly language: string
   readonly direction: 'ltr' | 'rtl'
   readonly title: string
-  /** The CSS. It must be our own text, because it is the only part that is not escaped. */
+  /** The CSS. It is not escaped, so it must never come from user input. */
   readonly style: string
 }
 
@@ -87,7 +87,8 @@ export function pageHead({ language, direction, title, style }: Head): Html {
 }
 
 /**
- * Returns a policy that forbids the page to load, send or run anything. A hash allows the page's own style.
+ * Returns a content security policy that forbids the page to load, send or run anything. Only the page's own
+ * style is allowed, by its hash.
  */
 function policyOf(style: string): string {
   const hash = toBase64(sha256(style))

@@ -10,7 +10,7 @@ import type { Protection } from '../../node/keys/keystore.ts'
 import { systemRandom } from '../../node/random.ts'
 import { writeNewFile } from './files.ts'
 
-/** The office and the name that a card shows. */
+/** The role (administrator or registrar) and the name on an office's card. */
 export type OfficeHolder = Pick<OfficeCard, 'office' | 'name'>
 
 /** Creates a key, and writes it and its card into new files. */

@@ -1,4 +1,7 @@
-/** Caches the last result of reading some files, because a page requests the same result repeatedly. */
+/**
+ * Caches the last result of reading some files, because a page of the clerk's desk requests the same result
+ * repeatedly.
+ */
 import { stat } from 'node:fs/promises'
 
 export interface LastRead<T> {

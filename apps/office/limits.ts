@@ -3,20 +3,20 @@
 /** Maximum size of a draft file. A much larger draft would not fit into a transaction. */
 export const DRAFT_BYTES_MAX: number = 1 << 20
 /**
- * Maximum number of voters in one exchange. A trustee shuffles that many in seconds. The ledger allows
- * 16,384.
+ * Maximum number of voters planned for one exchange. A trustee shuffles that many ballots in seconds. The
+ * ledger allows 16,384.
  */
 export const EXCHANGE_VOTERS_MAX = 10_000
 /** Minimum number of voters with the same weight for an exchange to hide who voted. */
 export const EXCHANGE_VOTERS_MIN = 20
 /**
- * How long an exchange should be open at least. If a shorter exchange lacks ballots, registrars must approve
- * this before they sign the election's roll.
+ * How long an exchange should at least be open. If it is open for less time and some voters miss it,
+ * registrars are asked before they sign the election's roll.
  */
 export const EXCHANGE_FAIR_MS = 86_400_000
 /**
- * How long an election should be open at least. Registrars must approve a shorter time before they sign the
- * roll.
+ * How long an election should at least be open. If it is open for less time, registrars are asked before they
+ * sign the roll.
  */
 export const VOTING_FAIR_MS = 86_400_000
 /** How long registrars need at least to publish and sign a roll with scripts. */
@@ -27,20 +27,18 @@ export const HAND_SIGNING_MS = 600_000
 export const VOTERS_BYTES_MAX: number = 128 * 1024 * 1024
 /** Maximum size of a roll: 1,048,576 entries, each with 64 digits and a weight. */
 export const ROLL_BYTES_MAX: number = 128 * 1024 * 1024
-/** Maximum number of names in an error about paper voters who are missing from a register. */
+/** Maximum number of names or faulty lines that one error message lists. */
 export const PAPER_FAULTS_MAX = 10
 /** Maximum size of a file with the totals of paper ballots: 512 answers with ten digits each. */
 export const PAPER_COUNT_BYTES_MAX: number = 64 * 1024
 /** Maximum size of an archive that is read into one buffer. */
 export const ARCHIVE_BYTES_MAX: number = 2 * 1024 * 1024 * 1024
 /**
- * Maximum number of voters for writing one file per voter. With more voters, a single list is easier to
+ * Maximum number of voters for whom one file each is written. With more voters, a single list is easier to
  * handle.
  */
 export const LETTERS_MAX = 10_000
-/**
- * Maximum size of a letter's template: about twenty pages in any script, although a letter has only one page.
- */
+/** Maximum size of a letter's template: enough for about twenty pages in any language. */
 export const TEMPLATE_BYTES_MAX: number = 256 * 1024
 /** Maximum length of an election's name. The ledger has the same limit, in bytes. */
 export const ELECTION_NAME_LENGTH_MAX = 1024
@@ -74,8 +72,8 @@ export const VOTER_NAME_LENGTH_MAX = 200
  */
 export const CREDENTIALS_BYTES_MAX: number = 288 * 1024 * 1024
 /**
- * Maximum size of the entries that voters hand in: 1,048,576 in JSON, each with a name of 100 characters, a
- * point and a proof.
+ * Maximum size of a file of voters' enrolments: 1,048,576 entries in JSON, each with a name of 100
+ * characters, a public credential and a proof.
  */
 export const ENROLMENTS_BYTES_MAX: number = 512 * 1024 * 1024
 /** Maximum number of faulty entries that one run lists. Further faulty entries are only counted. */
@@ -87,8 +85,8 @@ export const ROWS_MAX: number = 1 << 20
 /** Maximum number of columns with text. Lists of voters have a few dozen. */
 export const COLUMNS_MAX = 256
 /**
- * Maximum number of cells in a sheet, including empty cells: a million voters with six columns. Counting that
- * many cells takes a second.
+ * Maximum number of cells in a sheet, including empty cells: a million voters with six columns. The limit is
+ * reached after about a second of reading.
  */
 export const CELLS_MAX: number = 6 << 20
 /** Maximum length of a cell. Excel has the same limit. */
@@ -98,15 +96,17 @@ export const GENESIS_BYTES_MAX: number = 1 << 20
 export const LOOK_INTERVAL_MS = 300
 /** How long a final transaction may take to reach the peers that a command asks: a few blocks. */
 export const PROPAGATION_MS = 5_000
-/** Maximum size of a site's settings: some addresses, and the office that helps voters. */
+/**
+ * Maximum size of a web site's settings file, which has only some addresses and an office's contact details.
+ */
 export const SITE_BYTES_MAX: number = 64 * 1024
-/** How long a site may take to send its description. A person waits for it. */
+/** How long a web site may take to send its settings. A person waits meanwhile. */
 export const SITE_TIMEOUT_MS = 15_000
 /** How long a server may take to send one file of its pages. Each file is below a megabyte. */
 export const PAGE_FILE_TIMEOUT_MS = 30_000
-/** Maximum number of files that a check fetches at once from one server, as in a browser. */
+/** Maximum number of files that `checkServer` fetches at once from one server. Browsers fetch as many. */
 export const PAGE_FILES_AT_ONCE = 6
-/** Maximum number of redirects from one site to another that a check follows. */
+/** Maximum number of redirects from one web site to another that `checkServer` follows. */
 export const SITES_IN_TURN_MAX = 5
 /** Maximum total size of the files in a zip. Above 4 GiB, zips need a format that not every program opens. */
 export const ZIP_BYTES_MAX: number = 4 * 1024 * 1024 * 1024 - 1024 * 1024

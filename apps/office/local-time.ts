@@ -1,4 +1,4 @@
-/** Converts and formats local times, with the rules for summer time that Node.js has (IANA). */
+/** Converts and formats local times. The rules for summer time come from Node.js' IANA time zone data. */
 
 import { calendarTime, isoTime } from '../../core/base/index.ts'
 
@@ -65,7 +65,7 @@ export function momentsOf(clock: number, timeZone: string): readonly number[] {
 
 const DAY_MS = 86_400_000
 
-/** Returns the local time at a moment, as if it were UTC. */
+/** Returns the time that a zone's clocks show at the moment `ms`, encoded as if that time were UTC. */
 function clockAt(ms: number, timeZone: string): number {
   const parts = new Intl.DateTimeFormat('en', {
     timeZone,

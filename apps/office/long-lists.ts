@@ -1,7 +1,6 @@
 /**
- * Schemas for lists in JSON from another party. These schemas stop at the first invalid element. zod's own
- * lists describe each invalid element in about a kilobyte, so a few megabytes of bad input would use up all
- * memory.
+ * Schemas for lists in untrusted JSON. These schemas stop at the first invalid element. zod's own lists
+ * describe each invalid element in about a kilobyte, so a few megabytes of bad input would use up all memory.
  */
 import * as z from 'zod'
 

@@ -1,4 +1,6 @@
-/** Connects to a network. The options name it by a node's home, or by the genesis file and peers. */
+/**
+ * Connects to a network. The options identify the network by a node's home, or by a genesis file and peers.
+ */
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Client, ClientDependencies, ClientOptions, Trust } from '../../client/index.ts'
 import { clientOf, connect, createClientTransport, validatorAddresses } from '../../client/index.ts'
@@ -75,7 +77,7 @@ type MoreOptions = Partial<
     Pick<ClientOptions, 'trustingPeriodMs' | 'canDial'>
 >
 
-/** Like {@link withNetwork}, for a caller that already has the trust and the peers. */
+/** Like {@link withNetwork}, for a caller that has already read the genesis file and the peers' addresses. */
 export async function withClient<T>(
   trust: Trust,
   peers: readonly string[],

@@ -1,6 +1,6 @@
 /**
- * Loads the key of an administrator or registrar, connects to the network, and finds the key's certified
- * party.
+ * Loads the key of an administrator or registrar, connects to the network, and checks that the network knows
+ * the key in this role.
  */
 
 import type { CertifiedGenesis } from '../../client/index.ts'
@@ -27,7 +27,7 @@ type SigningOffice = 'administrator' | 'registrar'
 
 /**
  * Runs `use` with the key that the options name. Accepts former registrars, because an election keeps the
- * registrars of its draft. Refuses former administrators.
+ * registrars named in its draft. Refuses former administrators.
  */
 export async function withOffice<T>(
   office: SigningOffice,

@@ -1,4 +1,7 @@
-/** The interface through which the office talks to a clerk, registrar or auditor: a terminal, or a page. */
+/**
+ * The interface through which the code in `apps/office` talks to a clerk, registrar or auditor. A terminal or
+ * a page implements it.
+ */
 
 import { PROGRESS_INTERVAL_MS } from '../../node/chain/limits.ts'
 import type { AskPassphrase } from '../../node/keys/keys.ts'
@@ -19,7 +22,8 @@ export interface Prompter {
    */
   confirms(understood: readonly string[]): Promise<boolean>
   /**
-   * Returns a function that asks for the passphrase of keys; `of` names them, such as `the keys in ./home`.
+   * Returns a function that asks for a passphrase. `of` names the keys that it unlocks, such as `the keys in
+   * ./home`.
    */
   passphrase(of: string): AskPassphrase
   /** Returns a signal that is aborted when the person stops the work. */

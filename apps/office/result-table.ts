@@ -1,6 +1,6 @@
 /**
- * Draws the votes of a question as a table for a terminal. This is kept out of `text.ts`, because every
- * command loads that module.
+ * Draws the votes of a question as a table for a terminal. This code is not in `text.ts`, because every
+ * command loads `text.ts`, and most commands show no result.
  */
 import { rowCells, rowName, type VoteColumn, type VotesResult } from '../../client/result/index.ts'
 import { indent, oneLine, table } from './text.ts'

@@ -7,7 +7,7 @@ import { NEWEST_VERSION } from '../../core/ledger/index.ts'
 
 export type Risk = 'decryption' | 'replays' | 'paperTotals' | 'limits'
 
-/** Each risk in words, and the first version without it. */
+/** A description of each risk, and the first protocol version that removes the risk. */
 const RISKS: Readonly<Record<Risk, { readonly endsWith: number; readonly text: string }>> = {
   decryption: {
     endsWith: 4,
@@ -36,7 +36,9 @@ export function risksOf(version: number): readonly Risk[] {
   return (Object.keys(RISKS) as Risk[]).filter((risk) => version < RISKS[risk].endsWith)
 }
 
-/** Says what is at risk in a protocol version and what to do, on several lines. Undefined if nothing is. */
+/**
+ * Describes the risks of a protocol version and what to do, on several lines. Undefined if there are none.
+ */
 export function risksText(version: number): string | undefined {
   const risks = risksOf(version)
   if (risks.length === 0) return undefined
@@ -49,7 +51,7 @@ export function risksText(version: number): string | undefined {
   ].join('\n')
 }
 
-/** Returns the protocol version of the block that certifies an answer. */
+/** Returns the protocol version in force at the height of this certified answer. */
 export function versionIn({ governance, height }: CertifiedGovernance): number {
   const { upgrade, version } = governance
   return upgrade !== undefined && height >= upgrade.from ? upgrade.version : version

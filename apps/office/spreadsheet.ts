@@ -1,6 +1,6 @@
 /**
- * Writes tables for people. Spreadsheet programs open them in the right encoding, and treat every text as
- * text.
+ * Writes tables as CSV or .xlsx. Spreadsheet programs open them in the right encoding, and never take a text
+ * for a formula.
  */
 
 import writeExcelFile from 'write-excel-file/node'

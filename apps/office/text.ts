@@ -16,14 +16,14 @@ export function toIntegers(counts: Counts): readonly (readonly number[])[] {
   return counts.map((row) => row.map(toInteger))
 }
 
-/** Replaces control characters, except new lines and tabs. */
+/** Replaces control and invisible characters by U+FFFD. Line feeds and tabs stay. */
 export function printable(text: string): string {
   return text.replace(/[^\P{C}\n\t]/gu, '�')
 }
 
 /**
- * Puts a text from another party on one line of a terminal. Otherwise the text after a line break or a long
- * run of blanks could be mistaken for a message from psephos.
+ * Puts untrusted text on one line of a terminal. Otherwise the text after a line break or a long run of
+ * blanks could be mistaken for a message from psephos.
  */
 export function oneLine(text: string): string {
   return printable(text.replace(/(?<=\S)\s{4,}|[\n\t\u2028\u2029]/g, ' '))
@@ -31,7 +31,9 @@ export function oneLine(text: string): string {
 
 type Cell = string | number | bigint
 
-/** Formats rows as a table with a heading and a rule. Columns of numbers are aligned to the right. */
+/**
+ * Formats rows as a table, with a line of dashes below the first row. Columns of numbers are aligned right.
+ */
 export function table(rows: readonly (readonly Cell[])[]): string {
   const [head = [], ...body] = columns(rows, rows.slice(1))
   const rule = widthsOf(rows.map((row) => row.map(cellText))).map((width) => '-'.repeat(width))

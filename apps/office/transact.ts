@@ -13,8 +13,8 @@ import type { Connection } from './network.ts'
 const BUSY_ATTEMPTS = 20
 const BUSY_WAIT_MS = 500
 /**
- * Maximum number of attempts to send a transaction that a few peers refuse while the other peers are silent
- * or disagree.
+ * Maximum number of attempts to send a transaction that only a minority of the peers refuse for the same
+ * reason, while no peer takes it.
  */
 const DOUBT_ATTEMPTS = 4
 
@@ -22,8 +22,8 @@ const DOUBT_ATTEMPTS = 4
 export class DoubtfulRefusal extends OfficeError {}
 
 /**
- * Submits transactions. While a peer is busy, sends each transaction again until two peers have taken it,
- * because one peer may lie. Fails with the peers' reason if no peer takes a transaction. The peers' answers
+ * Submits transactions. One peer may lie, so a transaction is sent again until two peers have taken it, as
+ * long as some peer is busy. Fails with the peers' reason if no peer takes a transaction. The peers' answers
  * prove nothing, so callers must read the outcome from the chain.
  */
 export async function send(
@@ -70,8 +70,8 @@ export async function sendAndWait(
 }
 
 /**
- * Repeats a read until `isThere` accepts the value, for a few blocks at most. This is needed because our
- * peers may lag behind the peers on which another party has just seen its transaction become final.
+ * Repeats a read until `isThere` accepts the value, for a few blocks at most. Another party may just have
+ * seen its transaction become final, while the peers that this command asks still lag behind.
  */
 export async function lookUntil<T>(read: () => Promise<T>, isThere: (value: T) => boolean): Promise<T> {
   const until = performance.now() + PROPAGATION_MS

@@ -18,9 +18,12 @@ export interface AuditOptions {
   readonly html?: string
   /** The language of the report. */
   readonly language?: Language
-  /** A file of hints, as `psephos export --hints` writes it. */
+  /** The path of a file of hints, as `psephos export --hints` writes it. Hints make the audit faster. */
   readonly hints?: string
-  /** A file of factor proofs. Default: the `.proofs` file beside the archive, if it exists. */
+  /**
+   * The path of the trustees' factor proofs (`factor-proof.ts`). Default: the `.proofs` file beside the
+   * archive, if it exists.
+   */
   readonly proofs?: string
 }
 

@@ -36,8 +36,8 @@ export interface RollTask {
 }
 
 /**
- * A message to a worker thread. A thread may get a share of the roll first, and then gets the ballots. It
- * ends after the ballots.
+ * A message to a worker thread. A thread may first get a part of the roll to check. It then gets a task for
+ * the ballots, and ends after that task.
  */
 export type Order =
   | { readonly kind: 'roll'; readonly task: RollTask }

@@ -9,12 +9,12 @@ import { startThread } from '../../../node/thread.ts'
 import type { Answer, AuditTask, MadeHints, Order } from './audit-task.ts'
 import type { SharedArchive } from './file-source.ts'
 
-/** The default number of cores that verify. */
+/** The default number of threads that verify ballots, including the main thread. */
 const DEFAULT_THREADS: number = availableParallelism()
 
 /**
- * Minimum size of an archive for using threads. An audit of a few hundred ballots ends before the threads
- * have started.
+ * Minimum size of an archive for which worker threads are started. An audit of a few hundred ballots would
+ * end before the threads had started.
  */
 const THREADS_FROM_BYTES = 500_000
 
@@ -29,7 +29,7 @@ export interface AuditThreads {
   checkRoll(archive: SharedArchive, place: FilePlace, take: (bad: BadCredential | undefined) => void): void
   /** Gives all threads their last task, which is to examine ballots. Their findings arrive in any order. */
   examine(task: AuditTask, take: (seen: BallotsSeen) => void): void
-  /** Like `examine`, but the threads make hints. */
+  /** Like `examine`, but the threads compute hints, which make later audits faster. */
   makeHints(task: AuditTask, take: (made: MadeHints) => void): void
   stop(): void
 }

@@ -5,8 +5,9 @@
 import { setFlagsFromString } from 'node:v8'
 
 /**
- * Makes V8 optimise later, in all threads. Call this function after the threads have loaded their code: once
- * a flag has changed, V8 rejects the cached code of Node.js' own modules, and a thread starts more slowly.
+ * Makes V8 wait longer before it optimises a function, in all threads. Call this function after the threads
+ * have loaded their code. Once a flag has changed, V8 rejects the cached code of Node.js' own modules, and a
+ * thread starts more slowly.
  */
 export function compileLate(): void {
   if (process.versions.node.startsWith('20.')) setFlagsFromString('--interrupt-budget=1000000')

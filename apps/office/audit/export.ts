@@ -1,4 +1,4 @@
-/** Fetches the Belenios archives of elections, whose last events a quorum has certified. */
+/** Fetches the Belenios archives of elections. A quorum has certified the last event of each archive. */
 
 import { stat } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -26,7 +26,7 @@ export interface Exported {
   readonly proofs: string | undefined
   readonly bytes: number
   readonly record: ElectionRecord
-  /** Whether the archive extends an earlier one in the same file. */
+  /** Whether the file already held an archive of this election, which the new archive extends. */
   readonly isUpdate: boolean
 }
 

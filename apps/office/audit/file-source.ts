@@ -24,7 +24,7 @@ export function withFile<T>(path: string, use: (source: ByteSource) => T): T {
   }
 }
 
-/** Reads from an open file. */
+/** Returns a source that reads from the open file descriptor `file`, and reads ahead. */
 export function fileSource(
   path: string,
   file: number,

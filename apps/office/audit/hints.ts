@@ -1,4 +1,7 @@
-/** Computes the hints of an archive on all cores, which takes about as long as an audit without hints. */
+/**
+ * Computes the hints of an archive: precomputed values that make later audits faster. It uses all cores, and
+ * takes about as long as an audit without hints.
+ */
 
 import {
   BALLOTS_AT_ONCE,
@@ -19,8 +22,8 @@ export function hintsPath(archive: string): string {
 }
 
 /**
- * Writes the hints of an archive beside it, and returns their path. Undefined if the election's questions
- * have no hints.
+ * Writes the hints of an archive beside it, and returns their path. Undefined if no hints can be made for the
+ * election's types of questions.
  */
 export async function writeHints(
   archive: string,

@@ -17,7 +17,7 @@ import { type AuditThreads, sharedBytes } from './audit-threads.ts'
 import { type SharedArchive, type SharedFile, sourceOfShared } from './file-source.ts'
 import { examinerOf } from './task-examiner.ts'
 
-/** The files that can come with an archive. */
+/** The optional files that are published beside an archive. */
 export interface CompanionFiles {
   readonly hints?: SharedFile | undefined
   /** The content of the file of factor proofs. */
@@ -69,7 +69,7 @@ export async function auditWith(
     rollElsewhere: true,
     onWork: ({ archive: _, ...work }) => threads.examine({ archive: all, work, taken, hints }, take),
   })
-  // If the archive is damaged, the other threads may have checked the wrong roll.
+  // In a damaged archive, the workers may have checked another file than the real roll. Check the roll here.
   if (roll === undefined || audit.roll?.at !== roll.at) judgeRollHere()
   const stopIfAsked = (): void => {
     if (signal?.aborted) threads.stop()

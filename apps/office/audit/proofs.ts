@@ -4,7 +4,7 @@ import { rm } from 'node:fs/promises'
 import { readInput, replaceFile, unwritable } from '../files.ts'
 
 /**
- * Maximum size of a file of factor proofs. The audit has a lower limit of its own, but the audit's code is
+ * Maximum size of a file of factor proofs. The audit has a stricter limit of its own, but the audit's code is
  * not loaded yet when the file is read.
  */
 const PROOFS_BYTES_MAX: number = 1024 * 1024

@@ -1,12 +1,12 @@
-/** Examines ballots for a task, on any thread. */
+/** Creates the function that examines the ballots of an audit task. It works on any thread. */
 import { type BallotsSeen, createExaminer } from '../../../core/election/audit/index.ts'
 import { systemRandom } from '../../../node/random.ts'
 import type { AuditTask } from './audit-task.ts'
 import { fileSource, sourceOfShared } from './file-source.ts'
 
 /**
- * Maximum number of bytes read at once from a file of hints: enough for a batch of ballots with a few
- * answers.
+ * Maximum number of bytes read at once from a file of hints. This covers one batch of ballots, if the
+ * election has only a few answers.
  */
 const HINTS_PIECE_BYTES: number = 256 * 1024
 

@@ -97,7 +97,10 @@ export async function auditText({ report, summary }: TimedAudit, hasPaper?: bool
   ].join('\n\n')
 }
 
-/** Returns the notes of the checks that passed, except those about parts that do not exist yet. */
+/**
+ * Returns the notes of the checks that passed, except notes that only say that a part of the election does
+ * not exist yet.
+ */
 function notesOf(checks: readonly AuditCheck[]): readonly string[] {
   const notes = checks.filter(({ ok, detail }) => ok && detail !== undefined && !isNotYet(detail))
   return notes.length === 0

@@ -1,6 +1,6 @@
 /**
  * Fetches the whole public record of an election and runs every check of an audit on it. Peers may lie, so
- * the record is certified first: its last event must be the one that a quorum of the validators signed.
+ * the record's last event must first match the event that a quorum of the validators signed.
  */
 
 import { type CertifiedExport, differenceOf, proofsFileOf, type Urn } from '../../../client/index.ts'
@@ -23,7 +23,7 @@ export interface VerifiedElection {
   readonly certified: CertifiedExport
   /** The validators and parameters at the height where the record was certified. */
   readonly genesis: Genesis
-  /** Undefined if nobody voted on paper. */
+  /** The numbers of ballots and struck-off voters. Undefined if nobody voted on paper. */
   readonly urn: Urn | undefined
   readonly audit: TimedAudit
   readonly problem: string | undefined
@@ -52,7 +52,7 @@ export function verifyElection(
   })
 }
 
-/** Returns the error for a record that a quorum certified although it is not sound. */
+/** Returns the error for a record that a quorum certified although it fails the audit. */
 export function auditFailure(problem: string): OfficeError {
   return new OfficeError(
     'audit-failed',

@@ -4,7 +4,10 @@ import { listText } from './figures.ts'
 import { type Column, isRunning, isWritten, leftOutText, type Table } from './layout.ts'
 import { numbered, type ReadRankings } from './rankings.ts'
 
-/** Reads a sheet in which each of the `answers` columns holds the place, grade or points of one answer. */
+/**
+ * Reads a sheet in which each of the `answers` columns holds the place, grade or points of one answer.
+ * `copies` is the column that says how many ballots a row stands for, if there is one.
+ */
 export function byAnswer(
   { heading, rows, columns, reader }: Table,
   answers: readonly Column[],

@@ -6,7 +6,10 @@ import { type Column, leftOutText, type Table } from './layout.ts'
 import type { CellReader } from './places.ts'
 import type { ReadRankings } from './rankings.ts'
 
-/** Reads the `places` columns as the first, second and later preferences of each ballot. */
+/**
+ * Reads the `places` columns as the first, second and later preferences of each ballot. `copies` is the
+ * column that says how many ballots a row stands for, if there is one.
+ */
 export function byPlace(
   { rows, columns, reader: { key, names: namesIn } }: Table,
   places: readonly Column[],
@@ -57,7 +60,8 @@ export function byPlace(
 }
 
 /**
- * Returns the words in the cells if they seem to be grades: many rows repeat a word, which rankings do not.
+ * Returns the words in the cells if they seem to be grades. They do if over a quarter of the rows repeat a
+ * word, because a ranking names each answer only once.
  */
 function gradesIn(
   rows: readonly Row[],
@@ -72,7 +76,7 @@ function gradesIn(
 /** Maximum number of grades that an error message names. */
 const GRADES_MAX = 10
 
-/** Minimum average number of times that an answer occurs in the sheet. Only checked above `FEW_ROWS` rows. */
+/** Minimum average number of times that an answer occurs in a sheet with more than `FEW_ROWS` rows. */
 const MENTIONS_MIN = 1.5
 const FEW_ROWS = 4
 

@@ -13,11 +13,13 @@ export interface CountOptions extends ReadRankingsOptions {
   /** The counting method. Optional if the file is an archive whose question names a method. */
   readonly method?: Method
   readonly seats?: number
-  /** The first rule for ties, for methods that count in rounds. */
+  /**
+   * How to break a tie first, in methods that count in rounds: by `tieOrder`, or by earlier rounds' votes.
+   */
   readonly ties?: 'order' | 'earlier-rounds'
   /** All answers in the order in which they win ties. */
   readonly tieOrder?: readonly string[]
-  /** Maximum points for an answer. */
+  /** Maximum number of points that a ballot may give one answer. */
   readonly points?: number
 }
 
@@ -25,7 +27,7 @@ export interface FileCount extends Counted {
   readonly rankings: Rankings
 }
 
-/** Counts a file. Asks the user first if the file is ambiguous. */
+/** Counts the ballots in a file. If the file is ambiguous, first asks the user to check how it was read. */
 export async function countFile(file: string, options: CountOptions, prompter: Prompter): Promise<FileCount> {
   const rankings = await readBytesAs(file, ARCHIVE_BYTES_MAX, (bytes) => readRankings(bytes, options))
   const method = options.method ?? rankings.method

@@ -1,4 +1,4 @@
-/** Explains the count of a file as plain text. */
+/** Explains in plain text how the ballots of a file were counted. */
 
 import { explainCount, PLAIN_ENGLISH } from '../../../client/counting/index.ts'
 import { oneLine } from '../text.ts'

@@ -3,7 +3,7 @@ import type { Row, Sheet } from '../reading/table.ts'
 import { count } from '../text.ts'
 import type { CellReader } from './places.ts'
 
-/** A column of the sheet without its heading. */
+/** A column of the sheet. `cells` does not include the heading. */
 export interface Column {
   readonly at: number
   readonly heading: string
@@ -19,8 +19,8 @@ export interface Table {
 }
 
 /**
- * Splits each cell into places if a column has a whole ranking in each cell. The forms are "Ann > Bob = Cy",
- * "Ann;Bob;", and, if the sheet has only one column, "Ann, Bob".
+ * Splits rankings that are written in a single cell into one cell for each place. The forms are "Ann > Bob =
+ * Cy", "Ann;Bob;", and, if the sheet has only one column, "Ann, Bob".
  */
 export function withDividedCells({ rows }: Sheet): readonly Row[] {
   const counted = withCounts(rows)
@@ -89,7 +89,10 @@ export function tableOf(rows: readonly Row[], reader: CellReader): Table {
   }
 }
 
-/** Whether a row is a heading: its texts do not occur below, and are not places or grades. */
+/**
+ * Whether a row is a heading. Its texts must not occur in the rows below, and must not all be places or
+ * grades. The numbers 1, 2, 3... are a heading if no row below has a number.
+ */
 function hasNoData({ cells }: Row, below: readonly Row[], { key, number }: CellReader): boolean {
   const written = cells.filter((cell) => cell !== '')
   const isOrdinal = written.every((cell, i) => number(cell) === i + 1)
@@ -115,7 +118,7 @@ export function isWritten({ cells }: Column): boolean {
 /** Maximum number of unused columns that are listed by name. */
 const NAMED_MAX = 5
 
-/** Names the columns that are neither used nor empty. */
+/** Returns a line for the user that names the non-empty columns that were not used. */
 export function leftOutText(
   all: readonly Column[],
   used: readonly (Column | undefined)[],

@@ -1,4 +1,4 @@
-/** Writes the explanation of a count as plain text. */
+/** Writes the explanation of a result as plain text. */
 
 import type { CountPart, PicturePart } from '../../../client/counting/index.ts'
 import { oneLine } from '../text.ts'
@@ -23,8 +23,8 @@ function partText(part: CountPart): string {
 const HALF = 20
 
 /**
- * Draws a chart of each answer's grades: one character for each evenly spaced sample of the sorted ballots,
- * and the middle grade in brackets.
+ * Draws a chart of each answer's grades. Each line shows evenly spaced samples of the answer's sorted grades,
+ * one character each, with the median grade in brackets.
  */
 function pictureText({ rows }: PicturePart): string {
   const pictures = rows.map(({ answer, counts, middle }) => {

@@ -1,6 +1,6 @@
 /** Reads places, grades, points and marks as people write them in cells. */
 
-/** Words beside a number, such as "1st choice" or "Rang 2". */
+/** Matches the words that can accompany the number of a place, as in "1st choice" or "Rang 2". */
 const CHOICE =
   '(?:choice|preference|rank|place|wahl|präferenz|rang|platz|choix|préférence|opción|preferencia|lugar|scelta|preferenza|posto|keuze|voorkeur)'
 const NUMBER = new RegExp(
@@ -12,8 +12,8 @@ const MARK = /^(?:x|✓|✔|☑|yes|true|ja|oui|sí|si|sim)$/i
 const NO_MARK = /^(?:[-–—]*|no|false|nein|non|não|☐)$/i
 
 /**
- * Returns the number in a cell: 0 if it is empty, 1 for a mark. `grades` are words, best first, that stand
- * for 1, 2, 3 and so on. Returns undefined for other texts.
+ * Returns the number in a cell: 0 if the cell is empty, 1 for a mark such as "x". `grades` are words, best
+ * first, that stand for 1, 2, 3 and so on. Returns undefined for other texts.
  */
 function numberIn(cell: string, grades: readonly string[] = []): number | undefined {
   const text = cell.normalize('NFKC').trim()
@@ -34,9 +34,9 @@ export function wordKey(text: string): string {
 
 /** Reads cells and caches the results, because long lists repeat the same texts. */
 export interface CellReader {
-  /** Like {@link numberIn}. */
+  /** Returns the number in a cell, like {@link numberIn}. */
   number(cell: string): number | undefined
-  /** Like {@link wordKey}. */
+  /** Returns a key for comparing cells, like {@link wordKey}. */
   key(cell: string): string
   /** Splits a cell at equals signs, into the answers that share a place. */
   names(cell: string): readonly string[]

@@ -37,8 +37,8 @@ export interface CountedRanking {
 }
 
 /**
- * Repeats each ranking as often as it was cast. Equal ballots are the same array, so that millions fit into
- * memory.
+ * Repeats each ranking as often as it was cast. The repeated ballots share one array, so that millions fit
+ * into memory.
  */
 export function ballotsOf(rankings: readonly CountedRanking[], answers: number): readonly Ballot[] {
   return rankings.flatMap(({ count, places }) => {

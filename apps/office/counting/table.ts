@@ -65,7 +65,7 @@ function isNumberOfBallots({ heading, cells }: Column): boolean {
   )
 }
 
-/** Repeats each ballot as often as its row says. */
+/** Repeats each ballot as often as its cell in the column `copies` says. */
 function repeat(rankings: Rankings, copies: Column | undefined): Rankings {
   if (copies === undefined) return rankings
   const counts = copies.cells.map(Number)
@@ -92,7 +92,8 @@ function isAboutVoters(column: Column, rows: number, columns: number): boolean {
   if (isRunning(column) && (/^(?:ballot|paper|row|line|response|entry|#)/i.test(heading) || rows > columns))
     return true
   const different = new Set(written).size
-  // A name column has a different text in each row, or the same text: online forms may write "anonymous".
+  // A column of names has a different text in each row. It has the same text in all rows if an online form
+  // wrote "anonymous".
   return kind !== undefined && kind !== 'weight' && rows > 1 && (different === rows || different === 1)
 }
 

@@ -1,6 +1,7 @@
 /**
- * Drafts an election together with its exchanges. The exchanges are sent first, so that no device ever reads
- * the election without them. Such a device would hand in a credential whose owner the registrars know.
+ * Drafts an election together with its exchanges. The exchanges are sent first, so that no voter's device
+ * ever sees the election without its exchanges. Such a device would skip the exchange, and hand in a
+ * credential whose owner the registrars know.
  */
 import { equalBytes, type Refusal, type Result } from '../../../core/base/index.ts'
 import { anyQuestionsJson } from '../../../core/election/index.ts'
@@ -33,15 +34,18 @@ export interface ExchangedDraft {
 /** The content of a draft file with exchanges. */
 export interface ExchangedFile {
   readonly draft: ElectionDraft
-  /** Whether the file names the uuid. */
+  /** Whether the file gives the election's uuid. If not, the uuid is derived from the file's contents. */
   readonly isNamed: boolean
   readonly exchange: ExchangeFields
 }
 
-/** Returns the value of a result, or fails with the name of the draft file. */
+/** Returns the value of a result, or throws an error that names the draft file. */
 type OfFile = <T>(result: Result<T, Refusal>) => T
 
-/** Plans the exchanges of an election. Fails if the network cannot hold them. */
+/**
+ * Plans the exchanges of an election. Fails if the network does not support exchanges, or if the planned
+ * times or sizes are impossible.
+ */
 export async function planExchanged(
   connection: Connection,
   signingKey: SigningKey,
@@ -79,7 +83,7 @@ export async function planAll(
   })
 }
 
-/** Fails if the network has no mixnet. Exchanges need one, because they are decrypted like rankings. */
+/** Fails if the network's protocol version cannot shuffle ballots, which every exchange needs. */
 async function requireMixnet({ client }: Connection): Promise<void> {
   const version = versionIn(orFail(await client.governance()))
   if (rulesOf(RELEASE, version)?.hasAllQuestions !== true)
@@ -91,8 +95,8 @@ async function requireMixnet({ client }: Connection): Promise<void> {
 }
 
 /**
- * Returns the times of an exchange that an interrupted command has already drafted. The remaining exchanges
- * must use the same times.
+ * Returns the times of the exchange with this `number`, if an interrupted command has already drafted it. The
+ * remaining exchanges must use the same times.
  */
 async function draftedTimes(
   { client }: Connection,
@@ -149,8 +153,8 @@ export async function draftExchanges(
   const missing: ElectionDraft[] = []
   for (const { election, exchanges } of all) {
     const open = exchanges.filter(({ uuid }) => !known.has(uuid))
-    // Refuse to add exchanges later: devices may already have handed in credentials whose owners the
-    // registrars know.
+    // Refuse to add exchanges to an existing election. Devices may already have handed in credentials whose
+    // owners the registrars know.
     if (open.length > 0 && known.has(election.uuid))
       throw new OfficeError(
         'election-exists',

@@ -45,8 +45,8 @@ const FILE = z.strictObject({
 export interface DraftSurroundings {
   readonly genesis: Genesis
   /**
-   * The current time in milliseconds since 1970. "+10m" counts from this time, and the election must open
-   * later.
+   * The current time in milliseconds since 1970. Relative times such as "+10m" count from it, and the
+   * election must open after it.
    */
   readonly now: number
   /** Makes a uuid for a draft that has none. */
@@ -127,7 +127,7 @@ function keysOf(
   return ok(keys)
 }
 
-/** Reads a time of the file; an error names the field. See `apps/office/reading/times.ts`. */
+/** Parses a time in a draft file (see `apps/office/reading/times.ts`). An error names the field. */
 export function readTime(
   field: string,
   text: string,

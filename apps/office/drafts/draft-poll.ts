@@ -25,7 +25,7 @@ export interface PlannedPoll extends IdentifiedPoll {
   readonly warnings: readonly string[]
 }
 
-/** A poll that is final. */
+/** A poll whose drafts are all final on the chain. */
 export interface DraftedPoll {
   readonly id: string
   readonly electorates: readonly {
@@ -65,7 +65,10 @@ export function pollPreview({ names, exchanged }: PlannedPoll, timeZone: string)
   ]
 }
 
-/** Returns lines about each electorate. A line that is the same for all appears once, without a name. */
+/**
+ * Returns the lines of all electorates, each prefixed with its electorate's name. A line that all electorates
+ * share appears once, without a name.
+ */
 function byElectorate(
   names: readonly string[],
   exchanged: readonly ExchangedDraft[],
@@ -82,9 +85,9 @@ function byElectorate(
 }
 
 /**
- * Drafts the missing exchanges, and then the missing electorates. Their uuids are derived from the content of
- * the file, so an interrupted command can be repeated. That works only with absolute times in the file:
- * "+10m" would give a different time on each run, and so a different poll.
+ * Drafts the exchanges that do not exist yet, and then the electorates that do not exist yet. All uuids are
+ * derived from the content of the file, so an interrupted command can be repeated. Repeating needs absolute
+ * times in the file: "+10m" would give a different time on each run, and so a different poll.
  */
 export async function draftPoll(
   connection: Connection,
@@ -132,8 +135,8 @@ async function requireOwnId({ client }: Connection, id: string, signingKey: Sign
 }
 
 /**
- * Fails if an existing electorate differs from this draft. The uuids can still match, because a poll's id
- * does not depend on the registrars, the trustees or the description.
+ * Fails if the network has a different draft under this electorate's uuid. That can happen because a poll's
+ * uuids do not depend on the registrars, the trustees or the description.
  */
 async function requireSame(
   { client }: Connection,

@@ -1,8 +1,8 @@
 /**
- * Reads the trustees of a draft file. Trustees of the network are given by name, others by their card:
- * `{"name", "publicKey"}` as `psephos trustee init` prints it, or the signed card of `psephos init`. If the
- * file has no `trustees`, the default is all trustees of the network that are not mandatory. A trustee in
- * both lists is an error.
+ * Reads the trustees of a draft file. Trustees of the network are given by name. Outside trustees are given
+ * by their card: `{"name", "publicKey"}` as `psephos trustee init` prints it, or the signed card of `psephos
+ * init`. If the file has no `trustees`, the default is all trustees of the network that are not mandatory.
+ * Naming a trustee in both `trustees` and `mandatoryTrustees` is an error.
  */
 
 import { quorum } from '../../../consensus/index.ts'

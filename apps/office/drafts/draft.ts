@@ -33,13 +33,15 @@ import { sendDrafts } from './send-drafts.ts'
 import { saveTranslations } from './translations.ts'
 
 export interface DraftOptions extends OfficeOptions, VoterOptions {
-  /** The path of the list of voters. Its weights are checked now, while they can still be changed. */
+  /**
+   * The path of the list of voters. Its weights are checked before drafting, while they can still be changed.
+   */
   readonly voters?: string
-  /** Whether to only show the draft. */
+  /** Whether to only show the draft, without sending it. */
   readonly dryRun?: boolean
 }
 
-/** A draft that is final. */
+/** A draft that is final on the chain. */
 export interface Drafted {
   /**
    * The draft. For a poll, the first electorate's draft; all electorates have the same questions and times.
@@ -57,8 +59,8 @@ export interface Drafted {
 const UNNAMED = '11111111111111'
 
 /**
- * Reads the file, shows it in words, signs its drafts, and waits until all are final. Returns undefined after
- * a dry run.
+ * Reads a draft file, shows a preview, signs and sends its drafts, and waits until all are final. Returns
+ * undefined after a dry run.
  */
 export async function draftFromFile(
   file: string,
@@ -141,7 +143,8 @@ export async function draftFromFile(
 }
 
 /**
- * Says who can decrypt. If that differs between the electorates of a poll, lists each electorate separately.
+ * Says which trustees can decrypt the ballots. If the electorates of a poll have different trustees, lists
+ * each electorate separately.
  */
 function custodyPreview(
   drafts: readonly ElectionDraft[],

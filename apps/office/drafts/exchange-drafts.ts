@@ -17,8 +17,8 @@ const NAME_CHARACTERS_MAX = 200
 const UUID_LENGTH = 14
 
 /**
- * Derives the uuid of an election with exchanges from the contents of its file, if the file names none. So a
- * command that is repeated after an interruption drafts the same exchanges, as long as the file has absolute
+ * Derives the uuid of an election with exchanges from the contents of its file, if the file names no uuid.
+ * Repeating an interrupted command therefore drafts the same exchanges, as long as the file has absolute
  * times.
  */
 export function uuidOfContents(
@@ -85,7 +85,7 @@ function exchangeName(
   return `${name} (${parts.join(', ')})`
 }
 
-/** Lists the steps before the election opens, in the order of time. */
+/** Returns preview lines with the steps before the election opens, in chronological order. */
 export function exchangePreview(
   { first, reserve }: ExchangePlan,
   { opensAt }: ElectionDraft,

@@ -19,13 +19,13 @@ const FIELD = z.union([
   z.strictObject({ ...TIMES.shape, ...SIZES.shape, reserve: z.union([z.boolean(), TIMES]).optional() }),
 ])
 
-/** Times as people write them. */
+/** Opening and closing times as they are written in the file, not yet parsed. */
 export interface WrittenTimes {
   readonly opensAt?: string | undefined
   readonly closesAt?: string | undefined
 }
 
-/** How many voters there are. */
+/** The number of voters and their weights, as the draft file states them. */
 interface Sizes {
   /** The number of voters, if all have the same weight. */
   readonly voters?: number | undefined
@@ -49,7 +49,10 @@ export interface DividedFile {
 
 type FieldRefusal = Refusal<'draft-invalid'>
 
-/** Removes the field `exchange` from a parsed draft file and from its electorates, and returns both parts. */
+/**
+ * Removes the field `exchange` from a parsed draft file and from its electorates. Returns the remaining draft
+ * and the removed settings.
+ */
 export function withoutExchange(json: unknown): Result<DividedFile, FieldRefusal> {
   if (typeof json !== 'object' || json === null || !('exchange' in json)) return ok({ draft: json })
   const { exchange: written, ...draft } = json
@@ -75,8 +78,8 @@ export function withoutExchange(json: unknown): Result<DividedFile, FieldRefusal
 }
 
 /**
- * Removes `exchange` from an electorate. Its numbers of voters override the poll's; the times stay the
- * poll's.
+ * Removes `exchange` from an electorate, and returns its settings. An electorate may override the poll's
+ * numbers of voters, but not the poll's times.
  */
 function ofElectorate(
   electorate: unknown,

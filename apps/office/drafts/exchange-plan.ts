@@ -1,6 +1,6 @@
 /**
- * Plans the exchanges of an election from its draft file (`exchange-field.ts`): one for each weight and
- * group of voters, and a reserve for each. See `core/election/exchange/exchange.ts`.
+ * Plans the exchanges of an election from its draft file (`exchange-field.ts`). Each weight and group of
+ * voters gets one exchange, and by default a reserve exchange. See `core/election/exchange/exchange.ts`.
  */
 
 import { EXCHANGES_MAX } from '../../../client/index.ts'
@@ -25,7 +25,10 @@ export interface ExchangeTimes {
   readonly closesAt: number
 }
 
-/** The voters of one weight. They are shuffled only with each other. */
+/**
+ * The number and the groups of the voters with one weight. Voters with different weights are never shuffled
+ * together.
+ */
 export interface ExchangeSize {
   readonly weight: bigint
   /** The number of voters; undefined if the file does not say it. */
@@ -48,8 +51,8 @@ export interface ExchangePlan {
    */
   readonly safeExchangeAt?: number
   /**
-   * The time left for registrars to sign the roll if trustees are slow. Set only if it is too short for
-   * signing by hand.
+   * The time that registrars have to sign the election's roll if trustees are slow. Set only if this time is
+   * too short for signing by hand.
    */
   readonly signingMs?: number
 }
@@ -60,7 +63,10 @@ export interface ElectionWithExchange {
   readonly exchange: ExchangeFields
 }
 
-/** The part of the draft that the administrator must change. The desk explains it in the clerk's language. */
+/**
+ * The part of a refused draft that the administrator must change. The clerk's desk uses this code to explain
+ * the refusal in the clerk's language.
+ */
 type Obstacle = 'weights' | 'size' | 'times'
 
 export type PlanRefusal = Refusal<'draft-invalid'> & { readonly obstacle?: Obstacle }
@@ -74,7 +80,7 @@ export interface ExchangeSurroundings {
   readonly now: number
   readonly timeZone?: string | undefined
   readonly parameters: Parameters
-  /** The weights of all voters, if there is a list. */
+  /** The weight of each voter, if a list of voters was given. */
   readonly listed?: readonly bigint[] | undefined
   /** The times of an exchange that an interrupted command has drafted. */
   readonly drafted?: ExchangeTimes | undefined
@@ -83,9 +89,9 @@ export interface ExchangeSurroundings {
 }
 
 /**
- * Plans the exchanges of an election. Refuses times that leave no room for the shuffles, or for registrars to
- * sign the election's roll. Default times also leave room for trustees who miss their turns, unless the
- * election opens too soon.
+ * Plans the exchanges of an election. Refuses times that are too tight for the shuffles, or for registrars to
+ * sign the election's roll. Default times also allow for trustees who miss their turns, unless the election
+ * opens too soon.
  */
 export function planExchange(
   exchange: ExchangeFields,
@@ -176,15 +182,15 @@ function planTimes(
     : refusePlan('times', `"exchange": ${fault}; choose other times, or say reserve: false`)
 }
 
-/** The units for default times, so that these are round numbers. */
+/** Round lengths of time in seconds, longest first. `defaultFirst` measures default times in one of them. */
 const UNITS_S: readonly number[] = [
   86_400, 43_200, 21_600, 10_800, 3600, 1800, 900, 600, 300, 120, 60, 30, 10,
 ]
 const MINUTE_MS = 60_000
 /**
  * The time for two key ceremonies, as a multiple of a step's minimum length. In each of the first ceremony's
- * four steps, a late trustee can use up a third of the remaining time, so (2/3)^4 of the time is left. The
- * second ceremony needs four minimum steps in that time. The total is 4 / (2/3)^4, rounded up.
+ * four steps, a late trustee can use up a third of the remaining time. So (2/3)^4 of the time is left for the
+ * second ceremony, which needs four steps of minimum length. The total is 4 / (2/3)^4, rounded up.
  */
 const TWO_CEREMONIES_STEPS = 21
 
@@ -192,9 +198,9 @@ const TWO_CEREMONIES_STEPS = 21
  * Returns the default times of the first exchange. The exchange opens three units before the election. A unit
  * is a day, or less if the election opens soon.
  *
- * The exchange opens earlier if the last exchange would otherwise close after `closesBy`. But voters must
- * keep a quarter of the time until the election to log in, and trustees must keep the time for a second key
- * ceremony.
+ * The exchange opens earlier than that if it or its reserve would otherwise close after `closesBy`. It moves
+ * only if voters still have a quarter of the time until the election to log in, and trustees still have time
+ * for a second key ceremony.
  */
 function defaultFirst(
   fields: ExchangeFields,
@@ -226,8 +232,8 @@ function defaultReserve(first: ExchangeTimes, { opensAt }: ElectionDraft, closes
 }
 
 /**
- * Returns the time to repeat a key ceremony without a late trustee, and then to log in and sign the rolls.
- * Zero if the threshold needs all trustees.
+ * Returns the time needed for a key ceremony, its repetition without a late trustee, and then for logging in
+ * and signing the rolls. Zero if the threshold needs all trustees, because no trustee can then be left out.
  */
 function ceremoniesMs(election: ElectionDraft, parameters: Parameters): number {
   const size = election.trustees.length
@@ -236,8 +242,9 @@ function ceremoniesMs(election: ElectionDraft, parameters: Parameters): number {
 }
 
 /**
- * Suggests a later opening if the last exchange closes less than `safeMs` before the election, or if the
- * first one opens too soon for a second key ceremony.
+ * Adds a suggested later opening time to a plan that is too tight. A plan is too tight if its last exchange
+ * closes less than `safeMs` before the election, or if its first exchange opens too soon for a second key
+ * ceremony.
  */
 function withSafeOpening(
   plan: ExchangePlan,
@@ -345,18 +352,20 @@ export function mixingTimes(
 }
 
 /**
- * Returns how long before the election an exchange must close, so that there is time even if all trustees
- * beyond the threshold miss their turns. Zero if the threshold needs all trustees.
+ * Returns how long before the election an exchange must close. The time is enough even if only the threshold
+ * of trustees take part, and all other trustees miss their turns to shuffle. Zero if the threshold needs all
+ * trustees.
  */
 function safeRoomMs(election: ElectionDraft, sizes: readonly ExchangeSize[], parameters: Parameters): number {
   const missed = election.trustees.length - election.trusteeThreshold
   if (missed <= 0) return 0
-  // A turn takes longer with more ballots. If the file gives no number of voters, assume a full group.
+  // A trustee's turn to shuffle takes longer with more ballots. If the file gives no number of voters, assume
+  // a full group.
   const largest = Math.max(
     ...sizes.map(({ voters = EXCHANGE_VOTERS_MAX, groups }) => Math.ceil(voters / groups)),
   )
   const turnMs = mixingTurnMs(1, largest, parameters)
-  // Add one turn for the decryption to the missed turns.
+  // Allow for the missed turns, and for one more turn to decrypt.
   const ms = mixingTimes(election, sizes, parameters).mostMs + (missed + 1) * turnMs + EXCHANGE_SIGNING_MS
   return Math.ceil(ms / 1000) * 1000
 }

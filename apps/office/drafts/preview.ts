@@ -1,4 +1,4 @@
-/** Shows a draft in words, as voters will see it, before it is fixed for good. */
+/** Shows a draft as voters will see it, so that the administrator can check it before it becomes final. */
 
 import type { Method } from '../../../core/election/counting/index.ts'
 import { type AnyQuestion, isLists, isNumbers, type NumbersQuestion } from '../../../core/election/index.ts'
@@ -34,9 +34,7 @@ function questionPreview(question: AnyQuestion, number: string): readonly string
   ]
 }
 
-/**
- * Returns a separate line for each grade, because a grade with commas in its name could look like several.
- */
+/** Returns a separate line for each grade, because a grade with commas could look like several grades. */
 function gradeLines(question: AnyQuestion): readonly string[] {
   const grades = (isNumbers(question) && statedMethod(question)?.grades) || []
   return grades.map((grade, i) => `   grade ${i + 1} of ${grades.length}: ${oneLine(grade)}`)
@@ -52,7 +50,7 @@ export function answerLines(question: AnyQuestion): readonly string[] {
   ])
 }
 
-/** The name of each method inside a sentence. */
+/** The name of each counting method, as it is written inside a sentence. */
 const METHOD_NAMES: Readonly<Record<Method, string>> = {
   'instant-runoff': 'instant runoff',
   stv: 'STV',

@@ -100,8 +100,8 @@ function issueOf({ issues }: z.ZodError): string {
 }
 
 /**
- * Finds empty texts, and answers that voters could not tell apart. The ledger would accept them, and a draft
- * cannot be corrected.
+ * Finds empty texts, and answers that voters could not tell apart. The ledger would accept both, and a draft
+ * cannot be corrected afterwards.
  */
 function faultOfTexts(questions: readonly AnyQuestion[]): string | undefined {
   for (const [i, { question, answers }] of questions.entries()) {

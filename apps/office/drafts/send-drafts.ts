@@ -1,6 +1,6 @@
 /**
- * Signs drafts and sends them. A command that was interrupted can be repeated: drafts that exist already are
- * not sent again.
+ * Signs drafts and sends them. Callers use `knownUuids` to leave out the drafts that already exist, so that
+ * an interrupted command can be repeated.
  */
 
 import type { CertifiedElection } from '../../../client/index.ts'

@@ -1,4 +1,4 @@
-/** Compares a registrar's roll with the exchanges of its election before it is signed. */
+/** Checks a roll against the exchanges of its election before a registrar signs the roll. */
 
 import type { Client } from '../../../client/index.ts'
 import { durationText, equalBytes, toHex } from '../../../core/base/index.ts'
@@ -52,7 +52,9 @@ export async function requireExchanged(
   )
 }
 
-/** Whether an exchange lacks ballots, and was open so briefly that its voters may have missed it. */
+/**
+ * Whether some ticket holders cast no ballot in an exchange that was open for less than `EXCHANGE_FAIR_MS`.
+ */
 export function isShortExchange({ draft, roll, voted }: ElectionRecord): boolean {
   return voted < (roll?.voters ?? 0) && draft.closesAt - draft.opensAt < EXCHANGE_FAIR_MS
 }
@@ -79,8 +81,8 @@ export async function confirmShortExchanges(client: Client, uuid: string, prompt
 }
 
 /**
- * Warns and asks before a registrar signs the roll of a reserve whose first exchange is not abandoned. If
- * `refuses` is true, fails instead of asking.
+ * Warns and asks before a registrar signs the roll of a reserve exchange that is not needed, because the
+ * first exchange was not abandoned. If `refuses` is true, fails instead of asking.
  */
 export async function confirmReserve(
   client: Client,
@@ -98,7 +100,7 @@ export async function confirmReserve(
   throw new OfficeError('not-confirmed', 'nothing was signed. Sign when the first exchange is abandoned')
 }
 
-/** Shows the tickets and ballots of each exchange, and warns of voters who are not on the roll. */
+/** Shows each exchange's numbers of tickets and ballots. Warns if some tickets were not exchanged. */
 function showExchanges({ exchanges }: ExchangedRoll, prompter: Prompter): void {
   for (const { uuid, weight, tickets, ballots } of exchanges) {
     prompter.progress(
@@ -112,8 +114,8 @@ function showExchanges({ exchanges }: ExchangedRoll, prompter: Prompter): void {
 }
 
 /**
- * Fails if the roll is for an exchange that does not count for its election, or has a ticket of another
- * group. Warns of a small group.
+ * Checks the roll of an exchange. Fails if the exchange is not a valid exchange of its election, or if the
+ * roll has a ticket of another group. Warns if the group is too small to hide its voters.
  */
 async function requireSoundExchange(
   client: Client,
@@ -146,7 +148,7 @@ export function requireOwnTickets(record: ElectionRecord, { file, entries }: Omi
   const { uuid, questions } = record.draft
   const stated = exchangeIn(questions)
   if (stated === undefined) return
-  // The ledger could not strike off a ticket that is in the wrong group if its owner voted on paper.
+  // If a ticket were in the wrong group, the ledger could not strike it off when its owner votes on paper.
   const strays = entries.filter(({ credential }) => groupOf(credential, stated.groups) !== stated.group)
   if (strays.length > 0)
     throw new OfficeError(

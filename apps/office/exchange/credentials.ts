@@ -1,7 +1,6 @@
 /**
- * Computes the roll that the exchanges of an election produce. No key is needed. The module reads the
- * archives of the exchanges, whose last events a quorum has certified, and verifies every proof in them
- * again.
+ * Computes the roll that the exchanges of an election produce. No private key is needed. The module reads the
+ * archives of the exchanges, whose last events a quorum has certified, and verifies every proof in them.
  */
 
 import type { CertifiedExchange } from '../../../client/index.ts'
@@ -24,13 +23,13 @@ import { type ExchangeView, exchangeView } from './view.ts'
 
 export interface ExchangeOptions extends VerifyOptions {
   /**
-   * Whether to leave out the voters of an exchange that has no ballots, or that was abandoned together with
-   * its reserve.
+   * Whether to go on without the voters of a failed exchange. An exchange has failed if it has no ballots, or
+   * if both it and its reserve were abandoned.
    */
   readonly withoutAbandoned?: boolean
 }
 
-/** The options, and the people on the registrar's list if there is one. */
+/** The options, with the people on the registrar's list of voters if that list was given. */
 export interface ListedExchangeOptions extends ExchangeOptions {
   readonly listed?: Listed | undefined
 }
@@ -84,8 +83,8 @@ export async function exchangedRoll(
       credentials: exchanged.length,
     })
     // A voter in a reserve exchange can hand in a copy of a public credential from an earlier exchange. So
-    // keep the weight from the exchange that closes first. With the copier's weight, the result could reveal
-    // the true owner's vote.
+    // keep the weight from the exchange that closes first. If the credential got the copying voter's weight,
+    // the result could reveal the true owner's vote.
     const { closesAt } = draft
     for (const credential of exchanged) {
       const key = toHex(credential)
@@ -95,7 +94,7 @@ export async function exchangedRoll(
     }
   }
   const credentials = [...claims.values()].map(({ credential, weight }) => ({ credential, weight }))
-  // With no credentials at all, do not suggest --without-abandoned: it would not help.
+  // If no exchange produced a credential, skip this check: its advice, --without-abandoned, would not help.
   if (credentials.length > 0) requireBallots(held, options, prompter)
   const entries = credentials.sort((a, b) => compareCredentials(a.credential, b.credential))
   return { entries, isWeighted: all.some(({ weight }) => weight !== 1n), exchanges: held }
@@ -168,9 +167,7 @@ function heldAmong(
     })
 }
 
-/**
- * Formats the numbers of eligible people, tickets, ballots and credentials. Each is at most the previous one.
- */
+/** Formats the numbers of eligible people, tickets, ballots and credentials, joined by ">=". */
 export function sizesText({ exchanges, entries }: ExchangedRoll, eligible?: number): string {
   const sum = (of: 'tickets' | 'ballots'): number => exchanges.reduce((all, one) => all + one[of], 0)
   const steps = [
@@ -182,7 +179,7 @@ export function sizesText({ exchanges, entries }: ExchangedRoll, eligible?: numb
   return steps.join(' >= ')
 }
 
-/** Returns the sizes for the output of `--json`. */
+/** Returns the numbers of people, tickets, ballots and credentials for the output of `--json`. */
 export function sizesView(
   { exchanges, entries }: ExchangedRoll,
   eligible?: number,

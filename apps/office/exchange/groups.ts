@@ -1,11 +1,12 @@
 /**
- * Compares the people of an exchange with those of the election's other exchanges, so that no person has
+ * Compares the people of an exchange with the people of the election's other exchanges, so that no person has
  * tickets in two groups. An exchange and its reserve are one group.
  *
  * The people of another exchange come from its register, if the registrar supplies it, or from notes saved
- * when this registrar signed its roll. The notes are in the folder `KEY.people`. For each signed roll, one
- * file has an HMAC of each person under the registrar's key, and another file has the tickets. The file
- * `compared` has a line for each set of rolls in which this registrar found no person twice.
+ * when this registrar signed its roll. The notes are in the folder `KEY.people`, where KEY is the path of the
+ * registrar's key. For each signed roll, one file has an HMAC of each person under that key, and another file
+ * has the tickets. The file `compared` has a line for each set of rolls in which this registrar found no
+ * person twice.
  *
  * An exchange counts as compared only once its roll is accepted, because a published roll can still be
  * replaced.
@@ -31,7 +32,7 @@ import type { Registered } from '../voters/register.ts'
 import type { Voter } from '../voters/voter-list.ts'
 import { rollHash } from './credentials.ts'
 
-/** A registrar who signs. `key` is the path of the private key. */
+/** The registrar who is signing a roll. `key` is the path of the private key. */
 export interface Signer {
   readonly key: string
   readonly signingKey: SigningKey
@@ -40,7 +41,7 @@ export interface Signer {
 /** The people of the registrar's list who have a ticket for an exchange. */
 export interface Holders {
   readonly uuid: string
-  /** The hash of the roll. */
+  /** The hash of the exchange's roll. */
   readonly hash: Uint8Array
   readonly exchange: Exchange
   readonly people: readonly Voter[]
@@ -73,7 +74,7 @@ export function rollOfRegister(register: Register): { entries: readonly RollEntr
   return { entries, hash: rollHash({ entries, isWeighted: false }) }
 }
 
-/** Whether this roll of an exchange is accepted, or has the signature of this registrar. */
+/** Whether the exchange has an accepted roll, or this registrar has signed the roll with this `hash`. */
 function isVouched({ roll, rolls }: ElectionRecord, hash: Uint8Array, signer: Signer | undefined): boolean {
   const isOwn = (key: Uint8Array): boolean =>
     signer !== undefined && equalBytes(key, signer.signingKey.publicKey)
@@ -84,7 +85,7 @@ function isVouched({ roll, rolls }: ElectionRecord, hash: Uint8Array, signer: Si
  * Splits the registers into those of this roll (`own`) and those of other exchanges (`given`, with their
  * people). A register belongs to another exchange if it has exactly the tickets of that exchange's roll. A
  * single registrar can publish a copy of any roll in another exchange. Such a copy is ignored, and {@link
- * requireOneGroupEach} warns that its exchange was not compared.
+ * requireOneGroupEach} then warns that the other exchange was not compared.
  */
 export function splitRegisters(
   registers: readonly Register[],
@@ -130,7 +131,7 @@ function notePath({ key }: Signer, uuid: string, hash: Uint8Array): string {
   return join(`${key}.people`, rollName(uuid, hash))
 }
 
-/** Whether the exchange has an accepted roll whose name is in `names`. */
+/** Whether the exchange has an accepted roll whose `rollName` is in `names`. */
 function isAmong({ read: { record } }: CertifiedExchange, names: readonly string[]): boolean {
   return record.roll !== undefined && names.includes(rollName(record.draft.uuid, record.roll.hash))
 }
@@ -148,8 +149,8 @@ function markOf({ signingKey }: Signer, { election }: Exchange, voter: Voter): s
 }
 
 /**
- * Saves the ticket holders of this roll, and the names of the `compared` rolls, unless the key's folder is
- * read-only.
+ * Saves notes about this roll's ticket holders, and the names of the `compared` rolls, beside the registrar's
+ * key. Does nothing if the key's folder is read-only.
  */
 export async function noteHolders(
   signer: Signer,
@@ -195,16 +196,16 @@ async function notedHolders(
 /** The other groups with which a roll's people are compared. */
 export interface OtherGroups {
   readonly others: readonly CertifiedExchange[]
-  /** The people in the registers of other exchanges that were given. */
+  /** The ticket holders of other exchanges, from the registers that the registrar supplied. */
   readonly given: readonly Holders[]
   readonly list: readonly Voter[]
   readonly signer: Signer | undefined
-  /** Whether to only warn of people in two groups. */
+  /** Whether a person in two groups only causes a warning, instead of an error. */
   readonly despiteExchange: boolean
 }
 
 /**
- * Fails if a person or a ticket is in two groups, and warns of the exchanges whose people are unknown.
+ * Fails if a person or a ticket is in two groups. Warns of each exchange whose people could not be compared.
  * Returns the names of the compared rolls; none if a person or ticket was found twice.
  */
 export async function requireOneGroupEach(
@@ -273,8 +274,8 @@ function twiceText(all: readonly Holders[]): string | undefined {
 }
 
 /**
- * Names a ticket that is in two groups. A strike of that ticket would apply to the first group, even if the
- * registrars meant the voter in the second group.
+ * Names a ticket that is in two groups. Striking off that ticket would affect the voter in the first group,
+ * even if the registrars meant the voter in the second group.
  */
 function sharedText(all: readonly Holders[]): string | undefined {
   const first = new Map<string, Holders>()

@@ -1,4 +1,7 @@
-/** Tells registrars of all voters who cannot get onto the roll, because their group has no exchange. */
+/**
+ * Makes the warnings about voters who cannot get onto the roll because their exchange is missing or was
+ * abandoned.
+ */
 import type { CertifiedExchange } from '../../../client/index.ts'
 import { isReserveOf } from '../../../core/election/internal.ts'
 import type { Message } from '../message.ts'
@@ -32,10 +35,7 @@ export function abandonedMessages(all: readonly CertifiedExchange[], listed?: Li
   })
 }
 
-/**
- * Describes the voters who have no valid exchange, either because their weight has none or because their
- * group has none.
- */
+/** Describes the voters whose weight or group has no valid exchange. */
 export function uncountedMessages(all: readonly CertifiedExchange[], listed?: Listed): readonly Message[] {
   const values = (weight: bigint, t: Parameters<Message>[0]) => ({
     weight: String(weight),

@@ -54,8 +54,8 @@ export async function writeExchangedRoll(
 }
 
 /**
- * Checks whether there are more tickets than people, in total or for one weight. If there are not, the roll's
- * total weight cannot exceed the list's total weight.
+ * Describes an excess of tickets over people on the list, in total or for one weight. If there is no excess,
+ * the roll's total weight cannot exceed the list's total weight.
  */
 function excessOver(
   voters: readonly { readonly weight: bigint }[],

@@ -32,7 +32,7 @@ export interface Founder {
   readonly settings: NodeSettings
   /** Public addresses of the node, with or without its peer id. */
   readonly addresses: readonly string[]
-  /** Time of the card, in milliseconds since 1970. */
+  /** The time written on the founder's card, in milliseconds since 1970. */
   readonly now: number
 }
 

@@ -1,7 +1,7 @@
 /**
- * Makes a genesis file from the founders' cards. The file depends only on the network's name, its protocol
- * version and the set of cards. So every founder gets the same bytes from the same cards, in any order, and
- * no single founder has to be trusted. The genesis time is that of the newest card.
+ * Makes a genesis file from the founders' cards. The file depends only on the network's name, parameters and
+ * protocol version, and on the set of cards. So every founder gets the same bytes from the same cards, in any
+ * order, and no single founder has to be trusted. The genesis time is that of the newest card.
  */
 import { fromHex, ok, type Refusal, type Result, refuse, toHex } from '../../../core/base/index.ts'
 import {
@@ -58,14 +58,14 @@ export function foundNetwork(
     parameters,
     ...(protocol !== OLDEST_VERSION && { protocolVersion: protocol }),
   }
-  // `parseGenesis` checks all limits.
+  // Encode and parse the genesis, because `parseGenesis` checks all limits.
   const checked = parseGenesis(genesisFile(genesis))
   return checked.ok ? ok(genesis) : checked
 }
 
 /**
- * Refuses a card that is too old to found or join a network, or that has a future time. `now` is in
- * milliseconds since 1970.
+ * Refuses a card that is too old for founding or joining a network, or that is dated in the future. `now` is
+ * in milliseconds since 1970.
  */
 export function checkAge(
   { name, made }: Card,

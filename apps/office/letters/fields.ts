@@ -17,8 +17,8 @@ export const FIELDS = {
 } as const
 
 /**
- * Fields that were added after templates were in use. If the list of voters has a column with such a name,
- * the template gets the column's value, so that older templates keep their meaning.
+ * Fields that were added in later releases. If the list of voters has a column with such a name, the template
+ * gets the column's value instead, so that older templates keep their meaning.
  */
 export const LATER_FIELDS = ['page', 'contact'] as const
 

@@ -2,8 +2,8 @@
  * Prints voters' private credentials as letters. Each credential is first checked against the public roll,
  * because a credential for another election could not vote.
  *
- * The file is written letter by letter, so memory does not grow with the number of voters. The file is as
- * secret as the credentials.
+ * The file is written one voter at a time, so the HTML is never in memory as a whole. The file is as secret
+ * as the credentials.
  */
 import { join } from 'node:path'
 import * as z from 'zod'
@@ -34,13 +34,13 @@ import { type Block, hasField, readTemplate, withoutLinesOf } from './template.t
 import { readPages } from './voters-page.ts'
 
 export interface LettersOptions {
-  /** The draft, or the output of `election show --json`. */
+  /** The path of the draft file, or of the saved output of `election show --json`. */
   readonly draft: string
   readonly out: string
   readonly where?: string
   /** One or two addresses of the voters' page. The QR codes open the first one. */
   readonly page?: readonly string[]
-  /** The office that helps voters. */
+  /** The contact details of the office that helps voters. */
   readonly contact?: string
   readonly template?: string
   readonly language: string
@@ -103,8 +103,8 @@ export async function writeLetters(
 }
 
 /**
- * The kinds of default letter. `plain` names any place to vote, `page` has a QR code that opens the voters'
- * page, and `exchange` has a code that the voter exchanges for a key.
+ * The kinds of default letter. `plain` says where to vote in free text (`--where`). `page` has a QR code that
+ * opens the voters' page. `exchange` has a ticket that the voter exchanges for a credential.
  */
 export type LetterKind = 'plain' | 'page' | 'exchange'
 
@@ -175,7 +175,7 @@ function textOf(options: Omit<LettersOptions, 'out'>, name: keyof typeof LENGTHS
   return text
 }
 
-/** Refuses a letter that does not say where to vote, and options for which the letter has no field. */
+/** Fails if the template needs an option that is missing, or if it has no field for a given option. */
 function requireFields(
   { where, page, contact }: Omit<LettersOptions, 'out'>,
   template: readonly Block[],
@@ -221,7 +221,7 @@ const ELECTION = z.looseObject({
   roll: z.looseObject({ hash: z.string() }).optional(),
 })
 
-/** The hash of the accepted roll in hex, if the file of the election has it. */
+/** The hash of the accepted roll in hexadecimal, if the `--draft` file has it. */
 interface AcceptedRoll {
   readonly acceptedRoll?: string
 }

@@ -14,7 +14,7 @@ import type { Language } from './language.ts'
 import type { Block, Part } from './template.ts'
 import type { VotersPages } from './voters-page.ts'
 
-/** A heading and a paragraph, whose language can differ from that of the letters. */
+/** The notice above the letters: a heading and a paragraph, possibly in another language than the letters. */
 export interface Notice {
   readonly language: Pick<Language, 'tag' | 'direction'>
   readonly heading: Html | string
@@ -30,18 +30,21 @@ export interface LetterContent {
   /** The opening and closing times, already formatted. */
   readonly opens: string
   readonly closes: string
-  /** The text of `--where`. Empty if only {@link pages} says where to vote. */
+  /** The text of `--where`. If it is empty, the letter shows the addresses in {@link pages} instead. */
   readonly where: string
   readonly pages?: VotersPages
   readonly contact?: string
-  /** The columns with the voters' addresses. Missing if the template places these columns itself. */
+  /**
+   * The columns for the address block. Missing if the list has no addresses, or if the template places these
+   * columns itself.
+   */
   readonly address?: AddressColumns
   /**
    * The notice above the letters, shown only on screen. By default, an English warning that the file is
    * private.
    */
   readonly notice?: Notice
-  /** The heading that marks a one-letter file as a trial. If set, the QR code is also a link. */
+  /** The heading that marks a file with one sample letter as a trial. If set, the QR code is also a link. */
   readonly trial?: string
 }
 
@@ -160,8 +163,8 @@ function trustedText(text: string): Html {
 }
 
 /**
- * Draws a QR code that stays readable if a fold or a stain destroys a quarter of it. Each run of dark modules
- * is one rectangle.
+ * Draws a QR code that stays readable if a fold or a stain destroys a quarter of it. Adjacent dark squares in
+ * a row are drawn as one rectangle.
  */
 function qrPicture(text: string): Html {
   const rows = encodeQR(text, 'raw', { ecc: 'quartile', border: 4 })
@@ -178,8 +181,9 @@ function qrPicture(text: string): Html {
 }
 
 /**
- * Places the address 55 to 85 mm below the top and 25 mm from the left, to fit the envelope windows of DIN
- * 680 and BS 4264, even in right-to-left letters. Japanese envelopes have the window near the top.
+ * The CSS of the letters. It places the address 55 to 85 mm below the top and 25 mm from the left, even in
+ * right-to-left letters, to fit the envelope windows of DIN 680 and BS 4264. Japanese addresses are placed
+ * higher, because Japanese envelopes have the window near the top.
  */
 const STYLE = `
 @page { margin: 20mm 22mm }
@@ -206,8 +210,8 @@ code { font: 9.5pt "Liberation Mono", Consolas, monospace }
 `
 
 /**
- * Keeps a web address on one line if possible. If a QR code is alone in its paragraph, the following
- * paragraphs flow beside it, up to the next heading.
+ * Further CSS for letters that name a voters' page. It keeps a web address on one line if possible. If a QR
+ * code is alone in its paragraph, the following paragraphs flow beside it, up to the next heading.
  */
 const PAGES_STYLE = `.page { display: inline-block; max-width: 100%; font-weight: bold }
 svg:only-child { float: left; margin-inline-end: 2mm }

@@ -14,7 +14,10 @@ export interface LetterTexts {
   readonly exchange: string
 }
 
-/** Maps each field to its own placeholder, so that templates keep their fields until a letter is printed. */
+/**
+ * Maps each field to its own placeholder, such as `voter` to `{voter}`. Filling a translated message with
+ * these values gives a template that still has its fields.
+ */
 const UNFILLED = Object.fromEntries(Object.keys(FIELDS).map((field) => [field, `{${field}}`])) as Record<
   Field,
   string

@@ -8,7 +8,7 @@ import { usageError } from '../error.ts'
 import { PAGE_LENGTH_MAX, PAGES_MAX } from '../limits.ts'
 
 export interface VotersPages {
-  /** The address for {@link letterLink}. */
+  /** The first address, from which {@link letterLink} builds links and QR codes. */
   readonly link: string
   /** The addresses as people read and type them, one for each institution. */
   readonly printed: readonly string[]
@@ -33,7 +33,7 @@ export function readPages(given: readonly string[]): VotersPages {
 
 /**
  * Returns an address as it is printed. It keeps `https://`, because older browsers otherwise try http first.
- * A path keeps its last `/`, because not every server adds it.
+ * A path keeps its last `/`, because some servers do not find the page without it.
  */
 function printedAddress(page: string): string {
   const { protocol, hostname, port, pathname } = new URL(page)

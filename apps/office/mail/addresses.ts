@@ -2,8 +2,8 @@
 import { ADDRESS_LENGTH_MAX } from './limits.ts'
 
 /**
- * A local part and a domain with a dot. Quoted local parts are valid (RFC 5321), but are not used in
- * practice.
+ * Matches an e-mail address: a local part, and a domain with a dot. Quoted local parts are valid (RFC 5321),
+ * but are refused here because nobody uses them.
  */
 const ADDRESS = /^[^\s@<>()[\]\\,;:"\p{C}]+@(?:[\p{L}\p{M}\p{N}-]+\.)+[\p{L}\p{M}\p{N}-]{2,}$/u
 

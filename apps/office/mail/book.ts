@@ -1,8 +1,8 @@
 /**
- * The book of all e-mails of an election: an append-only file with one JSON object a line. One entry is
- * written to the disk before an e-mail is sent, and another after the server has answered. So if the desk is
- * killed, the state of at most one e-mail is unknown. Two desks with the same folder never send an e-mail
- * twice.
+ * The log ("book") of all e-mails of an election: an append-only file with one JSON object a line. One entry
+ * is written to the disk before an e-mail is sent, and another after the mail server has answered. So if the
+ * clerk's desk is killed, the state of at most one e-mail is unknown. Two desks with the same folder never
+ * send an e-mail twice.
  */
 
 import { type FileHandle, open } from 'node:fs/promises'
@@ -34,7 +34,7 @@ export type NewEntry = MailEntry extends infer Entry
     : never
   : never
 
-/** The open books by path. Sharing them lets each page of the desk read only the new entries. */
+/** The open books by path. All pages of the desk share them, so that only new entries have to be read. */
 const books = new Map<string, MailBook>()
 
 export class MailBook {
@@ -79,7 +79,7 @@ export class MailBook {
       const file = await open(this.#path, 'a+', 0o600).catch(unwritable)
       try {
         await this.#readNew(file)
-        // If a power cut has left the last line incomplete, end that line first. Readers skip it.
+        // If a power cut has left the last line incomplete, end that line first. `#take` skips such lines.
         const start = this.#isBrokenOff ? '\n' : ''
         const line = JSON.stringify({ ...entry, at: Date.now() })
         await file.appendFile(`${start}${line}\n`).catch(unwritable)
@@ -93,7 +93,8 @@ export class MailBook {
   }
 
   /**
-   * Records that an e-mail is about to be sent. Returns false if another run has claimed the e-mail first.
+   * Records that an e-mail is about to be sent. Returns false if another pass (`run`), for example of a
+   * second desk, has claimed the e-mail first.
    */
   async claim(mailing: Mailing, voter: string, run: string): Promise<boolean> {
     const record = await this.note({ what: 'sending', mailing, voter, run })
@@ -120,8 +121,8 @@ export class MailBook {
     try {
       json = JSON.parse(line)
     } catch {
-      // Skip an incomplete line. Either its e-mail was not sent yet, or the server's answer was not recorded.
-      // The other entries show which case applies.
+      // Skip a line that a power cut left incomplete. If it announced an e-mail, that e-mail was not sent. If
+      // it had the server's answer, the e-mail stays in the state `sending`.
       return
     }
     const entry = ENTRY.safeParse(json)

@@ -12,17 +12,19 @@ export const BATCH_MAILS = 10
 export const MAILS_PER_MINUTE = 30
 /** Maximum number of e-mails a minute: about as many as an office's small mail server can take. */
 export const MAILS_PER_MINUTE_MAX = 6_000
-/** Maximum length of a subject. Phones and inbox lists cut off longer subjects. */
+/** Maximum length of an e-mail's subject. Phones and inbox lists cut off longer subjects. */
 export const SUBJECT_LENGTH_MAX = 200
 /** Maximum length of an e-mail's text: four pages. */
 export const TEXT_LENGTH_MAX = 10_000
 /** Maximum length of an e-mail address (RFC 5321, 4.5.3.1.3). */
 export const ADDRESS_LENGTH_MAX = 254
-/** How long to wait for a server's first answer. A person waits for the test e-mail. */
+/**
+ * How long to wait for a mail server's first answer. It is short because a clerk waits for the test e-mail.
+ */
 export const CONNECT_TIMEOUT_MS = 20_000
 /** How long a server may be silent while it reads an e-mail and scans it for viruses. */
 export const ANSWER_TIMEOUT_MS = 120_000
-/** How long the desk waits for the e-mail that is being sent when the desk stops. */
+/** How long a stopping desk waits for the e-mail that is being sent. */
 export const STOP_TIMEOUT_MS = 5_000
 /**
  * Maximum number of refused recipients in a row. After that many, the server is assumed to refuse the sender.

@@ -1,6 +1,6 @@
 /**
  * Reads the voters of an election as recipients of e-mails. The addresses come from the register, which
- * contains no private credentials. Those are read only for e-mails with voting codes.
+ * contains no private credentials. Private credentials are read only for e-mails with voting codes.
  */
 import { access } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -19,7 +19,7 @@ import { addressIn } from './addresses.ts'
 export interface Recipient extends Person {
   /** The public credential in hexadecimal, which identifies the voter in the book of e-mails. */
   readonly voter: string
-  /** Where e-mails go; undefined if the list has no valid address. */
+  /** The voter's e-mail address; undefined if the list has no valid one. */
   readonly address?: string
 }
 

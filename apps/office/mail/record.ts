@@ -1,6 +1,6 @@
 /**
- * The state of an election's e-mails, computed from the entries of its book in order. The desk cannot know
- * whether an e-mail was delivered, so the best state is "handed over" to the office's mail server.
+ * The state of an election's e-mails, computed from the entries of its log (`book.ts`). The desk cannot know
+ * whether an e-mail was delivered. It only knows that the e-mail was handed to the office's mail server.
  */
 import type { Mailing } from './text.ts'
 
@@ -10,7 +10,7 @@ import type { Mailing } from './text.ts'
  */
 export type MailEntry = { readonly at: number } & (
   | {
-      /** An e-mail is about to leave. */
+      /** An e-mail is about to be sent. */
       readonly what: 'sending'
       readonly mailing: Mailing
       readonly voter: string
@@ -19,7 +19,8 @@ export type MailEntry = { readonly at: number } & (
   | { readonly what: 'handed' | 'returned'; readonly mailing: Mailing; readonly voter: string }
   | {
       /**
-       * The server has refused the e-mail permanently or temporarily, or the clerk wants to send it again.
+       * `refused`: the mail server refused the e-mail permanently. `waiting`: the attempt failed temporarily,
+       * or the clerk wants to send the e-mail again.
        */
       readonly what: 'refused' | 'waiting'
       readonly mailing: Mailing
@@ -44,8 +45,8 @@ export type MailEntry = { readonly at: number } & (
 )
 
 /**
- * The state of one e-mail to one voter. If the state is `sending` while no desk is sending, it is unknown
- * whether the e-mail was sent.
+ * The state of one e-mail to one voter. If the state stays `sending` after the desk has stopped sending, it
+ * is unknown whether the e-mail was sent.
  */
 export interface MailState {
   readonly what: 'waiting' | 'sending' | 'handed' | 'refused' | 'returned'
@@ -96,7 +97,7 @@ export class MailRecord {
     return { settled, voters: this.#begun.get(mailing) ?? 0 }
   }
 
-  /** Whether the mailing was sent, and none of its e-mails is waiting or in doubt. */
+  /** Whether the mailing has begun, and each of its e-mails was handed to the mail server or has failed. */
   isDone(mailing: Mailing): boolean {
     const { settled, voters } = this.progressOf(mailing)
     return voters > 0 && settled >= voters && settled === this.#states.get(mailing)?.size
@@ -117,14 +118,14 @@ export class MailRecord {
     return this.#addresses
   }
 
-  /** Takes the next entry of the book. */
+  /** Updates the state with the next entry of the book. */
   add(entry: MailEntry): void {
     switch (entry.what) {
       case 'begun':
         this.#begun.set(entry.mailing, entry.voters)
         return
       case 'anew':
-        // Ignore a duplicate entry: two browser windows can request the same round.
+        // Ignore a duplicate entry, because two browser windows can request the same repetition of a mailing.
         if (entry.round !== this.roundOf(entry.mailing) + 1) return
         this.#rounds.set(entry.mailing, entry.round)
         this.#begun.delete(entry.mailing)
@@ -145,7 +146,7 @@ export class MailRecord {
 
   #setState({ mailing, voter, ...entry }: Extract<MailEntry, { mailing: Mailing; voter: string }>): void {
     const { at: _, ...state } = entry
-    // The first pass that claims an e-mail sends it. The claim of a second desk is ignored.
+    // Ignore a second claim to an e-mail, for example by another desk. Only the first claimant sends it.
     if (state.what === 'sending' && this.stateOf(mailing, voter).what !== 'waiting') return
     if (state.what === 'sending') this.#tries.set(`${mailing} ${voter}`, this.triesOf(mailing, voter) + 1)
     const states = this.#states.get(mailing) ?? new Map<string, MailState>()

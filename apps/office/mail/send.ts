@@ -17,7 +17,7 @@ export interface MailingJob {
   readonly book: MailBook
   /** The recipients. A recipient gets the e-mail only if its state is `waiting` ({@link waitingAmong}). */
   readonly recipients: readonly Recipient[]
-  /** Whether this only resends the e-mail to single voters, instead of running the mailing. */
+  /** Whether this job only resends the e-mail to individual voters. Such a job does not begin the mailing. */
   readonly isSingle?: boolean
   /** Writes the e-mail to one recipient. */
   readonly mailTo: (recipient: Recipient) => Promise<MailText>
@@ -27,7 +27,7 @@ export interface MailingJob {
 
 /** The signals that end a pass early. */
 export interface Ends {
-  /** Ends the pass after the e-mail in flight. */
+  /** Ends the pass after the e-mail that is being sent. */
   readonly pause: AbortSignal
   /** Ends the pass within seconds, because the program stops. */
   readonly stop: AbortSignal
@@ -117,7 +117,7 @@ class Pass {
       throw error
     })
     if (outcome.what === 'handed') await book.note({ what: 'handed', mailing, voter })
-    // An e-mail that may have been sent keeps the state "sending" until the clerk decides.
+    // If it is unknown whether the e-mail was sent, it keeps the state `sending` until the clerk decides.
     else if (outcome.what !== 'unknown')
       await book.note({
         what: outcome.what === 'refused' ? 'refused' : 'waiting',

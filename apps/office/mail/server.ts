@@ -40,7 +40,10 @@ export function isThisMachine(host: string): boolean {
   return host.toLowerCase() === 'localhost' || (isIP(host) === 4 && host.startsWith('127.')) || host === '::1'
 }
 
-/** Returns the options for connecting. STARTTLS is skipped only for a server on this machine. */
+/**
+ * Returns the options for connecting. With `starttls`, encryption is required unless the server is on this
+ * machine.
+ */
 export function connectionOptions({ host, port, encryption }: MailServer): SMTPConnection.Options {
   const isOptional = encryption === 'starttls' && isThisMachine(host)
   return {

@@ -11,7 +11,7 @@ import { SUBJECT_LENGTH_MAX, TEXT_LENGTH_MAX } from './limits.ts'
  */
 export const MAILINGS = ['notice', 'codes', 'reminder', 'absent'] as const
 export type Mailing = (typeof MAILINGS)[number]
-/** The mailings about which a clerk must read a warning first. */
+/** The mailings that a clerk can send only after reading a warning. */
 export type RiskyMailing = Extract<Mailing, 'codes' | 'absent'>
 
 export interface MailText {
@@ -20,8 +20,8 @@ export interface MailText {
 }
 
 /**
- * The values of the fields. Only the mailing `codes` has `code`, and `link`, which opens the voting page with
- * that code.
+ * The values of an e-mail's fields. `link` opens the voters' page with the voting `code`. Only the mailing
+ * `codes` has these two fields.
  */
 export interface MailFields {
   readonly voter: string
@@ -35,8 +35,8 @@ export type TextFault = 'missing' | 'long' | 'code-missing' | 'code-outside' | '
 const FIELD = /\{(voter|code|link)\}/g
 
 /**
- * Disables the fields in another party's text. Otherwise they would be filled in, and the name of an election
- * could put each voter's code into a web address.
+ * Replaces the braces of fields in untrusted text by parentheses. Otherwise the fields would be filled in,
+ * and the name of an election could put each voter's code into a web address.
  */
 export function withoutFields(words: string): string {
   return words.replace(FIELD, '($1)')
@@ -49,7 +49,8 @@ export function quotedName(name: string): string {
 
 /**
  * Checks the subject and the text of an e-mail. `quoted` is a text that the e-mail quotes, such as the
- * election's name; unknown words in braces are allowed inside it. Known fields are checked everywhere.
+ * election's name. Unknown words in braces are allowed inside `quoted`, but `{code}` and `{link}` are checked
+ * everywhere.
  */
 export function faultsOf(
   mailing: Mailing,

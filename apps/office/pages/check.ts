@@ -1,6 +1,6 @@
 /**
- * Compares the pages that web servers send with the pages of this release. A site's settings may differ, and
- * so may the headers that depend on the settings.
+ * Compares the pages that web servers send with the pages of this release. Each site has its own settings, so
+ * these settings and the headers that depend on them may differ.
  */
 
 import { parsePageAddress } from '../../../client/index.ts'
@@ -19,14 +19,16 @@ export interface ServerReport {
   readonly address: string
   /** Why the server gave no answer. If set, the other fields are empty, except for `address`. */
   readonly unreachable?: string
-  /** The release that the server names. */
+  /** The release of psephos that the server's manifest names. */
   readonly release?: string
   /** The site's settings. They are not compared with the release. */
   readonly site?: Site
   readonly differences: readonly Difference[]
 }
 
-/** Returns the address of a site as {@link checkServer} wants it. `https://` may be missing. */
+/**
+ * Converts a typed address, in which `https://` may be missing, to the form that {@link checkServer} takes.
+ */
 export function serverAddress(typed: string): string {
   const page = typed.trim().replace(/(?:index|results)\.html$/, '')
   return orFail(parsePageAddress(/^\w+:\/\//.test(page) ? page : `https://${page}`))
@@ -48,7 +50,10 @@ export async function checkServer(
   }
 }
 
-/** Follows redirects from the address to the pages. Each redirect to another site counts as a difference. */
+/**
+ * Follows redirects from the address to the pages. Each redirect to another site is reported as a difference
+ * from the release.
+ */
 async function findPages(
   address: string,
   signal: AbortSignal,

@@ -36,7 +36,7 @@ const MEANINGS: Readonly<Record<string, string>> = {
   link: 'the page can look different from the release',
 }
 
-/** Groups the faults of all files. */
+/** Turns the faults of all files into differences. Files with the same fault share one difference. */
 export function differencesOf(files: readonly FileFault[]): readonly Difference[] {
   const namesOf = (is: FileFault['is']): readonly string[] =>
     files.filter((file) => file.is === is).map(({ name }) => name)

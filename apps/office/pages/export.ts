@@ -13,10 +13,10 @@ import { MARK, serverFiles } from './server-files.ts'
 
 /** The options that describe the site. Each option overrides the corresponding setting of the home. */
 export interface ExportOptions {
-  /** A home whose setting `pages` names the nodes and the office. */
+  /** A node's home. Its setting `pages` gives the defaults for the options below. */
   readonly home?: string
   readonly genesis?: string
-  /** Web addresses of the nodes that the pages ask. */
+  /** Web addresses of the nodes to which the pages send their requests. */
   readonly host?: readonly string[]
   /** Where people will open the pages. */
   readonly address?: string
@@ -166,7 +166,7 @@ const OPTIONS: Readonly<Record<string, string>> = {
   'office.email': '--email',
 }
 
-/** Checks the options with the rules of the setting `pages`. */
+/** Validates the options with the same rules as a node's setting `pages`. */
 function checked(settings: PagesSettings): PagesSettings {
   const parsed = PAGES_SETTINGS.safeParse(settings)
   const faults: readonly (readonly [readonly PropertyKey[], string])[] = parsed.success

@@ -21,17 +21,17 @@ const UNWANTED: readonly (readonly [name: string, value: RegExp])[] = [
   ['link', /stylesheet/i],
 ]
 
-/** Directives that only make a policy stricter. */
+/** Directives that only make a content security policy stricter, so that a server may add them. */
 const STRICTER: readonly string[] = ['upgrade-insecure-requests', 'block-all-mixed-content']
 /** Matches the content types for JavaScript, which browsers treat alike. */
 const SCRIPT = /^(?:text|application)\/(?:x-)?javascript$/
 
 const COMPARISONS: Readonly<Record<string, Comparison>> = {
-  // Browsers enforce all policies together, so one correct policy is enough.
+  // Browsers enforce every content security policy that they get, so one correct policy is enough.
   'content-security-policy': (expected, found) =>
     found.split(',').some((policy) => directivesOf(policy) === directivesOf(expected)),
   'permissions-policy': (expected, found) => {
-    // If a name appears twice, its last value counts.
+    // If a permission appears twice, browsers use its last value.
     const values = new Map(listOf(found).map((item) => [item.split('=')[0], item]))
     return listOf(expected).every((item) => values.get(item.split('=')[0]) === item)
   },

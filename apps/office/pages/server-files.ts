@@ -7,13 +7,16 @@ import type { SiteFile } from '../../../node/web/index.ts'
 /** The first line of each generated file. A later export replaces only files that have it. */
 export const MARK = '# Written by psephos pages export.'
 
-/** Names of headers that differ between files, or that servers add by themselves. */
+/** The headers whose values differ from file to file. All other headers are the same for the whole site. */
 const OF_FILES: readonly string[] = ['content-type', 'cache-control']
 /** Matches the names of files that never change, because the name has a hash of the content. */
 const HASHED = '-[A-Z0-9]{8}\\.\\w+$'
 const COMPRESSED = 'text/css text/javascript application/javascript application/json image/svg+xml'
 
-/** Returns the files by name. `path` is where the site begins on its host, such as `/vote/`. */
+/**
+ * Returns the configuration files for web servers, by name. `path` is where the site begins on its host, such
+ * as `/vote/`.
+ */
 export function serverFiles(files: ReadonlyMap<string, SiteFile>, path: string): ReadonlyMap<string, string> {
   const all = [...files.values()]
   const common = Object.entries(all[0]?.headers ?? {}).filter(([name]) => !OF_FILES.includes(name))

@@ -1,14 +1,14 @@
 /**
- * The code pages of text that is not Unicode, with the alphabets of their languages. A code page is ruled out
- * if the text decoded with it fits none of its languages.
+ * The code pages (legacy encodings) for text that is not Unicode, with the alphabets of their languages. A
+ * code page is ruled out if the text decoded with it fits none of its languages.
  */
 
 export interface CodePage {
   /** The name for `--encoding`. It is also passed to `TextDecoder`, unless `high` is set. */
   readonly name: string
-  /** The characters of the bytes 128 to 255, for pages that `TextDecoder` does not know. */
+  /** The characters of the bytes 128 to 255, for code pages that `TextDecoder` lacks or decodes wrongly. */
   readonly high?: string
-  /** The letters beyond a to z of each language, in lower case. */
+  /** For each language of the code page, its letters other than a to z, in lower case. */
   readonly alphabets: readonly string[]
   /** Matches letter sequences that never occur in these languages, and so indicate the wrong code page. */
   readonly misfit?: RegExp
@@ -20,8 +20,8 @@ export interface CodePage {
 }
 
 /**
- * Matches misplaced letters: õ needs an e after it (Portuguese), ñ a vowel after it (Spanish), and ï a vowel
- * beside it (French).
+ * Matches letters that are misplaced for Western European languages: õ needs an e after it (Portuguese), ñ a
+ * vowel after it (Spanish), and ï a vowel beside it (French).
  */
 const NOT_WESTERN = /õ(?!e)|ñ(?![aeiouáéíóú])|(?<![aeiou])ï(?![aeiou])/i
 /**
@@ -60,7 +60,7 @@ const CYRILLIC: readonly string[] = [
 export const SINGLE_BYTE_PAGES: readonly CodePage[] = [
   {
     name: 'windows-1252',
-    // Node.js 20 decodes the bytes 128 to 159 of this page as control characters (nodejs/node#56542).
+    // Node.js 20 decodes the bytes 128 to 159 of this code page as control characters (nodejs/node#56542).
     high: '€\u0081‚ƒ„…†‡ˆ‰Š‹Œ\u008dŽ\u008f\u0090‘’“”•–—˜™š›œ\u009džŸ\u00a0¡¢£¤¥¦§¨©ª«¬\u00ad®¯°±²³´µ¶·¸¹º»¼½¾¿ÀÁÂÃÄÅÆÇÈÉÊËÌÍÎÏÐÑÒÓÔÕÖ×ØÙÚÛÜÝÞßàáâãäåæçèéêëìíîïðñòóôõö÷øùúûüýþÿ',
     alphabets: WESTERN,
     misfit: NOT_WESTERN,

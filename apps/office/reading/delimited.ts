@@ -1,7 +1,7 @@
 /**
- * Reads CSV (RFC 4180) and its relatives: separated by commas, semicolons, tabs or bars, with any line end,
- * and with the line `sep=;` of some programs. The reader prefers a separator that yields a heading row, and
- * then any separator that yields several columns.
+ * Reads CSV (RFC 4180) and similar formats. Cells may be separated by commas, semicolons, tabs or bars, and
+ * any line end works. A first line such as `sep=;` names the separator. Otherwise the reader prefers a
+ * separator that yields a heading row, and then any separator that yields several columns.
  */
 import { ok, plainCell, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
 import { CELL_LENGTH_MAX, COLUMNS_MAX, ROWS_MAX } from '../limits.ts'
@@ -31,10 +31,11 @@ function separatorOf(text: string): Separator | undefined {
     const rows = split(text, separator, SAMPLE_LINES)
     return rows.ok ? [{ separator, rows: rows.value }] : []
   })
-  // If no separator works, take the first one, so that reading reports its error.
+  // If splitting fails with every separator, return the first separator, so that the caller reports its
+  // error.
   if (readings.length === 0) return present[0]
-  // Take the separator that gives the earliest heading. With a wrong separator, a name further down can look
-  // like a heading.
+  // Take the separator that gives a heading row nearest to the top. With a wrong separator, a row of names
+  // further down can look like a heading.
   const [headed] = readings
     .flatMap(({ separator, rows }) => {
       const heading = rows.find(isWideHeading)
@@ -42,15 +43,15 @@ function separatorOf(text: string): Separator | undefined {
     })
     .sort((a, b) => a.line - b.line || b.width - a.width)
   if (headed !== undefined) return headed.separator
-  // Even a single column can end in a separator: spreadsheet programs write one if a neighbouring cell once
-  // had text.
+  // The lines of a single column can end in a separator, too. Spreadsheet programs write one if a
+  // neighbouring cell once had text.
   const [start = ''] = /^.*\S/m.exec(text) ?? []
   const atEnd = readings.find(
     ({ separator, rows }) => start.endsWith(separator) && rows.every(({ cells }) => cells.length === 1),
   )
   if (atEnd !== undefined) return atEnd.separator
-  // No separator gives a heading with several cells. Take one that gives columns, unless it is only the comma
-  // inside names.
+  // No separator gives a heading with several cells. Take a separator that gives several columns, but not a
+  // comma that occurs only inside names such as "Weiß, Jörg".
   const columns = readings.filter(({ separator, rows }) => {
     const wide = rows.filter(({ cells }) => cells.length > 1)
     return wide.length > 0 && !(separator === ',' && wide.every(isNameWithComma))
@@ -85,8 +86,8 @@ function split(
   let startedOn = 1
   let at = 0
   const isSample = linesMax === SAMPLE_LINES
-  // While sampling, ignore a fault once a heading is found. Otherwise this separator would be ruled out, and
-  // reading with another separator would hide the fault.
+  // While trying a separator on the first lines, ignore a fault below a heading. Otherwise the right
+  // separator would be ruled out, and reading with a wrong separator would hide the fault.
   const fail = (detail: string): ReturnType<typeof split> =>
     isSample && rows.some(isWideHeading) ? ok(rows) : refuse('csv-malformed', detail)
   const quoted = new QuotedLines(separator)
@@ -100,7 +101,7 @@ function split(
       if (end === -1) return fail(`line ${line}: a quotation mark opens a cell and is never closed`)
       cell = text.slice(at + 1, end).replaceAll('""', '"')
       at = end + 1
-      // Text can follow the closing mark, as in the name "Mimi" Rot.
+      // Text can follow the closing quotation mark, as in the name `"Mimi" Rot`.
       const rest = endOfCell(text, at, separator)
       const hasRest = text.slice(at, rest).trim() !== ''
       if (cell.length <= CELL_LENGTH_MAX) line += quoted.addCell(cell, line, hasRest)
@@ -121,7 +122,7 @@ function split(
     }
     if (cells.length > 1 || cells[0] !== '') quoted.addRow(cells.length)
     while (cells.at(-1) === '') cells.pop()
-    // Copy the row, because an array that has grown reserves more memory than a short row needs.
+    // Copy the array of cells, because an array that grew by `push` reserves more memory than it needs.
     if (cells.length > 0) rows.push({ number: startedOn, cells: cells.slice() })
     if (rows.length > ROWS_MAX) return refuse('csv-malformed', `there are more than ${ROWS_MAX} lines`)
     cells = []

@@ -2,8 +2,8 @@
 import { normalised } from '../../../core/base/index.ts'
 
 /**
- * The content of a column. `first` and `last` are parts of a name. A `person` column supplies the names if no
- * other column does.
+ * The kinds of column. `first` and `last` are parts of a name. A `person` column, headed for example "voter"
+ * or "member", supplies the names if no other column does.
  */
 export type ColumnKind = 'name' | 'person' | 'first' | 'last' | 'id' | 'email' | 'weight'
 
@@ -81,8 +81,8 @@ export function kindOf(heading: string): ColumnKind | undefined {
 }
 
 /**
- * Whether a row is a heading: it has a heading for names, ids or e-mail addresses, and no cell that looks
- * like data.
+ * Whether a row is a heading row. It must have a known heading for names, ids or e-mail addresses, no
+ * repeated cell, and no number or e-mail address.
  */
 export function isHeading(cells: readonly string[]): boolean {
   const kinds = cells.map(kindOf)

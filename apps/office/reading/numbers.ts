@@ -1,4 +1,4 @@
-/** Writes the numbers of cells as text. */
+/** Converts the numeric cells of a workbook to text. */
 
 const DAY_MS = 86_400_000
 /**
@@ -22,7 +22,8 @@ const FORMAT_LENGTH_MAX = 255
 export function numberText(value: string, format: string, is1904: boolean): string {
   const number = Number(value)
   if (!Number.isFinite(number)) return value
-  // Remove colours, conditions and literal texts, because their letters could be mistaken for a date format.
+  // Remove colours, conditions and literal texts from the format, because their characters could be mistaken
+  // for date codes such as `d` or `y`.
   const code = format
     .slice(0, FORMAT_LENGTH_MAX)
     .replace(/\[(?!h|m|s)[^[\]]*\]|"[^"]*"|\\./gi, '')

@@ -4,14 +4,14 @@
  * them become one cell.
  */
 
-/** Collects the cells in quotation marks and the widths of the rows of a text. */
+/** Collects the quoted cells of a CSV text, and the number of columns of each row. */
 export class QuotedLines {
   readonly #separator: string | undefined
-  /** The number of rows by their width. */
+  /** Maps a number of columns to the number of rows with that many columns. */
   readonly #widths = new Map<number, number>()
   /**
-   * For each width in columns, the first quoted cell that contains a whole line of that width. A cell with
-   * text after its closing quotation mark counts as infinitely wide.
+   * Maps a number of columns to the first quoted cell that contains a whole line with that many columns. A
+   * cell with text after its closing quotation mark is stored under infinity, so it is always reported.
    */
   readonly #cells = new Map<number, { readonly from: number; readonly to: number }>()
 
@@ -23,8 +23,8 @@ export class QuotedLines {
   addCell(cell: string, from: number, hasTextAfterMark: boolean): number {
     if (!/[\r\n]/.test(cell)) return 0
     const lines = cell.split(/\r\n?|\n/)
-    // Count columns only in lines with an e-mail address, because a postal address can have as many commas as
-    // a row.
+    // Count columns only in lines with an e-mail address. Other lines may be a postal address, which can have
+    // as many commas as a row of the table.
     const widthOf = (line: string): number =>
       this.#separator !== undefined && line.includes('@') ? line.split(this.#separator).length : 1
     const whole = lines.slice(1, -1).filter((line) => line.trim() !== '')
@@ -39,8 +39,8 @@ export class QuotedLines {
   }
 
   /**
-   * Returns an error about the first quoted cell that contains a line as wide as a typical row; undefined if
-   * there is none.
+   * Returns an error about the first quoted cell that contains a line with at least as many columns as a
+   * typical row; undefined if there is no such cell.
    */
   fault(): string | undefined {
     const [usual = 1] = [...this.#widths].sort((a, b) => b[1] - a[1] || a[0] - b[0])[0] ?? []

@@ -1,6 +1,6 @@
 /**
  * Looks at the lines of a file without reading it as a table. If a file is joined from the texts of several
- * people, its structure cannot be trusted: one person's heading, quotation mark or byte-order mark changes
+ * people, its structure cannot be trusted. One person's heading, quotation mark or byte-order mark changes
  * how the other lines are read. Codes, credentials and proofs are ASCII, so they can always be found in the
  * bytes.
  */
@@ -17,8 +17,9 @@ export function rawLines(bytes: Uint8Array): readonly string[] {
 }
 
 /**
- * Returns the number of the first line with a value that is missing from `read`, or undefined. `valuesIn`
- * finds the values in a line. Each value in `read` accounts for one occurrence, and case is ignored.
+ * Returns the number of the first line with a value that the parser missed; undefined if it missed none.
+ * `read` has the values that the parser found, and `valuesIn` finds the values in a raw line. A value that
+ * occurs twice in the lines must also occur twice in `read`. Case is ignored.
  */
 export function firstUnread(
   lines: readonly string[],

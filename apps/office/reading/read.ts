@@ -1,5 +1,5 @@
 /**
- * Reads all lists that people bring: workbooks (.xlsx, .ods), CSV with any separator, and tab-separated or
+ * Reads a list in any supported format: workbooks (.xlsx, .ods), CSV with any separator, and tab-separated or
  * pasted cells, in any usual encoding. The reader reports how it understood a file, and refuses an ambiguous
  * file.
  */
@@ -25,7 +25,9 @@ export interface List {
 
 export type ListRefusal = Refusal<'file-unreadable' | 'file-too-large' | 'csv-malformed'>
 
-/** Reads the cells of a file. An error says how to save the file instead. */
+/**
+ * Reads the cells of a file. If the format is not supported, the error says in which format to save the file.
+ */
 export function readList(bytes: Uint8Array, { encoding }: ReadOptions = {}): Result<List, ListRefusal> {
   if (isZip(bytes)) {
     const sheets = readWorkbook(bytes)

@@ -1,4 +1,4 @@
-/** Reads hand-written files with fields: YAML 1.2 or JSON, even with a word processor's quotation marks. */
+/** Reads hand-written files in YAML 1.2 or JSON. Accepts the curly quotation marks of word processors. */
 import { isNode, isScalar, type Scalar, visit } from 'yaml'
 import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
 import { parseYaml } from '../../../node/home/yaml-file.ts'
@@ -24,7 +24,7 @@ const NO_TEXTS: ReadonlySet<string> = new Set([
   'exchange',
 ])
 
-/** Returns the value of a file. An error names the line. */
+/** Parses a YAML or JSON file. A syntax error names the line. */
 export function readStructured(bytes: Uint8Array): Result<unknown, FieldsRefusal> {
   const text = readTextBytes(bytes)
   if (!text.ok) return text
@@ -75,8 +75,8 @@ function plainValue({ value, source }: Scalar): unknown {
 }
 
 /**
- * Replaces typographic quotation marks around JSON keys and strings by plain ones, if the file begins with a
- * typographic mark.
+ * Replaces typographic quotation marks around JSON keys and strings by plain ones. Does so only if the first
+ * key or string of the file begins with a typographic mark.
  */
 function withPlainQuotes(text: string): string {
   if (!/^\s*[[{]\s*[“”„‟«»]/.test(text)) return text

@@ -17,12 +17,13 @@ export interface Sheet {
   readonly rows: readonly Row[]
 }
 
-/** The error of a sheet beyond the limits. */
+/** The error that is thrown if a sheet has too many rows, columns or cells, or too much text. */
 export class TooManyCells extends Error {}
 
 /**
- * Maximum memory of all sheets together, measured in cells. A limit is needed because a few bytes of a
- * workbook can repeat a row or a long text any number of times.
+ * Maximum memory for all sheets together, in units of one cell. A row costs `ROW_CELLS` units, and each
+ * `CELL_CHARACTERS` characters cost one. A limit is needed because a few bytes of a workbook can repeat a row
+ * or a long text any number of times.
  */
 const ROOM = 4 * CELLS_MAX
 const ROW_CELLS = 8

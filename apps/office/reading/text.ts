@@ -17,7 +17,7 @@ import { unclear } from './unclear.ts'
 export interface Text {
   /** The text without a byte-order mark. Lines end in \n. */
   readonly text: string
-  /** The name of its encoding; people know it as the "code page". */
+  /** The name of the text's encoding, such as `utf-8` or `windows-1252`. */
   readonly encoding: string
 }
 
@@ -34,7 +34,7 @@ export function readTextBytes(bytes: Uint8Array, encoding?: string): Result<Text
   return damaged(bytes, 4) ?? legacyOf(bytes)
 }
 
-/** Recognises files of other programs by their first bytes, and names their kind. */
+/** Describes a file that is not plain text, such as "a PDF", by its first bytes. Undefined for plain text. */
 export function foreignKind(bytes: Uint8Array): string | undefined {
   const start = latin1(bytes.subarray(0, 512))
   if (start.startsWith('PK\x03\x04')) {
@@ -139,7 +139,8 @@ function garbled({ text }: Text): Result<never, TextRefusal> | undefined {
         'save it again from its source as "CSV UTF-8" or .xlsx',
     )
   // Matches a UTF-8 sequence of two or three bytes that was read as windows-1252. Quotation marks, dashes and
-  // no-break blanks are excluded, because they also follow correct accented letters, as in "marché »".
+  // no-break spaces after the first character do not match, because they also follow correct accented
+  // letters, as in "marché »".
   const twice =
     /[ÂÃÄÅÎÏÐÑ](?![\u00a0»«“”‘’…–—])[\u0080-\u00bf‚ƒ„…†‡ˆ‰Š‹ŒŽ‘’“”•–—˜™š›œžŸ]|(?<!\p{Lu})[ÂÃ]\u00a0|[ãäåæçèé](?![\u00a0»«“”‘’…–—]{2})[\u0080-\u00bf‚ƒ„…†‡ˆ‰Š‹ŒŽ‘’“”•–—˜™š›œžŸ]{2}/u.exec(
       text,
@@ -168,12 +169,12 @@ const ADVICE =
   'save it in UTF-8 (in Excel as "CSV UTF-8" or .xlsx). ' +
   'The encoding of a list of voters can also be given with --encoding'
 
-/** A text decoded with one code page, and how well it fits: 1 if every word fits a language of the page. */
+/** A text decoded with one code page. `fit` is about 1 if every word fits a language of the code page. */
 interface Reading extends Text {
   readonly fit: number
 }
 
-/** Minimum fit of the best reading, and its minimum lead over the second-best reading. */
+/** Minimum `fit` of the best code page, and the minimum margin by which it must beat the second best. */
 const FIT_MIN = 0.65
 const LEAD_MIN = 0.1
 /** The amount subtracted from the fit of a rarely used code page, if there is enough text to judge. */
@@ -184,7 +185,7 @@ const RARE_LAG = 0.15
  */
 const EVIDENCE_MIN = 3
 
-/** Finds the code page of a text by its letters. */
+/** Decodes a text that is not Unicode, with the code page that gives the most plausible words. */
 function legacyOf(bytes: Uint8Array): Result<Text, TextRefusal> {
   const sample = bytes.subarray(0, SAMPLE_BYTES)
   const raw = latin1(sample)
@@ -225,7 +226,7 @@ function legacyOf(bytes: Uint8Array): Result<Text, TextRefusal> {
   return decodeAs(bytes, best.encoding)
 }
 
-/** Returns the first line that is not UTF-8. */
+/** Returns the number of the first line that is not valid UTF-8. */
 function firstOddLine(bytes: Uint8Array): number {
   const text = withPlainLineEnds(new TextDecoder().decode(bytes))
   return lineAt(text, Math.max(0, text.indexOf('\ufffd')))
@@ -250,7 +251,7 @@ function doubt(best: Reading, rival: Reading): string {
  */
 function singleFit(text: string, { alphabets, misfit, isRare }: CodePage): number {
   // Match pure ASCII words too, and filter them out afterwards. Otherwise the search would restart at each
-  // letter of such a word, which is slow.
+  // character of such a word, which is slow.
   const all = text.match(/[\p{L}\p{M}'’]*[^\p{ASCII}\s]+[\p{L}\p{M}'’]*|[A-Za-z']+/gu) ?? []
   const words = all.filter((word) => /\P{ASCII}/u.test(word))
   if (words.length === 0) return 0
@@ -270,7 +271,7 @@ function singleFit(text: string, { alphabets, misfit, isRare }: CodePage): numbe
   }
   const fit = (Math.max(...counts) + known) / 2 / words.length
   const areFew = new Set(words).size < EVIDENCE_MIN
-  // If there are only few words, all of them must fit.
+  // With only a few words, a code page is accepted only if all of them fit.
   if (areFew && fit < 1) return 0
   return isRare && !areFew ? fit - RARE_LAG : fit
 }
@@ -283,7 +284,7 @@ const VOWELS = 'aeiouyàáâãäåæèéêëìíîïòóôõöøùúûüýÿœā
  */
 function hasPlainShape(word: string): boolean {
   if (/[\u0080-\u009f]|(?:\p{L}[“”„‘«»§№€·]*|^)[–—…]+\p{L}|\p{L}[“”„‘«»§№€·]+\p{L}/u.test(word)) return false
-  // A Cyrillic or Greek name begins with a capital.
+  // Reject Cyrillic or Greek words in lower case, because a name begins with a capital.
   if (/^(?=\p{Ll})[\p{Script=Cyrillic}\p{Script=Greek}]/u.test(word)) return false
   // A capital A to Z can follow a small letter, as in McDonald, but a non-ASCII capital cannot.
   if (/\p{Ll}(?![A-Z])\p{Lu}|[à-öø-ÿ]\p{Lu}|\p{Lu}(?![A-Z])\p{Lu}\p{Ll}/u.test(word)) return false
@@ -316,14 +317,14 @@ function hasAlphabet(text: string): boolean {
 }
 
 /**
- * Whether a text decoded as EUC-KR is really Korean. Korean text also decodes to common characters in a
- * Chinese code page. But Chinese text hardly ever decodes to Korean syllables alone, so Korean is preferred.
+ * Whether a text decoded as EUC-KR is really Korean. Korean bytes also decode to common characters in a
+ * Chinese code page. But Chinese bytes hardly ever decode to Korean syllables alone, so Korean is preferred.
  */
 function isKorean(page: string, text: string): boolean {
   return page === 'euc-kr' && new Set(text.match(/\p{Script=Hangul}/gu)).size >= 2 * EVIDENCE_MIN
 }
 
-/** Whether a word mixes two scripts, which only happens with a wrong code page. */
+/** Whether a word mixes Latin and other letters, which indicates a wrong code page. */
 function mixes(text: string): boolean {
   return /[A-Za-z](?!\p{Script=Latin})\p{L}|(?!\p{Script=Latin})\p{L}[A-Za-z]/u.test(text)
 }

@@ -76,7 +76,7 @@ export function readTime(text: string, now: number, timeZone?: string): Result<n
   return ok(moment)
 }
 
-/** Returns the date as milliseconds since 1970 in UTC, or a text that says what is wrong. */
+/** Returns midnight (UTC) of the date in `text` as milliseconds since 1970, or an error message. */
 function dateIn(text: string): number | string {
   const numbers = /(?<!\d)(\d{1,4})\s?([-/.年년])\s?(\d{1,2})\s?(?:\2|[月월])\s?(\d{1,4})(?!\d)/.exec(text)
   if (numbers !== null) {
@@ -111,7 +111,7 @@ function dateOf(year: number, month: number, day: number): number | string {
   return `has no such day: there is no ${day} in month ${month} of ${year}`
 }
 
-/** Returns the time of day in milliseconds, or what is wrong with it. */
+/** Returns the time of day in `text` as milliseconds since midnight, or an error message. */
 function clockIn(text: string): number | string {
   const [, hour, minute = '0', second = '0', half] =
     /(?<![\d.])(\d{1,2})(?:[:.h時시](?=\d\d)(\d\d)(?!\d|\.)(?::(\d\d))?|(?= ?(?:[ap]\.?m|h\b|uhr|時|시|点)))(?: ?([ap])\.?m\b)?/iu.exec(
@@ -126,7 +126,7 @@ function clockIn(text: string): number | string {
   return hours * UNIT_MS.h! + Number(minute) * UNIT_MS.m! + Number(second) * 1000
 }
 
-/** Maps the long and short names that each language has for its months or days to their numbers. */
+/** Maps the names of months or weekdays in all `LANGUAGES` to their numbers, which start at `first`. */
 function namesOf(count: number, first: number, part: 'month' | 'weekday'): ReadonlyMap<string, number> {
   const names = new Map<string, number>()
   // Format each month with and without a day, because some languages inflect the month's name beside a day.

@@ -1,12 +1,12 @@
 /**
- * Refusals of a list that the user can resolve with an option. Commands name the option in their error
+ * Errors in reading a list that the user can resolve with an option. Commands name the option in their error
  * message, and pages show buttons instead.
  */
 import type { Refusal } from '../../../core/base/index.ts'
 
 export type ListOption = 'encoding' | 'sheet' | 'nameColumn' | 'weightColumn' | 'hiddenRows'
 
-/** Refuses a list, and names the option that would resolve the doubt. */
+/** Returns an error for an ambiguous list, with the option that would resolve the ambiguity. */
 export function unclear<C extends string>(
   code: C,
   option: ListOption,

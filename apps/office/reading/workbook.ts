@@ -1,7 +1,7 @@
 /**
  * Reads the cells of workbooks as text: .xlsx (ECMA-376, 5th edition, part 1, section 18) and .ods
- * (OpenDocument 1.3, part 3, section 9). Both are zips of XML. Numbers are written without decoration, and
- * dates as 2027-05-02.
+ * (OpenDocument 1.3, part 3, section 9). Both formats are zips of XML. Numbers are written without units or
+ * thousands separators, and dates as 2027-05-02.
  */
 import { unzipSync } from 'fflate'
 import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'

@@ -1,4 +1,4 @@
-/** Reads the sheets of an .xlsx file from its unpacked parts. */
+/** Reads the sheets of an .xlsx file from its parts, the XML files inside the zip. */
 import { numberText } from './numbers.ts'
 import { type Sheet, SheetBuilder } from './table.ts'
 import { readXml } from './xml.ts'
@@ -52,7 +52,7 @@ function isTrue(text: string | undefined): boolean {
   return text === '1' || text === 'true'
 }
 
-/** Reads the texts that cells refer to by number. */
+/** Reads the workbook's table of shared strings, to which cells refer by index. */
 function readStrings(part: Uint8Array | undefined): readonly string[] {
   const strings: string[] = []
   if (part === undefined) return strings
@@ -183,7 +183,7 @@ function readSheet(
   }
 }
 
-/** Returns the column of a cell such as `AB12`, from 0. */
+/** Returns the zero-based column of a cell reference such as `AB12`. */
 function columnOf(cell: string): number {
   let column = 0
   for (let i = 0; i < cell.length; i++) {

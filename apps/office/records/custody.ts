@@ -1,4 +1,4 @@
-/** Tells a person at a terminal who can decrypt an election. */
+/** Tells a person at a terminal who can decrypt an election's ballots. */
 import { custodyLines } from '../../../client/custody/index.ts'
 import type { Client, Custody } from '../../../client/index.ts'
 import { OfficeError } from '../error.ts'
@@ -18,8 +18,8 @@ export async function tellCustody(client: Client, uuid: string, prompter: Prompt
 }
 
 /**
- * Tells a registrar who can decrypt, before the registrar signs a roll. Asks for confirmation if the outside
- * trustees alone can decrypt.
+ * Tells a registrar who can decrypt, before the registrar signs a roll. Asks whether to go on if trustees
+ * from outside the network can decrypt without the network's trustees.
  */
 export async function showBeforeSigning(custody: Custody, prompter: Prompter): Promise<void> {
   for (const line of custodyText(custody)) prompter.progress(line)

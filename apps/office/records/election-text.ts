@@ -111,7 +111,7 @@ export function electionText(
   const { record, height, time, ceremony } = read
   const { draft, phase, reason, roll } = record
   const registrars = namesOf(genesis, 'registrar', draft.registrars).join(', ')
-  // A running ceremony is described in the row `waiting` instead.
+  // Show the row `ceremony` only after the key ceremony. Until then, the row `waiting` describes it.
   const isMade = draft.trustees.length > 0 && ceremony.step === 'done'
   const custody = custodyOf(read, genesis)
   const { dangers, facts } = custodyLines(custody)

@@ -1,4 +1,6 @@
-/** The count of the paper ballots, which registrars state after the election has closed. */
+/**
+ * Reads and publishes the totals of the paper ballots, which registrars state after the election has closed.
+ */
 
 import * as z from 'zod'
 import type { CertifiedGenesis } from '../../../client/index.ts'
@@ -63,8 +65,8 @@ export async function statePaperCount(
 }
 
 /**
- * Publishes a registrar's totals of the paper ballots. Does nothing if the registrar's last totals are the
- * same and were not overruled.
+ * Publishes a registrar's totals of the paper ballots. Does nothing if the registrar has already stated the
+ * same totals, unless other totals were agreed since.
  */
 export function statePaperTotals(
   uuid: string,

@@ -37,15 +37,16 @@ export function lastTotals(
  * The status of a registrar's latest totals:
  * - `agreed`: they are the result on paper.
  * - `waiting`: no totals are agreed yet.
- * - `challenging`: other totals are agreed, but these totals replace them once enough registrars state these
- *   anew.
- * - `overruled`: other totals were agreed after this statement. It counts again only if the registrar repeats
- *   it.
- * - `over-roll`: they exceed the roll, so they never count. Only older networks have such statements.
+ * - `challenging`: other totals are agreed. These totals replace them once enough registrars have stated
+ *   these totals after that agreement.
+ * - `overruled`: other totals were agreed after this statement. The statement counts again only if the
+ *   registrar repeats it.
+ * - `over-roll`: they have more ballots or votes than the roll allows, so they never count. Only older
+ *   networks have such statements.
  */
 export type Fate = 'agreed' | 'waiting' | 'challenging' | 'overruled' | 'over-roll'
 
-/** Returns the fate of a registrar's latest totals. */
+/** Returns the status of a registrar's latest totals. */
 export function fateOf(record: ElectionRecord, { registrar, totals }: StatedTotals): Fate {
   const agreed = agreedTotals(record)
   if (agreed !== undefined && areSameTotals(agreed, totals)) return 'agreed'
@@ -60,7 +61,7 @@ export interface PaperStanding {
   readonly agreed?: PaperTotals | undefined
   /** Registrars who have stated no totals, or only totals that exceed the roll. */
   readonly silent: readonly Uint8Array[]
-  /** How many more registrars must state the leading totals before these are agreed. */
+  /** How many more registrars must state the best-supported totals before those totals are agreed. */
   readonly needed: number
 }
 
@@ -114,7 +115,7 @@ function boundsOf(question: AnyQuestion): Pick<Question, 'blank' | 'min' | 'max'
 
 /**
  * Checks totals against the rules of the questions and the number of voters struck off. The rules are checked
- * only if the roll has no weights, because each ballot is then one vote.
+ * only if the roll has no weights, because only then does each ballot count once.
  */
 export function doubtsAbout(record: ElectionRecord, totals: PaperTotals): readonly Doubt[] {
   const { draft, roll } = record

@@ -1,6 +1,6 @@
 /**
- * Shows the paper side of an election, as text and as JSON: voters struck off, and the count of the paper
- * ballots.
+ * Describes an election's voting on paper, as text and as JSON: the voters struck off, and the totals of the
+ * paper ballots.
  */
 import type { CertifiedGenesis } from '../../../client/index.ts'
 import {
@@ -65,7 +65,10 @@ export function paperText(record: ElectionRecord): string | undefined {
   return phase === 'decrypting' || phase === 'tallied' ? `${said} ${countText(record)}` : said
 }
 
-/** Describes the voters whose tickets the registrars have named for a strike, but who are not struck off. */
+/**
+ * Describes the voters whose tickets the registrars have named, but who are not struck off. Either the
+ * trustees have yet to open the ticket, or the voter never got a credential.
+ */
 function ticketsText({ tickets, phase }: ElectionRecord): string {
   const { waiting = 0, absent = 0 } = tickets ?? {}
   const when = phase === 'sorting' ? ', and the count waits for that' : ''
@@ -108,7 +111,10 @@ function countText(record: ElectionRecord): string {
         `which count only if ${registrarThreshold} agree on them.`
 }
 
-/** Tells a registrar why its new totals do not count. Empty if they are agreed or still waiting. */
+/**
+ * Tells a registrar why their new totals do not count. Empty if the totals are agreed, or if none are agreed
+ * yet.
+ */
 export function fateText({ draft, safeguards }: ElectionRecord, fate: Fate): readonly string[] {
   if (fate === 'over-roll')
     return ['Your totals exceed the roll, so they cannot count. State the right ones.']

@@ -1,4 +1,4 @@
-/** Polls over several electorates: reads them, and describes each electorate and the sum. */
+/** Reads polls over several electorates, and describes each electorate and the sum of their results. */
 
 import { loneRegistrarLines } from '../../../client/custody/index.ts'
 import type { CertifiedGenesis, CertifiedPoll, Client, Electorate } from '../../../client/index.ts'
@@ -30,8 +30,8 @@ export async function pollOf(client: Client, id: string): Promise<CertifiedPoll 
 }
 
 /**
- * Groups elections by the poll that they seem to belong to, in the order of the list. Only {@link pollOf}
- * verifies a poll.
+ * Groups elections by the poll that their uuids suggest, in the order of the list. Only {@link pollOf}
+ * verifies that a poll is genuine.
  */
 export function pollsAmong(
   elections: readonly ElectionSummary[],
@@ -41,8 +41,8 @@ export function pollsAmong(
   const owners = new Map(elections.map(({ uuid }, i) => [uuid, administrators[i]]))
   for (const [uuid, owner] of owners) {
     const id = pollIdIn(uuid)
-    // Any administrator can draft an election under an electorate's uuid. So count an election only if it has
-    // the same administrator as the poll's first electorate.
+    // Any administrator can draft an election under an electorate's uuid. So include an election only if it
+    // has the same administrator as the poll's first electorate.
     if (id === undefined || owners.get(electorateUuid(id, 0)) !== owner) continue
     polls.set(id, [...(polls.get(id) ?? []), uuid])
   }
@@ -54,8 +54,8 @@ export function pollsAmong(
 }
 
 /**
- * Warns if the electorates have different descriptions. That can happen because a poll's id does not depend
- * on them.
+ * Returns a warning if the electorates have different descriptions. That can happen because a poll's id does
+ * not depend on the descriptions.
  */
 function descriptionMessages({ otherDescriptions }: CertifiedPoll): readonly Message[] {
   if (otherDescriptions === undefined) return []
@@ -110,8 +110,8 @@ export function pollJson(poll: CertifiedPoll, genesis: CertifiedGenesis): object
 }
 
 /**
- * Describes the sum, what is missing in it, and the result of each electorate; fails if no electorate has a
- * result.
+ * Describes the sum of a poll, the results that the sum still lacks, and the result of each electorate. Fails
+ * if no electorate has a result.
  */
 export function pollResultText(poll: CertifiedPoll, genesis: CertifiedGenesis): string {
   const { name, electorates } = poll
@@ -163,7 +163,7 @@ function resultJson(result: Counts | undefined, paper: PaperTotals | undefined):
   }
 }
 
-/** Says how many electorates are in the sum, and what is missing. */
+/** Says how many electorates are in the sum, and which electorates or paper ballots are missing from it. */
 function sumText({ electorates }: CertifiedPoll): string {
   const silent = electorates.filter(({ result }) => result === undefined)
   const missing = [

@@ -1,4 +1,7 @@
-/** Formats the records of an election as text and as JSON. */
+/**
+ * Formats the records of an election as text and as JSON. The records list its acts, the steps from the draft
+ * to the result, with who took each step and in which block.
+ */
 
 import {
   type Act,
@@ -82,7 +85,7 @@ export function actText({ by, text }: Act): string {
   return by === undefined ? text : `${by.name} (${by.office}) ${text}`
 }
 
-/** Names the block of an act, or a bound if the exact block is unknown. */
+/** Names the block of an act. If the exact block is unknown, says "by block N" or "after block N". */
 export function placeText({ height, bound }: Act): string {
   if (bound === undefined) return `block ${height}`
   return bound === 'latest' ? `by block ${height}` : `after block ${height}`

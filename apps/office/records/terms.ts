@@ -1,4 +1,7 @@
-/** Shows a registrar the terms of an election as the chain has them. A draft file can say something else. */
+/**
+ * Shows a registrar an election's name, questions and times as they are on the chain. The draft file that the
+ * registrar was given may say something else.
+ */
 import { readDescription } from '../../../client/index.ts'
 import type { ElectionDraft, ElectionRecord } from '../../../core/ledger/index.ts'
 import { draftPreview, durationText } from '../drafts/preview.ts'
@@ -16,8 +19,8 @@ export function isShortElection({ opensAt, closesAt }: ElectionDraft): boolean {
 }
 
 /**
- * Shows the name, the questions and the times. The times come last, so that a long text cannot push them off
- * the screen.
+ * Shows the name, the questions and the times of an election. The times come after the texts, so that a long
+ * text cannot push the times off the screen.
  */
 export function showTerms(draft: ElectionDraft, prompter: Prompter): void {
   const { uuid, description, opensAt, closesAt } = draft

@@ -6,7 +6,7 @@ import { partsText } from '../counting/parts-text.ts'
 import { resultTable } from '../result-table.ts'
 import { indent, oneLine } from '../text.ts'
 
-/** Formats a table or an explained count for each question. */
+/** Formats each question's result as a table, or as an explanation for rankings and grades. */
 export function votesText(figures: Figures): string {
   const { questions, columns } = resultModel(figures)
   return questions

@@ -28,7 +28,7 @@ export interface ArchiveFacts {
   readonly roll?: { readonly voters: number; readonly totalWeight: bigint; readonly isWeighted: boolean }
   /** The total weight of the voters whose ballots were tallied. */
   readonly talliedWeight?: bigint
-  /** Number (from 0) and hash of the last event. */
+  /** The index (from 0) and the hash of the archive's last event. */
   readonly head?: { readonly height: number; readonly hash: string }
 }
 
@@ -38,7 +38,9 @@ export interface ArchiveFacts {
  */
 const LAST_EVENTS = 520
 
-/** Reads the first event and the files that it names, and the weight of the tally. */
+/**
+ * Reads the election, the trustees and the roll of an archive, and the total weight of its tallied ballots.
+ */
 export function archiveFacts(archive: Uint8Array | ByteSource): ArchiveFacts {
   const source = archive instanceof Uint8Array ? sourceOf(archive) : archive
   const facts = { hash: hashOf(source), bytes: source.length }

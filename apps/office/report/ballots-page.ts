@@ -1,7 +1,7 @@
 /**
- * The ballots of a ranked or graded question as an HTML file that people print and count by hand:
- * instructions first, then each ballot on a page of its own. As in reports, a content security policy forbids
- * the file to load anything.
+ * The ballots of a ranked or graded question as an HTML file that people print and count by hand.
+ * Instructions come first, then each ballot on a page of its own. As in reports, a content security policy
+ * forbids the file to load anything.
  */
 import type { Method } from '../../../core/election/counting/index.ts'
 import type { Rankings } from '../counting/rankings.ts'
@@ -15,14 +15,14 @@ export interface BallotsContent extends Pick<Rankings, 'answers' | 'ballots' | '
   readonly election: string
   readonly uuid: string
   readonly question: string
-  /** The number of the question, from 1, if several are ranked or graded. */
+  /** The number of the question, from 1. Needed only if several questions are ranked or graded. */
   readonly number?: number
   /**
-   * Missing if the question names no method that psephos knows. Its ballots then show the numbers as voters
-   * gave them.
+   * The counting method. Missing if the question names no method that psephos knows; the printed ballots then
+   * show the numbers as voters gave them.
    */
   readonly method?: Method
-  /** SHA-256 of the public record, hexadecimal. */
+  /** SHA-256 of the election's archive, in hexadecimal. */
   readonly record: string
 }
 
@@ -67,7 +67,7 @@ const GRADES =
 const ROUNDS =
   'Compare the piles with the votes in round 1 of the count. Then move the ballots as each round of the count says, and compare the piles again.'
 
-/** How people count ballots of each method, in steps. */
+/** The instructions for counting by hand, as a list of steps for each method. */
 const COUNT_BY_HAND: Readonly<Record<Method, readonly string[]>> = {
   'instant-runoff': [
     INVALID,
@@ -88,7 +88,7 @@ const COUNT_BY_HAND: Readonly<Record<Method, readonly string[]>> = {
   approval: ['Count the ballots that name each answer. The greatest number wins.'],
 }
 
-/** Maximum number of answers for large print, and for a single column. */
+/** Maximum number of answers that fit on a page in large print (`large`), and in one column (`column`). */
 const ROWS_MAX = { large: 12, column: 28 }
 
 function ballotPage(content: BallotsContent, ballot: readonly number[], place: number): Html {
@@ -112,7 +112,7 @@ ${marks}
 }
 
 interface Rows {
-  /** A place, grade or number, and the answers that have it. */
+  /** For each row, a place, grade or number, and the answers to which the ballot gives it. */
   readonly rows: readonly (readonly [mark: string, names: readonly string[]])[]
   /** Answers that the ballot does not rank. */
   readonly rest: readonly string[]

@@ -1,6 +1,6 @@
 /**
- * Writes the reports of elections and polls that a network has certified, with every act and an audit of
- * every ballot.
+ * Writes the reports of elections and polls that a network has certified. A report lists every step of the
+ * election, and includes an audit of every ballot.
  */
 import {
   type CertifiedExport,
@@ -63,7 +63,7 @@ export async function keepRecord(
   return content
 }
 
-/** Bytes that are copied at a time. */
+/** The number of bytes that are copied at a time. */
 const PIECE_BYTES: number = 1024 * 1024
 
 async function copyTo(path: string, archive: ByteSource): Promise<void> {
@@ -125,14 +125,14 @@ function contentOf(
 }
 
 /**
- * Maximum number of attempts to read the acts and the archive from the same state of the election. The state
- * changes fewer times than this while they are read.
+ * Maximum number of attempts to read the acts and the archive from the same state of the election. An attempt
+ * fails only if the phase changes or a decryption arrives between the two reads.
  */
 const TRIES_MAX = 5
 
 /**
- * Reads the acts of an election, and writes the archive of the same state to a file. There is no archive
- * before the opening.
+ * Reads the acts of an election, and writes the archive of the same state to a file. Before the election
+ * opens, there is no archive, and only the acts are returned.
  */
 async function readAtOnce(
   client: Client,
@@ -148,7 +148,8 @@ async function readAtOnce(
     const certified = await fetchArchive(client, uuid, archive, prompter)
     const { phase, decryptions } = certified.record
     if (phase !== record.phase || decryptions.length !== record.decryptions.length) continue
-    // More ballots may have arrived in between, so the report uses the record that belongs to the archive.
+    // More ballots may have arrived between the two reads, so use the record that was certified with the
+    // archive.
     const { height, time } = certified
     const read = { ...records.read, record: certified.record, height, time }
     return { records: { ...records, read }, certified }

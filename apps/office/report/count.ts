@@ -1,4 +1,4 @@
-/** The explained count of rankings or grades, as HTML for reports and for the pages of the desk. */
+/** Explains how rankings or grades were counted, as HTML for reports and for the clerk's desk. */
 import {
   type CountPart,
   type CountWords,
@@ -14,7 +14,7 @@ export function countHtml(result: NumbersResult, words: CountWords): Html {
   return html`<h3>${foreign(result.question.question)}</h3>${partsHtml(explainResult(result, words))}`
 }
 
-/** Formats an explanation in any language. */
+/** Formats the texts, tables and charts of an explanation as HTML. */
 export function partsHtml(parts: readonly CountPart[]): Html {
   return html`${parts.map(partHtml)}`
 }
@@ -52,7 +52,7 @@ function dividedTable({ caption, head, rows, texts }: TablePart): readonly Html[
 
 /**
  * Draws a bar for each answer, with a numbered segment for each grade. The best grade is darkest, and a line
- * marks the middle.
+ * marks the median.
  */
 function pictureHtml({ caption, rows }: PicturePart): Html {
   const bars = rows.map(({ answer, counts }) => {

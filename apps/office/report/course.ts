@@ -41,7 +41,10 @@ export function trusteesSection({ read, genesis }: ElectionRecords, words: Words
     <tbody>${rows}</tbody></table>`
 }
 
-/** Translates the fixed phrases of `partText` by finding each one among the English messages. */
+/**
+ * Translates what a trustee has published, as `partText` describes it in English. Each phrase is looked up
+ * among the English messages to find its key.
+ */
 function translatedParts(text: string, { texts, format }: Words): string {
   const english = ENGLISH.texts.parts
   const keys = Object.keys(english) as (keyof typeof english)[]

@@ -3,7 +3,7 @@ import { type CustodyWords, custodyLines, ENGLISH_CUSTODY } from '../../../clien
 import type { Custody } from '../../../client/index.ts'
 import { foreign, type Html, html, visible } from '../html.ts'
 
-/** Formats the dangers in bold, then the other sentences. */
+/** Formats who can decrypt: first the warnings in bold, then the other sentences. */
 export function custodyHtml(custody: Custody, words: CustodyWords = ENGLISH_CUSTODY): Html {
   const safe = { ...words, name: (name: string) => words.name(visible(name)) }
   const { dangers, facts } = custodyLines(custody, safe)
@@ -13,8 +13,8 @@ export function custodyHtml(custody: Custody, words: CustodyWords = ENGLISH_CUST
 }
 
 /**
- * Replaces the Unicode direction marks around names by `<bdi>` tags, because the `html` template would
- * replace the marks.
+ * Replaces the Unicode isolation marks around names by `<bdi>` tags. Otherwise the `html` template would show
+ * the marks as U+FFFD.
  */
 export function lineHtml(line: string): Html {
   return html`${line.split(/[\u2068\u2069]/).map((part, i) => (i % 2 === 1 ? foreign(part) : part))}`

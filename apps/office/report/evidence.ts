@@ -1,6 +1,6 @@
 /**
- * The report's section with the evidence for verifying it later: hashes, commands, keys, certified blocks,
- * and one complete certificate.
+ * The section of a report that lets readers verify the report later. It has hashes, commands, keys, certified
+ * blocks, and one complete certificate.
  */
 
 import type { ElectionRecords } from '../../../client/index.ts'

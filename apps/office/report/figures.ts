@@ -13,11 +13,16 @@ import type { ArchiveFacts } from './archive.ts'
 import type { Words } from './words.ts'
 
 export interface ReportContent {
-  /** The network's records with every act, if a network was asked. */
+  /**
+   * The election's records on the chain, with every act. Missing if the report is made from an archive alone.
+   */
   readonly chain?: { readonly records: ElectionRecords; readonly trust: Trust }
-  /** The content of the archive, and the audit of it. Undefined before the opening. */
+  /** The content of the archive, and its audit. Undefined before the election opens. */
   readonly board?: { readonly facts: ArchiveFacts; readonly audit: AuditReport }
-  /** Says what is wrong, if anything is, including faults that an audit of the archive cannot find. */
+  /**
+   * A description of the first fault found, if any. It can be a fault that the archive alone does not show,
+   * such as a difference from the certified record.
+   */
   readonly problem?: string
 }
 

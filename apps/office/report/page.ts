@@ -1,7 +1,7 @@
 /**
- * The report of an election as one HTML file for the archives. It has no script, no link and no external font
- * or picture, and its content security policy forbids them. It prints on A4 and Letter in black and white,
- * with page numbers and repeated headings.
+ * The report of an election as one HTML file for long-term storage. The file has no script, no link and no
+ * external font or picture, and its content security policy forbids them. It prints on A4 and Letter in black
+ * and white, with page numbers and repeated headings.
  */
 import { type Figures, resultModel } from '../../../client/index.ts'
 import type { AuditReport } from '../../../core/election/audit/index.ts'
@@ -55,7 +55,7 @@ interface Cover {
   readonly chain: ReportContent['chain'] | undefined
   readonly kind: string
   readonly title: string
-  /** Printed at the foot of each page. */
+  /** The id of the election or poll, printed at the foot of each page. */
   readonly id: string
   readonly figures: Pick<Figures, 'name' | 'description'>
   readonly verdict: Html
@@ -91,7 +91,9 @@ function questionTitle(
   return problem === undefined && board?.audit.ok !== false ? 'title' : 'claimed'
 }
 
-/** Summarises the outcome in two sentences, or in one if something is wrong. */
+/**
+ * Summarises the state of the election and the outcome of the audit. If something is wrong, says only that.
+ */
 function verdict({ chain, board, problem }: ReportContent, { result }: Figures, words: Words): Html {
   if (board !== undefined && !board.audit.ok) return html`<strong>${outcomeText(board.audit, words)}</strong>`
   if (problem !== undefined) return problemHtml(problem, words)

@@ -1,6 +1,6 @@
 /**
  * The report of a poll over several electorates: the sum first, then each electorate. Like the report in
- * `page.ts`, it is one file for the archives.
+ * `page.ts`, it is one self-contained HTML file.
  */
 
 import { addFigures, custodyOf, type Figures, lacksPaperTotals, resultModel } from '../../../client/index.ts'

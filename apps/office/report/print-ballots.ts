@@ -22,7 +22,7 @@ export interface PrintedBallots extends BallotsContent {
   readonly files: readonly string[]
 }
 
-/** Writes the ballots, each on a page of its own, in files of at most {@link BALLOTS_IN_FILE_MAX}. */
+/** Writes the ballots, each on a page of its own, in files of at most {@link BALLOTS_IN_FILE_MAX} ballots. */
 export async function printBallots(
   file: string,
   { out, question }: PrintOptions,

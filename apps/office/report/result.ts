@@ -19,7 +19,10 @@ import { countHtml } from './count.ts'
 import { pair } from './figures.ts'
 import { ENGLISH, type Words } from './words.ts'
 
-/** Draws a table or an explained count for each question. Before the tally, it only lists the answers. */
+/**
+ * Draws each question's result as a table, or as an explanation for rankings and grades. Before there is a
+ * result, only lists the answers.
+ */
 export function questionSection(result: ElectionResult, words: Words = ENGLISH): Html {
   const t = words.texts.result
   if (!result.isTallied) return html`${result.questions.map((one) => answersTable(one, words))}`
@@ -91,7 +94,7 @@ function rowHtml(row: ResultRow, whole: bigint | undefined, words: Words): Html 
   return html`<tr><th scope="row">${labelHtml(row, words.texts.result.blank)}</th>${cells}${share}</tr>`
 }
 
-/** Writes the name of a row. A list is bold, to stand out from its candidates. */
+/** Returns the label of a result's row. A party list's name is bold, to stand out from its candidates. */
 export function labelHtml(row: ResultRow, blank: string): Html {
   if (row.kind === 'blank') return html`${blank}`
   return row.kind === 'list' ? html`<strong>${foreign(row.name)}</strong>` : foreign(row.name)

@@ -1,4 +1,7 @@
-/** The rules that were fixed before the first ballot, who fixed them, and the state of the election. */
+/**
+ * The report's texts about the rules that were fixed before the first ballot, who fixed them, and the state
+ * of the election.
+ */
 
 import { holderText } from '../../../client/custody/index.ts'
 import {
@@ -81,7 +84,7 @@ function kindText(trustee: TrusteeKind, { texts }: Words): string {
   return all === 1 ? texts.rules.single : texts.rules.any({ needed: threshold, all })
 }
 
-/** States the time and the network of the election, which readers look for first. */
+/** States when and on which network the election takes place, for the report's first page. */
 export function placeAndTime({ records, trust }: NonNullable<ReportContent['chain']>, words: Words): Html {
   const { opensAt, closesAt } = records.read.record.draft
   const [from, to] = [timeText(words, opensAt), timeText(words, closesAt)]

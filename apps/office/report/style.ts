@@ -11,9 +11,9 @@ body { margin: 0 }
 `
 
 /**
- * Returns the style sheet. Each page shows the uuid of the election at its foot; a uuid has only letters and
- * digits, so it needs no escaping. A table cell may break inside any word, so that tables fit a telephone. On
- * paper and wider screens, a column of names is as wide as its longest word, up to a limit.
+ * Returns the style sheet. Each page shows the election's uuid at its foot. A table cell may break inside any
+ * word, so that tables fit a phone. On paper and wider screens, a column of names is as wide as its longest
+ * word, up to a limit.
  */
 export function styleOf(uuid: string, texts: Texts): string {
   const pages = quoted(texts.page({ page: '{page}', pages: '{pages}' })).replace(
@@ -68,7 +68,7 @@ li { margin: .7em 0; break-inside: avoid }
 `
 }
 
-/** Writes a CSS string that cannot end the style sheet. */
+/** Quotes a text as a CSS string. Characters that could end the string or the style sheet become spaces. */
 function quoted(text: string): string {
   return `"${text.replace(/["\\<\n]/g, ' ')}"`
 }

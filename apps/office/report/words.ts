@@ -52,7 +52,7 @@ export function timeText({ texts }: Words, ms: number): string {
   return localTimeText(ms, machineTimeZone(), `${localeOf(texts.tag, [])}-u-nu-latn`)
 }
 
-/** Writes a technical text that exists only in English. */
+/** Escapes a technical text that has no translation. In other languages, marks it as English. */
 export function inEnglish({ texts }: Words, text: string): Html {
   return texts.tag === 'en' ? html`${text}` : html`<bdi lang="en">${text}</bdi>`
 }

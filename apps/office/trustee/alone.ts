@@ -1,8 +1,8 @@
 /**
  * Runs the trustee of a home without a validator (`psephos trustee run`), with data from peers. Like a
  * daemon, the trustee locks the home's database, so that only one process runs in a home. A second database
- * stores the newest verified head of the chain. A new validator set is accepted only with signatures from a
- * quorum of the known set (T22).
+ * stores the newest verified block header. A new validator set is accepted only with signatures from a quorum
+ * of the known set (T22).
  */
 
 import { mkdir } from 'node:fs/promises'
@@ -89,8 +89,8 @@ function connectTo({ home, peers, logger }: Options, path: string): Promise<Conn
       canDial: (address) => !isWebSocket(address),
     },
     {
-      // Uses a new peer id for each run. The home's peer id belongs to a daemon, and peers need not know who
-      // sends the requests.
+      // Use a new peer id for each run. The home's own peer id is reserved for a daemon, and peers need not
+      // know who sends the requests.
       createTransport: createClientTransport,
       openDatabase: () => openLevelDatabase(path),
       onWarning: (warning) => logger.warn('a peer', { warning }),
@@ -161,8 +161,8 @@ async function run(
   const stopPolling = every(pollMs, () => trustee.look())
   const syncs = new Turns()
   /**
-   * Stores the newest head of the chain, so that a restart continues from there. Errors can be ignored here,
-   * because the trustee's next read would report a fork, too.
+   * Verifies and stores the newest block header, so that a restart continues from there. Errors can be
+   * ignored here: a fork would also be reported by the trustee's next read.
    */
   const follow = (): void => {
     syncs.take(() => client.light.sync()).catch(() => undefined)

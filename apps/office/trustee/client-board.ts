@@ -3,10 +3,11 @@
  * peers change with each request (T24). Only data that a quorum certified is accepted, so peers can delay the
  * trustee but not mislead it. The trustee recounts the tally itself (`recount.ts`, T22).
  *
- * A list of elections may come from a peer that is behind. So the trustee reads its own elections in every
- * pass, whatever the lists contain, until their end is certified. If the list is long, most passes read only
- * its end. Administrators take turns, and each has its own queue of reads (`reads.ts`). So many or large
- * drafts from one administrator cannot block the elections of another.
+ * The trustee polls the network in passes. The list of elections may come from a peer that is behind. So the
+ * trustee keeps reading its own elections, even if the list lacks them, until their end is certified. If the
+ * list is long, most passes fetch only its newest part. Each administrator's elections have their own queue
+ * of reads (`reads.ts`), and the queues take turns. So many or large drafts from one administrator cannot
+ * block the elections of another.
  */
 
 import {
@@ -54,8 +55,8 @@ export function createClientBoard(
   /** This trustee's elections that are not over, each in its newest state. */
   const own = new Map<string, CertifiedElection>()
   /**
-   * Whether each election got its roll from an exchange. In such an election, registrars can strike off
-   * tickets until it closes.
+   * Whether each election got its roll from an exchange. Until such an election closes, registrars can strike
+   * off tickets, which the trustee must then open.
    */
   const hasExchange = new Map<string, boolean>()
   const settled = new RecentMap<true>(MAX_SETTLED_ELECTIONS)
@@ -131,8 +132,8 @@ export function createClientBoard(
   const ownRecords = (): ElectionRecord[] => [...own.values()].map(({ record }) => record)
 
   /**
-   * Finds out which elections got their roll from an exchange. One check is enough, because no exchange can
-   * be added once an election has its roll.
+   * Finds out which elections got their roll from an exchange. Each election is checked only once, because no
+   * exchange can be added after an election has its roll.
    */
   const lookForExchanges = (): Promise<boolean> => {
     for (const uuid of hasExchange.keys()) if (!own.has(uuid)) hasExchange.delete(uuid)
@@ -156,12 +157,12 @@ export function createClientBoard(
     if (known !== undefined) return known
     const read = await client.election(uuid)
     if (!read.ok) isAlone(read.error)
-    // Peers that are behind show the exchange without its result.
+    // Do not cache an exchange without a result, which may come from a peer that is behind.
     if (!read.ok || read.value.record.phase !== 'tallied') return undefined
     exchanges.set(uuid, read.value)
     return read.value
   }
-  /** Caches whether each exchange counts for its election, because that never changes. */
+  /** Caches whether each exchange is a valid exchange of its election, because that never changes. */
   const counting = new RecentMap<boolean>(MAX_KNOWN_EXCHANGES)
   const readCounting = async (election: ElectionRecord, last: number): Promise<boolean | undefined> => {
     const uuidOf = (number: number): string => exchangeUuid(election.draft.uuid, number)
@@ -178,7 +179,8 @@ export function createClientBoard(
     return isCounting
   }
   /**
-   * For each exchange with an open batch of tickets: the exchange, and whether it counts for its election.
+   * For each exchange with struck-off tickets that wait to be opened: the exchange's record, and whether it
+   * is a valid exchange of its election.
    */
   const ofBatches = new Map<string, Pick<OpenBatch, 'exchange' | 'isCounting'>>()
   const readBatches = async (election: ElectionRecord): Promise<boolean> => {
@@ -244,7 +246,10 @@ function readsFor(
   return elections.map((one) => ({ administrator: toHex(one.administrator), read: () => read(one) }))
 }
 
-/** Returns the open batches of an election, each with the id of its exchange. */
+/**
+ * Returns an election's batches of struck-off tickets that wait to be opened, each with the id of its
+ * exchange.
+ */
 function batchesOf(election: ElectionRecord): (Pick<OpenBatch, 'election' | 'batch'> & { uuid: string })[] {
   const { draft, tickets } = election
   return (tickets?.open ?? []).map((batch) => ({
@@ -263,8 +268,8 @@ function mayHaveDuty(phase: string): boolean {
 }
 
 /**
- * Returns a function that lists the elections for each pass. In a long list, most passes read only new
- * elections.
+ * Returns a function that lists the elections, to be called once per pass. If the list is long, most calls
+ * fetch only the new elections.
  */
 function listInPasses(client: Pick<Client, 'elections'>): () => ReturnType<Client['elections']> {
   let [total, passes] = [0, 0]

@@ -1,6 +1,6 @@
 /**
- * Runs reads in a separate queue for each administrator. Slow reads go on in the background, and a later pass
- * uses their results.
+ * Runs a trustee's reads from the network, in a separate queue for each administrator's elections. Slow reads
+ * go on in the background, and the trustee uses their results when it next polls.
  */
 import type { Clock } from '../../../node/clock.ts'
 import { Lanes } from '../../../node/trustee/lanes.ts'
@@ -8,7 +8,7 @@ import { TRUSTEE_READ_WAIT_MS } from '../../../node/trustee/limits.ts'
 
 export interface Read {
   readonly administrator: string
-  /** Returns false if no peer answers. */
+  /** Performs the read. Returns false if no peer answers. */
   readonly read: () => Promise<boolean>
 }
 

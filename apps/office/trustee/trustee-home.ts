@@ -43,7 +43,7 @@ export interface TrusteeHomeContent {
 }
 
 /**
- * Creates the home of a trustee that is not a validator. Its node does not listen and only connects to
+ * Creates the home of a trustee that is not a validator. Its node accepts no connections, and only dials
  * validators and peers.
  */
 export async function createTrusteeHome(
@@ -63,8 +63,8 @@ export async function createTrusteeHome(
 }
 
 /**
- * Encrypts a backup of a home's trustee with its own passphrase. Fails with `trustee-missing` if the home has
- * no trustee.
+ * Makes a backup of a home's trustee, encrypted with a separate passphrase. Fails with `trustee-missing` if
+ * the home has no trustee.
  */
 export async function backupTrustee(
   { directory, settings, networkId, keys }: Home,
@@ -76,7 +76,8 @@ export async function backupTrustee(
       'trustee-missing',
       `${directory} is not the home of a trustee: it has no keys/trustee.seed`,
     )
-  // A trustee that was restored into a validator's home keeps its own name.
+  // Prefer the name on the trustee's card, because a trustee that was restored into a validator's home keeps
+  // its own name.
   const path = cardPath(directory)
   const written = (await exists(path)) ? decodeTrusteeCard(new Uint8Array(await readFile(path))) : undefined
   const card = trusteeCard(written?.name ?? settings.name, seed)
@@ -122,7 +123,7 @@ export async function requirePassphraseOf(directory: string, passphrase: string)
   await loadKey(path, purpose, () => Promise.resolve(passphrase))
 }
 
-/** Restores an opened backup and returns the trustee's card, which has not changed. */
+/** Restores a trustee from a decrypted backup. Returns the trustee's card, which is the same as before. */
 export async function restoreTrustee(
   place: RestorePlace,
   {
@@ -142,8 +143,8 @@ export async function restoreTrustee(
   }
   const card = trusteeCard(name, seed)
   const { path, purpose } = homeKeyFiles(directory).trusteeSeed
-  // Replace any existing card. The home has no seed, so the card is left over from an earlier trustee or an
-  // interrupted restore.
+  // Replace any existing card. The home has no seed, so such a card can only be left over from an earlier
+  // trustee or an interrupted restore.
   await replaceFile(cardPath(directory), encodeCard(card), 0o644)
   await saveKey(path, seed, purpose, protection)
   return card

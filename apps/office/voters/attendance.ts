@@ -16,13 +16,13 @@ import { type Participant, readParticipation } from './participation.ts'
 import { checkRegisters } from './strike.ts'
 
 export interface AttendanceOptions extends NetworkOptions {
-  /** The file that says which voter has which credential. */
+  /** The path of the register, which says which voter has which credential. */
   readonly register: string
   /** The path of the new list. It must end in .csv or .xlsx. */
   readonly out: string
 }
 
-/** The texts of the list. */
+/** The column headings of the list, and the words for the ways of voting. */
 export interface AttendanceTexts {
   readonly name: string
   readonly number: string
@@ -94,7 +94,7 @@ export async function writeAttendance(
   return { voters: voters.length, electronic: count('electronic'), paper: count('paper') }
 }
 
-/** Returns the people who voted, with the columns that tell namesakes apart. */
+/** Returns a table of the people who voted. A column of numbers or e-mail addresses tells namesakes apart. */
 function attendanceTable(
   all: readonly Participant[],
   { name, number, email, way, ways }: AttendanceTexts,

@@ -1,9 +1,10 @@
 /**
  * Builds the roll from the entries that voters handed in (`psephos credentials enrol`). The same entries and
- * voters give the same roll on every machine, so each registrar can build it alone and sign only that result.
+ * voters give the same roll on every machine, so each registrar can build the roll alone and sign only that
+ * roll.
  *
- * One run names every refused entry, with its place and what to do. A voter without an entry is also a fault,
- * unless the registrar chooses what happens to such voters.
+ * One run reports every refused entry, with its file, its line and what to do. A voter without an entry is
+ * also reported, unless the option `missing` says what happens to such voters.
  */
 import { equalBytes, toHex } from '../../../core/base/index.ts'
 import type { Enrolment, RollEntry } from '../../../core/election/index.ts'
@@ -44,11 +45,11 @@ export interface CollectedRoll {
   readonly issued: number
   readonly omitted: number
   readonly roll: string
-  /** The voter of each entry, in the order of the files. */
+  /** The voter whom each entry enrols, in the order of the files. */
   readonly matches: readonly Match[]
   /** The path of the table with the matches. */
   readonly matchesFile: string
-  /** The credentials that were made for voters without an entry. */
+  /** The files with the credentials that were made for voters without an entry. */
   readonly files?: IssuedFiles
   readonly weights: WeightReport
 }

@@ -7,8 +7,8 @@ import { unclear } from '../reading/unclear.ts'
 import { readVotes } from './votes.ts'
 
 /**
- * The sheet and columns that the user has chosen. A column is given by heading, by number from 1, or by
- * letter.
+ * The sheet and columns that the user has chosen. A column is given by its heading, its number from 1, or its
+ * spreadsheet letter (A, B, C).
  */
 export interface ColumnOptions {
   readonly sheet?: string
@@ -19,13 +19,13 @@ export interface ColumnOptions {
 /** Columns of a sheet, counted from 0. */
 export interface Columns {
   /**
-   * The column of the names, or two columns if first and last names are separate. The first name comes first.
+   * The column of the names. If first and last names are separate, two columns: first name, then last name.
    */
   readonly name: readonly number[]
   readonly weight?: number
   readonly id?: number
   readonly email?: number
-  /** Columns that letters and e-mails can use, by heading. */
+  /** All remaining columns, by heading. Letters and e-mails to voters can use their cells. */
   readonly others: ReadonlyMap<string, number>
 }
 
@@ -41,7 +41,10 @@ type LayoutRefusal = Refusal<'voters-invalid'>
 /** Maximum number of rows that are searched for the heading. Rows above the heading are titles. */
 const TITLE_ROWS_MAX = 10
 
-/** Finds the sheet and its columns. If they are unclear, the refusal names the option that resolves it. */
+/**
+ * Finds the sheet with the voters, and its columns. If they are ambiguous, the error names the option with
+ * which the user can choose.
+ */
 export function layoutOf(list: List, options: ColumnOptions): Result<Layout, LayoutRefusal> {
   const sheet = sheetOf(list.sheets, options.sheet)
   if (!sheet.ok) return sheet
@@ -83,7 +86,7 @@ function headingOf(rows: readonly Row[], { nameColumn, weightColumn }: ColumnOpt
   for (const row of rows.slice(0, TITLE_ROWS_MAX)) {
     const isNamed = given.some((name) => row.cells.some((cell) => headingKey(cell) === headingKey(name!)))
     const known = row.cells.filter((cell) => kindOf(cell) !== undefined).length
-    // A later row replaces the heading only if it is wider, because a voter's name can look like a heading.
+    // Prefer a later row only if it has more filled cells, because a voter's name can look like a heading.
     const isWider = best === undefined || filledIn(row) > filledIn(best)
     if ((isNamed || (isWider && isHeading(row.cells))) && known + (isNamed ? 100 : 0) > most) {
       best = row
@@ -143,8 +146,9 @@ function columnsOf({ number, cells }: Row, options: ColumnOptions): Result<Colum
 }
 
 /**
- * Finds the columns with names: one column for whole names, or two for first and last names. In headings such
- * as "Nom, Prénom" and "Nombre, Apellidos", the word that usually means the whole name means only one half.
+ * Finds the columns with names: one column for whole names, or two for first and last names. "Nom" and
+ * "Nombre" usually mean the whole name. But beside "Prénom" or "Apellidos", they mean only the other half of
+ * the name.
  */
 function namesAmong(at: (kind: ColumnKind) => readonly number[]): readonly number[] {
   const [first, last, whole] = [at('first'), at('last'), at('name')]
@@ -162,7 +166,7 @@ function quoted(cells: readonly string[]): string {
     .join(', ')
 }
 
-/** Finds a column by heading, number from 1, or letter. */
+/** Finds a column by its heading, its number from 1, or its spreadsheet letter. */
 function columnNamed(given: string, cells: readonly string[]): number | undefined {
   const exact = cells.findIndex((cell) => cell.trim() === given.trim())
   const similar =

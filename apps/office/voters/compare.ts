@@ -3,7 +3,8 @@
  * through a register. The register must have exactly the credentials of the roll, and exactly the people of
  * the list, with their weights.
  *
- * This does not prove that a person has received the credential that the register names.
+ * The comparison does not prove that each person has received the credential that the register lists for
+ * them.
  */
 import { toHex } from '../../../core/base/index.ts'
 import type { RollEntry } from '../../../core/election/index.ts'
@@ -61,17 +62,23 @@ export interface ComparedVoter extends Voter {
 /** The voters who are on a roll, in the order of the list. */
 export interface ComparedPeople {
   readonly voters: readonly ComparedVoter[]
-  /** For the roll of an exchange, the voters of its weight who have no ticket. Empty for other rolls. */
+  /**
+   * For the roll of an exchange, the voters who have that exchange's weight but no ticket on it. Empty for
+   * other rolls.
+   */
   readonly withoutTicket: readonly string[]
   /** Voters who are not on the roll, if the roll may leave people out. */
   readonly omitted: readonly string[]
-  /** Voters whose number or address in the register does not appear in their row of the list. */
+  /**
+   * Voters for whom the register has a number or e-mail address that their row in the list of voters lacks.
+   */
   readonly aliased: readonly string[]
 }
 
 /**
  * Compares the people of a register with the list of voters, and throws if they differ. Voters may be missing
- * if `mayOmit` is set, or if the roll is for an exchange, which has only the voters who enrolled for it.
+ * if `mayOmit` is set. They may also be missing from the roll of an exchange, which has only the voters who
+ * enrolled for that exchange.
  */
 export function comparePeople(
   entries: readonly RollEntry[],
@@ -160,8 +167,9 @@ function marksOf(person: Person): readonly string[] {
 }
 
 /**
- * Whether the number or e-mail address in a register's line is another voter's name, number or address. The
- * result is true even if this voter has the same text in another column, such as the house number.
+ * Whether the number or e-mail address in a register's line is another voter's name, number or e-mail
+ * address. It makes no difference if `voter` has the same text in an unrelated column, such as the house
+ * number.
  */
 function hasMarkOfAnother(
   { id = '', email = '' }: Person,
@@ -184,7 +192,8 @@ function requireWhole(credentials: readonly string[], roll: ReadonlyMap<string, 
 }
 
 /**
- * Returns a function that finds the voter for a line of a register. Name, number and address must all agree.
+ * Returns a function that finds the voter for a line of a register. The name must agree, and so must the
+ * number, or else the e-mail address, if both sides have one.
  */
 export function finderOf<T extends Person>(
   list: readonly T[],
@@ -207,13 +216,16 @@ function isSamePerson(person: Person, voter: Person): boolean {
   return email === '' || own[2] === '' || email === own[2]
 }
 
-/** Names a person with the number or the address, if there is one. */
+/** Returns a person's name, followed by their number or e-mail address in brackets if they have one. */
 export function labelOf({ name, id = '', email = '' }: Person): string {
   const mark = id || email
   return mark === '' ? name : `${name} (${mark})`
 }
 
-/** Compares the number of voters of each weight, which is all that a roll shows without a register. */
+/**
+ * Fails unless the roll and the list have the same number of voters of each weight. Without a register,
+ * nothing more can be compared.
+ */
 export function compareNumbers(
   file: string,
   entries: readonly RollEntry[],

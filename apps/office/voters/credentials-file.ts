@@ -18,7 +18,7 @@ import { credentialsOf, faultOfUnread, proofsOf, type ReadEntry, unreadText } fr
 export interface Holder extends Person {
   readonly line: number
   readonly credential: string
-  /** The cells of all columns by their headings, for letters. */
+  /** The cells of all columns by their headings, for filling in the letters to voters. */
   readonly columns: Readonly<Record<string, string>>
 }
 
@@ -27,7 +27,10 @@ export type PrivateCredential = Pick<Holder, 'name' | 'credential'> & Partial<Pi
 
 type CredentialsRefusal = Refusal<'credentials-invalid'>
 
-/** Reads names with private or public credentials. An error names the line but never quotes it. */
+/**
+ * Reads names with private or public credentials. An error names the line but never quotes it, because the
+ * line may have a private credential.
+ */
 export function readHolders(bytes: Uint8Array): Result<readonly Holder[], CredentialsRefusal> {
   const list = readList(bytes)
   if (!list.ok) return refuse('credentials-invalid', list.error.detail)
@@ -42,8 +45,8 @@ export function readHolders(bytes: Uint8Array): Result<readonly Holder[], Creden
     if (cells.slice(width).some(hasCredential)) return refuse('credentials-invalid', unreadText(number))
     const credential = cells[credentialAt] ?? ''
     const text = cells.join()
-    // In a row with a private credential, search all cells: a voter's number can look like a public
-    // credential, and `faultOfUnread` would report it as missed.
+    // In a row with a private credential, look for a public credential in all cells. A voter's number can
+    // look like one, and `faultOfUnread` would then report the row as missed.
     const [visible = ''] = credentialsOf(isCredential(credential) ? text : credential)
     read.push({ credential: visible, proof: proofsOf(text)[0] })
     const name = cleanName(cells[nameAt] ?? '')
@@ -55,7 +58,8 @@ export function readHolders(bytes: Uint8Array): Result<readonly Holder[], Creden
       credential,
       ...(id >= 0 && cells[id] !== undefined && { id: cells[id] }),
       ...(email >= 0 && cells[email] !== undefined && { email: cells[email] }),
-      // Computed on demand, because a wide heading above many short rows would fill the memory.
+      // Compute the columns on demand. With a wide heading above many short rows, storing them would fill the
+      // memory.
       get columns() {
         return Object.fromEntries(heading.map((column, i) => [column, cells[i] ?? '']))
       },
@@ -89,8 +93,8 @@ const HEADING_ROWS_MAX = 10
 function layoutIn(sheets: readonly Sheet[]): Layout {
   for (const { rows } of sheets)
     for (const [i, { cells: heading }] of rows.slice(0, HEADING_ROWS_MAX).entries()) {
-      // A row with a credential is a voter, even if the name is "credential". No heading can follow such a
-      // row.
+      // Stop at the first row with a credential. That row is a voter, even if the name is "credential", and
+      // the heading cannot come after it.
       if (heading.some(hasCredential)) break
       const credentialAt = heading.findIndex((cell) => headingKey(cell) === 'credential')
       if (credentialAt === -1) continue

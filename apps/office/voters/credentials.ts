@@ -30,25 +30,25 @@ import { votersIn } from './voters-in.ts'
 import type { WeightReport } from './weight-report.ts'
 
 export interface CredentialsOptions extends VoterOptions {
-  /** The list of voters. */
+  /** The path of the list of voters. */
   readonly voters: string
   readonly election: string
   /** The id of the reserve exchange, which gets a roll made from the same private credentials. */
   readonly reserve?: string
-  /** The directory for the files. */
+  /** The directory into which the files are written. */
   readonly out: string
   /** The format of the lists with names. */
   readonly format?: TableFormat
   /** The addresses of the voters' page. The first address is used for a column of links. */
   readonly page?: readonly string[]
-  /** Whether to write only the lists, and no separate file for each voter. */
+  /** Whether to write only the tables, and no separate file for each voter in `voters/`. */
   readonly listOnly?: boolean
 }
 
-/** Returns the link of a voter to the voters' page. */
+/** Returns the link that opens the voters' page with this private credential. */
 type LinkOf = (credential: string) => string
 
-/** Voters, and the further columns of their list. */
+/** The voters of a list, and the headings of the list's further columns. */
 export interface VoterTable {
   readonly voters: readonly Voter[]
   readonly isWeighted: boolean
@@ -71,7 +71,7 @@ export interface IssuedFiles {
   readonly register: string
   /** The register of the reserve exchange, where the same voters have different tickets. */
   readonly reserveRegister?: string
-  /** The directory with a file for each voter; undefined if there are too many voters. */
+  /** The directory with a file for each voter. Undefined with `listOnly`, or if there are too many voters. */
   readonly letters?: string
 }
 
@@ -191,8 +191,8 @@ export async function writeRoll(
 }
 
 /**
- * Writes private credentials into a directory, in files that only their owner can read. The list's own
- * columns come last.
+ * Writes private credentials and the register into a directory, in files that only their owner can read.
+ * Further columns from the list of voters are copied after the credentials.
  */
 export async function writeIssued(
   directory: string,
@@ -206,7 +206,7 @@ export async function writeIssued(
     election,
     reserve,
   }: Pick<CredentialsOptions, 'format' | 'listOnly'> & {
-    /** Without the uuid of its election or exchange, a register gets no seal. */
+    /** The uuid of the election or exchange. Without it, the register gets no seal (`seal.ts`). */
     readonly election?: string
     readonly reserve?: string | undefined
     readonly linkOf?: LinkOf | undefined
@@ -287,8 +287,8 @@ async function writeSingleFiles(
 }
 
 /**
- * Computes the seal of a register. The seal covers a column of numbers or e-mail addresses only if its
- * heading is a known one, because readers of the register recognise such a column only by its heading.
+ * Computes the seal of a register. The seal covers the voters' numbers or e-mail addresses only if `kindOf`
+ * knows their column's heading. Readers of the register could not find the column otherwise.
  */
 function sealOf(
   uuid: string,

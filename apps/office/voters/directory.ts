@@ -1,4 +1,7 @@
-/** Finds people on a list by their name, number or e-mail address, in any spelling. */
+/**
+ * Finds people on a list by their name, number or e-mail address. Ignores case, spacing and similar
+ * differences (`nameKey`).
+ */
 import { nameKey } from './names.ts'
 
 /** A person on a list. */
@@ -31,7 +34,7 @@ export class Directory<T extends Person> {
   }
 }
 
-/** Returns the same text for all spellings of a person's name, number and address. */
+/** Returns a key for comparing people by name, number and e-mail address, each normalised with `nameKey`. */
 export function personKey({ name, id = '', email = '' }: Person): string {
   return [name, id, email].map(nameKey).join('\n')
 }

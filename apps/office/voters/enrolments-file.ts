@@ -27,7 +27,7 @@ import { readTextBytes } from '../reading/text.ts'
 import { cleanName, faultOfName } from './names.ts'
 import { credentialsOf, faultOfUnread } from './unread.ts'
 
-/** An entry and its place. `enrolment` is undefined if the entry is malformed. */
+/** An entry and its position in the file. `enrolment` is undefined if the entry is malformed. */
 export interface EnrolmentEntry {
   /** `line 3`, or `entry 3` in a JSON list. */
   readonly place: string
@@ -48,8 +48,8 @@ export function enrolmentLine(enrolment: Enrolment): string {
 }
 
 /**
- * Verifies an entry's proof. The proof covers the name, so the name is tried both as written and with
- * normalised blanks: a spreadsheet program may have changed them.
+ * Verifies an entry's proof. The proof covers the name, and a spreadsheet program may have changed the blanks
+ * in the name. So the name is tried both as written and with normalised blanks.
  */
 export function isProven(uuid: string, enrolment: Enrolment): boolean {
   const names = [enrolment.name, cleanName(enrolment.name)]
@@ -120,8 +120,8 @@ function entriesInList(bytes: Uint8Array): ReturnType<typeof readEnrolments> {
   if (!list.ok) return refuse('enrolments-invalid', list.error.detail)
   const rows = list.value.sheets[0]?.rows ?? []
   const first = rows.findIndex(({ cells }) => credentialsOf(cells.join()).length > 0)
-  // Look for the heading only above the first entry. A later heading came with one voter's file, and does not
-  // describe the other rows.
+  // Look for the heading only above the first entry. A heading further down was pasted in with one voter's
+  // file, and does not describe the other rows.
   const titles = rows.slice(0, first === -1 ? HEADING_ROWS_MAX : Math.min(first, HEADING_ROWS_MAX))
   const top = titles.findIndex(({ cells }) => isHeadingOfEntries(cells))
   const heading = rows[top]?.cells ?? []
@@ -161,7 +161,7 @@ function ofRow(cells: readonly string[], nameAt: number): Enrolment | undefined 
   return isTwice && cells[Math.max(nameAt, 0)] !== entry.name ? undefined : entry
 }
 
-/** Matches the end of a cell that has a whole entry. */
+/** Matches the credential and proof at the end of a cell into which a whole CSV entry was pasted. */
 const WHOLE_ENTRY = /,[\da-f]{64},[\da-f]{128}$/i
 
 /**

@@ -1,11 +1,11 @@
 /**
- * Remembers which register a registrar used when signing a roll on the command line, so that strikes use the
- * same register. A register that arrives later could put a paper voter's name beside another voter's
- * credential.
+ * Remembers which register a registrar used when signing a roll on the command line, so that paper voters are
+ * later struck off with the same register. A register that arrives later could put a paper voter's name
+ * beside another voter's credential.
  *
- * The notes are in `KEY.registers`, beside the registrar's key. Each line has an election, the hash of its
- * roll and the fingerprint of a register. The fingerprint is an HMAC under the key, so the file reveals
- * nothing about voters.
+ * The notes are in the file `KEY.registers`, where KEY is the path of the registrar's key. Each line has an
+ * election, the hash of its roll and the fingerprint of a register. The fingerprint is an HMAC under the key,
+ * so the file reveals nothing about voters.
  */
 import { createHmac } from 'node:crypto'
 import { access, constants, stat } from 'node:fs/promises'
@@ -24,16 +24,16 @@ import { personKey } from './directory.ts'
 import type { Registered } from './register.ts'
 
 /**
- * Whether a register can still be noted, which is possible until the election opens. The first strike must
- * not end this period, because a single registrar could then end it early.
+ * Whether a register's fingerprint can still be saved, which is possible until the election opens. Striking
+ * off a voter does not end this period, or a single registrar could end it early for all others.
  */
 export function mayFixRegister({ phase }: ElectionRecord): boolean {
   return phase === 'draft' || phase === 'frozen'
 }
 
 /**
- * Whether the key's folder is writable; keys are often on read-only media. A folder without write permission
- * counts as read-only even for root.
+ * Whether notes can be saved in the folder of a registrar's key. Keys are often on read-only media. A folder
+ * without write permission counts as read-only even for root.
  */
 export function canNote(key: string): Promise<boolean> {
   return Promise.all([stat(dirname(key)), access(dirname(key), constants.W_OK)]).then(
@@ -97,7 +97,7 @@ export function heldExchanges<T extends Pick<ElectionRecord, 'phase'>>(
   return live.filter((one) => !live.some((first) => isReserveOf(one, first))).map(({ read }) => read.record)
 }
 
-/** Returns the fingerprints that were noted for the accepted rolls of these elections. */
+/** Returns the saved fingerprints of the registers for the accepted rolls of these elections. */
 export async function fixedRegisters(
   key: string,
   records: readonly ElectionRecord[],

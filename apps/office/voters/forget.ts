@@ -30,8 +30,8 @@ printer's memory, or letters that were written
 to another directory; and traces of deleted files that the disk may keep.`
 
 /**
- * Finds the files with voting codes in a directory, including letters. Returns the directory `voters/`
- * instead of its files if it contains nothing else.
+ * Finds the files with voting codes in a directory, including letters. If `voters/` contains only such files,
+ * returns that directory instead of its files.
  */
 export async function codesIn(directory: string): Promise<readonly string[]> {
   if (!(await exists(directory))) return []
@@ -49,7 +49,7 @@ export async function registersIn(directory: string): Promise<readonly string[]>
   return paths.filter((_, i) => found[i])
 }
 
-/** Says which files are deleted and what is lost, asks, and deletes them. */
+/** Shows which files will be deleted and what is lost with them. Deletes the files if the user agrees. */
 export async function forgetCredentials(
   directory: string,
   { keepRegister = false }: { readonly keepRegister?: boolean },
@@ -57,7 +57,8 @@ export async function forgetCredentials(
 ): Promise<{ readonly files: number; readonly done: boolean }> {
   const places = await placesIn(directory)
   const found = await Promise.all(places.map((place) => privateFilesOf(place, keepRegister)))
-  // The lists are deleted last. If the work is interrupted, the next run finds the files that are left.
+  // Delete the lists last, after the files of single voters. If the work is interrupted, the next run finds
+  // the files that are left.
   const files = [...found.flatMap(({ single }) => single), ...found.flatMap(({ lists }) => lists)]
   if (files.length === 0)
     throw new OfficeError('nothing-to-forget', `there are no private credentials in ${directory}`)
@@ -69,7 +70,7 @@ export async function forgetCredentials(
   if (!(await prompter.agrees(`These files will be deleted:\n${names.join('\n')}\n\n${loss}`)))
     return { files: files.length, done: false }
   await deletePrivate(files)
-  // The directory stays if it contains other files.
+  // `voters/` stays if it contains other files.
   for (const place of places) await rmdir(join(place, 'voters')).catch(() => {})
   return { files: files.length, done: true }
 }
@@ -83,7 +84,7 @@ async function placesIn(directory: string): Promise<readonly string[]> {
   return [directory, ...exchanges.map(({ name }) => join(directory, name))]
 }
 
-/** Deletes private files and directories in this order. */
+/** Deletes private files and directories, in the order of `paths`. */
 export async function deletePrivate(paths: readonly string[]): Promise<void> {
   for (const path of paths)
     await rm(path, { recursive: true, force: true }).catch((error: unknown) => {
@@ -125,7 +126,7 @@ async function privateFilesOf(
   }
 }
 
-/** Whether the file has letters to voters. */
+/** Whether an HTML file is a file of letters that psephos wrote. */
 async function isLetters(path: string): Promise<boolean> {
   const file = await open(path, 'r').catch((error: unknown) => {
     throw unreadable(path, error)

@@ -11,7 +11,7 @@ import { onThreads } from '../../../node/thread-pool.ts'
 /** New credentials. They are kept in flat arrays instead of objects, because there can be a million. */
 export interface NewCredentials {
   readonly credentials: readonly string[]
-  /** The public credentials in the same order, of {@link POINT_BYTES} each. */
+  /** The public credentials in the same order, concatenated. Each has {@link POINT_BYTES} bytes. */
   readonly points: Uint8Array
 }
 
@@ -19,7 +19,10 @@ export interface NewCredentials {
 export interface IssueTask {
   readonly uuid: string
   readonly count: number
-  /** Set if there are several exchanges. Only credentials whose tickets belong to `group` are kept. */
+  /**
+   * Set if the voters are split into several groups. Only credentials whose public part falls into `group`
+   * (see `groupOf`) are kept.
+   */
   readonly among?: {
     readonly group: number
     readonly groups: number
@@ -28,22 +31,25 @@ export interface IssueTask {
   }
 }
 
-/** Bytes of a public credential. */
+/** The size of a public credential in bytes. */
 export const POINT_BYTES = 32
 /** Maximum number of credentials that a thread generates before it sends them. */
 const BATCH = 1000
 /**
- * Minimum number of credentials to generate for using threads. Fewer credentials are finished before a thread
- * has started.
+ * Minimum number of credentials for which worker threads are started. Fewer credentials would be finished
+ * before a thread had started.
  */
 const THREADS_FROM = 4 * BATCH
 /**
- * The number of random bytes fetched at a time, enough for about 200 credentials. A separate call for each
- * credential would double the time.
+ * The number of random bytes fetched at a time, enough for about 200 credentials. Fetching them separately
+ * for each credential would take twice as long overall.
  */
 const RANDOM_BYTES = 4096
 
-/** Draws `count` credentials on this thread, and returns those that belong to the wanted group. */
+/**
+ * Generates `count` random credentials on this thread. With `among`, returns only the credentials that belong
+ * to the wanted group.
+ */
 export function issueHere({ uuid, count, among }: IssueTask): NewCredentials {
   const random = inAdvance(systemRandom, RANDOM_BYTES)
   const drawn = pointsFor(
@@ -112,7 +118,7 @@ export async function issueOnThreads(
   return { credentials, points }
 }
 
-/** Returns the average number of draws for one credential of the wanted group. */
+/** Returns how many random credentials must be generated, on average, to get one of the wanted group. */
 function drawsFor({ among }: Pick<IssueTask, 'among'>): number {
   if (among === undefined) return 1
   return among.reserve === undefined ? among.groups : among.groups ** 2

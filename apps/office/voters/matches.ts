@@ -1,7 +1,7 @@
 /**
- * Reports which voter each entry has enrolled. An entry does not prove who made it, so a clerk compares the
- * enrolled voter with the file's sender. A voter's file can display one name but contain another, so the
- * report takes all names from the registrar's list.
+ * Reports which voter each entry has enrolled. An entry does not prove who made it, so a clerk checks that
+ * the enrolled voter is the person who sent the file. A voter's file can display one name but contain
+ * another, so the report takes all names from the registrar's list.
  */
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -11,7 +11,7 @@ import { TABLE_FORMATS, type TableFormat } from '../table-format.ts'
 import { printable } from '../text.ts'
 import type { Person } from './directory.ts'
 
-/** The place of an entry, and its voter from the registrar's list. */
+/** The file and position of an entry, with the entry's voter from the registrar's list. */
 export interface Match extends Person {
   readonly file: string
   /** `line 3`, or `entry 3` in a JSON list. */
@@ -20,7 +20,7 @@ export interface Match extends Person {
 
 const TABLE_NAME = 'entries-matched'
 
-/** The possible file names of the table. */
+/** The possible file names of the table of matches. */
 export const MATCHES_FILES: readonly string[] = TABLE_FORMATS.map((format) => `${TABLE_NAME}.${format}`)
 
 /** Maximum number of voters that are named on the screen. The file with the table lists all voters. */
@@ -31,7 +31,7 @@ export function matchRows(matches: readonly Match[]): readonly (readonly string[
   const kinds = (['id', 'email'] as const).filter((kind) => matches.some((match) => match[kind]))
   return [
     ['name', ...kinds.map((kind) => (kind === 'id' ? 'number' : kind)), 'place', 'file'],
-    // The sender may have chosen the file's name. It comes last, so that it cannot shift the other columns.
+    // Put the file's name last. Its sender may have chosen it, and it must not shift the other columns.
     ...matches.map((match) => [
       match.name,
       ...kinds.map((kind) => match[kind] ?? ''),
@@ -45,7 +45,7 @@ function fileText(file: string): string {
   return printable(file).replace(/\s+/g, ' ')
 }
 
-/** Writes the table beside a new roll, replacing any earlier table. Returns its path. */
+/** Writes the table of matches into the roll's directory, replacing any earlier table. Returns its path. */
 export async function writeMatches(
   directory: string,
   matches: readonly Match[],
@@ -59,8 +59,8 @@ export async function writeMatches(
 }
 
 /**
- * Warns about each file with more than one entry. A single input file causes no warning, because it is the
- * clerk's own collection of entries.
+ * Warns about each file with more than one entry. Does not warn if all entries are in one file, because that
+ * is the clerk's own collection.
  */
 export function warnOfSharedFiles(matches: readonly Match[], prompter: Pick<Prompter, 'warn'>): void {
   const files = new Map<string, Match[]>()

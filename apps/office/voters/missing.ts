@@ -31,9 +31,9 @@ export async function missingBeside(registers: readonly string[]): Promise<reado
 }
 
 /**
- * Reads the people from the registers of other exchanges, which are in neighbouring directories. A voter who
- * has a ticket only for the reserve is neither in the list of missing voters nor in the held exchange's
- * register, and could be mistaken for a namesake in that register.
+ * Reads the people from the registers of other exchanges, which are in neighbouring directories. A voter with
+ * a ticket only for the reserve is not in the list of missing voters, nor in the register of the exchange
+ * that took place. Without this step, that voter could be mistaken for a namesake in that register.
  */
 export async function enrolledBeside(registers: readonly string[]): Promise<readonly Voter[]> {
   const given = registers.map((path) => resolve(path))

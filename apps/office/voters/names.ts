@@ -15,7 +15,7 @@ export function cleanName(name: string): string {
 
 /**
  * Whether a name has a direction override that displays its characters in reverse order. A left-to-right
- * override counts only with right-to-left script, because phones put that mark around numbers.
+ * override is reported only in a name with right-to-left script, because phones put that mark around numbers.
  */
 export function hasReversedText(name: string): boolean {
   const hasRightToLeft = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]/.test(name)

@@ -1,6 +1,6 @@
 /**
  * Reads the codes with which voters give up their credentials at a polling station
- * (`core/election/paper-code.ts`). A telephone shows them, and the station scans them.
+ * (`core/election/paper-code.ts`). The voter's phone shows the code, and the station scans it.
  */
 import { isPaperCode, parsePaperCode, plainStation, verifyPaperCode } from '../../../core/election/index.ts'
 
@@ -8,7 +8,7 @@ import { isPaperCode, parsePaperCode, plainStation, verifyPaperCode } from '../.
 export interface PaperPlace {
   /** The id (UUID) of the election. */
   readonly uuid: string
-  /** The name or number that the polling station told the voters. */
+  /** The polling station's name or number, which voters entered when they made their codes. */
   readonly station?: string | undefined
 }
 

@@ -1,7 +1,7 @@
 /**
- * Matches the rows of a polling station's list with voters, for the command and the desk. A wrong match
- * removes another person's ballot, and a lost row lets a voter vote twice. So each row that may refer to a
- * voter is either matched to exactly one voter or reported as doubtful.
+ * Matches the rows of a polling station's list with voters, for both the command line and the clerk's desk. A
+ * wrong match removes another person's ballot, and a lost row lets a voter vote twice. So each row that may
+ * refer to a voter is either matched to exactly one voter or reported as doubtful.
  */
 import { fromHex } from '../../../core/base/index.ts'
 import type { Row } from '../reading/table.ts'
@@ -16,7 +16,10 @@ export interface Enrolled extends Person {
   readonly listed?: Voter
 }
 
-/** Everyone who may vote on paper. A register from log-ins or entries has only the people who enrolled. */
+/**
+ * Everyone who may vote on paper. `people` are the people in the registers. If voters had to enrol, the
+ * registers lack the voters who did not.
+ */
 export interface Electorate<T extends Enrolled> {
   readonly people: readonly T[]
   /** The voters of the list who are in no register. */
@@ -38,17 +41,17 @@ export function electorateOf<T extends Person>(
 }
 
 /**
- * Joins the people of registers with a list of missing voters. No registrar has compared that list with the
- * roll, so its data is never attached to people in a register. A missing voter is dropped only if a register
- * shows that the voter has since got a credential.
+ * Joins the people of registers with the list of voters who did not enrol (`missing.csv`). No registrar has
+ * compared that list with the roll, so its data is never attached to people in a register. A voter is removed
+ * from that list only if a register shows that the voter has since got a credential.
  */
 export function electorateWithMissing<T extends Person>(
   registered: readonly T[],
   missing: readonly Voter[],
 ): Electorate<T & Enrolled> {
   const find = finderOf(missing)
-  // Require the same number and e-mail address; the register of the letters copies both from this list. A
-  // weaker match is unsafe, because namesakes can share an address, or differ only by a number.
+  // Require the same number and e-mail address, because a register of letters copies both from `missing.csv`.
+  // A weaker match is unsafe: namesakes can share an address, or differ only by a number.
   const marksOf = ({ id, email }: Person): string => keysOf([id, email]).join('\n')
   const isSame = (person: Person, voter: Voter | undefined): boolean =>
     voter !== undefined && marksOf(person) === marksOf(voter)
@@ -57,25 +60,28 @@ export function electorateWithMissing<T extends Person>(
 }
 
 /**
- * Why a row has no voter. `differs`: its number or address is not that of the voter with this name. `absent`:
- * the voter is in no register. `note`: the row reads as a title, heading or sum, but names a voter.
+ * Why a row was not matched with a voter:
+ * - `unknown`, `several`: no voter fits the row, or more than one does.
+ * - `differs`: the voter with the row's name has another number or e-mail address.
+ * - `absent`: the voter is in no register.
+ * - `note`: the row looks like a title, heading or sum, but also names a voter.
  */
 export type Doubt = 'unknown' | 'several' | 'differs' | 'absent' | 'note'
 
 /**
- * The voter that a row refers to, or a doubt. `isRenamed` is true if only the row's number or e-mail address
- * matches, and no voter has the row's name.
+ * The voter that a row refers to, or the reason why that is in doubt. `isRenamed` is true if only the row's
+ * number or e-mail address matches, and no voter has the row's name.
  */
 type Meaning<T> =
   | { readonly voter: T; readonly isRenamed: boolean }
   | { readonly doubt: Doubt; readonly owner?: Person }
 
-/** A row of the list, with its text and its meaning. */
+/** A row of a polling station's list: the person as written, and the matching voter or a doubt. */
 export type PaperRow<T> = { readonly line: number; readonly written: Person } & Meaning<T>
 
 /**
- * Maximum number of comparisons between rows and people for one list. A row can have a text that all voters
- * share, which is slow to resolve. Beyond the limit, rows that fit many people are reported as doubtful.
+ * Maximum number of comparisons between rows and people for one list. A row is slow to match if it has a text
+ * that many voters share. Beyond the limit, such rows are reported as doubtful.
  */
 const LOOKS_MAX = 10_000_000
 const FEW_PEOPLE = 30
@@ -169,7 +175,7 @@ function keysOf(texts: readonly (string | undefined)[]): readonly string[] {
 
 const members = new WeakMap<readonly unknown[], ReadonlySet<unknown>>()
 
-/** Like `includes`, but caches a set for a large group. */
+/** Like `group.includes(one)`, but uses a cached `Set` if the group is large. */
 function has<T>(group: readonly T[], one: T): boolean {
   if (group.length <= FEW_PEOPLE) return group.includes(one)
   if (!members.has(group)) members.set(group, new Set(group))
@@ -200,15 +206,16 @@ function meaningOf<T>(
     const owner = owners.find((all) => !has(all, group[0]!))?.[0]?.person
     return { doubt: 'differs', ...(owner && { owner }) }
   }
-  // To choose among namesakes, a cell of the row must positively match one of them. It is not enough that no
-  // cell contradicts that voter.
+  // Choose one of several namesakes only if a cell of the row matches that voter. It is not enough that no
+  // cell contradicts the voter.
   const told = new Set(keysOf([id, email, ...others]))
   const isTold = ({ ids, emails, cells }: Candidate<T>): boolean =>
     [ids, emails, cells].some((keys) => keys.some((key) => told.has(key)))
   const isClear = group.length === 1 || (owners.length > 0 && possible.length === 1)
   const [only, second] = isClear ? possible : possible.filter(isTold)
   if (only === undefined || second !== undefined) return { doubt: 'several' }
-  // Numbers may have changed since the register was made. So doubt the match if another cell fits a namesake.
+  // Voters' numbers may have changed since the register was made. So report a doubt if another cell of the
+  // row fits a namesake instead of the chosen voter.
   const foreignCells = new Set(keysOf(others).filter((key) => !only.cells.includes(key)))
   if (group.length > 1 && foreignCells.size > 0) {
     const isMeant = ({ cells }: Candidate<T>): boolean => cells.some((key) => foreignCells.has(key))
@@ -219,8 +226,8 @@ function meaningOf<T>(
 }
 
 /**
- * Returns the text in a title, heading or sum that names a voter; undefined if there is none. Only voters for
- * whom `isLost` is true count.
+ * Returns the text in a title, heading or sum that names a voter; undefined if there is none. Considers only
+ * voters for whom `isLost` is true, that is, voters whom no other row names.
  */
 function voterTextIn<T>(
   { cells }: Row,
@@ -232,8 +239,8 @@ function voterTextIn<T>(
   if (byAny(name).some(isLost) || fromHex(name, CREDENTIAL_BYTES) !== undefined) return name
   const worded = [...cells, cells.join(' ')].find((text) => /\p{L}/u.test(text) && byAny(text).some(isLost))
   if (worded !== undefined) return worded
-  // A sum can equal a voter's number by chance. So a number names a voter only if the register uses it in
-  // place of the name.
+  // A sum can equal a voter's number by chance. So take a number for a voter only if the register has that
+  // number in place of the voter's name.
   const id = columns.id === undefined ? '' : (cells[columns.id] ?? '')
   const isNameless = (one: Candidate<T>): boolean => isLost(one) && new Set(one.names).size === 1
   return id !== `${voters.length}` && byName(id).some(isNameless) ? id : undefined

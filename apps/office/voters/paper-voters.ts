@@ -33,14 +33,13 @@ export interface PaperVoter {
   readonly credential: Uint8Array
   /** The voter's tickets in other registers, such as a reserve's register. Absent if there are none. */
   readonly others?: readonly Uint8Array[]
-  /** The voter's name in the register. Set if the file has another name, or if the match is unconfirmed. */
+  /** The voter's name in the register. Set if the file has another name, or if `isUnconfirmed` is set. */
   readonly registered?: string
   /**
-   * The matched voter's name with the number or e-mail address. Set if the line has a name and not a bare
-   * credential.
+   * The matched voter's name, with their number or e-mail address. Missing if the line has only a credential.
    */
   readonly label?: string
-  /** Whether the file has only a public credential or a telephone code, and no register says whose it is. */
+  /** Whether the file has only a public credential or a scanned code, and no register says whose it is. */
   readonly isNameless?: boolean
   /**
    * Whether the voter showed a code on a phone. Such a code always stands for a credential, never for a
@@ -49,13 +48,18 @@ export interface PaperVoter {
   readonly isCode?: boolean
   /** The voter's line numbers, if the voter occurs in the file more than once. */
   readonly lines?: readonly number[]
-  /** Whether the match rests only on files that another registrar may have made. */
+  /**
+   * Whether the match relies only on files that another registrar may have made, and not on this registrar's
+   * own list of voters.
+   */
   readonly isUnconfirmed?: boolean
 }
 
-/** Options for a list of voters on paper. */
+/** Options for reading a list of the voters who voted on paper. */
 export interface PaperOptions extends VoterOptions {
-  /** The name or number of the polling station, if the file has codes. The file must then have only codes. */
+  /**
+   * The polling station's name or number, for a file of scanned codes. If set, the file must have only codes.
+   */
   readonly station?: string | undefined
   /**
    * The path of the list of all voters. If it is missing, the lists of missing voters beside the registers
@@ -90,7 +94,8 @@ export async function readPaperVoters(
   const people = await readRegisters(uuid, registers)
   const holderOf = holdersAmong(people)
   const all = await listedVoters(registers, options)
-  // A register with private credentials contains every voter, so it counts as a whole list.
+  // A register with private credentials contains every voter, so no list of voters is needed to rule out
+  // unregistered namesakes.
   const isWhole = all.length > 0 || people.every(({ isSecret }) => isSecret)
   const electorate =
     options.voters === undefined
@@ -144,13 +149,13 @@ async function listedVoters(
   { voters }: PaperOptions,
 ): Promise<readonly Voter[]> {
   if (voters === undefined) return missingBeside(registers)
-  // Do not pass on the options for columns, which describe the station's list.
+  // Do not pass on the options for columns: they describe the polling station's list, not this file.
   const read = (bytes: Uint8Array): ReturnType<typeof readVoterList> =>
     readVoterList(bytes, { hiddenRows: 'keep' })
   return (await readBytesAs(voters, VOTERS_BYTES_MAX, read)).voters
 }
 
-/** The explanation of each doubt. In a message, it follows the text of the line. */
+/** The explanation of each doubt. An error message appends it to the quoted line. */
 const REASONS: Readonly<Record<Doubt, string>> = {
   unknown: '',
   several:
@@ -176,10 +181,10 @@ function personIn(row: PaperRow<Found & Enrolled>, options: PaperOptions): Paper
   const { voter: found, written: line } = row
   const isNamed = nameKey(found.name) === nameKey(line.name)
   const marks = [line.id ?? '', line.email ?? ''].map(nameKey).filter((key) => key !== '')
-  // The line could mean a namesake who was left out of `missing.csv`, so the match needs confirmation. With
-  // `--voters`, the voter's row in that file must have the line's number or e-mail address (or the name, if
-  // the line has neither). Without `--voters`, the register must have every number and address that the line
-  // gives, unless it holds the voter's private credential.
+  // The line could mean a namesake who was left out of `missing.csv`, so the match is flagged unless further
+  // data supports it. With `--voters`, the voter's row in that file must have the line's number or e-mail
+  // address (or its name, if it has neither). Without `--voters`, the register must have every number and
+  // address of the line, or the voter's private credential.
   const isUnconfirmed =
     options.voters === undefined
       ? found.isSecret !== true && marks.some((key) => !cellsOf({ ...found, others: [] }).includes(key))
@@ -223,13 +228,13 @@ export function listed(faults: readonly string[]): string {
 
 /** A voter in one or more registers. */
 interface Found extends Registered {
-  /** The same person in later registers. */
+  /** The same person's lines in the registers that were read after this one. */
   readonly others: Registered[]
 }
 
 /**
- * Reads all registers. Lines of different registers are the same person if they have the same name, and the
- * same number or address.
+ * Reads all registers. Lines of different registers are one person if their name, number and e-mail address
+ * are equal, and at least a number or an address is given.
  */
 async function readRegisters(uuid: string, files: readonly string[]): Promise<readonly Found[]> {
   const people: Found[] = []

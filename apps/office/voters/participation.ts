@@ -39,8 +39,8 @@ export async function readParticipation(
   const people = await readRegister(uuid, register)
   return withNetwork(options, prompter, async ({ client }) => {
     const electronic = await voterCredentials(client, uuid, prompter)
-    // Read the strikes after the ballots, so that a voter who is struck off meanwhile counts as a paper
-    // voter.
+    // Read the struck-off voters after the ballots, so that a voter who is struck off between the two reads
+    // is listed as a paper voter.
     const paper = orFail(await client.struckOff(uuid))
     const voters = people.map(({ credentialOf, ...person }): Participant => {
       const credential = toHex(credentialOf())
@@ -58,11 +58,15 @@ export async function readParticipation(
   })
 }
 
-/** How long a closed election may take to remove the ballots of paper voters from its board: some blocks. */
+/**
+ * How long to wait for a closed election to remove the ballots of paper voters from its board. The removal
+ * takes a few blocks.
+ */
 const SORTING_TIMEOUT_MS = 60_000
 
 /**
- * Returns the public credentials, in hexadecimal, that have a ballot on the board. Empty before the opening.
+ * Returns the public credentials, in hexadecimal, that have a ballot on the board. Empty before the election
+ * opens.
  */
 async function voterCredentials(
   client: Client,

@@ -22,7 +22,8 @@ import { openSeal, SEAL_COLUMN, type SealedFor, sealedLine } from './seal.ts'
 /** A voter in a register. */
 export interface Registered extends Person {
   /**
-   * Returns the public credential. It is derived from a private one only when needed, because that is slow.
+   * Returns the public credential. If the file has the private credential, the public one is derived only on
+   * this call, because that is slow.
    */
   credentialOf(): Uint8Array
   /** Whether the file has the private credential. */
@@ -33,14 +34,14 @@ export interface Registered extends Person {
 export interface RegisterFile {
   readonly people: readonly Registered[]
   /**
-   * Checks that the holders of the private credentials vouch for every line, with a seal or with the proofs
-   * of their entries. Returns the election and roll that the file was made for, or undefined if nothing
-   * proves who wrote the file.
+   * Checks that the holders of the private credentials wrote every line, as shown by a seal (`seal.ts`) or by
+   * the proofs in the voters' entries. Returns the election and roll that the file was made for, or undefined
+   * if nothing proves who wrote the file.
    */
   proven(): Partial<SealedFor> | undefined
 }
 
-/** The size of a public credential. */
+/** The size of a public credential in bytes. */
 export const CREDENTIAL_BYTES = 32
 
 /** Reads the voters of a register in the order of the file. `uuid` is empty if the election is not known. */

@@ -7,8 +7,8 @@ import { toHex } from '../../../core/base/index.ts'
 import { payloadHash } from '../../../core/election/index.ts'
 
 /**
- * Returns the hash of a roll file in hexadecimal. If the roll's other form has the hash `wanted`, returns
- * `wanted` instead.
+ * Returns the hash of a roll file in hexadecimal. If the same roll in its other form (with or without weights
+ * of 1) has the hash `wanted`, returns `wanted` instead.
  */
 export function formHash(text: string, wanted?: string): string {
   const json = text.trimEnd()

@@ -30,7 +30,7 @@ import { votersIn } from './voters-in.ts'
 
 /** The files with which a registrar compares a roll. */
 export interface ListOptions extends VoterOptions {
-  /** The registrar's own list of voters. */
+  /** The path of the registrar's own list of voters. */
   readonly voters?: string
   /**
    * The files that say who has which credential of the roll. Without them, only numbers and weights are
@@ -40,8 +40,8 @@ export interface ListOptions extends VoterOptions {
   /** With `omit`, a roll may leave out voters of the list, and a warning names them. */
   readonly missing?: 'omit'
   /**
-   * How to treat a register without a seal: `refuse` throws, and `trust` accepts it. The default is a
-   * warning.
+   * How to treat a register without a valid seal (`seal.ts`): `refuse` throws, and `trust` accepts it. The
+   * default is a warning.
    */
   readonly unproven?: 'refuse' | 'trust'
 }
@@ -70,7 +70,7 @@ interface ComparedRoll {
   readonly hash: Uint8Array
 }
 
-/** The people in the file `voters`, if the options name one. */
+/** The voters read from the file that the option `voters` names; undefined without that option. */
 export interface WithList {
   readonly listed: VoterList['voters'] | undefined
 }
@@ -147,8 +147,9 @@ export async function compareWithList(
 }
 
 /**
- * Fails if a sealed register was made for another election, or for a roll with the same credentials but
- * different weights or a different form. For an accepted roll, only the election is checked.
+ * Fails if a sealed register was made for another election. If `comparesForm` is set, also fails if the
+ * register was made for a roll with the same credentials, but with other weights or in the other form
+ * (`roll-forms.ts`).
  */
 function requireOwnRoll(
   { file, entries, isWeighted }: ComparedRoll,
@@ -174,7 +175,7 @@ function requireOwnRoll(
 
 /**
  * Warns if a sealed register covers only part of a roll, unless the rest of the roll comes from voters' own
- * entries.
+ * entries. If `signs` is set, also asks whether to go on.
  */
 async function judgeParts(
   proofs: readonly (Partial<SealedFor> | undefined)[],
@@ -191,7 +192,7 @@ async function judgeParts(
 
 /**
  * Warns about registers without a valid seal, which anybody could have written. Asks before a registrar signs
- * on their basis.
+ * a roll that was checked with such a register.
  */
 async function judgeUnproven(
   files: readonly string[],
@@ -210,8 +211,8 @@ async function judgeUnproven(
 }
 
 /**
- * Fails if the roll comes from exchanges. Nobody can make a true register of such a roll, so the given
- * register is forged.
+ * Fails if the roll comes from exchanges. Nobody knows who owns the credentials of such a roll, so a register
+ * for it must be forged.
  */
 async function requireNoExchanges({ client, record: { draft } }: RollPlace, voters: number): Promise<void> {
   const exchanges = orFail(await client.exchanges(orFail(await client.election(draft.uuid))))

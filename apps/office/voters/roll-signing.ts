@@ -40,24 +40,26 @@ export interface SignedRoll {
   readonly registrarThreshold: number
   readonly weights?: WeightReport
   readonly compared: Comparison['compared']
-  /** Whether the roll was compared with the exchanges of the election, and follows from them. */
+  /** Whether the roll was checked to be the roll that the election's exchanges produce. */
   readonly isExchanged: boolean
 }
 
 /** Options of {@link publishRollFile} and {@link signRollFile}. */
 export interface SigningOptions extends OfficeOptions, ListOptions {
   /**
-   * How to treat the roll of a reserve whose first exchange is not abandoned. By default, the registrar is
-   * asked.
+   * How to treat the roll of a reserve exchange while its first exchange is not abandoned. By default, the
+   * registrar is asked.
    */
   readonly earlyReserve?: 'refuse' | 'sign'
-  /** Whether to sign a roll even if it does not follow from the exchanges of the election. */
+  /** Whether to sign a roll without checking it against the election's exchanges. */
   readonly despiteExchange?: boolean
   /** Whether to go on without the voters of exchanges that were abandoned together with their reserve. */
   readonly withoutAbandoned?: boolean
 }
 
-/** Publishes a roll and signs it. If the election has exchanges, the roll must follow from them. */
+/**
+ * Publishes a roll and signs it. If the election has exchanges, the roll must be the one that they produce.
+ */
 export async function publishRollFile(
   uuid: string,
   file: string,
@@ -77,7 +79,7 @@ export async function publishRollFile(
     const isExchanged = await checkBeforeSigning(connection, uuid, { ...roll, file }, given, prompter)
     const place = { client: connection.client, record, signer: { key: options.key, signingKey: registrar } }
     const { compared } = await compareWithList({ ...roll, file }, place, given, prompter)
-    // An exchange has no votes that its result could reveal.
+    // Do not warn about weights for an exchange, because its result contains no votes.
     const isExchange = exchangeIn(record.draft.questions) !== undefined
     const weights = warnOfWeights(roll.entries, isExchange ? { warn: () => {} } : prompter)
     const signed = await despiteCopies(connection, uuid, registrar, async () => {
@@ -134,7 +136,8 @@ export async function signRollFile(
 
 /**
  * Shows the election's terms and who can decrypt, before a registrar signs a roll. Then compares the roll
- * with the election's exchanges. Returns whether that comparison took place.
+ * with the election's exchanges. Returns false if there are no exchanges, or if the options skip that
+ * comparison.
  */
 async function checkBeforeSigning(
   { client }: Connection,
@@ -169,17 +172,17 @@ function signedRoll(roll: RollFile, record: ElectionRecord): Omit<SignedRoll, 'c
 }
 
 export interface RollCheckOptions extends NetworkOptions, ListOptions {
-  /** The election on the chain to compare the roll with. */
+  /** The uuid of the election on the chain with which the roll is compared. */
   readonly election?: string
   /** See {@link SigningOptions}. */
   readonly withoutAbandoned?: boolean
 }
 
-/** A sound roll, and its state on the chain if an election was named. */
+/** A roll that passed the checks, and its state on the chain if an election was named. */
 export interface CheckedRoll extends Comparison {
   readonly roll: RollFile
   readonly weights: WeightReport
-  /** Whether the roll was compared with the exchanges of the election, and follows from them. */
+  /** Whether the roll was checked to be the roll that the election's exchanges produce. */
   readonly isExchanged?: boolean
   /** Who can decrypt the election. */
   readonly custody?: Custody

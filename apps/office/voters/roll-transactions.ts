@@ -15,8 +15,8 @@ import { send } from '../transact.ts'
 import type { RollFile } from './roll.ts'
 
 /**
- * Maximum number of chunks that are sent before waiting for them to be final. The peers' pools have room for
- * that many.
+ * Maximum number of a roll's chunks that are sent before waiting until they are final. The peers' pools have
+ * room for that many.
  */
 const CHUNKS_AT_ONCE = 16
 
@@ -24,9 +24,9 @@ const CHUNKS_AT_ONCE = 16
 const LOST: readonly string[] = ['roll-unknown', 'roll-incomplete', 'not-final-in-time']
 
 /**
- * Repeats `work` if it fails because another registrar has replaced a roll. A cheating registrar can publish
- * a copy of our roll first, and then replace the copy before it is signed. The ledger limits the number of
- * replacements, so this loop ends.
+ * Repeats `work` if it fails because another registrar has replaced a published roll. A cheating registrar
+ * can publish a copy of this registrar's roll first, and then replace the copy before it is signed. The
+ * ledger limits the number of replacements, so this loop ends.
  */
 export async function despiteCopies<T>(
   { client }: Pick<Connection, 'client'>,
@@ -51,7 +51,7 @@ export async function despiteCopies<T>(
   }
 }
 
-/** Sends all chunks in batches, until the roll is complete on the chain. */
+/** Publishes a roll in chunks, a batch at a time, until the roll is complete on the chain. */
 export async function publishRoll(
   connection: Pick<Connection, 'client' | 'trust'>,
   uuid: string,
@@ -132,7 +132,10 @@ export function standingOf(
   return complete && { accepted: false, signers: complete.signers }
 }
 
-/** Counts the chunks of a roll that this registrar need not send any more. */
+/**
+ * Returns how many chunks of a roll this registrar has already put on the chain. Infinite if any registrar
+ * has published the whole roll.
+ */
 function receivedOf(record: ElectionRecord, roll: RollFile, registrar: Uint8Array): number {
   if (standingOf(record, roll) !== undefined) return Number.POSITIVE_INFINITY
   const own = record.rolls.find(

@@ -1,6 +1,6 @@
 /**
  * Reads the file into which a polling station scans the codes of voters. Voters control what a scanner reads,
- * so the file is not read as a table: each line is verified by itself, and only line 1 can be a heading.
+ * so the file is not parsed as a table. Each line is verified by itself, and only line 1 can be a heading.
  */
 import { isPaperCode } from '../../../core/election/index.ts'
 import { OfficeError, ofFile } from '../error.ts'
@@ -50,7 +50,8 @@ export async function readScans(file: string, place: PaperPlace): Promise<readon
 
 async function scansIn(file: string): Promise<readonly { readonly line: number; readonly text: string }[]> {
   const bytes = await readInput(file, VOTERS_BYTES_MAX)
-  // Check the file's extension, too, because a voter could show a code that begins like a workbook.
+  // Check the file's extension as well as its first bytes, because a voter could show a code that begins with
+  // the bytes of a workbook.
   if (!(/\.(?:xlsx|ods)$/i.test(file) && isZip(bytes)))
     return rawLines(bytes).map((text, i) => ({ line: i + 1, text }))
   return ofFile(file, readWorkbook(bytes)).flatMap(({ rows }) =>
@@ -64,7 +65,7 @@ function isHeadingOfScans(text: string): boolean {
 }
 
 function codeIn(scan: string, place: PaperPlace): ReadCode {
-  // Spreadsheet programs add quotation marks and a separator.
+  // Remove the quotation marks and the trailing separator that spreadsheet programs add.
   const text = scan
     .trim()
     .replace(/[,;]$/, '')

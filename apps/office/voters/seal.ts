@@ -1,7 +1,7 @@
 /**
  * Writes and checks the column `seal` of a register. One cell in that column proves that the holder of the
- * private credentials wrote the register. The chain cannot prove who made a roll, because a roll is public
- * and any registrar can publish it.
+ * private credentials wrote the register. The chain cannot show who made a roll, because a roll is public and
+ * any registrar can publish it.
  */
 import { fromBase64, toBase64 } from '../../../core/base/index.ts'
 import {
@@ -14,17 +14,18 @@ import {
 import { systemRandom } from '../../../node/random.ts'
 import { type Person, personKey } from './directory.ts'
 
-/** The heading of the column. */
+/** The heading of the register's column with the seal. */
 export const SEAL_COLUMN = 'seal'
 
-/** Matches a seal: the uuid, whether the roll has weights, its digest, and the proof. */
+/** Matches a seal: the election's uuid, whether the roll has weights, the roll's digest, and the proof. */
 const CELL = /^seal:([^:]+):([01]):([\da-f]{64}):([^:]+)$/
 
 /** The roll that a sealed register was made for. */
 export type SealedFor = Omit<SealedRegister, 'lines'>
 
 /**
- * Returns the part of a line that a seal covers: the credential, and the voter's name, number and address.
+ * Returns the part of a register's line that a seal covers: the credential, and the voter's name, number and
+ * e-mail address.
  */
 export function sealedLine(person: Person, credential: Uint8Array): SealedLine {
   return { credential, owner: personKey(person) }

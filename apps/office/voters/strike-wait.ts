@@ -7,8 +7,8 @@ import { DoubtfulRefusal, send } from '../transact.ts'
 
 /**
  * Waits until `isDone` accepts the record, or until most peers say that the lists contain no new voter. The
- * second condition is needed because an accepted list never becomes final if other registrars' lists for the
- * same tickets come first.
+ * second condition is needed because a list that peers have taken may never become final. That happens if
+ * other registrars' lists with the same tickets become final first.
  */
 export async function waitForLists(
   { client }: Pick<Connection, 'client'>,
@@ -32,8 +32,8 @@ export async function waitForLists(
 }
 
 /**
- * Whether none of the lists has a new voter. To find out, resends the lists, and stops at the first list that
- * peers do not refuse as `already-struck`.
+ * Whether all voters in the lists are already struck off. To find out, resends the lists, and stops at the
+ * first list that peers do not refuse as `already-struck`.
  */
 async function areNeedless(
   connection: Pick<Connection, 'client'>,

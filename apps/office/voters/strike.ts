@@ -1,9 +1,10 @@
 /**
- * Strikes off voters who voted on paper. A registrar can repeat this with a longer list or after an
+ * Strikes off voters who voted on paper. A registrar can repeat the strike with a longer list or after an
  * interruption, because voters who are already struck off are skipped.
  *
  * If the roll comes from an exchange, registers contain only tickets, and nobody knows which credential
- * belongs to which voter. The trustees then open the tickets (`core/ledger/tickets/tickets.ts`).
+ * belongs to which voter. The trustees then open each struck-off ticket: they decrypt the credential that was
+ * handed in with it (`core/ledger/tickets/tickets.ts`).
  */
 
 import type { CertifiedElection } from '../../../client/index.ts'
@@ -34,13 +35,16 @@ import type { VoterOptions } from './voter-list.ts'
 
 export interface StrikeOptions extends OfficeOptions, VoterOptions {
   readonly register?: readonly string[]
-  /** The path of the list of all voters, which reveals namesakes who are in no register. */
+  /**
+   * The path of the list of all voters. It shows whether a name also belongs to a voter who is in no
+   * register.
+   */
   readonly voters?: string
   /** Whether to accept a register other than the one that this registrar used to sign the roll. */
   readonly despiteRegister?: boolean
 }
 
-/** The number of lists that had new voters, and the election's record afterwards. */
+/** The number of sent strike lists that had new voters, and the election's record afterwards. */
 interface Struck {
   readonly lists: number
   readonly record: ElectionRecord
@@ -52,7 +56,7 @@ interface LeftOut extends PaperVoter {
   readonly code: 'unknown-credential' | 'unknown-ticket'
 }
 
-/** Maximum number of lists sent before waiting until they are final. That many fill a few blocks. */
+/** Maximum number of strike lists sent before waiting until they are final. That many fill a few blocks. */
 const LISTS_AT_ONCE = 16
 
 /** The number of voters in the file, and the outcome. `struck` is undefined if the user declined. */
@@ -61,7 +65,7 @@ interface Strike {
   readonly struck?: Struck
 }
 
-/** Reads who voted on paper, asks, and strikes these voters off. */
+/** Reads who voted on paper from a file, and strikes these voters off if the user agrees. */
 export async function strikeVoters(
   uuid: string,
   file: string,
@@ -84,7 +88,7 @@ export async function strikeVoters(
   return strike
 }
 
-/** Fails with the names of the voters who were left out. */
+/** Fails if any voter could not be struck off, and names these voters. */
 export function requireAllStruck(struck: Struck | undefined): void {
   const [first] = struck?.leftOut ?? []
   if (first === undefined) return
@@ -137,7 +141,10 @@ const RANKINGS =
 const STRIKE_ADVICE =
   'so no voter was struck off. Give that register. If you know why this one differs, add --despite-register'
 
-/** Fails if a register differs from the one used to sign the roll. Returns a warning if it cannot check. */
+/**
+ * Fails if a register differs from the register used to sign the roll. Returns a warning if no fingerprint of
+ * that register was saved, or if `despiteRegister` skips the check.
+ */
 export async function checkRegisters(
   { client }: Pick<Connection, 'client'>,
   election: CertifiedElection,
@@ -173,7 +180,7 @@ export async function checkRegisters(
 
 const UNCONFIRMED = '. NOT CHECKED: no list of your own (--voters) shows that this is the same person'
 
-/** Names every voter, because another registrar's workbook can display one name but contain another. */
+/** Lists all names for the user, because a workbook can display one name but contain another. */
 function namesText(voters: readonly PaperVoter[]): readonly string[] {
   const nameless = voters.filter(({ isNameless }) => isNameless).length
   return [
@@ -190,7 +197,7 @@ function namesText(voters: readonly PaperVoter[]): readonly string[] {
   ]
 }
 
-/** Lists the weight of each scanned code, because a voter could show the code of a voter with fewer votes. */
+/** Lists each scanned code's weight, because a voter could show the code of a voter with fewer votes. */
 async function weightsText(
   { client }: Pick<Connection, 'client'>,
   { draft, roll }: ElectionRecord,
@@ -208,13 +215,13 @@ async function weightsText(
 interface Named {
   readonly credentials: readonly PaperVoter[]
   readonly tickets: readonly PaperVoter[]
-  /** The exchanges that were held. */
+  /** The exchanges that took place and have a result. */
   readonly held: readonly ElectionRecord[]
 }
 
 /**
  * Splits the voters into those with a credential on the election's roll and those with a ticket for an
- * exchange. If a voter has several tickets, uses the ticket for an exchange that was held.
+ * exchange. If a voter has several tickets, uses the ticket for the exchange that took place.
  */
 async function splitByKind(
   { client }: Pick<Connection, 'client'>,
@@ -232,7 +239,7 @@ async function splitByKind(
   const [credentials, tickets]: [PaperVoter[], PaperVoter[]] = [[], []]
   for (const [i, voter] of voters.entries()) {
     const { name, credential: first, others = [], isCode } = voter
-    // A scanned code always stands for a credential. As a ticket, its key could mean another voter.
+    // A scanned code is always a credential. The same key could be another voter's ticket.
     if (isCode) {
       credentials.push({ name, credential: first })
       continue
@@ -242,10 +249,11 @@ async function splitByKind(
         if (orFail(await client.voter(where, credential)).isOnRoll) return credential
       return undefined
     }
-    // After an exchange, a register's keys are tickets, so do not look for them on the election's roll.
+    // After an exchange, the keys in a register are tickets. So search the election's roll only for a key
+    // that the file gives directly, without a name.
     const credential = isExchanged && name !== toHex(first) ? undefined : await onRollOf(uuid)
-    // A key without a name can be both this voter's ticket and a credential that another voter handed in.
-    // Strike it off both as a ticket and as a credential.
+    // A key that the file gives without a name can be both this voter's ticket and a credential that another
+    // voter handed in. Strike it off both as a ticket and as a credential.
     let ticket: Uint8Array | undefined
     if (credential !== undefined || others.length > 0)
       for (const { draft } of held) ticket ??= await onRollOf(draft.uuid)
@@ -278,7 +286,7 @@ function requireOpen({ phase, draft }: ElectionRecord): void {
   )
 }
 
-/** Sends all lists in batches. */
+/** Packs credentials and tickets into strike lists, sends them, and waits until they are final. */
 async function strikeOff(
   connection: Pick<Connection, 'client' | 'trust'>,
   before: ElectionRecord,
@@ -304,8 +312,8 @@ async function strikeOff(
   let pending: List[] = []
   let record = before
   let doubt: DoubtfulRefusal | undefined
-  // Peers cannot prove which voters a single registrar has named, so `already-struck` may be a lie. Remember
-  // the refusal to throw it at the end, and still send the other lists.
+  // Peers cannot prove which voters a single registrar has named, so a minority's `already-struck` may be a
+  // lie. Go on with the other lists, and throw this refusal at the end.
   const noteDoubt = (error: unknown): Awaited<ReturnType<typeof sendKnown>> => {
     if (!(error instanceof DoubtfulRefusal && error.code === 'already-struck')) throw error
     doubt = error
@@ -330,7 +338,7 @@ async function strikeOff(
 
 type List = Unsigned<TransactionOf<'rollStrike'>> | Unsigned<TransactionOf<'ticketStrike'>>
 
-/** Sends a list. If the network refuses it for an unknown voter, resends it with only the known voters. */
+/** Sends a strike list. If it is refused because some voters are on no roll, resends it without them. */
 async function sendKnown(
   connection: Pick<Connection, 'client' | 'trust'>,
   list: List,

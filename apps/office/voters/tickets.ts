@@ -1,8 +1,8 @@
 /**
  * Makes the letters for an election with exchanges. A letter has a ticket for an exchange whose weight is the
- * voter's number of votes. If there are several such exchanges, one is chosen at random. The ticket's hash
- * must then fit that exchange's group (`groupOf`), as with voters who log in. The same letter is valid for
- * the reserve.
+ * voter's number of votes. If there are several such exchanges, one is chosen at random. Tickets are then
+ * generated until one's hash falls into that exchange's group (`groupOf`), as the ledger requires. The same
+ * letter is valid for the reserve exchange.
  *
  * Each exchange gets a directory named by its id. The directory has the files of `generateCredentials`, and
  * `exchange.json`, from which letters are printed. A reserve's directory has only the roll; its register is
@@ -53,7 +53,7 @@ const FILE = z.object({
 
 type Listed = z.infer<typeof LISTED>
 
-/** The letters for an exchange. */
+/** The files from which the letters for one exchange are printed, and its roll. */
 export interface ExchangeLetters extends IssuedFiles {
   /** The id (UUID) of the exchange. */
   readonly election: string
@@ -65,7 +65,7 @@ export interface ExchangeLetters extends IssuedFiles {
 }
 
 /**
- * Makes a ticket for each voter, and the rolls of all exchanges that have voters. The file is the output of
+ * Makes a ticket for each voter, and the rolls of all exchanges that have voters. `file` has the output of
  * `election show --json`.
  */
 export async function generateTickets(
@@ -119,7 +119,10 @@ export async function generateTickets(
   return { election, exchanges: made }
 }
 
-/** Returns the first exchange of each group, unless `skip` names that exchange or its reserve. */
+/**
+ * Returns the exchanges that can get letters: each group's first exchange, unless `skip` names it or its
+ * reserve.
+ */
 function withRoom(exchanges: readonly Listed[], skip: readonly string[]): readonly Listed[] {
   const full = skip.map((uuid) => {
     const exchange = exchanges.find((one) => one.uuid === uuid)

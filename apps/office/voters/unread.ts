@@ -23,8 +23,8 @@ export function faultOfUnread(bytes: Uint8Array, read: readonly ReadEntry[]): st
   const credentials = read.map(({ credential }) => credential.toLowerCase())
   const known = new Set(credentials)
   const credentialIn = (line: string): readonly string[] => {
-    // A voter's number can look like a credential. So a line counts as read if any one of its credentials was
-    // read.
+    // A voter's number can look like a credential. So accept a line if the parser found any one of the
+    // credential-like texts in it.
     const all = credentialsOf(line)
     return all.length === 0 ? [] : [all.find((one) => known.has(one.toLowerCase())) ?? all[0]!]
   }

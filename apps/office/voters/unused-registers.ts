@@ -1,4 +1,4 @@
-/** Finds the registers of exchanges that were not held, such as an unused reserve. */
+/** Skips the registers of exchanges that did not take place, such as an unused reserve. */
 import { equalBytes } from '../../../core/base/index.ts'
 import { orFail } from '../error.ts'
 import { hashesOf, rollOfRegister } from '../exchange/groups.ts'
@@ -29,8 +29,8 @@ export async function withoutUnusedRegisters(
     for (const file of files) {
       const { entries, hash } = rollOfRegister(await readRegister(uuid, file))
       let isUsed = !unused.some((one) => equalBytes(one, hash))
-      // Keep the register if its tickets are on a held exchange's roll, because a single registrar can
-      // publish the same tickets in a reserve.
+      // Keep the register if its first ticket is on the roll of an exchange that took place. A matching hash
+      // is no proof that it is unused, because a single registrar can publish the same tickets in a reserve.
       for (const { credential } of entries.slice(0, 1))
         for (const { draft } of held) isUsed ||= orFail(await client.voter(draft.uuid, credential)).isOnRoll
       if (isUsed) kept.push(file)

@@ -24,9 +24,7 @@ export interface Voter {
 }
 
 export interface VoterOptions extends ReadOptions, ColumnOptions {
-  /**
-   * How to treat rows that a filter hides in the spreadsheet program. Without this option, they are an error.
-   */
+  /** How to treat rows that are hidden in the spreadsheet program. Without this option, they are an error. */
   readonly hiddenRows?: 'keep' | 'skip'
 }
 
@@ -50,7 +48,7 @@ export interface VoterList {
   readonly leftOut: readonly LeftOut[]
 }
 
-/** The kind and the lines of a fault, so that pages can describe it in other languages. */
+/** The kind of a fault and its line numbers, so that the clerk's desk can describe it in other languages. */
 export interface LineFault {
   readonly kind: 'name-missing' | 'votes-unclear' | 'cell-unclear' | 'twice'
   readonly lines: readonly number[]
@@ -102,7 +100,7 @@ function refuseLines(fault: LineFault, detail: string): { readonly ok: false; re
   return { ok: false, error: { code: 'voters-invalid', detail, fault } }
 }
 
-/** Leaves out the title above the heading, repeated headings, sums and footers. */
+/** Returns the rows that are voters. Adds titles, repeated headings, sums and footers to `leftOut`. */
 function votersAmong(
   { sheet, heading, columns }: Layout,
   hiddenRows: 'keep' | 'skip' | undefined,
@@ -162,8 +160,8 @@ function isSum(row: Row, columns: Columns): boolean {
 }
 
 /**
- * Returns an error text if a line above the heading may be a voter, because a voter's name can look like a
- * heading. `top` is the index of the heading, or -1.
+ * Returns an error message if a line above the heading may be a voter. The supposed heading could then be a
+ * voter whose name looks like a heading. `top` is the index of the heading, or -1.
  */
 function doubtOf(rows: readonly Row[], top: number, { email }: Columns): string | undefined {
   const titles = rows.slice(0, Math.max(top, 0))
@@ -191,7 +189,10 @@ function labelOf({ cells }: Row): string {
 /** Maximum number of rows at the end that can be a footer. */
 const FOOTER_ROWS_MAX = 3
 
-/** Joins the halves of a name: the family name comes first in Chinese, Japanese and Korean. */
+/**
+ * Returns the name in a row. If it has two columns, joins them, with the family name first for Chinese,
+ * Japanese and Korean names.
+ */
 export function nameIn(cells: readonly string[], { name }: Columns): string {
   const parts = name.map((i) => cells[i] ?? '')
   return cleanName(
@@ -251,7 +252,10 @@ function faultOfCell(text: string): string | undefined {
     : undefined
 }
 
-/** Checks the limits of the ledger, before letters are made from the list. */
+/**
+ * Checks the number of voters and their total votes against the ledger's limits, so that no letters are made
+ * from a list that is too large.
+ */
 function faultOfAll(voters: readonly Voter[]): string | undefined {
   const total = voters.reduce((sum, { weight }) => sum + weight, 0n)
   if (voters.length > MAX_VOTERS)

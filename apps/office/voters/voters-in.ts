@@ -7,7 +7,7 @@ import type { Prompter } from '../prompter.ts'
 import { accountOf } from './account.ts'
 import { readVoterList, type VoterList, type VoterOptions } from './voter-list.ts'
 
-/** Returns the voters in a file. Throws if the file is unclear, or if the person says that it was misread. */
+/** Returns the voters in a file. Throws if the file is ambiguous, or if the user says that it was misread. */
 export async function votersIn(
   path: string,
   options: VoterOptions,

@@ -11,7 +11,7 @@ export function withoutExponent(text: string): string | undefined {
   return Number(exponent) <= fraction.length ? String(Number(text.replace(',', '.'))) : undefined
 }
 
-/** Returns the whole number, or says what is wrong with the text. */
+/** Parses a positive whole number of votes, or says what is wrong with the text. */
 export function readVotes(text: string): Result<bigint, Refusal<'votes-unclear'>> {
   const wrong = (detail: string): Result<never, Refusal<'votes-unclear'>> => refuse('votes-unclear', detail)
   const plain = normalised(text, 'NFKC')
@@ -20,7 +20,7 @@ export function readVotes(text: string): Result<bigint, Refusal<'votes-unclear'>
     .replace(/٫/g, '.')
     .trim()
   if (plain === '') return wrong('the number of votes is missing')
-  // Blanks and apostrophes in a number are always thousands separators.
+  // Expand an exponent. Then remove blanks and apostrophes, which can only be thousands separators.
   const exact = withoutExponent(plain)
   if (exact === undefined) return wrong(`the spreadsheet program has shortened the number to ${text}`)
   const joined = /^\d{1,3}(?:[\s'’]\d{3})+(?![\d])/u.test(exact) ? exact.replace(/[\s'’]/gu, '') : exact

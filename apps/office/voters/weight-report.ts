@@ -5,14 +5,19 @@
 import { coarserWeights, isTooReadable, readableVotes, weightGroups } from '../../../core/election/index.ts'
 import type { Message } from '../message.ts'
 
-/** Maximum number of weights in the list of changes. */
+/** Maximum number of weights for which the report lists the effect of rounding. */
 const CHANGES_NAMED = 100
 
-/** How much weights reveal. `core/election/weight-secrecy.ts` explains the method and its limits. */
+/**
+ * How much the voters' weights reveal about their votes. `core/election/weight-secrecy.ts` explains the
+ * method and its limits.
+ */
 export interface WeightReport {
   readonly voters: number
   readonly distinctWeights: number
-  /** The expected number of voters whose vote the totals reveal with a certainty of at least 95 percent. */
+  /**
+   * The expected number of voters whose vote can be inferred from the totals with at least 95 % certainty.
+   */
   readonly readableVotes: number
   /**
    * A proposal for rounded weights that hide the votes better. Set if the original weights reveal too many

@@ -1,5 +1,6 @@
 /**
- * The web pages for voters and observers. They run in a browser; the desk and the build use these exports.
+ * The web pages for voters and observers. The pages run in a browser. This file exports only the parts that
+ * the clerk's desk and the build use.
  */
 export { custodyWords } from './parts/custody-words.ts'
 export type { PreviewNews, TrialElection, TrialFile, TrialQuestion } from './trial/file.ts'

@@ -1,4 +1,4 @@
-/** Formats numbers and names for the texts that say who can decrypt. The clerk's desk uses this, too. */
+/** Formats numbers and names for the texts that say who can decrypt. The clerk's desk also uses this file. */
 import type { CustodyTexts, CustodyWords } from '../../../client/custody/index.ts'
 import { LANGUAGES, type Language } from '../../locales/index.ts'
 
@@ -10,7 +10,7 @@ export function custodyWords(language: Language, texts: CustodyTexts): CustodyWo
   return {
     texts,
     number: String,
-    // Isolating marks keep a name's direction of writing from reordering the sentence.
+    // The Unicode isolates keep a name in the opposite direction of writing from reordering the sentence.
     name: (name) => (isRightToLeft || RIGHT_TO_LEFT.test(name) ? `\u2068${name}\u2069` : name),
     all: (names) => new Intl.ListFormat(language === 'en' ? 'en-GB' : language).format(names),
   }

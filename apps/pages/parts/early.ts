@@ -1,6 +1,7 @@
 /**
- * Sends the page's first requests while the client's script is still loading, because on a phone loading that
- * script takes longer than the requests. The client later receives the responses, and verifies them as usual.
+ * Sends the page's first requests while the client's script is still loading. On a phone, the script takes
+ * longer to load than the network takes to answer. The client later receives the responses, and verifies them
+ * as usual.
  */
 
 import type { Site } from '../../../client/site.ts'

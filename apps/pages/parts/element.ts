@@ -9,7 +9,8 @@ type Listeners = {
 }
 
 /**
- * Attributes by their HTML names; `true` sets one without a value, and `undefined` and `false` leave it out.
+ * Attributes by their HTML names. `true` sets an attribute without a value. `undefined` and `false` omit the
+ * attribute.
  */
 export type Attributes = Readonly<Record<string, unknown>> & Listeners
 

@@ -1,5 +1,5 @@
 /**
- * The frame of every page: the office's name, the choice of language, one screen at a time, and the help
+ * The frame of every page: the election office's name, the language menu, one screen at a time, and the help
  * section. A new screen sets the title and moves the focus to its heading. Screens are functions, so that a
  * change of language can redraw them without losing the voter's choices.
  */

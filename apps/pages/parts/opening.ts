@@ -5,8 +5,8 @@ import { element } from './element.ts'
 import { PageError } from './problem.ts'
 
 /**
- * The name of the client's store for trusted block headers and unfinished ballots. Pages of one origin share
- * it.
+ * The name of the client's store for trusted block headers and unfinished ballots. All pages of one origin
+ * share this store.
  */
 const STORE = 'psephos'
 
@@ -32,8 +32,8 @@ export function connectEarly({ hosts }: Site): void {
 }
 
 /**
- * Returns a function that loads a part of the page once. Browsers do not retry a failed import, so the second
- * failure reloads the page.
+ * Returns a function that loads a part of the page once. If the function is called again after a failure, it
+ * reloads the page, because browsers do not retry a failed import.
  */
 export function laterPart<T>(load: () => Promise<T>): () => Promise<T> {
   let loading: Promise<T> | undefined

@@ -19,7 +19,7 @@ export class PageError extends Error {
 
 /** Returns the code of an error of `psephos/client` or of the page; undefined for other errors. */
 export function codeOf(error: unknown): PsephosErrorCode | undefined {
-  // `instanceof` is not possible, because the client's error class is loaded later.
+  // Check the name instead of using `instanceof`, because the client's error class may not be loaded yet.
   const hasCode = error instanceof Error && /^(?:Psephos|Page)Error$/.test(error.name) && 'code' in error
   return hasCode ? (error.code as PsephosErrorCode) : undefined
 }
@@ -58,7 +58,7 @@ export const MISTAKES = 'mistakes'
 export function mistakeSummary(heading: string, mistakes: readonly Mistake[]): HTMLElement {
   const line = ({ text, field }: Mistake): HTMLElement => {
     const onclick = (event: Event): void => {
-      // Following the link would change the address.
+      // Only move the focus, because following the link would change the page's address.
       event.preventDefault()
       document.getElementById(field)?.focus()
     }

@@ -29,7 +29,7 @@ export interface Translation<T> {
   add<U>(english: U, load: Load<U>): Promise<() => U>
 }
 
-/** The texts in all languages that have been loaded so far. */
+/** The texts of one part of the page, in each language that has been loaded so far. */
 interface Table<T> {
   load(language: Language): Promise<void>
   /** Returns the texts in a language, or in English until that language is loaded. */

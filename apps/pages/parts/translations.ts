@@ -9,8 +9,9 @@ import { setTranslations } from './original.ts'
 let reads = 0
 
 /**
- * Loads the file of translations that an election's description certifies. Returns the description without
- * the line that names this file. If the file is missing or wrong, the page shows only the original texts.
+ * Loads an election's file of translations. A line in the election's description names the file by its hash.
+ * Returns the description without that line. If the file is missing or wrong, the page shows only the
+ * original texts.
  */
 export async function loadTranslations(description: string): Promise<string> {
   const { text, file } = readDescription(description)

@@ -1,5 +1,6 @@
 /**
- * Draws the page of an election: phase, awaited steps, result, turnout, questions, dates and office holders.
+ * Draws the observers' page of an election: its phase, pending steps, result, turnout, questions, dates,
+ * trustees and registrars.
  */
 
 import { custodyLines, holderText } from '../../../client/custody/index.ts'
@@ -34,7 +35,10 @@ import { resultTables, turnoutTable } from './result.ts'
 import { translationsSection } from './translations.ts'
 import { section, table, votingAddress, type Words, ways } from './words.ts'
 
-/** A certified election, and the certified holders of the network's offices. */
+/**
+ * An election, and the network's validators, administrators and registrars. The network certifies all this
+ * data.
+ */
 export interface ElectionView {
   readonly read: CertifiedElection
   readonly genesis: CertifiedGenesis
@@ -60,7 +64,8 @@ export function electionScreen(words: Words, view: ElectionView): Screen {
       description !== '' &&
         exchange === undefined &&
         element('p', { class: 'description' }, foreign(description)),
-      // An exchange is not a vote, so say what it is instead of naming its phase.
+      // The texts of the phases are about voting. For an exchange of credentials, explain the exchange
+      // instead.
       exchange === undefined || phase === 'abandoned'
         ? element('p', {}, element('strong', {}, standing))
         : element('p', {}, element('strong', {}, texts.exchange)),

@@ -78,7 +78,7 @@ export function entriesOf(listed: Listed): readonly Entry[] {
   const exchanges = [...(listed.exchanges ?? exchangesAmong(uuids, administrators))]
   const hidden = new Set(exchanges.map(([exchange]) => exchange))
   for (const election of elections.filter(({ uuid }) => !hidden.has(uuid))) {
-    // An ordinary election can have the id of a poll as its uuid.
+    // The prefix keeps a poll apart from an ordinary election whose uuid equals the poll's id.
     const poll = polls.get(election.uuid)
     const key = poll === undefined ? election.uuid : `poll ${poll}`
     byId.set(key, [...(byId.get(key) ?? []), election])
@@ -102,9 +102,9 @@ export function entriesOf(listed: Listed): readonly Entry[] {
 }
 
 /**
- * Maps each electorate's uuid to the id of its poll. Electorates are numbered from 0 without a gap, and share
- * their administrator, times and poll name. The poll's id is not verified here, because that needs the
- * elections' records; the poll's own page verifies it.
+ * Maps each electorate's uuid to the id of its poll. A poll's electorates are numbered from 0 without a gap,
+ * and have the same administrator, times and poll name. Verifying the poll's id would need the elections'
+ * records, so only the poll's own page verifies it.
  */
 function pollsAmong({ elections, administrators }: Listed): ReadonlyMap<string, string> {
   const common = new Map<string, string>()
@@ -139,10 +139,7 @@ const ORDER: readonly ElectionSummary['phase'][] = [
   'abandoned',
 ]
 
-/**
- * Returns the phase to show for the elections of a poll. A running phase takes precedence over a finished
- * one.
- */
+/** Returns the phase to show for a poll: the first phase in `ORDER` that any of its elections is in. */
 function leastAdvanced(some: readonly ElectionSummary[]): ElectionSummary['phase'] {
   return ORDER.find((phase) => some.some((election) => election.phase === phase)) ?? 'abandoned'
 }
@@ -178,7 +175,9 @@ function itemOf({ texts, format }: Words, entry: Entry): HTMLElement {
   )
 }
 
-/** The search text. It is kept here, because the list is redrawn from time to time. */
+/**
+ * The text in the search field. It is kept outside the field, because the list is redrawn from time to time.
+ */
 let searched = ''
 
 /** Creates a search field that hides the elections whose names do not contain the typed text. */

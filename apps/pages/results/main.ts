@@ -1,7 +1,7 @@
 /**
- * The entry point of the observers' pages. The address after `#` selects the screen: nothing for the list of
- * elections, an id for an election or a poll, `ID/records` for an election's history, `ID/recount` for its
- * recount, and `recount` for recounting a file, which works without the network.
+ * The entry point of the observers' pages. The address after `#` selects the screen. Without one, the page
+ * lists the elections. `ID` shows an election or a poll, `ID/records` an election's history, and `ID/recount`
+ * its recount. `recount` alone recounts a file, and works without the network.
  */
 
 import { CUSTODY_TEXTS } from '../../../client/custody/index.ts'

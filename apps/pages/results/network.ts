@@ -39,8 +39,8 @@ export async function openNetwork(site: Site): Promise<Network> {
       { trust, peers },
       { createTransport: createPageTransport, openDatabase, wallClock: () => Date.now() },
     )
-  // If the browser allows no storage, as in some private windows, the client starts from the genesis file
-  // each time.
+  // Some private windows allow no storage. The client then keeps no trusted block headers, and starts from
+  // the genesis file on each visit.
   const { reader } = await open(() => openIndexedDatabase(store, { indexedDB, IDBKeyRange })).catch(() =>
     open(),
   )

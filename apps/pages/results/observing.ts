@@ -1,4 +1,7 @@
-/** The client and the screens that need it. The page loads this module after showing its first screen. */
+/**
+ * The observers' client, and the screens that need the client. The page loads this module after showing its
+ * first screen.
+ */
 import { checkedExchangesAmong } from '../../../core/election/internal.ts'
 import { isPollId } from '../../../core/ledger/index.ts'
 import type { Draw } from '../parts/frame.ts'
@@ -33,8 +36,8 @@ export async function observe({ client }: Network, id: string, words: () => Word
     const genesis = await answered(client.genesis())
     return { draw: () => pollScreen(words(), poll.value, genesis), canChange: !poll.value.isComplete }
   }
-  // If a poll fails to load, throw. Do not fall back to an ordinary election, because a later election can
-  // have the poll's id.
+  // If a poll exists but fails to load, throw. Falling back to an ordinary election could show the wrong one,
+  // because an administrator can later draft an election with the poll's id.
   if (poll !== undefined && poll.error.code !== 'unknown-election') await answered(Promise.resolve(poll))
   const [election, genesis] = await Promise.all([answered(client.election(id)), answered(client.genesis())])
   const { phase, paper } = election.record

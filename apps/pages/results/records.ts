@@ -28,8 +28,8 @@ export function recordsScreen(words: Words, { read, genesis, acts, blocks, days 
     element('span', {}, format.number(height), ' ', element('code', {}, blockId.slice(0, 16))),
     foreign(format.all(signers)),
   ])
-  // The history uses the names that the draft gives its trustees, so warn of trustees from outside the
-  // network.
+  // Warn of trustees from outside the network. The history shows the names from the draft, and the network
+  // does not vouch for the names of such trustees.
   const custody = custodyOf(read, genesis)
   const outside = [...custody.mandatory, ...custody.members].filter(({ standing }) => standing === 'outside')
   return {
@@ -66,7 +66,7 @@ export function recordsScreen(words: Words, { read, genesis, acts, blocks, days 
   }
 }
 
-/** Says when an act happened. For some acts, only the block before or after them is known. */
+/** Says when an act happened. For some acts, only the earliest or the latest possible time is known. */
 function timeText({ texts: { records } }: Words, { bound }: Act, time: string): string {
   if (bound === undefined) return records.at({ time })
   return bound === 'latest' ? records.atLatest({ time }) : records.atEarliest({ time })

@@ -37,7 +37,7 @@ export interface Column {
 /**
  * Draws the table of one question. If `whole` is given, each row also shows its percentage of `whole`. In a
  * narrow window, a row's numbers appear below its name (`style.css`). The ARIA roles are explicit, because
- * some browsers do not treat a table with that layout as a table.
+ * some browsers stop announcing a table as a table when CSS changes its layout.
  */
 export function voteTable(
   { texts, format }: Words,

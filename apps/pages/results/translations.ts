@@ -6,8 +6,8 @@ import { allTranslations } from '../parts/original.ts'
 import { section, type Words } from './words.ts'
 
 /**
- * Draws each original text with its translation, language by language; undefined if the draft certifies no
- * translations.
+ * Draws each original text with its translation, language by language; undefined if the election's
+ * description names no file of translations.
  */
 export function translationsSection(
   { texts }: Words,

@@ -52,8 +52,8 @@ export function table(heads: readonly string[], rows: readonly (readonly Child[]
 }
 
 /**
- * Returns the address of the voters' page in the current language. It opens the start of an election if its
- * id is given.
+ * Returns the address of the voters' page in the current language. With `election`, the address opens that
+ * election's start screen.
  */
 export function votingAddress(election?: string): string {
   return election === undefined ? `./${location.search}` : `./${location.search}#${election}`

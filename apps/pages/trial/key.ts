@@ -9,7 +9,7 @@ import type { Translation } from '../parts/translation.ts'
 import type { Enrolments } from '../vote/enrolment/part.ts'
 import type { TrialFile } from './file.ts'
 
-/** Replaces the part of the voters' page that stores keys. `file` returns the current drafts. */
+/** Returns a stand-in for the enrolment code of the voters' page. `file` returns the current drafts. */
 export function trialKeys(file: () => TrialFile, addTexts: Translation<Texts>['add']): Enrolments {
   return {
     hasDesks: false,

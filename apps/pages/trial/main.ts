@@ -1,7 +1,7 @@
 /**
  * The voters' page for drafts, which the clerk's desk serves. It has the screens, texts and steps of
- * `apps/pages/vote/`, with a stand-in for the client. In its own window, it is the trial run. In a frame
- * beside the draft's form, it is the preview, which updates as the clerk writes.
+ * `apps/pages/vote/`, with a stand-in for the client. In its own window, the page serves as a trial run. In a
+ * frame beside the draft's form, it serves as a preview that updates while the clerk writes.
  */
 
 import { Turns } from '../../../core/base/index.ts'
@@ -22,7 +22,7 @@ const readDrafts = async (): Promise<TrialFile> => {
   return response.json()
 }
 
-/** Keeps the preview from taking the focus out of the clerk's form on each new screen. */
+/** Keeps the focus in the clerk's form when the preview shows a new screen. */
 function leaveFocusToForm(): void {
   const { focus } = HTMLElement.prototype
   HTMLElement.prototype.focus = function (options) {

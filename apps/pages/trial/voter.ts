@@ -12,7 +12,7 @@ import type { TrialFile, TrialQuestion } from './file.ts'
 const STEP_MS = 900
 /** The block height that every answer of the trial reports. */
 const HEAD = { height: 1 } as const
-/** Trackers and commitments have 43 letters and digits. */
+/** The number of characters in a ballot's tracker or commitment. */
 const TRACKER_LENGTH = 43
 
 /** Creates the stand-in for the client. `file` returns the current drafts. */

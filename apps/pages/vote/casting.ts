@@ -12,8 +12,8 @@ import { type Casting, electionOf, emptyMemory, type Memory, type Visit } from '
 const PROGRESS_EVERY_MS = 10_000
 
 /**
- * The errors after which the ballot can no longer reach the bulletin board. After any other error, it still
- * may.
+ * The errors after which the ballot can no longer reach the bulletin board. After any other error, the ballot
+ * may still arrive.
  */
 const REFUSALS: ReadonlySet<PsephosErrorCode | undefined> = new Set([
   ...(['refused', 'not-open', 'unknown-credential', 'struck-off', 'answers-invalid'] as const),
@@ -35,14 +35,16 @@ export function prepared(visit: Visit): Promise<PreparedBallot> {
 }
 
 /**
- * The voter whose ballot is being cast. It is captured, because the next voter can open a link on this device
- * before the ballot arrives.
+ * The voter whose ballot is being cast. This is a snapshot of the visit, because the next voter can open a
+ * link on this device before the ballot arrives.
  */
 interface Caster extends Pick<OwnBallot, 'election' | 'owner'> {
   readonly memory: Memory
 }
 
-/** Casts the ballot that is on the check screen, or continues after an attempt without an answer. */
+/**
+ * Casts the ballot that is on the check screen. If an earlier attempt got no answer, resends the same ballot.
+ */
 export async function castNow(visit: Visit): Promise<void> {
   const { memory } = visit
   if (memory.casting?.kind === 'under-way') return

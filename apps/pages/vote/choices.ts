@@ -2,7 +2,8 @@
 import type { Question } from '../../../client/pages.ts'
 
 /**
- * The choice for one question: indexes of answers, or a blank vote. With neither, the question is skipped.
+ * A voter's choice for one question: some answers, or a blank vote. If it has neither, the voter has skipped
+ * the question.
  */
 export interface Choice {
   /**
@@ -14,7 +15,7 @@ export interface Choice {
   readonly isBlank: boolean
 }
 
-/** A skipped question. */
+/** The choice for a question that the voter has skipped. */
 export const NO_CHOICE: Choice = { answers: [], isBlank: false }
 
 /** The reason why a choice is not allowed, with the number of chosen answers. */

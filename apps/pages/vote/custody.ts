@@ -1,5 +1,6 @@
 /**
- * Shows voters who can decrypt. Dangers are always visible; the other facts are collapsed. Loaded on demand.
+ * Shows voters who can decrypt. Warnings about ballot secrecy are always visible, and the other facts are
+ * collapsed. The page loads this file on demand.
  */
 import { CUSTODY_TEXTS, custodyLines } from '../../../client/custody/index.ts'
 import type { Custody } from '../../../client/pages.ts'

@@ -75,7 +75,8 @@ export function createVisit(dependencies: Dependencies): Visit {
     begin: (election) => begin(visit, election),
     restore: async () => {
       const { step = START, election, owner } = (history.state ?? {}) as Partial<Entry>
-      // Restore the owner only after a reload: Back must not lead to the previous voter's receipt.
+      // Restore the hash of the voting code only after a reload. Otherwise Back could lead to the previous
+      // voter's receipt.
       if (!visit.isBegun) visit.owner ??= owner
       if (election === visit.election?.uuid && visit.isBegun) show(step)
       else await begin(visit, election, step)
@@ -96,7 +97,9 @@ export function createVisit(dependencies: Dependencies): Visit {
   return visit
 }
 
-/** Loads the wanted election, or else the only open one, and shows its start or the given step. */
+/**
+ * Loads the election `wanted` or, without one, the only open election. Then shows its start screen or `step`.
+ */
 async function begin(visit: Visit, wanted?: Wanted, step: Step = START): Promise<void> {
   const { frame, memory } = visit
   visit.memory = { ...emptyMemory(), typed: memory.typed, isFromLink: memory.isFromLink }
@@ -167,8 +170,9 @@ async function onlyElection(visit: Visit, voter: VotersClient): Promise<string |
 }
 
 /**
- * Resumes a ballot that was being sent when the page closed: resends the ballot if the device still has it,
- * or else looks for it on the bulletin board for some seconds. Returns whether the ballot counts.
+ * Resumes casting a ballot that was being sent when the page closed. Resends the ballot if the device still
+ * has it. Otherwise looks for the ballot on the bulletin board for some seconds. Returns whether the ballot
+ * counts.
  */
 async function findSent(visit: Visit, voter: VotersClient, election: string): Promise<boolean> {
   const { ownBallots } = visit
@@ -197,7 +201,7 @@ async function findSent(visit: Visit, voter: VotersClient, election: string): Pr
   return false
 }
 
-/** Whether a ballot of the voter who is using the page has arrived. */
+/** Whether this device has recorded that a ballot of the current voter has arrived. */
 function hasOwnArrived({ ownBallots, owner }: Visit, election: string): boolean {
   return owner !== undefined && ownBallots.of(election, owner)?.arrived !== undefined
 }

@@ -25,8 +25,8 @@ function takeLink(): string {
 
 const link = takeLink()
 /**
- * Resolves when the browser has drawn the first screen, so that starting the client does not delay it. The
- * timeout is for background tabs, which draw nothing.
+ * Resolves when the browser has drawn the first screen, so that starting the client does not delay that
+ * screen. The timeout is for background tabs, which draw nothing.
  */
 const isDrawn = (): Promise<unknown> =>
   new Promise((resolve) => {
@@ -37,7 +37,9 @@ const isDrawn = (): Promise<unknown> =>
 const loaded = laterPart(() => isDrawn().then(() => import('./network.ts')))
 /** Loads the part for enrolment. */
 const loadedEnrolment = laterPart(() => import('./enrolment/enrolment.ts'))
-/** The id of the election in the link or in the history, if it can be read before the client is loaded. */
+/**
+ * The id of the election from the link or the history. Undefined if the id cannot be read without the client.
+ */
 const named = namedElection(link) ?? (history.state as { election?: string } | null)?.election
 const loadingSite = loadSite()
 /**
@@ -97,8 +99,8 @@ function follow(hash: string): Promise<void> {
   return visit.begin(async () => {
     if (isFromLogIn(hash)) return (await loadedEnrolment()).takeLogIn(hash)
     const parsed = (await loaded()).parseLetterLink(hash)
-    // A link with an incomplete code still names its election. Anybody can make a link, so its text is put
-    // into the field only if it is grouped like a voting code.
+    // If the link's code is incomplete, still open the link's election. Copy the incomplete code into the
+    // field only if it has the groups of a voting code, because anybody can make a link with any text.
     const [, code = ''] = /^#[^/]*\/((?:\w{5,6}-){0,3}\w{0,6})$/.exec(hash) ?? []
     visit.memory.typed = parsed.ok ? parsed.value.code : code
     visit.memory.isFromLink = visit.memory.typed !== ''

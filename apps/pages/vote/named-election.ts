@@ -1,4 +1,7 @@
-/** Reads the election's id from a letter's link before the client, which parses whole links, is loaded. */
+/**
+ * Reads the election's id from a letter's link without the client, so that the first requests need not wait
+ * for the client to load.
+ */
 
 /** Matches the uuid at the start of a link, alone or followed by a voting code. */
 const NAMED = /^#([1-9A-HJ-NP-Za-km-z]{14,64})(\/|$)/

@@ -12,13 +12,13 @@ import type { VotersClient } from './visit.ts'
 
 export { parseLetterLink }
 
-/** The client of the real voters' page, with the methods that the stand-in for trying out drafts lacks. */
+/** The client of the real voters' page. It has more methods than the stand-in client of a trial. */
 export type NetworkClient = VotersClient &
   LogInVoter &
   Pick<Voter, 'exchanges' | 'prepareExchange'> & {
     /**
-     * Provided here, because importing `doubtsIn` in the part for enrolment would split the client's script
-     * into two files.
+     * `doubtsIn` is passed through the client, because importing it in `enrolment/` would split the client's
+     * script into two files.
      */
     readonly doubtsIn: typeof doubtsIn
     /**

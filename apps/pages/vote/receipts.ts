@@ -1,12 +1,15 @@
 /**
- * Stores on the device, for each election and voter, the receipt of the last ballot and the tracker of a
- * ballot that may still arrive. It never stores the voting code, a choice or randomness.
+ * Stores receipts on the device. For each election and voter, it keeps the receipt of the last ballot, and
+ * the tracker of any ballot that may still arrive. It never stores the voting code, a choice or randomness.
  */
 
 /** A ballot that has arrived. */
 export interface Arrival {
   readonly tracker: string
-  /** Missing if the page was closed before the ballot arrived. */
+  /**
+   * The ballot's receipt. Missing if the page found the ballot on the bulletin board without getting a
+   * receipt.
+   */
   readonly receipt?: string
   /** When the network certified the ballot, in milliseconds since 1970. */
   readonly time: number
@@ -21,7 +24,7 @@ export interface OwnBallot {
    */
   readonly owner?: string | undefined
   readonly arrived?: Arrival | undefined
-  /** The tracker of a ballot that was sent. It is not known yet whether it has arrived. */
+  /** The tracker of a ballot that was sent, but is not yet known to have arrived. */
   readonly sent?: string | undefined
 }
 
@@ -44,8 +47,8 @@ export interface OwnBallots {
 /** The placeholder owner of ballots that were stored without an owner. */
 export const UNKNOWN_OWNER = ''
 /**
- * Maximum number of voters whose receipts a device keeps for one election, so that its storage does not fill
- * up.
+ * Maximum number of voters whose receipts a device keeps for one election, so that the device's storage does
+ * not fill up.
  */
 export const OWNERS_MAX = 20
 

@@ -4,15 +4,15 @@
  */
 import type { Visit, VotersClient } from './visit.ts'
 
-/** Maximum number of other elections to search. Each takes one or two requests to the network. */
+/** Maximum number of other elections to search. Each election takes one or two requests to the network. */
 const SEARCHED_MAX = 20
 
 /** The phases in which an election can have ballots. */
 const PHASES: ReadonlySet<string> = new Set(['open', 'sorting', 'decrypting', 'tallied'])
 
 /**
- * Calls `ask` for the current election, then for the other elections from newest to oldest, until it returns
- * a result.
+ * Calls `ask` for the current election, then for the other elections from newest to oldest. Returns the first
+ * result that is not undefined.
  */
 export async function searchVotes<T>(
   visit: Pick<Visit, 'election' | 'voter'>,

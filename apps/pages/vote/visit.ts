@@ -17,12 +17,15 @@ import type { OwnBallot, OwnBallots } from './receipts.ts'
 /** A screen to which the browser's Back button can return. */
 export type Step =
   | { readonly name: 'start' | 'code' | 'standing' | 'check' | 'casting' | 'done' | 'receipt' }
-  /** `isChange`: the voter comes from the check screen and returns there. */
+  /**
+   * `isChange` is set if the voter came from the check screen to change this answer, and returns there next.
+   */
   | { readonly name: 'question'; readonly place: number; readonly isChange?: boolean }
   | { readonly name: 'enrolment'; readonly view: View }
 
 /**
- * Picks a text from the current language. It is a function, so that a change of language updates the screen.
+ * Picks a text from the current language's texts. Screens keep this function instead of a string, so that the
+ * text follows a change of language.
  */
 export type Say = (texts: Texts) => string
 
@@ -37,7 +40,7 @@ export type Casting =
 export interface Memory {
   /** The voting code as typed. */
   typed: string
-  /** Whether the code came with the link of a letter. */
+  /** Whether the voting code came from the link in a letter, instead of being typed. */
   isFromLink: boolean
   /** The receipt or the tracking number that the voter wants to check, as typed. */
   receipt?: string
@@ -106,7 +109,7 @@ export interface Visit {
   /** Whether the network has answered, so that `election` or `elections` is set. */
   isBegun: boolean
   election?: Election | undefined
-  /** The code for rankings, grades, points and lists. Loaded only if the election has such a question. */
+  /** The handlers for rankings, grades, points and lists. Loaded only if the election has such a question. */
   kinds?: Kinds
   /** Loads the part for enrolment if it is needed. */
   readonly enrolments?: Enrolments | undefined

@@ -40,7 +40,8 @@ function translated(name: string): string {
 }
 
 /**
- * Isolates a text's direction, and removes its own direction marks, which could reorder the names after it.
+ * Wraps a text in Unicode isolates. Also removes direction marks from the text, because they could reorder
+ * the names that follow it.
  */
 function isolated(text: string): string {
   return `\u2068${inOrder(text).replace(/[\n\x85\u2029]/g, ' ')}\u2069`

@@ -19,10 +19,10 @@ export interface Arrived {
   readonly isBusy: boolean
 }
 
-/** An archive with the certified record to which it belongs. */
+/** A downloaded archive, with the certified record of its election. */
 export interface Loaded {
   readonly archive: Blob
-  /** The file of factor proofs. Undefined if the election has none. */
+  /** The proofs that the trustees' decryption factors are correct. Undefined if the election has none. */
   readonly proofs: Blob | undefined
   readonly certified: CertifiedExport
 }

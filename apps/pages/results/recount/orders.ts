@@ -8,8 +8,8 @@ import type { AuditReport, BallotsSeen, BallotWork } from '../../../../core/elec
 export type Work = Omit<BallotWork, 'archive'>
 
 /**
- * A message from the page to a worker. The first worker opens the archive (`open`). The other workers get the
- * archive together with the first worker's `Work` (`help`).
+ * A message from the page to a worker. The first worker gets `open`, and locates the ballots in the archive.
+ * The other workers then get `help`, with the archive and the ballots' locations (`Work`).
  */
 export type Order =
   | { readonly kind: 'open'; readonly archive: Blob; readonly hints?: Blob | undefined }
@@ -29,7 +29,7 @@ export type WorkerMessage =
   | { readonly kind: 'ready' }
   | { readonly kind: 'seen'; readonly seen: readonly BallotsSeen[] }
   | { readonly kind: 'report'; readonly recounted: Recounted }
-  /** The worker could not follow an order, for example because the file was removed. */
+  /** The worker could not carry out an `Order`, for example because the file was removed. */
   | { readonly kind: 'failed'; readonly reason: string }
 
 /** The findings of a recount. */

@@ -23,11 +23,11 @@ export interface Outcome extends Recounted {
   /** The certified record of the election, if the network has answered. */
   readonly record?: ElectionRecord | undefined
   /**
-   * Whether the archive lacks no ballots except those of people who voted on paper. Undefined if this was not
-   * checked.
+   * Whether the only ballots missing from the archive are those of people who voted on paper. Undefined if
+   * this was not checked.
    */
   readonly isWhole?: boolean | undefined
-  /** Set only if the archive was loaded from the network. */
+  /** The links for saving the archive. Set only if the archive was loaded from the network. */
   readonly download?: Downloads | undefined
 }
 

@@ -104,7 +104,7 @@ export function openRecount({ words, frame, network, problem, record }: RecountP
       show({ ...recounted, record: early })
       const late = early ?? (await asking)
       if (late === early || signal.aborted) return
-      // The visitor is already reading, so do not move the focus.
+      // The record arrived late. Redraw without moving the focus, because the visitor is already reading.
       outcome = { ...recounted, record: late }
       frame.redraw()
       frame.say(document.querySelector('main h2')?.textContent ?? '')

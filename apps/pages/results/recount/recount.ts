@@ -8,14 +8,14 @@ import type { Order, Recounted, Work, WorkerMessage } from './orders.ts'
 import { WORKER } from './worker.ts'
 
 /**
- * The number of ballots that a worker gets at a time, without hints and with hints. Either batch takes about
- * 0.1 s.
+ * The number of ballots that a worker gets at a time, without and with a file of hints, which speeds up
+ * verification. Either batch takes about 0.1 s.
  */
 const PIECE_BALLOTS = 64
 const PIECE_WITH_HINTS = 512
 /**
- * Maximum number of workers. Each needs some megabytes, and with more workers the first one, which collects
- * all findings, becomes the bottleneck.
+ * Maximum number of workers. Each worker needs some megabytes of memory. With more workers than this, the
+ * first worker becomes the bottleneck, because it collects all findings.
  */
 const WORKERS_MAX = 16
 
@@ -35,7 +35,7 @@ export interface RecountOptions {
   readonly signal: AbortSignal
   /** Hints from `psephos export`, which speed up the recount. */
   readonly hints?: Blob | undefined
-  /** The file of factor proofs that belongs to the archive. */
+  /** The archive's `.proofs` file, which proves that the trustees' decryption factors are correct. */
   readonly proofs?: Blob | undefined
   /** The number of workers. Default: one for each core. */
   readonly workers?: number | undefined
@@ -81,7 +81,7 @@ export function recount(archive: Blob, options: RecountOptions): Promise<Recount
     for (const worker of workers) if (worker !== first) send(worker, { kind: 'help', archive, hints, work })
   }
   const end = (): void => {
-    // A worker can become ready after all ballots are done.
+    // Ask for the report only once. A slow worker can say `ready` after all ballots are done.
     if (isCounted) return
     isCounted = true
     onProgress({ stage: 'result', done, ballots })

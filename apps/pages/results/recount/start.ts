@@ -80,8 +80,8 @@ export function startScreen(
 }
 
 /**
- * Estimates the size of an archive in bytes. Each ballot adds two files with their headers, and grows with
- * the number of answers.
+ * Estimates the size of an archive in bytes. Each ballot adds two files and their headers to the archive. A
+ * ballot's size grows with the number of answers.
  */
 function archiveBytes({ draft, ballots }: ElectionRecord): number {
   const choices = draft.questions.reduce((sum, question) => sum + choiceCount(question), 0)

@@ -28,8 +28,8 @@ const READ_WHOLE_BYTES: number = 64 * 1024 * 1024
 /** How many bytes the first worker reads ahead in an archive that is larger than `READ_WHOLE_BYTES`. */
 const AHEAD_BYTES: number = 1024 * 1024
 /**
- * How many bytes the other workers read ahead. It is little, because the next batch of ballots goes to
- * another worker.
+ * How many bytes the helping workers read ahead. The amount is small, because the ballots after a worker's
+ * batch usually go to another worker.
  */
 const BALLOTS_BYTES: number = 256 * 1024
 
@@ -42,8 +42,8 @@ let audit: Audit | undefined
 let examine: ReturnType<typeof createExaminer> | undefined
 let ballotsAtOnce = BALLOTS_AT_ONCE
 
-// Load the arithmetic kernel, which pages do not load by default. Ballots verify several times as fast with
-// it as without.
+// Load the WebAssembly arithmetic, which pages do not load by default. It verifies ballots several times as
+// fast as plain JavaScript.
 await loadArithmetic()
 
 /** Carries out one order from the page. */

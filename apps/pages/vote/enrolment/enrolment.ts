@@ -1,8 +1,10 @@
 /**
- * The part of the page for elections whose voters get a key, either by logging in or by exchanging a letter.
- * The page loads this part only if its site names enrolment desks, if the election has an exchange, or if
- * this device has a key for the election (`needed.ts`). Voters then use the key like the voting code of a
- * letter.
+ * The "part for enrolment": the code for elections whose voters get a key, either by logging in or by
+ * exchanging a letter. A key is a private credential, which voters use like the voting code of a letter. The
+ * page loads this part only if its site names enrolment desks, if the election has an exchange, or if this
+ * device has a key for the election (`needed.ts`). The page loads this part only if its site names enrolment
+ * desks, if the election has an exchange, or if this device has a key for the election (`needed.ts`). Voters
+ * then use the key like the voting code of a letter.
  */
 import type { Election } from '../../../../client/pages.ts'
 import { loadTexts, TEXTS } from '../../../locales/compiled/vote-enrolment.ts'
@@ -34,7 +36,7 @@ export interface Surroundings {
   readonly addresses: readonly string[]
   /** Whether voters with letters get keys in an exchange. */
   readonly hasExchange: boolean
-  /** The exchange that the voter's letter names. */
+  /** The uuid of the exchange that the link in the voter's letter names. */
   readonly exchange?: string | undefined
 }
 
@@ -60,7 +62,8 @@ export async function openEnrolment(
     desks: { kind: 'none' },
     arrival,
   }
-  // The code in a letter for an exchange cannot be used to vote, so remove it from the field.
+  // The exchange is over, and a letter's code for the exchange cannot vote. So remove that code from the
+  // input field.
   if (state.exchange !== undefined && election.phase !== 'draft')
     Object.assign(visit.memory, { typed: '', isFromLink: false })
   arrival = undefined
@@ -104,9 +107,9 @@ async function findStatus(state: State): Promise<void> {
 }
 
 /**
- * Marks this browser's latest key as enrolled if it is on the roll, even if it has too few receipts.
- * Otherwise looks for one of this browser's earlier keys on the roll. An earlier key is only offered to the
- * voter, because on a shared device it can be another person's.
+ * Marks this browser's latest key as enrolled if it is on the roll, even if too few enrolment desks gave
+ * receipts for it. If that key is not on the roll, looks for the browser's earlier keys there. An earlier key
+ * is offered to the voter but not used automatically, because on a shared device it can be another person's.
  */
 export async function findUnconfirmed(state: State): Promise<void> {
   const key = keyOf(state)
@@ -130,8 +133,8 @@ export async function findUnconfirmed(state: State): Promise<void> {
 }
 
 /**
- * Returns the keys that this browser sent before `key`, newest first. Each is ready to be stored if the voter
- * picks it.
+ * Returns the keys that this browser sent before `key`, newest first. Each is a complete `Key`, so that it
+ * can be stored if the voter picks it.
  */
 function earlierKeys(key: Key): readonly Key[] {
   const letters = (key.letter?.earlier ?? []).map((code) => ({ code }))

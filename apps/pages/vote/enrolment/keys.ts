@@ -17,8 +17,8 @@ export interface UsedLetter {
   /** Whether somebody had exchanged the letter before. */
   readonly wasExchanged: boolean
   /**
-   * The private credentials from earlier attempts to exchange the letter on this device. One of them is the
-   * valid key if the newest attempt has not reached the network.
+   * The private credentials from earlier attempts to exchange the letter on this device. If the newest
+   * attempt has not reached the network, one of these credentials may be the valid key.
    */
   readonly earlier: readonly string[]
 }
@@ -28,7 +28,7 @@ export interface Key {
   readonly election: string
   /** The private credential. */
   readonly code: string
-  /** The value that the identity provider signs. It links a log-in to this key. */
+  /** The value that the identity provider signs in the log-in's token. It links the log-in to this key. */
   readonly nonce: string
   /** The data that the page sends to the enrolment desks after the log-in. It contains no secret. */
   readonly entry: string
@@ -38,8 +38,8 @@ export interface Key {
   /** The enrolment desk through which the voter logged in last. */
   readonly desk?: string | undefined
   /**
-   * The enrolment desks to avoid for the next log-in, most recent last. A desk is listed if a log-in through
-   * it did not enrol the voter, or if it refused an entry that most desks stored.
+   * The enrolment desks to avoid for the next log-in, most recent last. The list has the desks through which
+   * the voter has already logged in, and the desks that refused an entry that most desks stored.
    */
   readonly tried?: readonly string[] | undefined
   /**
@@ -52,11 +52,11 @@ export interface Key {
   /** Whether the entry was sent, but the desks' answers never arrived. */
   readonly isUnanswered?: boolean | undefined
   /**
-   * The keys that this device has sent but that have too few receipts, newest first. Any of them may still
-   * get on the roll.
+   * The keys that this device has sent but for which too few enrolment desks gave receipts, newest first. Any
+   * of these keys may still get on the roll.
    */
   readonly unconfirmed?: readonly Pick<Key, 'code' | 'nonce' | 'entry' | 'receipts'>[] | undefined
-  /** Whether the key was found on the roll, although it has too few receipts. */
+  /** Whether the key was found on the roll, although too few enrolment desks gave receipts for it. */
   readonly isFound?: boolean | undefined
   /** The contact for help with the log-in. */
   readonly contact?: string | undefined

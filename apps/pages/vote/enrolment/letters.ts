@@ -1,6 +1,7 @@
 /**
- * Exchanges letters for keys. The code in such a letter cannot be used to vote. The page makes a key, stores
- * it, and exchanges the letter for it, so that even the printer of the letter cannot learn who votes.
+ * Exchanges letters for keys. The code in such a letter cannot be used to vote. The page makes and stores a
+ * key, and uses the letter's code to hand that key in to the exchange. Even the office that printed the
+ * letter then cannot learn who votes.
  */
 import type { Election, PreparedExchange, VoterStatus } from '../../../../client/pages.ts'
 import { codeOf, PageError } from '../../parts/problem.ts'
@@ -23,8 +24,9 @@ type Exchange = Pick<Election, 'uuid' | 'phase' | 'opensAt' | 'closesAt'>
 
 /**
  * Returns whether letters can be exchanged now; undefined if the election has no exchange. The result is
- * `open` if any group's exchange is open, or else `early` if any has yet to open. The exchange `named` in a
- * link is tried first, but the others are tried too, because anybody can make a link.
+ * `open` if any group's exchange is open, or else `early` if any exchange has yet to open. The result lists
+ * the exchange `named` in the voter's link first. It lists the other groups' exchanges too, because anybody
+ * can forge a link.
  */
 export function lettersIn(exchanges: readonly Exchange[], named?: string): Letters | undefined {
   if (exchanges.length === 0) return undefined
@@ -56,8 +58,8 @@ export async function prepareLetter(state: State, code: string): Promise<Prepare
     } catch (error) {
       failures.push(error)
     }
-  // The exchanges of other groups fail with `unknown-credential` or `not-open`, so any other error is more
-  // relevant.
+  // Throw the most relevant error. The exchanges of other groups always fail with `unknown-credential` or
+  // `not-open`, so prefer any other error.
   throw (
     failures.find((error) => !['unknown-credential', 'not-open'].includes(codeOf(error) ?? '')) ??
     failures.find((error) => codeOf(error) === 'not-open') ??
@@ -67,8 +69,8 @@ export async function prepareLetter(state: State, code: string): Promise<Prepare
 }
 
 /**
- * Returns the opening time of the reserve exchange that replaces an abandoned exchange; undefined if none has
- * yet to open.
+ * Returns the opening time of the reserve exchange that replaces an abandoned exchange; undefined if no
+ * reserve exchange opens in the future.
  */
 export function reserveOpening(exchanges: readonly Exchange[]): number | undefined {
   const times = (phase: Exchange['phase']): readonly number[] =>

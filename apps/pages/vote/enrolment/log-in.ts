@@ -1,12 +1,12 @@
 /**
  * Sends the voter to the identity provider, and handles the return. The key is stored before the voter leaves
- * the page. The voter comes back with a one-time reference after `#` in the address, which the desk trades
- * for the token. The token stays in memory, so if the page is closed before a desk has the entry, the voter
- * must log in again. A key is sent with only one log-in.
+ * the page. The voter comes back with a one-time reference after `#` in the address. The enrolment desk gives
+ * the page the log-in's token in return for that reference. The token is kept only in memory, so the voter
+ * must log in again if the page closes before a desk has the entry. A key is sent with only one log-in.
  *
  * If two people use the same nonce, the person with the earlier token gets on the roll
- * (`apps/enrolment/evidence/standing.ts`). So each log-in uses a new key, and the other desks learn its nonce
- * only after the second in which the token was made.
+ * (`apps/enrolment/evidence/standing.ts`). So each log-in uses a new key with a new nonce. The page also
+ * waits a second before it sends the entry, so that a desk that copies the nonce can only get a later token.
  */
 import type { DeskFailure, DeskNotice, HandedIn, PreparedLogIn } from '../../../../client/pages.ts'
 import type { Key, Keys } from './keys.ts'
@@ -42,7 +42,7 @@ export async function askDesks(state: State): Promise<void> {
     crypto.getRandomValues(new Uint32Array(1))[0]!,
   )
   if (own !== undefined) state.desks = own
-  // A desk that does not answer could serve this election.
+  // Report `away` instead of `none` if a desk has not answered, because that desk may serve this election.
   else state.desks = { kind: answers.some(({ notice }) => notice === undefined) ? 'away' : 'none' }
   if (own !== undefined && isOpen(own.notice) && state.prepared === undefined)
     try {
@@ -58,13 +58,13 @@ export async function askDesks(state: State): Promise<void> {
 
 /**
  * Chooses the enrolment desk for the log-in, so that no single desk can keep a voter out or attract all
- * voters. `lot`, a random whole number, picks among the open desks that are not in `tried`. If all open desks
- * were tried, the one that was tried longest ago is chosen. The entry goes to all `desks`, even those that
- * sent no notice, but never to a further address that a desk's notice names.
+ * voters. The random whole number `lot` picks one of the open desks that are not in `tried`. If all open
+ * desks were tried, picks the one that was tried longest ago. The entry will go to all `desks`, including
+ * those that have not answered. It never goes to further addresses from a desk's notice.
  *
- * Each address counts as a separate desk, whatever registrar its notice names, because a desk can copy the
- * signed key from another desk's notice. If no desk is open, the desk that opens first is chosen, so that no
- * desk can make voters come too late.
+ * Each address counts as a separate desk. The registrar named in a notice is ignored, because a desk can copy
+ * the signed key from another desk's notice. If no desk is open, picks the desk that opens first, so that no
+ * desk can make voters miss the enrolment by announcing a late opening.
  */
 export function chooseDesk(
   desks: readonly { readonly address: string; readonly notice: DeskNotice | undefined }[],
@@ -122,11 +122,11 @@ export async function leave(state: State): Promise<boolean> {
   const contested = before?.contested
   const tried = triedWith(before, [desk])
   if (!keys.keep({ ...key, contested, tried, unconfirmed, isSpent: false, desk, desks: all })) return false
-  // Discard the prepared key, because the browser can restore this page from its history, and a key must not
-  // be used twice.
+  // Discard the prepared key. The browser can restore this page from its history, and the key must not be
+  // used for a second log-in.
   state.prepared = undefined
-  // Keep only `lang` in the return address: desks refuse long addresses, and links from newsletters have long
-  // queries.
+  // Keep only the parameter `lang` in the return address. Enrolment desks refuse long addresses, and links
+  // from newsletters have long queries.
   const language = new URLSearchParams(location.search).get('lang')?.match(/^[\w-]{1,35}$/)?.[0]
   const returnTo = location.origin + location.pathname + (language === undefined ? '' : `?lang=${language}`)
   location.assign((await clientOf(visit)).logInAddress(desk, key.nonce, returnTo, { isByReference: true }))
@@ -160,8 +160,8 @@ function newKey(election: string, { credential, ...rest }: PreparedLogIn, { cont
 
 /**
  * Reads the result of a log-in, which an enrolment desk has added to the return address. Also returns the
- * election, if this browser knows it. Anybody can make such a link, so a refusal is ignored unless a log-in
- * is pending.
+ * election, if this browser knows it. A refusal in the address is ignored unless a log-in is pending, because
+ * anybody can forge such an address.
  */
 export function readArrival(
   hash: string,
@@ -225,8 +225,8 @@ export async function handIn(state: State, logIn: LogIn): Promise<void> {
     const answered = { ...key, isSpent: true, isUnanswered: undefined }
     const doubting = client.doubtsIn(handed, desk).map((one) => new URL(one.desk).host)
     if (isAccepted(handed, key, doubting)) {
-      // If a desk refused, keep the earlier keys. That desk may hold an earlier key's entry, and could form a
-      // majority for it together with a cheating desk.
+      // If a desk refused the entry, keep this device's earlier keys. The refusing desk may hold the entry of
+      // an earlier key. Together with a cheating desk, it could get that earlier key onto the roll.
       const earlier = key.unconfirmed?.filter(({ nonce }) => nonce !== key.nonce) ?? []
       const unconfirmed = handed.refusals.length > 0 && earlier.length > 0 ? earlier : undefined
       keys.keep({ ...answered, receipts: handed.receipts, unconfirmed })
@@ -255,8 +255,8 @@ export async function enrolAgain(state: State, nonce: string): Promise<void> {
 
 /**
  * Marks the key as sent, before any enrolment desk sees it. Returns false if the key was already sent with
- * another token, perhaps by another tab. Sending it again is unsafe, because a desk that knows the entry
- * could submit it ahead of the voter, and then replace it.
+ * another token, perhaps by another tab. Sending the key again is unsafe. A desk that already knows the entry
+ * could submit it with an earlier token than the voter's, and later replace it.
  */
 function markAsSent(state: State, nonce: string, token: string): boolean {
   if (keyOf(state)?.nonce !== nonce) return false
@@ -279,14 +279,14 @@ const TOKEN_SECOND_MS = 1100
 const TEMPORARY: ReadonlySet<DeskFailure['code']> = new Set(['busy', 'provider-down', 'unreachable'])
 
 /**
- * Maximum number of keys with too few receipts that a device keeps. Looking for them on the roll takes one
- * request each.
+ * Maximum number of keys in `Key.unconfirmed`. The page needs one request for each key to look for it on the
+ * roll.
  */
 const UNCONFIRMED_MAX = 16
 
 /**
- * The refusal codes, most important for the voter first. Refusals that need a person's help come before
- * technical ones.
+ * The refusal codes, most important for the voter first. Refusals for which the voter must contact somebody
+ * come before technical failures.
  */
 const REFUSALS_BY_PRIORITY: readonly DeskFailure['code'][] = [
   'log-in-used',
@@ -307,13 +307,16 @@ const REFUSALS_BY_PRIORITY: readonly DeskFailure['code'][] = [
 
 /**
  * Whether the voter is enrolled: most enrolment desks have stored the entry, and no desk's refusal casts
- * doubt on it. `doubting` lists the hosts of the desks whose refusals do.
+ * doubt on it. `doubting` lists the hosts of the desks whose refusals cast such doubt (see `doubtsIn`).
  *
  * A cheating desk could keep the voter out by always refusing. So doubts are ignored once the voter has
- * logged in again through a second desk, with two exceptions. First, if that second desk has itself refused
- * before, it may have lured the voter, so only doubts from desks that have refused before are ignored.
- * Second, a doubt from the desk of the current log-in is never ignored. This costs only one more log-in,
- * because the next log-in uses another desk.
+ * logged in again through a second desk. There are two exceptions.
+ *
+ * First, the second desk may itself have refused an earlier entry, to make the voter log in through it. In
+ * that case, only the doubts of desks that have refused before are ignored.
+ *
+ * Second, a doubt of the desk that handled the current log-in is never ignored. That desk can force only one
+ * more log-in, because the next log-in uses another desk.
  */
 function isAccepted(handed: HandedIn, { desk = '', contested }: Key, doubting: readonly string[]): boolean {
   if (!handed.hasMajority) return false

@@ -22,9 +22,9 @@ export function needsEnrolment(site: Pick<Site, 'enrolment'> | undefined, electi
 }
 
 /**
- * Whether voters must exchange their letters for keys before the election. Once the election has opened, the
- * network is asked only if the voter's link has `named` an exchange. The link alone proves nothing, because
- * any administrator can draft an exchange that names this election.
+ * Whether voters must exchange their letters for keys before the election. `named` is the exchange in the
+ * voter's link, if any. Once the election has opened, the result is false without such a link. Even with a
+ * link, `exchangesOf` decides, because any administrator can draft an exchange that names this election.
  */
 export async function hasExchange(
   { phase, uuid }: Pick<Election, 'phase' | 'uuid'>,

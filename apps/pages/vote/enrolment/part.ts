@@ -30,7 +30,7 @@ export interface Enrolment {
   draw(view: View): Screen | undefined
   /**
    * Sends the entry to the enrolment desks if the voter has just come back from a log-in. Returns whether the
-   * voter has.
+   * voter has come back from a log-in.
    */
   continue(): boolean
 }

@@ -12,7 +12,10 @@ import type { NetworkClient } from '../network.ts'
 import type { Visit } from '../visit.ts'
 import type { Key, Keys } from './keys.ts'
 
-/** Whether voters can enrol now, as far as the page knows. */
+/**
+ * The page's knowledge of the enrolment desks. `away` means that a desk that may serve this election has not
+ * answered.
+ */
 export type Desks =
   | { readonly kind: 'asking' | 'away' }
   /** No enrolment desk serves this election, so its voters have letters. */
@@ -25,7 +28,7 @@ export type Desks =
       readonly all: readonly string[]
     }
 
-/** Whether letters can be exchanged for keys now. */
+/** The state of the exchanges in which voters swap their letters for keys. */
 export type Letters =
   | { readonly kind: 'asking' }
   | { readonly kind: 'unknown'; readonly error: unknown }
@@ -42,7 +45,7 @@ export type Letters =
 /** The result of a log-in: a reference to the token or, from older desks, the token itself. */
 export type LogIn = { readonly token: string } | { readonly reference: string }
 
-/** A log-in from which the voter has come back. */
+/** The state of an enrolment after the voter has come back from the log-in. */
 export type Arrival =
   | ({ readonly kind: 'under-way' } & LogIn)
   /** `token` is set if the entry can be handed in again without a new log-in. */
@@ -80,21 +83,21 @@ export interface State {
   earlierKey?: Key
   /** Whether voters with letters get keys in an exchange. */
   readonly hasExchange: boolean
-  /** The exchange that the voter's letter names. */
+  /** The uuid of the exchange that the link in the voter's letter names. */
   readonly exchange?: string | undefined
   /** The state of the exchanges. Set only while the election is a draft and has an exchange. */
   letters?: Letters | undefined
   /** The name of the polling station, as the voter has typed it. */
   station?: string
-  /** Whether every exchange to which the key was handed in was abandoned. */
+  /** Whether all exchanges that received the key are abandoned, so that the key cannot get on the roll. */
   isVoid?: boolean
   /**
    * Whether the page has just enrolled the key. If not, the key may belong to another user of this device.
    */
   hasJustEnrolled?: boolean
   /**
-   * The person for whom the desks stored the key with this nonce. Kept only in memory, because others may use
-   * the device.
+   * The person in whose name the enrolment desks stored the key, and that key's nonce. Kept only in memory,
+   * because others may use the device.
    */
   named?: { readonly nonce: string; readonly person: HandedIn['enrolledAs'] }
 }
@@ -104,11 +107,12 @@ export function keyOf({ keys, election }: Pick<State, 'keys' | 'election'>): Key
   return keys.of(election.uuid)
 }
 
-/** Returns the key if it can still be sent after its log-in, or if the voter can vote with it. */
+/** Returns this device's key, unless it was sent without success or all its exchanges are abandoned. */
 export function usableKey(state: State): Key | undefined {
   const key = keyOf(state)
-  // A key that was sent without success is unusable: a desk that has seen its entry could submit that entry
-  // ahead of the voter, and then replace it (`apps/enrolment/entries/book.ts`).
+  // A key that was sent without success must not be sent again. A desk that has seen its entry could submit
+  // that entry with an earlier token than the voter's, and later replace it
+  // (`apps/enrolment/entries/book.ts`).
   const isSpent = (key?.isSpent ?? key?.contested !== undefined) && key?.receipts.length === 0
   return state.isVoid === true || isSpent ? undefined : key
 }

@@ -18,8 +18,8 @@ export interface Kind {
   /** Updates the elements from {@link controls} and {@link below} to show the current choice. */
   show?(asking: Asking, root: ParentNode): void
   /**
-   * Returns the message for a choice with too few answers, and the id of the control that corrects it. By
-   * default, the message is that of an ordinary question.
+   * Returns the error message for a choice with too few answers, and the id of the control that the voter
+   * must correct. By default, the screen shows the same message as for an ordinary question.
    */
   mistake?(question: Question, choice: Choice): { readonly text: string; readonly field: string }
   /** Describes the choice for the check screen. By default, the chosen answers are listed. */
@@ -28,7 +28,7 @@ export interface Kind {
   numbers(question: Question, choice: Choice): readonly number[]
 }
 
-/** A question on the screen. */
+/** A question that is on the screen, with functions to read and change the voter's choice. */
 export interface Asking {
   readonly question: Question
   /** Whether the voter tried to continue with a choice that is not allowed. */

@@ -3,8 +3,8 @@
  * election has such a question.
  */
 import type { Question } from '../../../../client/pages.ts'
-// This import only guides the build. Without it, the code that the page's first script shares with the client
-// would be split into more files.
+// This import is only for the bundler. Without it, the bundler would split the code that the page's first
+// script shares with the client into more files.
 import '../../parts/problem.ts'
 import { loadTexts, TEXTS } from '../../../locales/compiled/vote-kinds.ts'
 import type { Translation } from '../../parts/translation.ts'

@@ -8,7 +8,7 @@ import { button, element, foreign } from '../../parts/element.ts'
 import type { Asking, Kind } from './kind.ts'
 import { idOf, keepInPlace } from './place.ts'
 
-/** The indexes of a list and of its candidates among the answers. */
+/** A list of candidates. `place` and `candidates` are indexes into the question's answers. */
 interface List {
   readonly place: number
   readonly candidates: readonly number[]

@@ -73,8 +73,8 @@ function announcement({ answers }: Question, order: readonly number[], place: nu
 }
 
 /**
- * Updates the ranks and the ordered list. Existing rows are kept, because one may have the focus or be
- * dragged.
+ * Updates the ranks and the ordered list. Existing rows are reused, because a row may have the focus or the
+ * voter may be dragging it.
  */
 function show(asking: Asking, root: ParentNode, texts: Texts): void {
   const { answers: order } = asking.choice()
@@ -121,8 +121,8 @@ function orderItem(asking: Asking, place: number, texts: Texts): HTMLElement {
 }
 
 /**
- * Swaps an answer with its neighbour. Only the neighbour moves in the document, so that the answer keeps the
- * focus and the pointer.
+ * Swaps an answer with its neighbour. Only the neighbour's element is moved, because moving the answer's
+ * element would take the focus from it.
  */
 function move(asking: Asking, item: HTMLElement, steps: -1 | 1, texts: Texts): void {
   const pass = (): void => {

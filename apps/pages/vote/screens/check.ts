@@ -11,8 +11,8 @@ import { custodyPlace } from './custody.ts'
 import { endsSoon } from './ending.ts'
 
 /**
- * Shows the voter's choices for review. The ballot is encrypted now, because the device must commit to a
- * ballot before it learns whether the voter will test or cast that ballot.
+ * Shows the voter's choices for review. The ballot is encrypted now, before the voter decides whether to cast
+ * it or to open it as a test. A cheating device thus cannot know which ballots will be tested.
  */
 export function checkScreen(visit: Visit): Screen {
   const { memory } = visit
@@ -68,7 +68,10 @@ function changeButton(visit: Visit, place: number): HTMLElement {
   return element('dd', {}, button(visit.texts().changeChoice, change, attributes))
 }
 
-/** Returns the collapsed test of the device. The commitment is shown before the voter can start the test. */
+/**
+ * Returns the collapsed test of the device. The voter can start the test only once the page shows the
+ * ballot's commitment, which binds the device to that ballot.
+ */
 function deviceTest(visit: Visit): HTMLElement {
   const texts = visit.texts()
   const commitment = element('p', { class: 'exact', dir: 'ltr', translate: 'no' }, texts.testPreparing)

@@ -8,10 +8,10 @@ import { askCustody } from './custody.ts'
 
 const FIELD = 'code'
 
-/** Matches the pattern of a code inside a hint. */
+/** Matches the sample of a voting code in a hint's text. */
 const CODE_FORM = /(X{5}-X{6}-X{5}-X{6})/
 
-/** Returns a hint in which the pattern of a code never wraps and reads from left to right. */
+/** Marks up a hint, so that its sample of a voting code stays on one line and reads from left to right. */
 function hintOf(text: string): readonly Child[] {
   return text
     .split(CODE_FORM)
@@ -97,7 +97,8 @@ export function codeScreen(visit: Visit, mistake?: () => string): Screen {
 
 /** Looks up a voting code and goes to the first question. If the code is refused, shows the reason. */
 export async function admit(visit: Visit, typed: string): Promise<void> {
-  // Start afresh if the code has changed, so that it does not inherit the previous code's choices and ballot.
+  // Clear the memory if the voting code has changed, so that the new code does not inherit the previous
+  // code's choices and ballot.
   if (typed !== visit.memory.typed) visit.memory = { ...emptyMemory(), typed }
   const { memory, texts, common, frame } = visit
   const refuse = (mistake: () => string): void => frame.show(() => codeScreen(visit, mistake))

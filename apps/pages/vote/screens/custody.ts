@@ -5,7 +5,7 @@
 import { type Child, element } from '../../parts/element.ts'
 import { electionOf, type Visit } from '../visit.ts'
 
-/** Asks the network who can decrypt, unless it was asked before. */
+/** Asks the network who can decrypt, unless the page already has the answer or is waiting for it. */
 export function askCustody(visit: Visit): void {
   const { memory } = visit
   memory.custody ??= custodyDrawer(visit)

@@ -1,7 +1,7 @@
 /**
  * The screen with the receipt. It is shown again after a reload, because people use it as proof of voting. It
- * is the only green screen, and is green only while the ballot counts. A later ballot or a vote on paper may
- * have replaced the ballot.
+ * is the only green screen. It is not green if a later ballot or a vote on paper has replaced the ballot, or
+ * until the page knows that the ballot counts.
  */
 import { button, element, foreign } from '../../parts/element.ts'
 import { fileName, saveFile } from '../../parts/files.ts'
@@ -82,7 +82,10 @@ export function doneScreen(visit: Visit, arrival: Arrival): Screen {
   }
 }
 
-/** Returns what is known of the ballot. Asks the network once, unless the ballot has just arrived. */
+/**
+ * Returns whether the ballot counts, as far as the page knows. Asks the network once, unless the ballot has
+ * just arrived.
+ */
 function findingOf(visit: Visit, arrival: Arrival): Finding {
   const { step, memory } = visit
   const known = findings.get(step)

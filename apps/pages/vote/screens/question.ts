@@ -102,7 +102,10 @@ function choiceFor({ memory }: Visit, { place }: QuestionStep): Choice {
   return memory.choices[place] ?? NO_CHOICE
 }
 
-/** Stores and shows a choice, and announces its side effects to screen readers. */
+/**
+ * Stores and shows a choice. Tells screen readers what else has changed, such as the number of chosen
+ * answers.
+ */
 function choose(visit: Visit, step: QuestionStep, place: number, isChosen: boolean): void {
   const question = electionOf(visit).questions[step.place]!
   const before = choiceFor(visit, step)

@@ -127,7 +127,7 @@ async function checkCode(visit: Visit, credential: string): Promise<void> {
 /** The state of a ballot. Each value is also the key of its text. */
 export type Verdict = 'counts' | 'replaced' | 'struckOffBallot' | 'missing'
 
-/** Returns what the certified state says of a ballot. */
+/** Returns whether a ballot counts, or why it does not, according to the network's certified answer. */
 export function verdictOf(standing: Standing | undefined): Verdict {
   if (standing?.isStruckOff === true) return 'struckOffBallot'
   if (standing?.isOnBoard !== true) return 'missing'

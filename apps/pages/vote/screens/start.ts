@@ -1,4 +1,6 @@
-/** The first screens: the choice of election, its closing time, and what the voter needs in order to vote. */
+/**
+ * The first screens: the list of elections, and an election's start screen, which says when and how to vote.
+ */
 import type { Election, ListedElection } from '../../../../client/pages.ts'
 import { button, type Child, element, foreign } from '../../parts/element.ts'
 import type { Screen } from '../../parts/frame.ts'
@@ -122,7 +124,8 @@ function openState(visit: Visit, until: string): readonly Child[] {
     code,
     more,
   } = (hasOtherLink(visit) ? undefined : visit.enrolment?.voting()) ?? {}
-  // Only a link identifies the current voter; the previous voter may have passed the device on.
+  // Show stored ballots as the voter's own only if a letter's link identifies the voter. Otherwise they may
+  // belong to a previous voter who has passed the device on.
   const own = visit.memory.isFromLink ? ownBallot(visit) : undefined
   const hasVoted = own?.arrived !== undefined
   const begin = (): unknown => (code === undefined ? visit.go({ name: 'code' }) : admit(visit, code))

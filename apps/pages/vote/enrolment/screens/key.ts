@@ -17,8 +17,8 @@ function linkOf({ election, code }: Key): string {
 }
 
 /**
- * Shows the key. The heading says "enrolled" only right after the enrolment, because later the reader may be
- * another person.
+ * Shows the key. The heading says "enrolled" only right after the enrolment, because another person may use
+ * the device later.
  */
 export function keyScreen(state: State, key: Key): Screen {
   const { visit, election } = state
@@ -81,7 +81,7 @@ export function keyScreen(state: State, key: Key): Screen {
   }
 }
 
-/** Says in whose name the key was enrolled, only right after the log-in. */
+/** Says in whose name the key was enrolled. Shows nothing unless the voter has just logged in. */
 function enrolledAs(state: State, { nonce }: Key): Child {
   const { named, hasJustEnrolled } = state
   if (hasJustEnrolled !== true || named?.nonce !== nonce || named.person === undefined) return false

@@ -120,9 +120,9 @@ async function exchange(state: State): Promise<void> {
 }
 
 /**
- * Explains why a letter's code was refused. If the exchange is not open, the code may be unchecked, because
- * there may be no roll yet. And a code from a link may be a stranger's. So the text promises a later date
- * only on condition that the code matches the voter's own letter.
+ * Explains why a letter's code was refused. If the exchange is not open, the code may not have been checked,
+ * because there may be no roll yet. A code from a link may also be a stranger's. So the text names a later
+ * date only on condition that the code is the one in the voter's own letter.
  */
 export async function mistakeOf({ visit, election }: State, error: unknown): Promise<() => string> {
   if (codeOf(error) === 'unknown-credential') return () => visit.texts().notOnRoll

@@ -15,10 +15,10 @@ export function logInScreen(state: State, arrival: Arrival): Screen {
       body: [element('p', { class: 'waiting lead' }, texts.entryUnderWay)],
     }
   const { code, message, token } = arrival
-  // A desk can send any error code, even one from a later release, or `constructor`.
+  // Use `hasOwn`, because an enrolment desk can send any error code, even `constructor`.
   const isKnown = Object.hasOwn(texts.refusals, code)
-  // The error code comes from the address, so restrict it. Otherwise a link could show a stranger's text or
-  // telephone number.
+  // Show the error code only if it is a short word, because it comes from the page's address. Otherwise a
+  // link could show a stranger's text or telephone number.
   const name = /^[a-z-]{1,24}$/.test(code) ? code : 'unknown'
   const contact = keyOf(state)?.contact
   return {

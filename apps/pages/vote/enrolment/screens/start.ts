@@ -39,7 +39,8 @@ export function startOf(state: State): readonly Child[] | undefined {
       if (isEnrolled(key)) return enrolled(state, key)
       if (state.letters === undefined || (exchange === undefined && desks.kind !== 'none'))
         return enrolling(state)
-      // Offer the log-in too, because anybody can forge a letter's link to hide it.
+      // Offer the log-in too. Otherwise a forged link to a letter's exchange could hide the log-in from the
+      // voter.
       return [...lettersOf(state), ...(mayLogIn(state) ? (deskContent(state) ?? []) : [])]
     case 'frozen':
       return isEnrolled(key) ? onRoll(state, key) : withoutKey(state)
@@ -52,8 +53,8 @@ export function startOf(state: State): readonly Child[] | undefined {
 }
 
 /**
- * Whether a log-in is possible now or later. An open enrolment desk is not enough, because the network may
- * have ended enrolment.
+ * Whether a log-in is possible now or later. An enrolment desk may say that it is open although the network
+ * has ended enrolment; the result is then false.
  */
 function mayLogIn({ desks, prepared, failure }: State): boolean {
   if (desks.kind !== 'there') return false
@@ -88,8 +89,8 @@ const isAdmitted = ({ isOnRoll, isStruckOff }: NonNullable<State['status']>): bo
   isOnRoll && !isStruckOff
 
 /**
- * Returns the button for typing a voting code instead of using the stored key. The stored key may have only
- * one desk's receipt and be unable to vote, and must not then block a voter who has a letter.
+ * Returns the button for typing a voting code instead of using the stored key. The stored key may be unable
+ * to vote, and must not then block a voter who has a letter.
  */
 function otherCode({ visit }: State): HTMLElement {
   const begin = (): void => {
@@ -101,8 +102,8 @@ function otherCode({ visit }: State): HTMLElement {
 }
 
 /**
- * Shows the ways to enrol. Exchanging a letter needs only the network, so it is offered whatever the
- * enrolment desks answer.
+ * Shows the ways to enrol. Exchanging a letter needs no enrolment desk, so it is offered even if the desks
+ * are closed or do not answer.
  */
 function enrolling(state: State): readonly Child[] | undefined {
   const said = deskContent(state)
@@ -205,8 +206,8 @@ function withoutKey(state: State): readonly Child[] | undefined {
 }
 
 /**
- * Says that somebody has enrolled on this device, while there is no roll yet. The reader may be a different
- * person.
+ * Says that somebody has enrolled on this device. Shown while the election is a draft. The text says
+ * "somebody", because the reader may be a different person.
  */
 function enrolled(state: State, key: Key): readonly Child[] {
   const { visit, election, isVoid, exchange } = state

@@ -18,7 +18,10 @@ export function readyText({ texts }: State, { isFound, letter }: Key): string {
   return isFound === true && letter === undefined ? texts().foundKey : texts().ready
 }
 
-/** Returns the start screen's text and controls about the key that the voter needs in an open election. */
+/**
+ * Returns the content for an open election's start screen: the stored key, or a field to load a key from a
+ * file.
+ */
 export function votingOf(state: State): Voting {
   const { visit, election } = state
   const texts = state.texts()

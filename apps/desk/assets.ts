@@ -19,7 +19,7 @@ export function isAsset(name: string): boolean {
   return Object.hasOwn(TYPES, name)
 }
 
-/** Reads a file from beside the compiled command, or from the `dist/` of a checkout. */
+/** Reads an asset from the installed package or, when the desk runs from source, from `dist/desk`. */
 export async function readAsset(name: string): Promise<{ readonly content: Buffer; readonly type: string }> {
   const places = ['../desk', '../../dist/desk'].map((place) => fileURLToPath(new URL(place, import.meta.url)))
   const directory = places.find((place) => existsSync(join(place, 'script.js')))

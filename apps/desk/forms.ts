@@ -6,7 +6,7 @@ import { versionOf } from './folder/json-file.ts'
 export interface Form {
   /** Returns a field's text without surrounding white space; empty if the form has no such field. */
   text(name: string): string
-  /** Returns a field's text exactly as it was typed, as passphrases need it. */
+  /** Returns a field's text including surrounding white space, for passphrases. */
   exact(name: string): string
   /** The names of all fields, in the order of the form. */
   readonly names: readonly string[]

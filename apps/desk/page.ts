@@ -1,5 +1,6 @@
 /**
- * The types of pages. `pages.ts` lists all pages, the server calls them, and `frame/` draws their answers.
+ * The types of pages. `pages.ts` lists all pages, the server calls them, and `frame/` wraps their content in
+ * an HTML document.
  */
 
 import type { Texts } from '../locales/compiled/desk.ts'
@@ -35,7 +36,7 @@ export interface Screen {
   readonly mistakes?: Mistakes
   /** The address and text of the link back, at the top of the page. */
   readonly back?: readonly [string, string]
-  /** Whether the page shows running work, so that it must be reloaded. */
+  /** Whether the page shows the progress of background work, and must reload when that work ends. */
   readonly isWaiting?: boolean
 }
 

@@ -1,5 +1,5 @@
 /**
- * The script of the desk's pages. All pages also work without it: then the clerk presses "Save" and "Look
+ * The script of the desk's pages. All pages also work without it: the clerk then presses "Save" and "Check
  * again".
  */
 
@@ -35,7 +35,7 @@ if (location.hash !== '') document.getElementById(location.hash.slice(1))?.focus
 
 for (const form of document.querySelectorAll<HTMLFormElement>('header form.language')) keepTyped(form)
 
-/** How long after the last key press a text is saved. */
+/** How long to wait after the last key press before saving the form. */
 const TYPING_MS = 500
 
 /** Saves a form after each change. A conflict with another window is reported when a button is pressed. */
@@ -88,7 +88,7 @@ async function followNetwork(silence: HTMLElement, answers: HTMLElement): Promis
     if (!now) continue
     if (now.hidden !== silence.hidden) answers.hidden = !now.hidden
     silence.hidden = now.hidden
-    // Screen readers announce each change, so only real changes are written.
+    // Write the text only if it differs, because screen readers announce every write.
     if (silence.textContent !== now.textContent) silence.textContent = now.textContent
   }
 }
@@ -119,8 +119,8 @@ async function awaitEnd(): Promise<void> {
 }
 
 /**
- * Loads a page as a parsed document. With `fetch`, the text would need parsing, which the desk's content
- * security policy forbids.
+ * Loads a page as a parsed document. `fetch` would return a string, and the desk's content security policy
+ * forbids parsing a string as HTML.
  */
 function look(page: string): Promise<XMLHttpRequest> {
   return new Promise((resolve) => {

@@ -83,7 +83,7 @@ export async function startDesk({ folder: path, port = 0 }: DeskOptions): Promis
     reply.headers(HEADERS)
     const isOpening = request.method === 'GET' && /^\/(?:\?|$)/.test(request.url)
     const isFor = isForHost(request.headers, host)
-    // Refuse other browsers before their form is read.
+    // Refuse unauthorised requests before their body is read.
     if (!isFor || !(isOpening || isAllowed(session, request, host))) await locked(request, reply)
   })
   server.get('/', async (request, reply) => open(session, await textsOf(folder, request), request, reply))
@@ -118,7 +118,7 @@ export async function startDesk({ folder: path, port = 0 }: DeskOptions): Promis
     await work.stop()
     await server.close()
     await connection.stop()
-    // If the lock file remains, the next desk replaces it.
+    // Ignore a failure to remove the lock file, because the next desk replaces a stale one.
     await releaseLock(folder.path, own).catch(() => {})
   }
   return { url, isOther, closed, stop, folder: folder.path }
@@ -147,9 +147,9 @@ const HEADERS = {
 }
 
 /**
- * Turns the secret in the address into a cookie. Answers with a page that refreshes instead of an HTTP
- * redirect, because browsers send a `SameSite=Strict` cookie only if the navigation starts on the desk's own
- * page.
+ * Turns the secret in the address into a cookie. Answers with a self-refreshing page instead of an HTTP
+ * redirect. Browsers would not send the `SameSite=Strict` cookie after a redirect, because that navigation
+ * did not start on a page of the desk.
  */
 async function open(
   session: Session,
@@ -188,7 +188,7 @@ async function notice(reply: FastifyReply, texts: Texts, title: string, story: s
   )
 }
 
-/** Connects to the folder's network at the first use. */
+/** The desk's connection to its network, which is made on first use. */
 interface OpenNetwork {
   readonly current: () => Promise<NetworkCache | undefined>
   readonly stop: () => Promise<void>
@@ -256,7 +256,10 @@ function handlerOf(service: Service): (request: FastifyRequest, reply: FastifyRe
   }
 }
 
-/** Loads the texts in the clerk's language. Ignores damaged settings, which the page itself reports. */
+/**
+ * Loads the texts in the clerk's language. If the settings file is damaged, uses the browser's language, so
+ * that the page can still report the damage.
+ */
 async function textsOf({ settings }: DeskFolder, request?: FastifyRequest): Promise<Texts> {
   const { language } = await settings.read().catch(() => ({ language: '' }))
   return textsFor(language, request?.headers['accept-language'])

@@ -6,9 +6,9 @@
  * cookie of 127.0.0.1 to every port of this machine, so another program that listens there could receive it.
  * Therefore the cookie is limited to a path that changes at each start.
  *
- * Any website can send requests to local ports, even under its own host name if that resolves to 127.0.0.1.
- * So each request must name the desk's own host, requests from other websites are refused, and only the
- * desk's own forms can change anything (Fetch standard, `Origin` and `Sec-Fetch-Site`).
+ * Any website can send requests to local ports, even under its own host name if that name resolves to
+ * 127.0.0.1. So each request must name the desk's own host. The headers `Origin` and `Sec-Fetch-Site` (Fetch
+ * standard) let the desk refuse requests from other websites, and accept changes only from its own forms.
  */
 import { timingSafeEqual } from 'node:crypto'
 import type { IncomingHttpHeaders } from 'node:http'
@@ -23,7 +23,7 @@ export interface Session {
    * the cookie.
    */
   readonly secret: string
-  /** The first part of the path of all pages. */
+  /** The random first segment of every page's path. The cookie is limited to this path. */
   readonly place: string
 }
 

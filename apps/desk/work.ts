@@ -1,6 +1,6 @@
 /**
- * Runs long work in the background while pages show its progress. Its results are in files and on the chain,
- * so it can be repeated after an interruption.
+ * Runs long work in the background while pages show its progress. The work stores its results in files and on
+ * the chain, so it can be repeated after an interruption.
  */
 import { setTimeout as wait } from 'node:timers/promises'
 import { normalisePassphrase } from '../../node/keys/keystore.ts'
@@ -8,16 +8,16 @@ import type { Message } from '../office/message.ts'
 import type { Prompter } from '../office/prompter.ts'
 import { QUICK_WORK_MS } from './limits.ts'
 
-/** A string is a warning that exists only in English. */
+/** A warning for the clerk: a translatable message, or a string that exists only in English. */
 type Warning = Message | string
 
-/** The state of a page's work. */
+/** The state of a page's background work. */
 export interface Standing {
   readonly state: 'running' | 'failed' | 'done'
   /** When the state was last updated, in milliseconds since 1970. */
   readonly since: number
   readonly error?: unknown
-  /** The part that is done, from 0 to 1, if it is known. */
+  /** The finished fraction of the work, from 0 to 1, if it is known. */
   readonly share?: number
   /** Warnings of the work, for the clerk. */
   readonly warnings: readonly Warning[]
@@ -29,8 +29,8 @@ export class Work {
   readonly #stop = new AbortController()
 
   /**
-   * Starts the background work of the page at `place`, unless that work is already running. Waits briefly for
-   * the work to end.
+   * Starts the background work of the page at the address `place`, unless that work is already running. Waits
+   * briefly for the work to end.
    */
   async begin(place: string, run: (prompter: Prompter) => Promise<unknown>, passphrase = ''): Promise<void> {
     if (this.at(place)?.state === 'running') return

@@ -1,7 +1,7 @@
-/** Says what an act of an election was, for the observers' pages and for reports. */
+/** Describes an act, which is one step in an election's history, for the observers' pages and for reports. */
 import type { Texts } from './compiled/results.ts'
 
-/** The parts of the client's `Act` that its sentence needs. */
+/** The fields of the client's `Act` that `actText` needs. */
 interface Act {
   readonly kind: keyof Texts['records']['acts']
   readonly text: string
@@ -9,7 +9,10 @@ interface Act {
   readonly struck?: readonly string[]
 }
 
-/** Kinds whose English sentence names people or reasons, and so follows the translation in brackets. */
+/**
+ * The kinds of act whose English sentence names people or reasons. The translations lack these details, so
+ * the English sentence is appended in brackets.
+ */
 const DETAILED: ReadonlySet<Act['kind']> = new Set([
   'ceremonyComplaint',
   'evidence',
@@ -18,7 +21,7 @@ const DETAILED: ReadonlySet<Act['kind']> = new Set([
   'abandoned',
 ])
 
-/** Returns the sentence of an act, without its subject. The English sentence comes with the act. */
+/** Describes an act in one sentence, without saying who did it. In English, this is the act's own `text`. */
 export function actText({ tag, records }: Texts, { kind, text, roll, struck }: Act): string {
   if (tag === 'en') return text
   const sentence = records.acts[kind]

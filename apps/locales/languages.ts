@@ -1,4 +1,7 @@
-/** The languages of psephos. To add one, add a line here and a folder of messages beside `en/`. */
+/**
+ * The languages of psephos. To add a language, add a line to `LANGUAGES` and a folder of messages beside
+ * `en/`.
+ */
 
 /** Maps each language tag (BCP 47) to the language's own name and its direction of writing. */
 export const LANGUAGES = {

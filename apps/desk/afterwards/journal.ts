@@ -9,9 +9,9 @@ import { JsonFile } from '../folder/json-file.ts'
 import { CONTEST_MS } from '../limits.ts'
 import { PLACES, type PlaceId } from './places.ts'
 
-/** The public record as the desk has fetched and recounted it. */
+/** The result of the desk's last recount of the public record. */
 export interface KeptRecord {
-  /** The state of the election when the files were fetched ({@link stateOf}). */
+  /** The state of the election when the desk fetched the record ({@link stateOf}). */
   readonly state: string
   readonly ballots: number
   /** The fault that the recount found, if any. */
@@ -51,7 +51,10 @@ export function stateOf(record: ElectionRecord): string {
   return agreed === undefined ? record.phase : `${record.phase} ${agreed.ballots}:${agreed.counts.join('|')}`
 }
 
-/** Returns the last day on which the election can be contested: the clerk's choice, or the default. */
+/**
+ * Returns the last day on which the election can be contested. Unless the clerk has set that day, it is
+ * `CONTEST_MS` after voting closes.
+ */
 export function contestDay({ contestUntil }: Afterwards, { draft }: ElectionRecord): string {
   return contestUntil ?? isoTime(draft.closesAt + CONTEST_MS).slice(0, 10)
 }

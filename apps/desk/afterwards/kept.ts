@@ -27,8 +27,8 @@ export interface KeptFile extends ZippedFile {
 }
 
 /**
- * Returns the files for the town's archive, as far as they exist. The record and the report exist only after
- * a recount.
+ * Returns the existing files that belong in the town's archive. The record and the report exist only after a
+ * recount.
  */
 export async function keptFiles(
   { texts, folder: desk }: Visit,
@@ -50,7 +50,8 @@ export async function keptFiles(
 }
 
 /**
- * Finds the file of the roll with this hash. The roll that the clerk compared last may have a different hash.
+ * Finds the file of the roll with this hash. The hash must be checked, because the desk may have stored a
+ * roll that was not accepted.
  */
 async function rollFile({ path }: ElectionFolder, hash: string): Promise<string | undefined> {
   for (const file of [join(path, 'credentials/roll.json'), join(path, 'roll-of-others.json')])
@@ -66,14 +67,15 @@ async function onDisk(id: KeptId, name: string, path: string): Promise<KeptFile 
 }
 
 /**
- * Returns the files to pack into one zip. Leaves out the public record if the zip would be too large with it.
+ * Returns the files to pack into one zip. Leaves out the public record if all files together exceed the size
+ * limit of a zip.
  */
 export function zippedFiles(files: readonly KeptFile[]): readonly KeptFile[] {
   const bytes = files.reduce((sum, file) => sum + file.bytes, 0)
   return bytes <= ZIP_BYTES_MAX ? files : files.filter(({ id }) => id !== 'record')
 }
 
-/** Packs the files, with a text that explains them. */
+/** Packs the files into a zip, and adds `story` as `README.txt`. */
 export function zipWith(story: string, files: readonly KeptFile[]): AsyncIterable<Uint8Array> {
   return zipOf([{ name: 'README.txt', content: [utf8(story)] }, ...zippedFiles(files)])
 }

@@ -1,6 +1,6 @@
 /**
  * The files that must be destroyed after an election. Each kind of data about voters has an entry in
- * {@link PLACES}, and a text of the same name that says what is lost with it.
+ * {@link PLACES}. A translated text with the same key tells the clerk what deleting that data means.
  */
 import { readdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -49,7 +49,9 @@ function named(pattern: RegExp): Place['find'] {
   }
 }
 
-/** How long a temporary file must be unchanged to count as the leftover of a killed desk. */
+/**
+ * How long a temporary file must be unchanged before the desk assumes that a killed process left it behind.
+ */
 const LEFT_MS = 3_600_000
 
 /**
@@ -68,7 +70,7 @@ async function registers(folder: string): Promise<readonly string[]> {
   return [...(await registersIn(join(folder, 'credentials'))), ...(await named(/^register-/)(folder))]
 }
 
-/** Finds the codes, their letters, and unfinished codes that a killed desk has left. */
+/** Finds the voting codes, their letters, and the sets of codes that are unfinished or not in use. */
 async function codes(folder: string): Promise<readonly string[]> {
   return [
     ...(await codesIn(join(folder, 'credentials'))),

@@ -16,8 +16,8 @@ import { noticeText, resultHtml, resultTable } from './tables.ts'
 export const pollResultPage: Page = { path: 'poll-result', show }
 
 /**
- * Returns warnings that name the groups that have no result, lack their paper totals, or have a different
- * description.
+ * Returns warnings about groups of voters. A warning names the groups without a result, without paper totals,
+ * or with a description that differs from the first group's.
  */
 export function gapsOf(
   texts: Texts,

@@ -43,7 +43,7 @@ export const putAwayPage: Page = electionPage({
   },
 })
 
-/** Saves a file that the town keeps, or a zip of all of them. */
+/** Downloads one of the files for the town's archive, or a zip of all these files. */
 export const keptPage: Page = electionPage({
   path: 'kept',
   show: async (visit, election) => {
@@ -266,7 +266,8 @@ async function destroy(visit: Visit, election: ElectionVisit, sent: Form): Promi
       ...after,
       destroyed: { ...after.destroyed, [id]: visit.now },
     }))
-  // Note the date first, because the desk may be killed. If the disk is full, note it after deleting.
+  // Record the time of deletion first, because the desk may be killed while it deletes. If recording fails,
+  // as on a full disk, try again after deleting.
   const isNoted = await note().then(
     () => true,
     () => false,

@@ -29,8 +29,8 @@ import { countWords } from './counted.ts'
 type TableRow = readonly [name: string | Html, ...cells: readonly string[]]
 
 /**
- * Draws a table like those on the observers' page. In a narrow window, the numbers appear below their row's
- * name.
+ * Draws a result table in the style of the observers' page. In a narrow window, the numbers appear below
+ * their row's name.
  */
 function table(
   caption: string | Html,
@@ -88,7 +88,7 @@ function turnoutHtml(texts: Texts, turnout: ResultTurnout): Html {
   return html`${table(t.turnout, t.people, [t.electronic, t.paper, t.sum], rows)}\n${facts(ofRoll)}`
 }
 
-/** Returns the numbers of ballots and of voters, each with its name. */
+/** Returns two labelled rows: the number of ballots, and the number of people who voted. */
 function peopleOf(texts: Texts, { ballots, voters }: ResultTurnout): readonly (readonly [string, Amounts])[] {
   const t = texts.afterwards.result
   return [
@@ -106,7 +106,7 @@ export function totalsHtml(texts: Texts, { draft }: ElectionRecord, { ballots, c
   const t = texts.afterwards
   const { number } = formatOf(texts)
   const tables = draft.questions.map((question, i) => {
-    // Rankings and grades on paper are counted separately.
+    // The paper totals do not include rankings and grades.
     if (isNumbers(question)) return undefined
     const rows = inChoiceOrder(voteRows(question, [], counts[i]))
     const lines = rows.map((row): TableRow => [labelHtml(row, t.totals.blank), number(row.sum)])
@@ -120,7 +120,9 @@ function paperNotes(texts: Texts, figures: Figures): readonly string[] {
   return lacksPaperTotals(figures) ? [texts.afterwards.result.noticeWithoutPaper] : []
 }
 
-/** Returns the result as an .xlsx file. `notes` say what the result lacks. */
+/**
+ * Returns the result as an .xlsx file. `notes` are warnings about missing votes, and come last in the sheet.
+ */
 export async function resultTable(
   texts: Texts,
   figures: Figures,
@@ -158,7 +160,7 @@ export async function resultTable(
 
 /**
  * Returns a short text for the notice board and newspapers. `page` is the address of the voters' page; the
- * text links to the observers' page beside it.
+ * text links to the observers' page on the same site.
  */
 export async function noticeText(
   texts: Texts,
@@ -189,7 +191,10 @@ export async function noticeText(
   ].join('\n\n')
 }
 
-/** Returns the winners of a question, or a line for each row. Candidates are indented below their list. */
+/**
+ * Returns the notice's lines for one question: the winners for rankings and grades, or else the votes for
+ * each answer. Candidates are indented below their list.
+ */
 function noticeLines(texts: Texts, words: CountWords, one: QuestionResult, whole = 0n): readonly string[] {
   if (one.kind === 'numbers') return winnerLines(explainResult(one, words))
   const format = formatOf(texts)

@@ -1,7 +1,4 @@
-/**
- * The parts of the paper totals' page that show the complete totals, before and after the registrar signs
- * them.
- */
+/** Draws the paper totals once two people have typed them, both before and after the registrar signs. */
 
 import { choiceNames } from '../../../core/election/index.ts'
 import { agreedTotals, type ElectionRecord, type PaperTotals } from '../../../core/ledger/index.ts'
@@ -46,7 +43,7 @@ export function placeOf(blank: string, ballots: string, record: ElectionRecord, 
   return question === undefined ? label : html`${foreign(question.question)} ${label}`
 }
 
-/** Draws the totals, any doubts about them, and the form that signs them. */
+/** Draws the paper totals, warnings about implausible numbers, and the form for signing. */
 export function signing(
   { texts }: Visit,
   { uuid }: ElectionVisit,
@@ -96,7 +93,10 @@ function doubtText(
   return html`${foreign(record.draft.questions[doubt.question]!.question)} ${t.doubts[doubt.kind]}`
 }
 
-/** Draws this registrar's totals, and says which registrars disagree or are awaited. */
+/**
+ * Draws this registrar's totals, and says which other registrars have signed different totals or have yet to
+ * sign.
+ */
 export function standing(visit: Visit, election: ElectionVisit, { record, registrar }: Counting): Html {
   const { texts } = visit
   const t = texts.afterwards.totals

@@ -88,8 +88,8 @@ async function screenOf(
 }
 
 /**
- * Draws the form for the first or the second person, with a field for each number on which the two do not
- * agree yet.
+ * Draws the form in which the first or the second person types the totals. It omits the numbers on which the
+ * two people already agree.
  */
 function typing(
   { texts }: Visit,
@@ -148,8 +148,8 @@ async function restart(_visit: Visit, election: ElectionVisit): Promise<undefine
 }
 
 /**
- * Returns the current state of the typing; undefined if another window has changed it since the form was
- * drawn.
+ * Returns this registrar's progress with the paper totals. Undefined if another window has changed the typed
+ * numbers since the form was drawn.
  */
 async function countingSeen(election: ElectionVisit, sent: Form): Promise<Counting | undefined> {
   const counting = await countingOf(election)
@@ -168,7 +168,9 @@ async function takeTyped(visit: Visit, election: ElectionVisit, sent: Form): Pro
   return undefined
 }
 
-/** Reads the numbers of one person, and says which ones cannot be right. */
+/**
+ * Reads the totals that one person has typed, and returns error messages for invalid or impossible numbers.
+ */
 function numbersFrom(
   { texts }: Visit,
   { record, typed }: Counting,

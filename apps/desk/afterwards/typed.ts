@@ -1,7 +1,7 @@
 /**
  * The totals of the paper ballots, which two people type one after the other. A number is settled when both
- * people have typed the same value. Otherwise both must count and type that number again. Neither person sees
- * the other's numbers.
+ * people have typed the same value. Otherwise both people must count and type that number again. Neither
+ * person sees the other's numbers.
  */
 import { join } from 'node:path'
 import * as z from 'zod'
@@ -11,7 +11,7 @@ import { areSameTotals } from '../../office/records/paper-standing.ts'
 import type { ElectionFolder } from '../folder/election.ts'
 import { JsonFile } from '../folder/json-file.ts'
 
-/** A number that people type. Without `question`, it is the number of ballots. */
+/** One number of the paper totals: the votes for an answer or, without `question`, the number of ballots. */
 export interface Row {
   readonly key: string
   readonly question?: number
@@ -22,7 +22,7 @@ export interface Row {
   readonly choice?: number
 }
 
-/** Numbers by the keys of their rows. */
+/** The typed numbers, by `Row.key`. */
 export type Numbers = Readonly<Record<string, number>>
 
 /** The content of `totals.json`. */
@@ -34,7 +34,7 @@ export interface Typed {
   readonly first?: Numbers | undefined
   /** Whether the clerk has restarted the typing, so that earlier totals of this registrar can be replaced. */
   readonly isAgain: boolean
-  /** The number of this registrar's last statement of totals at the time when the typing was restarted. */
+  /** The sequence number that this registrar's last signed totals had when the clerk restarted the typing. */
   readonly after?: number | undefined
 }
 
@@ -51,7 +51,7 @@ export function typedFile({ path }: ElectionFolder): JsonFile<Typed> {
   return new JsonFile(join(path, 'totals.json'), TYPED, { version: 1 })
 }
 
-/** Returns all rows of an election: first the ballots, then each choice of each question. */
+/** Returns the rows of the paper totals: first the number of ballots, then each answer of each question. */
 export function rowsOf(questions: readonly AnyQuestion[]): readonly Row[] {
   return [
     { key: 'ballots' },
@@ -93,9 +93,9 @@ export function totalsOf(questions: readonly AnyQuestion[], numbers: Numbers): P
 export type Step = 'first' | 'second' | 'sign' | 'stated'
 
 /**
- * Returns the next step. `stated` are the last totals of this registrar in the network. `overruled` is the
- * number of that statement if it was overruled: then the same totals can be signed again, but only after both
- * people have typed them again.
+ * Returns the next step. `stated` are the last totals that this registrar has signed. If the registrars later
+ * agreed on different totals, `overruled` is the sequence number of `stated`. The registrar can then sign
+ * `stated` again, but only after both people have retyped the numbers.
  */
 export function stepOf(
   questions: readonly AnyQuestion[],

@@ -40,7 +40,7 @@ export function exchangeFrom(form: Form, { exchange }: DraftContent): DraftConte
 
 /**
  * Plans the exchange of a draft, or the first group's exchange in a poll. Returns undefined if the draft has
- * no exchange, and a refusal if its times leave no room for one.
+ * no exchange, and a refusal if no exchange can be planned, for example because voting opens too soon.
  */
 export function planOf(
   content: DraftContent,

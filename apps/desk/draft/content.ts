@@ -41,8 +41,8 @@ export interface DraftContent {
    */
   readonly electorates?: readonly (string | { readonly name: string })[]
   /**
-   * Missing if voters get voting codes; `false` if they log in. With anything else, an exchange also hides
-   * who votes.
+   * Missing if voters get voting codes; `false` if they log in. With `true` or an object of settings, voters
+   * log in and an exchange hides who votes.
    */
   readonly exchange?: boolean | object
 }
@@ -96,11 +96,11 @@ export const NO_DRAFT: Omit<DraftContent, 'uuid' | 'timeZone'> = {
   closesAt: '',
 }
 
-/** Usual kinds of questions. */
+/** The kinds of question that the clerk can choose for a new draft. */
 export const TEMPLATES = ['yes-no', 'one', 'several', 'ranking', 'grades'] as const
 export type Template = (typeof TEMPLATES)[number]
 
-/** The texts of a new question, in the language of the desk. */
+/** The default answers and grades of a new question, in the language of the desk. */
 export interface UsualTexts {
   readonly yesNo: readonly string[]
   readonly counted: { readonly usualGrades: readonly string[] }

@@ -169,8 +169,8 @@ ${(['date', 'time'] as const).map((kind) => mistakeAt(`${name}-${kind}`, mistake
 }
 
 /**
- * Reads the form, and does what its button says: adds or removes a question or an answer. Other fields of the
- * draft stay as they are.
+ * Reads the draft from the form. Adds or removes a question or an answer if the clerk pressed such a button.
+ * Fields of the draft that the form does not show stay unchanged.
  */
 export function draftFrom(form: Form, before: DraftContent): DraftContent {
   const numbers = (pattern: RegExp): readonly number[] =>
@@ -193,7 +193,7 @@ export function draftFrom(form: Form, before: DraftContent): DraftContent {
     }
     if (form.names.includes(`seats-${number}`)) {
       const seats = count('seats')
-      // Keep a method that was set in the file, unless the number of seats has changed.
+      // Keep the counting method from the draft's file, unless the number of seats has changed.
       return kept !== undefined && (kept.seats ?? 1) === seats
         ? { ...kept, question, answers }
         : { ...methodFor(seats), question, answers }
@@ -212,8 +212,8 @@ export function draftFrom(form: Form, before: DraftContent): DraftContent {
   const { electorates: _, exchange: __, ...others } = before
   const groups = groupsFrom(form, before)
   const exchange = exchangeFrom(form, before)
-  // The schema puts the fields into the same order as when the file is read, so that equal content has an
-  // equal version.
+  // Parsing puts the fields into the same order as reading the file does. The order matters, because the
+  // draft's version is a hash of its JSON.
   return draftContent.parse({
     ...others,
     name: form.text('name').replace(/\s+/g, ' '),
@@ -249,7 +249,10 @@ function changed(questions: readonly DraftQuestion[], does: string): readonly Dr
   })
 }
 
-/** Returns the field that a button has added, so that it gets the focus; undefined if there is none. */
+/**
+ * Returns the name of the field that the pressed button has added, so that the field can get the focus.
+ * Undefined for other buttons.
+ */
 export function addedField(does: string, { questions }: DraftContent): string | undefined {
   if (does === 'add-question') return questionField(questions.length - 1)
   const number = Number(/^add-answer-(\d+)$/.exec(does)?.[1])

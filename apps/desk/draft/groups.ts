@@ -44,9 +44,9 @@ function groupsFile({ path }: ElectionFolder): JsonFile<Groups> {
 }
 
 /**
- * Returns the id of the poll that was made from a draft; undefined unless the network has all the poll's
- * elections. The id is a hash that covers the administrator's key, so another administrator's elections do
- * not match it.
+ * Returns the id of the poll that was published from a draft. Undefined unless the network has all the poll's
+ * elections. Another administrator cannot publish a poll with this id, because the id is a hash that includes
+ * the administrator's key.
  */
 export async function publishedPoll(
   folder: ElectionFolder,
@@ -63,8 +63,8 @@ export async function sentGroups(folder: ElectionFolder): Promise<readonly strin
 }
 
 /**
- * Returns the content of a poll's file: the draft without its id, because a poll's ids follow from its
- * content.
+ * Returns the content of a poll's file: the draft without its id, because the ids of a poll's elections are
+ * computed from the file's content.
  */
 function pollFile({ uuid: _, ...content }: DraftContent): Omit<DraftContent, 'uuid'> {
   return content

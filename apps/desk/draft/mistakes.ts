@@ -11,7 +11,9 @@ import type { Mistakes } from '../page.ts'
 import { type DraftContent, isCounted } from './content.ts'
 import { groupNames } from './groups.ts'
 
-/** Return the names of the form fields for question `i`, its grades, and its answer `k`. */
+/**
+ * These three functions return the names of the form fields for question `i`, its grades, and its answer `k`.
+ */
 export const questionField = (i: number): string => `question-${i + 1}`
 export const gradesField = (i: number): string => `grades-${i + 1}`
 export const answerField = (i: number, k: number): string => `answer-${i + 1}-${k + 1}`

@@ -35,7 +35,7 @@ export function votersFields(texts: Texts, draft: DraftContent, mistakes: Mistak
   ])
 }
 
-/** Reads the names of the groups. A group that has further fields in the file keeps them. */
+/** Reads the names of the groups. If the draft's file has further settings for a group, they are kept. */
 export function groupsFrom(form: Form, { electorates = [] }: DraftContent): DraftContent['electorates'] {
   if (form.text('lists') !== 'several') return undefined
   return form

@@ -31,8 +31,8 @@ export const draftPage: Page = electionPage({
 })
 
 /**
- * Whether the draft may have been sent to the network, and so must not change. An unpublished draft can
- * change again after its opening time, because the network then refuses it.
+ * Whether the draft may have been sent to the network, and so must not change. If the draft is still
+ * unpublished at its opening time, the clerk may edit it again, because the network would now refuse it.
  */
 export function isSent({ journal, reading, poll }: ElectionVisit, draft: DraftContent, now: number): boolean {
   const opens = readTime(draft.opensAt, now, draft.timeZone)
@@ -112,8 +112,8 @@ async function take(visit: Visit, election: ElectionVisit, form: Form): Promise<
 }
 
 /**
- * The browser window that saved each draft last, by the draft's path. A window can submit its form before it
- * learns the version that its own script has just saved.
+ * The browser window that last saved each draft, by the draft's path. The desk accepts an outdated version
+ * from that window, because the clerk can submit the form before the answer to an autosave has arrived.
  */
 const lastSaved = new Map<string, { readonly window: string; readonly version: string }>()
 
@@ -126,7 +126,7 @@ async function save(
   isQuiet: boolean,
 ): Promise<DraftContent | undefined> {
   let isLate = false
-  // The comparison and the change are one step, because the script and a button can send the form at the same
+  // Compare the versions and save in one step, because an autosave and a button can send the form at the same
   // time.
   const saved = await file.change((current) => {
     const version = versionOf(current)
@@ -143,7 +143,9 @@ async function save(
   return isLate ? undefined : saved
 }
 
-/** Tells the script the new version of the draft. Without a version, the draft was not saved. */
+/**
+ * Answers an autosave with the draft's new version. An answer without a version means that nothing was saved.
+ */
 function quietAnswer(version?: string): Answer {
   return { content: JSON.stringify({ version }), type: 'application/json' }
 }

@@ -142,8 +142,8 @@ interface Planned {
 }
 
 /**
- * Returns the weights of all listed voters, if an exchange depends on them. The groups of a poll have no
- * lists yet.
+ * Returns the weights of the voters on the imported list, for planning an exchange. Undefined if the draft
+ * has no exchange or no list, or if it is a poll, whose groups get their lists later.
  */
 async function listedWeights(
   folder: ElectionFolder,

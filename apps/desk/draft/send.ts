@@ -1,6 +1,6 @@
 /**
- * Sends a draft to the network, as `psephos election draft` does. The desk first records in its files that it
- * is sending, so that it can be killed at any moment.
+ * Sends a draft to the network, as `psephos election draft` does. The desk first notes in its journal that it
+ * is sending. If the desk is killed, it then still knows that the draft may be published.
  */
 import { join } from 'node:path'
 import { toHex } from '../../../core/base/index.ts'
@@ -54,8 +54,8 @@ export async function sendDraft(visit: Visit, election: ElectionVisit, prompter:
     await draftFromFile(poll?.file ?? folder.draft.path, options, { ...prompter, confirms })
   } catch (error) {
     if (codeOf(error) === 'election-exists') {
-      // The existing election may be one of the draft's exchanges or groups, so check that the election
-      // itself exists.
+      // The id that exists may be that of one of the draft's exchanges or groups. Report success only if the
+      // election itself exists.
       network!.forget(uuid)
       if ((await network!.election(uuid)).value !== undefined) return
     }

@@ -4,7 +4,7 @@ import { readTime } from '../../office/reading/times.ts'
 import type { DraftContent } from './content.ts'
 
 const DAY_MS = 86_400_000
-/** Days that the registrars, the printer and the postal service need before voting opens. */
+/** The number of days that the registrars, the printer and the postal service need before voting opens. */
 const PREPARATION_DAYS = 10
 /**
  * Minimum number of days until a voter's letter arrives: one to sign the roll, one to print, two to deliver.

@@ -8,7 +8,7 @@ import { workingScreen } from '../frame/working.ts'
 import { type Answer, linkTo, type Page, type Screen, type Visit } from '../page.ts'
 import { type ElectionVisit, visitElection } from './situation.ts'
 
-/** Handles a form. If it returns undefined, the browser loads the page again. */
+/** Handles a form. If the handler returns undefined, the browser loads the page again. */
 export type Action = (visit: Visit, election: ElectionVisit, sent: Form) => Promise<Answer | undefined>
 
 export interface ElectionPage {
@@ -19,8 +19,8 @@ export interface ElectionPage {
   /** Handles all forms for which `actions` has no entry. */
   readonly take?: Action
   /**
-   * The paths of pages. While one of these pages has work running, its progress is shown instead of this
-   * page. Default: this page's path.
+   * The paths of the pages whose background work blocks this page. While such work runs, this page shows only
+   * the progress. Default: this page's own path.
    */
   readonly waitsFor?: readonly string[]
   /**

@@ -15,7 +15,8 @@ import type { NetworkCache } from '../network/network-cache.ts'
 const READ_AT_ONCE = 8
 
 /**
- * The result of checking the first `read` elections of a poll. It stays true, because drafts never change.
+ * The result of checking whether the first `read` elections with a poll's id form a complete poll. The result
+ * can be cached, because published drafts never change.
  */
 interface Verdict {
   readonly read: number
@@ -24,7 +25,10 @@ interface Verdict {
 
 const verdicts = new WeakMap<NetworkCache, Map<string, Verdict>>()
 
-/** Returns the uuids of the groups of a poll. Undefined unless the certified records prove a whole poll. */
+/**
+ * Returns the uuids of the groups of a poll. Undefined unless the network has all the poll's elections, and
+ * they match its id.
+ */
 export async function membersOf(network: NetworkCache, id: string): Promise<readonly string[] | undefined> {
   const known = verdicts.get(network)?.get(id)?.members
   return known ?? (await membersIn(network, id, uuidsOf((await network.elections()).value ?? [])))
@@ -38,7 +42,7 @@ export async function membersAmong(
   const ids = new Set(elections.flatMap(({ uuid }) => pollIdIn(uuid) ?? []))
   const listed = uuidsOf(elections)
   const members = new Set<string>()
-  // Check one poll at a time, so that thousands of false polls do not delay the clerk's other reads.
+  // Check one poll at a time, so that thousands of forged polls do not delay the clerk's other reads.
   for (const id of ids) for (const uuid of (await membersIn(network, id, listed)) ?? []) members.add(uuid)
   return members
 }
@@ -48,8 +52,8 @@ function uuidsOf(elections: readonly ElectionSummary[]): ReadonlySet<string> {
 }
 
 /**
- * Verifies a poll and returns its groups' uuids. After a failed check, reads the records again only if
- * `listed` has a further election that could complete the poll.
+ * Verifies a poll and returns its groups' uuids. A failed check is repeated only if `listed` now contains the
+ * poll's next election, which could complete the poll.
  */
 async function membersIn(
   network: NetworkCache,

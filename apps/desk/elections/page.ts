@@ -87,8 +87,8 @@ async function withoutExchanges(network: NetworkCache, all: readonly Listed[]): 
 }
 
 /**
- * Returns the administrator's name for each election, by uuid, because an administrator can copy another's
- * draft. Empty if one administrator has drafted all elections.
+ * Returns the administrator's name for each election, by uuid. The list shows these names, because one
+ * administrator can copy another's draft. Empty if all elections have the same administrator.
  */
 async function authorsOf(
   network: NetworkCache,
@@ -101,7 +101,8 @@ async function authorsOf(
 
 async function draftRow({ texts, folder, network }: Visit, uuid: string): Promise<Html | undefined> {
   const election = new ElectionFolder(folder, uuid)
-  // A registrar's desk can have files of an election that others drafted. A group is listed under its poll.
+  // A registrar's desk can have files of an election that others drafted. The election of a group gets no
+  // row, because it appears under its poll.
   if (pollIdIn(uuid) !== undefined || !(await election.hasDraft())) return undefined
   if ((await publishedPoll(election, network!)) !== undefined) return undefined
   const { name } = await election.draft.read()

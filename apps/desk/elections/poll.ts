@@ -44,14 +44,17 @@ const ORDER: readonly ElectionSummary['phase'][] = [
   'tallied',
 ]
 
-/** Merges the verified `members` of each poll into one entry, and keeps the order of the network's list. */
+/**
+ * Returns the entries in the order of the network's list. The elections of one poll become one entry.
+ * `members` are the uuids of the elections that are verified to belong to a poll.
+ */
 export function entriesOf(
   elections: readonly ElectionSummary[],
   members: ReadonlySet<string>,
 ): readonly Entry[] {
   const byId = new Map<string, ElectionSummary[]>()
   for (const election of elections) {
-    // An ordinary election can have the id of a poll as its uuid.
+    // The prefix keeps a poll apart from an ordinary election whose uuid equals the poll's id.
     const key = members.has(election.uuid) ? `poll ${pollIdIn(election.uuid)}` : election.uuid
     byId.set(key, [...(byId.get(key) ?? []), election])
   }
@@ -67,7 +70,7 @@ export function entriesOf(
   })
 }
 
-/** Says in which phase an election is, with the next date. */
+/** Says when voting begins, ends or ended, or that the election was abandoned. */
 export function phaseText(texts: Texts, { phase, opensAt, closesAt }: ElectionSummary): string {
   const t = texts.elections
   if (phase === 'abandoned') return t.abandoned

@@ -1,4 +1,7 @@
-/** Loads an election for its pages: its files, its certified record and the clerk's offices. */
+/**
+ * Loads an election for its pages: its files, its certified record and the clerk's roles (administrator,
+ * registrar).
+ */
 
 import { stat } from 'node:fs/promises'
 import type { CertifiedElection } from '../../../client/index.ts'
@@ -41,8 +44,8 @@ export interface ElectionVisit {
   /** The election's name; empty if the draft has none yet. */
   readonly name: string
   /**
-   * The election's terms on the chain and who can decrypt, for pages on which a registrar signs. Undefined
-   * until the election is published.
+   * The HTML that registrars read before they sign: the election's questions and dates, and who can decrypt.
+   * Undefined until the election is published.
    */
   readonly custody?: Html | undefined
 }
@@ -136,8 +139,8 @@ function isTaken(election: CertifiedElection | undefined, { publisher }: Journal
 }
 
 /**
- * Says which administrator has taken the uuid of this desk's draft, or of one of its groups. Undefined if
- * none has.
+ * Returns an error if another administrator has published an election under the uuid of this desk's draft, or
+ * of one of the draft's groups.
  */
 export async function takenId(
   { network }: Visit,
@@ -164,8 +167,9 @@ export function whyNoRecord({ texts }: Visit, { reading }: ElectionVisit): strin
 const hashes = new Map<string, { readonly version: string; readonly hash: string }>()
 
 /**
- * Returns the hash of a roll file. A roll can spell out weights of 1 or omit them; if either spelling has the
- * hash `accepted`, returns `accepted`. The result is cached until the file is replaced.
+ * Returns the hash of a roll file. A roll can be written with or without its weights of 1, so it has two
+ * possible hashes. If one of the two equals `accepted`, that hash is returned. The result is cached until the
+ * file is replaced.
  */
 export async function rollHash(path: string, accepted?: string): Promise<string> {
   const { ino, mtimeMs } = await stat(path)

@@ -28,7 +28,7 @@ import { linkTo, type Mistakes, type Page, type Visit } from '../page.ts'
 import { acceptedRolls, enrolledIn } from '../tasks/enrolment.ts'
 import { type Counted, countedIn, evidencePath, matchingRolls, rollHashes } from './counted.ts'
 
-/** Saves a stored file of an enrolment desk, so that the clerk can pass it to another clerk. */
+/** Downloads a stored evidence file, so that the clerk can pass it to another clerk. */
 export const evidencePage: Page = electionPage({
   path: 'evidence',
   show: async (visit, election) => {
@@ -75,7 +75,7 @@ export async function agreementOf(
   }
 }
 
-/** Warns if an accepted roll does not follow from this desk's files; otherwise undefined. */
+/** Draws a warning if an accepted roll differs from the roll that this desk makes from its evidence files. */
 export async function otherListHtml({ texts }: Visit, election: ElectionVisit): Promise<Html | undefined> {
   const counted = await countedIn(election.folder)
   const accepted = acceptedRolls(election.situation)
@@ -89,8 +89,8 @@ export async function otherListHtml({ texts }: Visit, election: ElectionVisit): 
 }
 
 /**
- * Lists the stored evidence files with their fingerprints. Warns of enrolment desks that were left out, and
- * of registrars who signed a different roll.
+ * Lists the stored evidence files with their fingerprints. Warns of enrolment desks whose conflicting files
+ * are ignored, and of registrars who signed a different roll.
  */
 export function filesHtml(
   { texts }: Visit,
@@ -118,7 +118,7 @@ export function filesHtml(
   ])
 }
 
-/** Offers to remove the files of one registrar. */
+/** Draws the form that removes one registrar's evidence files. */
 export function removalHtml(
   { enrolment: t }: Visit['texts'],
   { uuid, reading, situation }: ElectionVisit,

@@ -38,7 +38,7 @@ export interface Counted {
   /** The name of the folder with the rolls; empty until a voter has enrolled. */
   readonly lists: string
   readonly isExchange: boolean
-  /** When the voters can no longer log in, in milliseconds since 1970. */
+  /** When enrolment ends, in milliseconds since 1970. */
   readonly closesAt: number
   /** The evidence files of most enrolment desks were exported at or after this time. */
   readonly at: number
@@ -48,11 +48,14 @@ export interface Counted {
    */
   readonly standing?: Standing
   /**
-   * The hashes of the accepted rolls and the ids of the elections that still needed a roll, when the evidence
-   * was counted. Empty if no roll was accepted.
+   * The state of the network when the evidence was counted: the hashes of the accepted rolls, and the ids of
+   * the elections that still needed a roll. Empty if no roll was accepted.
    */
   readonly accepted?: string
-  /** The version of the list of voters that was counted. Undefined if an earlier release counted. */
+  /**
+   * The version (`versionOf`) of the list of voters that was used. Undefined if an earlier release counted
+   * the evidence.
+   */
   readonly list?: string
   /** The keys of the registrars whose files are missing, or were exported before enrolment ended. */
   readonly awaited?: readonly string[]
@@ -60,11 +63,11 @@ export interface Counted {
   readonly undated?: readonly string[]
   /** When the clerk imported each evidence file, by its registrar's key. */
   readonly brought?: Readonly<Record<string, number>>
-  /** The stored files. Undefined if an earlier release counted them. */
+  /** The stored evidence files. Undefined if an earlier release counted the evidence. */
   readonly files?: readonly KeptFile[]
   /**
-   * The keys of the registrars whose enrolment desks are ignored, because each has exported conflicting final
-   * files.
+   * The keys of the registrars whose evidence is ignored. The enrolment desk of each such registrar has
+   * exported conflicting files after enrolment ended.
    */
   readonly leftOut?: readonly string[]
   /** The names of the registrars whose desks' files were counted. */
@@ -133,8 +136,8 @@ export async function countedIn(folder: ElectionFolder): Promise<Counted | undef
 }
 
 /**
- * Returns the uuids of the exchanges that have voters. Undefined if the election has no exchange, if the
- * evidence does not suffice to sign the rolls, or if it was exported before enrolment ended.
+ * Returns the uuids of the exchanges that have voters. Undefined if the election has no exchange. Also
+ * undefined if the evidence does not suffice to sign the rolls, or was exported before enrolment ended.
  */
 export function exchangesWithVoters({
   at,
@@ -197,8 +200,9 @@ export async function matchingRolls(
   counted: Counted,
   accepted: ReadonlyMap<string, string>,
 ): Promise<readonly MadeRoll[]> {
-  // A single enrolment desk can put any names beside a roll's keys, and a file exported before enrolment
-  // ended cannot expose that. So doubtful evidence needs final files of at least two desks.
+  // A cheating enrolment desk can put false names beside a roll's keys. Only another desk's file from after
+  // the end of enrolment can expose such names. So if files may be missing (`doubtful`), require such late
+  // files from at least two desks.
   const { standing = 'agreed', desks, at } = counted
   const isWitnessed = standing === 'doubtful' && desks.length >= 2 && at >= finalFrom(counted)
   if (standing !== 'agreed' && !isWitnessed) return []

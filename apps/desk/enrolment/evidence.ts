@@ -36,10 +36,13 @@ import { standingOf } from './standing.ts'
 
 /** Maximum number of people that a stored fault names. */
 const NAMES_MAX = 1_000
-/** Maximum number of names in a fault's translated text. The English text below it lists more names. */
+/**
+ * Maximum number of names in a fault's translated text. The fault's English text, which the clerk can unfold,
+ * lists up to `NAMES_MAX`.
+ */
 const TRANSLATED_NAMES_MAX = 20
 
-/** The values that the desks' evidence must match. */
+/** The list of voters and the state of the election, against which the evidence is counted. */
 export interface Expected {
   readonly voters: StoredList
   /** Public keys of the election's registrars, in hexadecimal. */
@@ -50,7 +53,8 @@ export interface Expected {
   /** The ids (UUID) of the elections whose accepted roll has this registrar's signature. */
   readonly signed: readonly string[]
   /**
-   * The ids (UUID) of the elections or held exchanges that can still accept a roll, with or without voters.
+   * The ids (UUID) of the elections or exchanges in use that can still accept a roll. Includes exchanges that
+   * have no voters so far.
    */
   readonly open: readonly string[]
   /**
@@ -72,14 +76,14 @@ interface Stored {
 interface Choice {
   readonly counting: readonly Stored[]
   readonly others: readonly Stored[]
-  /** The keys of the registrars who have each exported conflicting final files. */
+  /** The keys of the registrars who have exported conflicting files after enrolment ended. */
   readonly leftOut: readonly string[]
 }
 
 /**
- * Stores an enrolment desk's evidence file, and counts the evidence again. The file replaces older files of
- * the same registrar, except final ones. A file that contradicts the other desks' files is kept too, because
- * a later file can show that it is the honest one.
+ * Stores an enrolment desk's evidence file, and counts the evidence again. The file replaces the same
+ * registrar's older files, except files exported after enrolment ended. A file that contradicts the other
+ * desks' files is kept too, because a later file can show that it was the honest one.
  */
 export async function bringEvidence(
   folder: ElectionFolder,
@@ -106,8 +110,8 @@ export async function bringEvidence(
     const own = stored.filter((one) => one.registrar === registrar)
     const newer = own.find((one) => isOlder(head, one.head))
     const isKept = (one: EvidenceHead): boolean => expected.isPublished || isFinal(one)
-    // Refuse an outdated file: each registrar holds files of the other registrars, and can pass an old one
-    // on.
+    // Refuse an outdated file. Registrars hold copies of each other's files, so any registrar could pass on
+    // an old copy.
     if (newer !== undefined && !isKept(head))
       throw new OfficeError('evidence-older', `a newer file of ${expected.registrarName(registrar)} is here`)
     const fingerprint = await fingerprintOf(path)
@@ -121,8 +125,8 @@ export async function bringEvidence(
     const counted = await countAll(folder, files, expected, prompter)
     const name = `${fingerprint}.evidence`
     const named = counted.files.map((one) => (one.fingerprint === fingerprint ? { ...one, name } : one))
-    // Store the result first, because it can exceed the size limit. In that case the new file must not stay,
-    // because no page would list it.
+    // Store the result before the evidence file. Storing the result fails if it is too large, and the
+    // evidence file must then not stay, because no page would list it.
     const kept = await keepCount(folder, { ...counted, files: named }).catch((error: unknown) => {
       throw withFiles(error, files, expected)
     })
@@ -146,8 +150,9 @@ export async function countAgain(
 }
 
 /**
- * Deletes all evidence files of one registrar, and counts as if they had never been imported. Without this, a
- * bad final file could make every later count fail. The entries of the deleted files are not read.
+ * Deletes all evidence files of one registrar, and counts the remaining files again. This lets the clerk get
+ * rid of a file that makes every count fail and that no newer file can replace. The entries of the deleted
+ * files are not read.
  */
 export async function removeEvidence(
   folder: ElectionFolder,
@@ -167,8 +172,8 @@ export async function removeEvidence(
   const left = await storedFiles(folder, expected, removed)
   const counted = await keepCount(folder, await countAll(folder, left, expected, prompter))
   for (const path of removed) await rm(path)
-  // Delete the result with the last file. A stored result makes the desk assume that voters log in, and one
-  // registrar's file must not decide that for good.
+  // If no evidence is left, delete the stored result too. While a result exists, the desk assumes that voters
+  // log in, and one registrar's file must not force that assumption for good.
   if (left.length === 0) await rm(fileOf(folder).path)
   else await keepRegisters(folder, counted, expected)
 }
@@ -203,7 +208,10 @@ async function storedFiles(
   return files.filter(({ registrar }) => registrars.includes(registrar)).sort((a, b) => a.mtimeMs - b.mtimeMs)
 }
 
-/** Counts the newest file of each desk. The other files only help to name the keys of accepted rolls. */
+/**
+ * Counts the newest file of each enrolment desk. The other files are used only to find the owners of keys on
+ * accepted rolls.
+ */
 async function countAll(
   folder: ElectionFolder,
   stored: readonly Stored[],
@@ -231,8 +239,8 @@ async function countAll(
       stored.filter((one) => one.registrar === key).map((one) => [key, one.broughtAt]),
     ),
   )
-  // When no roll is left to sign, the clerk cannot declare the files complete, so a matching accepted roll
-  // settles it.
+  // The clerk declares the files complete only when signing a roll. If no roll is left to sign, treat the
+  // files as complete when they produce an accepted roll.
   const isSettled = open.length === 0 && (await matchingRolls(folder, counted, accepted)).length > 0
   const standing = isSettled ? 'agreed' : counted.standing!
   const list = versionOf(expected.voters)
@@ -255,8 +263,8 @@ function withFiles(error: unknown, stored: readonly Stored[], { registrarName }:
 }
 
 /**
- * Whether the evidence must be counted again: the list of voters has changed, the accepted or needed rolls
- * have changed, or an earlier release did the counting.
+ * Whether the evidence must be counted again. This is so if the list of voters has changed, if the accepted
+ * or needed rolls have changed, or if an earlier release counted the evidence.
  */
 export function isStale(counted: Counted, expected: Expected): boolean {
   const { standing, list, accepted } = counted

@@ -81,7 +81,10 @@ function sizesOf({ texts }: Visit, { situation }: ElectionVisit): Html {
   return stack([list(lines), lacksBallots && panel(t.notAllExchanged)])
 }
 
-/** Names the groups whose exchanges were abandoned, with the number of people who had enrolled, if known. */
+/**
+ * Draws a warning for each abandoned exchange. The warning says how many people had enrolled for the
+ * exchange, if that number is known.
+ */
 async function lostHtml({ texts }: Visit, { folder, situation }: ElectionVisit): Promise<readonly Html[]> {
   const rolls = (await countedIn(folder))?.rolls ?? []
   const records = (situation.exchanges ?? []).map(({ record }) => record)
@@ -119,8 +122,8 @@ async function take(visit: Visit, election: ElectionVisit, sent: Form): Promise<
       await rm(out, { recursive: true, force: true })
       const { voters } = journal
       const list = voters && { ...voters.options, voters: join(folder.path, voters.file) }
-      // Skipping abandoned exchanges is safe here: the task waits for all other exchanges with voters, and
-      // the clerk has agreed to continue without the abandoned ones.
+      // Skipping abandoned exchanges is safe here. All other exchanges with voters are finished, and the
+      // clerk has agreed to continue without the abandoned ones.
       const options = { ...network!.options, ...list, out, withoutAbandoned: true }
       const { file } = await writeExchangedRoll(uuid, options, prompter)
       await signOnce(visit, uuid, file, prompter)

@@ -1,6 +1,6 @@
 /**
- * Warns a registrar, before signing a roll, if the administrator's exchanges leave voters out or are too
- * small.
+ * Warns a registrar, before signing a roll, if some voters have no exchange, or if an exchange has too few
+ * voters to hide who votes.
  */
 
 import { exchangeIn } from '../../../core/election/internal.ts'

@@ -1,6 +1,7 @@
 /**
- * Keeps a person from being on the rolls of two groups. The groups' rolls are accepted at different times,
- * and a cheating enrolment desk can move a person to another group in a later file.
+ * Keeps a person from being on the rolls of two groups, each of which has its own exchange. The groups' rolls
+ * are accepted at different times. In between, a cheating enrolment desk could export a file that moves a
+ * person to another group.
  */
 import { equalBytes, toHex } from '../../../core/base/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
@@ -61,8 +62,8 @@ export async function overlapOf(
       : [accepted]) {
       const path = keptPath(folder, hash)
       if (await exists(path)) {
-        // Skip entries that the current count still has in the other group. A count puts each person in only
-        // one group, so such an entry belongs to a different person with the same name.
+        // Skip entries that the latest count of the evidence still puts in the other group. A count puts each
+        // person in only one group, so such an entry can only belong to a namesake of a person on `roll`.
         const unchanged = new Set((await countedOn(draft.uuid)).map(entryText))
         for (const one of await readRegister(draft.uuid, path))
           if (!unchanged.has(entryText(one))) elsewhere.add(nameKey(one.name))
@@ -78,7 +79,10 @@ export async function overlapOf(
   return { twice: twice.map(({ name }) => name), isUnknown }
 }
 
-/** Returns the overlap of all open rolls, using the desk's last reading of the network. */
+/**
+ * Compares each roll that is not accepted yet with the other groups' rolls, using the cached state of the
+ * network.
+ */
 export async function overlapOfAll(election: ElectionVisit, counted: Counted): Promise<Overlap> {
   const all: Overlap[] = []
   for (const roll of counted.rolls)

@@ -68,7 +68,7 @@ export const enrolmentPage: Page = electionPage({
   readsAnew: true,
 })
 
-/** Saves the list of people who have not enrolled, for reminders. */
+/** Downloads the list of people who have not enrolled, for reminders. */
 export const missingPage: Page = electionPage({
   path: 'missing',
   show: async (visit, election) => {
@@ -124,14 +124,14 @@ async function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistake
 }
 
 /**
- * Whether evidence can still be imported. It can even after a roll is accepted, because the roll's register
- * is needed for voters who vote on paper.
+ * Whether evidence can still be imported. Importing stays possible after a roll is accepted, because the desk
+ * needs the roll's register to strike off voters on paper.
  */
 function takesFiles({ reading }: ElectionVisit): boolean {
   return ['draft', 'frozen', 'open'].includes(reading.value?.record.phase ?? '')
 }
 
-/** Shows how many voters have enrolled, with a list and a text to remind the others. */
+/** Shows how many voters have enrolled, and offers a list of the missing voters and a text to remind them. */
 function countedHtml(
   { texts, now }: Visit,
   { uuid, name, situation }: ElectionVisit,
@@ -245,8 +245,8 @@ function signing(
     { value: 'no', text: t.completeNo },
   ]
   const question = { name: 'complete', legend: t.complete, hint: t.completeHint, value: '', options }
-  // Offer to sign despite the duplicates only if the count is current, because counting again may remove
-  // them.
+  // Offer to sign despite people who are in two groups only if the stored count is up to date. Counting the
+  // evidence again may remove these duplicates.
   const isLastResort = twice.length > 0 && !isStale(counted, expectedOf(election, election.journal.voters!))
   return electionForm('enrolment', uuid, [
     custody,
@@ -261,7 +261,7 @@ function signing(
   ])
 }
 
-/** Returns the values that evidence must match; undefined if this desk takes no evidence now. */
+/** Returns the data against which evidence is counted; undefined if evidence cannot be imported now. */
 function expectedNow(election: ElectionVisit): Expected | undefined {
   const { voters } = election.journal
   return voters !== undefined && takesFiles(election) ? expectedOf(election, voters) : undefined
@@ -330,14 +330,14 @@ async function sign(visit: Visit, election: ElectionVisit, sent: Form): Promise<
 }
 
 /**
- * Summarises the count that the clerk approves. If counting again gives another summary, the clerk must
- * review the page again.
+ * Summarises the rolls and faults that the clerk approves by signing. If counting the evidence again gives a
+ * different summary, the clerk must review the page again.
  */
 async function outcomeOf(folder: ElectionFolder, counted: Counted): Promise<string> {
   return JSON.stringify([counted.enrolled, counted.faults, [...(await rollHashes(folder, counted))]])
 }
 
-/** Drops the warnings of a count, because the page already shows its faults. */
+/** Returns a prompter that drops warnings, because the page already lists the faults in the evidence. */
 function withoutWarnings(prompter: Prompter): Prompter {
   return { ...prompter, warn: () => {} }
 }

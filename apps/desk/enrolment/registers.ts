@@ -1,8 +1,8 @@
 /**
  * Stores the registers of rolls that were made from enrolment evidence, so that voters who vote on paper can
  * be struck off. A register becomes fixed when this registrar signs its roll. If only other registrars have
- * signed the roll, the register is updated with each new evidence file, which can show an earlier log-in for
- * a key.
+ * signed the roll, each new evidence file updates the register. A new file can show that a key belongs to a
+ * different person, who logged in with it earlier.
  */
 import { cp, mkdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -36,7 +36,8 @@ interface Accepted {
 }
 
 /**
- * Stores the register of each roll in `counted` that the network has accepted, unless that register is fixed.
+ * Stores the register of each roll in `counted` that the network has accepted, unless this registrar has
+ * signed the roll and already stored its register.
  */
 export async function keepRegisters(
   folder: ElectionFolder,
@@ -56,8 +57,8 @@ export async function keepRegister(folder: ElectionFolder, counted: Counted, rol
     const register = await readInput(registerPath(folder, counted, roll), CREDENTIALS_BYTES_MAX)
     return replaceFile(keptPath(folder, hash), register, 0o600)
   }
-  // Without an exchange, the roll and its register go into the folder for voting codes, unless it holds
-  // codes.
+  // Without an exchange, copy the roll and its register into the folder `credentials`. Never overwrite voting
+  // codes in that folder.
   if ((await codesIn(folder.credentials)).length > 0) return
   await rm(folder.credentials, { recursive: true, force: true })
   await createDirectory(folder.credentials, 'file-exists', async (out) => {
@@ -66,7 +67,7 @@ export async function keepRegister(folder: ElectionFolder, counted: Counted, rol
   })
 }
 
-/** Returns whether this desk has kept a register of the roll. */
+/** Whether this desk has stored a register of the roll. */
 export async function isKept(folder: ElectionFolder, counted: Counted, roll: MadeRoll): Promise<boolean> {
   const { hash } = await readRoll(rollPath(folder, counted, roll))
   if (counted.isExchange) return exists(keptPath(folder, hash))
@@ -75,7 +76,8 @@ export async function isKept(folder: ElectionFolder, counted: Counted, roll: Mad
 }
 
 /**
- * Returns the paths of the registers that this desk has of accepted rolls of exchanges, by their ids (UUID).
+ * Returns the path of the register for each exchange's accepted roll, by the exchange's uuid. Leaves out
+ * exchanges whose register this desk lacks.
  */
 export async function acceptedRegisters({
   folder,

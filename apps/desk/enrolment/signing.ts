@@ -27,9 +27,10 @@ interface Answers {
 }
 
 /**
- * Signs each roll that shares no person with another group's roll. Skipped rolls are tried again as long as
- * any roll gets signed, because a new signature can withdraw an older one that blocked them. If signing a
- * roll fails, the remaining rolls are signed before the error is thrown.
+ * Signs each roll that shares no person with another group's roll. A roll can be blocked by this registrar's
+ * signature on another group's older roll. Signing that group's new roll withdraws the old signature, so
+ * skipped rolls are retried after each pass that signs a roll. If signing a roll fails, the remaining rolls
+ * are signed before the error is thrown.
  */
 export async function signAll(
   visit: Visit,
@@ -74,9 +75,9 @@ export async function signAll(
 }
 
 /**
- * Whether a roll belongs to a reserve exchange that is not needed so far. With an accepted roll, the reserve
- * would be decrypted too. Comparing its result with the first exchange's would then reveal the credentials of
- * voters who took part in only one of the two.
+ * Whether a roll belongs to a reserve exchange that is not needed so far. Such a roll must not be signed,
+ * because the reserve would then be decrypted as well as the first exchange. Comparing the two results would
+ * reveal the credentials of voters who took part in only one exchange.
  */
 function isSpare({ uuid, situation }: ElectionVisit, roll: MadeRoll): boolean {
   if (roll.election === uuid) return false

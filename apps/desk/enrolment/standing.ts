@@ -8,9 +8,12 @@ import type { Terms } from '../../enrolment/entries/terms.ts'
 import { finalFrom } from '../../enrolment/evidence/completeness.ts'
 
 /**
- * The states of the evidence. `differing`: no majority of the files agrees on the terms of enrolment. `few`:
- * the agreeing files come from at most half of the enrolment desks. `doubtful`: a missing file could change
- * the roll, so the clerk must state that none is missing. `agreed`: the rolls can be signed.
+ * The states of the evidence.
+ *
+ * - `differing`: no majority of the files states the same settings of enrolment, such as its dates.
+ * - `few`: the files with the same settings come from at most half of the enrolment desks.
+ * - `doubtful`: a missing file could change the roll, so the clerk must state that no file is missing.
+ * - `agreed`: the rolls can be signed.
  */
 export const STANDINGS = ['differing', 'few', 'doubtful', 'agreed'] as const
 export type Standing = (typeof STANDINGS)[number]
@@ -34,8 +37,8 @@ interface Files {
 }
 
 /**
- * Returns the state of the evidence, the time at or after which most enrolment desks exported their files,
- * and the registrars whose files are still needed.
+ * Returns the state of the evidence. Most enrolment desks exported their files at or after the time `at`.
+ * `awaited` are the registrars whose files are still needed.
  */
 export function standingOf(
   { all, agreeing, terms, leftOut }: Files,
@@ -49,8 +52,8 @@ export function standingOf(
   // exported before the enrolment desk's settings changed.
   const end = finalFrom(terms)
   const isOver = times[0]! >= end
-  // A file with a later end than the majority's may mean that enrolment was extended. A cheating enrolment
-  // desk can also claim a later end, so the clerk decides.
+  // If one file states a later end of enrolment than most files do, it may be that enrolment was extended. A
+  // cheating enrolment desk can also claim a later end, so the clerk decides.
   const lastEnd = Math.max(...all.map(({ head }) => head.terms.closesAt))
   const mayBeOutdated = ({ head }: Brought): boolean =>
     lastEnd > terms.closesAt && head.terms.closesAt < lastEnd

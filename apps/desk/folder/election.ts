@@ -49,7 +49,7 @@ export interface Journal {
   /** A list of voters that the clerk has imported, but not accepted yet. */
   readonly offered?: Omit<StoredList, 'voters'> | undefined
   /**
-   * The list of voters for each set of voting codes, by the hash of the set's roll; see
+   * The list of voters from which each set of voting codes was made, by the hash of the set's roll. See
    * `voters/code-sets.ts`.
    */
   readonly codeSets?: Readonly<Record<string, StoredList>> | undefined

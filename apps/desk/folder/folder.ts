@@ -1,6 +1,6 @@
 /**
- * The desk's folder, which has all that the clerk has made. Every file is written as a whole or not at all,
- * so the desk can be stopped at any moment. The commands of `psephos` take the same files.
+ * The desk's folder, which holds all the clerk's work. Every file is written atomically, so the desk can be
+ * stopped at any moment. The commands of `psephos` take the same files.
  *
  *     desk.json                   how to reach the network, and what letters say of the office
  *     genesis.json                the network
@@ -24,11 +24,11 @@ export interface DeskSettings {
   readonly peers: readonly string[]
   /** Addresses of the voters' page, for letters. */
   readonly page: readonly string[]
-  /** The language that the clerk has chosen; empty for the browser's. */
+  /** The language that the clerk has chosen. If empty, the desk uses the browser's language. */
   readonly language: string
   /** How voters can contact the election office for help. */
   readonly contact: string
-  /** The SHA-256 of each key file whose backup copy the desk has checked, by office. */
+  /** The SHA-256 of each key file whose backup copy the desk has checked, by role (`DeskOffice`). */
   readonly backups: Readonly<Record<string, string>>
 }
 

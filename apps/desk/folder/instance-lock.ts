@@ -1,11 +1,11 @@
 /**
- * The lock file of a desk's folder. It exists while a desk is running, and keeps a second desk from using the
- * same folder: the two would undo each other's changes.
+ * The lock file of a desk's folder. It exists while a desk is running. It keeps a second desk from using the
+ * same folder, because two desks would undo each other's changes.
  *
- * The file is also an HTML page that redirects to the desk. The desk's address contains its secret, and other
- * users of the machine can see a program's arguments. So the browser is started with this file, which only
- * the clerk can read. The file's name does not begin with a dot, because sandboxed browsers (snap) cannot
- * read hidden files.
+ * The file is also an HTML page that redirects to the desk. The browser is started with this file, which only
+ * the clerk can read. Starting it with the desk's address would reveal the secret in that address, because
+ * other users of the machine can see a program's arguments. The file's name does not begin with a dot,
+ * because sandboxed browsers (snap) cannot read hidden files.
  */
 import { randomUUID } from 'node:crypto'
 import { readFile, rename, unlink, writeFile } from 'node:fs/promises'
@@ -49,7 +49,8 @@ export async function releaseLock(folder: string, url: string | undefined): Prom
   const lockFile = lockFileOf(folder)
   const aside = `${lockFile}.${randomUUID()}`
   try {
-    // Move the file first, because another desk could replace it between reading and removing it.
+    // Rename the lock file before reading it. Otherwise another desk could write a new lock file between the
+    // reading and the removal.
     await rename(lockFile, aside)
     if ((await addressIn(aside)) === url) await unlink(aside)
     else await rename(aside, lockFile)
@@ -76,8 +77,8 @@ async function addressIn(path: string): Promise<string | undefined> {
 }
 
 /**
- * Reads the desk's address from a lock file. If it has none, tries once more, because the file may be half
- * written.
+ * Reads the desk's address from a lock file. If the file has no address, tries once more, because the file
+ * may be half written.
  */
 async function addressAt(path: string): Promise<string | undefined> {
   const address = await addressIn(path)

@@ -9,7 +9,8 @@ import { makePrivateDirectory, readInput, replaceFile } from '../../office/files
 import { FORM_BYTES_MAX } from '../limits.ts'
 
 /**
- * The queue of changes for each path. It is shared, because several `JsonFile` objects can refer to one file.
+ * The queue of changes for each path. The queues are global, because several `JsonFile` objects can refer to
+ * one file.
  */
 const turns = new Map<string, Turns>()
 

@@ -5,7 +5,8 @@
 import { type Html, html, type Part } from '../../office/html.ts'
 
 /**
- * Parts of a page, one below the other. `false` and undefined are left out, so `isDue && panel(text)` works.
+ * Parts of a page, which are drawn one below the other. `false` and undefined are left out, so
+ * `isDue && panel(text)` works.
  */
 export type Content = Part | false | readonly Content[]
 
@@ -115,7 +116,10 @@ export function withLink(sentence: Part, address: string, text: Part): Html {
   return html`${sentence} ${link(address, text)}`
 }
 
-/** Draws a row of a list of `tasks`: a link with a name at its start and a state at its end. */
+/**
+ * Draws a row for a list in the style `tasks`. The row is one link, with a name at the start and a state at
+ * the end.
+ */
 export function rowLink(address: string, name: Part, state: Part): Html {
   return link(address, withDetail(html`<span>${name}</span>`, state))
 }

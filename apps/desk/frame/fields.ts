@@ -101,7 +101,10 @@ function newLineBefore(value = ''): string {
   return value.startsWith('\n') ? `\n${value}` : value
 }
 
-/** Asks for the passphrase of an office's key. The hidden name lets password managers tell the keys apart. */
+/**
+ * Asks for the passphrase of an office's key. The hidden user name lets password managers tell the keys
+ * apart.
+ */
 export function passphraseField(texts: Texts, office: string, mistakes: Mistakes): Html {
   return stack([
     html`<input type="text" name="username" value="${office}" autocomplete="username" hidden>`,
@@ -180,7 +183,7 @@ export function fieldGroup(legend: Html, content: Content): Html {
   return html`<fieldset class="part"><legend>${legend}</legend>${stack(content)}</fieldset>`
 }
 
-/** Draws a text for the clerk to send. A button copies it; without scripts, the clerk selects it. */
+/** Draws a prepared text that the clerk can send to others. The button that copies it needs JavaScript. */
 export function readyText(texts: Texts, id: string, label: string, text: string): Html {
   const rows = Math.min(14, text.split('\n').length + 4)
   const copies = attributesOf({ 'data-copies': id, 'data-copied': texts.copied })

@@ -36,7 +36,7 @@ export function languageForm(texts: Texts, place: string): Html {
 
 /**
  * Draws a form that changes the language of a text for voters, such as a notice, by reloading the page. `own`
- * gives that text's current language, and `id` is the id of its element.
+ * are the translations in that text's current language. `id` is the id of the element that shows the text.
  */
 export function textLanguageForm(
   texts: Texts,

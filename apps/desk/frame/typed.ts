@@ -12,7 +12,10 @@ const FIELDS =
 
 type Field = HTMLInputElement | HTMLTextAreaElement
 
-/** The fields of a page in order. An unchanged field is null, because its text may depend on the language. */
+/**
+ * The values of a page's fields, in order. An unchanged field is stored as null, so that it gets its default
+ * text in the new language.
+ */
 interface Typed {
   readonly page: string
   readonly fields: readonly (string | boolean | null)[]

@@ -8,7 +8,8 @@ import { problemHtml } from '../problem.ts'
 import { attributesOf, heading, largePanel, linkButton, paragraph, section } from './components.ts'
 
 /**
- * Returns a progress page that reloads when the work at `place` has ended; undefined if no work is running.
+ * Returns a progress screen for the background work of the page at the address `place`; undefined if no such
+ * work is running. The screen reloads when the work has ended.
  */
 export function workingScreen({ texts, work }: Visit, place: string): Screen | undefined {
   const standing = work.at(place)
@@ -25,7 +26,7 @@ export function workingScreen({ texts, work }: Visit, place: string): Screen | u
   }
 }
 
-/** Draws the error or the warnings of the last work at `place`. */
+/** Draws the error or the warnings from the last background work of the page at the address `place`. */
 export function workReport({ texts, work, now }: Visit, place: string): Html | undefined {
   const standing = work.at(place)
   if (standing?.state === 'failed')
@@ -34,7 +35,7 @@ export function workReport({ texts, work, now }: Visit, place: string): Html | u
       problemHtml(texts, standing.error),
     ])
   if (standing === undefined || standing.warnings.length === 0) return undefined
-  // Show each warning once, although two steps of the work can both give it.
+  // Remove duplicates, because two steps of the work can give the same warning.
   const lines = new Map<string, Html>()
   for (const warning of standing.warnings) {
     const line = typeof warning === 'string' ? warning : textOf(warning, texts.tag)

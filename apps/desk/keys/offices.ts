@@ -1,4 +1,6 @@
-/** The clerk's offices: their keys in the desk's folder, and their names in the network. */
+/**
+ * Manages the keys of the clerk's offices. An office is a role in the network: administrator or registrar.
+ */
 
 import { join } from 'node:path'
 import type { CertifiedGenesis } from '../../../client/index.ts'
@@ -64,7 +66,7 @@ export function createKey(folder: DeskFolder, card: KeyHolder, protection: Prote
   })
 }
 
-/** Stores a key that the clerk brings, encrypted with the passphrase. */
+/** Stores a key that the clerk imports, encrypted with the passphrase. */
 export function storeKey(
   folder: DeskFolder,
   holder: KeyHolder,
@@ -78,7 +80,9 @@ export function storeKey(
 
 type KeyHolder = Pick<OfficeCard, 'name'> & { readonly office: DeskOffice }
 
-/** Creates the key and its card in a new directory, so that either both exist or neither. */
+/**
+ * Creates the key file and its public card in a new directory, so that either both files exist or neither.
+ */
 async function inNewDirectory(
   { path }: DeskFolder,
   office: DeskOffice,

@@ -1,4 +1,4 @@
-/** The keys of the clerk: which offices this desk holds, and how to get a key. */
+/** The pages that list the clerk's keys as administrator and registrar, and that create or import a key. */
 
 import { join } from 'node:path'
 import { publicKeyOf } from '../../../core/crypto/index.ts'
@@ -51,7 +51,7 @@ export const cardPage: Page = {
   },
 }
 
-/** Returns the office that an address or a form names. */
+/** Parses the parameter `office` of an address or a form. The default is `administrator`. */
 export function officeOf(text: string | undefined): DeskOffice {
   return text === 'registrar' ? 'registrar' : 'administrator'
 }

@@ -47,8 +47,8 @@ export const lettersPage: Page = electionPage({
 })
 
 /**
- * Shows letters for the browser's print command: a batch (`batch`, from 1), or a single one (`letter`, from
- * 0).
+ * Shows letters for printing. The parameter `batch` selects a batch, counted from 1. The parameter `letter`
+ * selects a single letter, counted from 0.
  */
 export const lettersFilePage: Page = electionPage({
   path: 'letters-file',

@@ -104,8 +104,8 @@ async function nextStep(
 ): Promise<Html> {
   const t = visit.texts.mail
   const { recipients, record, server, settings } = mails
-  // The voters who have not voted are looked up only during sending, so voters who were skipped still seem to
-  // wait.
+  // This reminder skips people who have voted, and their e-mails keep the state `waiting`. Ignore these
+  // people once the mailing is done.
   const isOver = mailing === 'absent' && record.isDone(mailing)
   const waiting = isOver ? [] : waitingAmong(recipients, mailing, record)
   const [first] = waiting
@@ -159,8 +159,8 @@ async function writing(
 }
 
 /**
- * Returns a hash of the text and the server's settings, to check that neither has changed since the clerk saw
- * them.
+ * Returns a hash of the e-mail's text and the mail server's settings. The form carries the hash, so that the
+ * desk notices changes made after the clerk saw the example.
  */
 async function seenIn(visit: Visit, mails: MailVisit, mailing: Mailing): Promise<string> {
   return versionOf([await textOf(visit, mails, mailing), mails.server])

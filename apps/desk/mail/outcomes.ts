@@ -1,4 +1,4 @@
-/** Shows the states of a mailing's e-mails, and lets the clerk correct them or send them again. */
+/** Shows the states of a mailing's e-mails, and lets the clerk correct a state or send an e-mail again. */
 
 import { foreign, type Html, html } from '../../office/html.ts'
 import { addressesIn, addressKey } from '../../office/mail/addresses.ts'
@@ -37,7 +37,7 @@ function votersWith(mails: MailVisit, mailing: Mailing, what: MailState['what'])
   return mails.recipients.filter(({ voter }) => mails.record.stateOf(mailing, voter).what === what)
 }
 
-/** Shows the states of the e-mails so far; nothing before the first e-mail. */
+/** Shows what has happened to a mailing's e-mails. Returns undefined if sending has not begun. */
 export function outcomes(
   visit: Visit,
   mails: MailVisit,
@@ -226,7 +226,10 @@ export async function decide(
   }
 }
 
-/** Whether an address is the office's own, which appears in every returned message. */
+/**
+ * Whether an address is the sender's or the reply address. Such an address appears in returned messages
+ * without having failed.
+ */
 function isOwn({ server }: MailVisit, address: string): boolean {
   return [server.from, server.replyTo].some((own) => addressKey(own) === addressKey(address))
 }

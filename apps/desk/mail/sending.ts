@@ -74,9 +74,9 @@ async function recipientsOf(
 }
 
 /**
- * The invisible mark that precedes a voting code in right-to-left text. Without the mark, a code whose first
- * group has only digits would be shown in the wrong order. The voting page ignores the mark, and the desk's
- * pages leave it out.
+ * The invisible mark that precedes a voting code in right-to-left text. Without the mark, the groups of a
+ * code would appear in the wrong order if the first group has only digits. The voting page ignores the mark,
+ * and the desk's pages leave it out.
  */
 export const LEFT_TO_RIGHT_MARK = '\u200e'
 const RIGHT_TO_LEFT = /[\p{Script=Arabic}\p{Script=Hebrew}]/u
@@ -101,7 +101,7 @@ export async function writerOf(
   }
 }
 
-/** Shows how far a mailing is, with a button to pause; undefined if it is not being sent. */
+/** Shows a mailing's progress and a button to pause it. Undefined if the mailing is not being sent. */
 export function progressScreen(
   { texts, work }: Visit,
   mails: MailVisit,

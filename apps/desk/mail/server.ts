@@ -205,7 +205,9 @@ async function sendTest(
   }
 }
 
-/** Runs `act`. If the server refuses the password, forgets it, so that the next page asks for it again. */
+/**
+ * Runs `act`. If the mail server refuses the log-in, forgets the password, so that the clerk is asked again.
+ */
 export async function withPassword<T>(folder: DeskFolder, act: () => Promise<T>): Promise<T> {
   return act().catch((error: unknown) => {
     if (codeOf(error) === 'mail-login-refused') forgetPassword(folder)

@@ -67,8 +67,8 @@ export function isEarly({ election }: MailVisit): boolean {
 }
 
 /**
- * Whether a mailing may be sent now. Reminders need open voting; the notice and the codes may also go out
- * before it.
+ * Whether a mailing may be sent now. All mailings may be sent while voting is open. The notice and the codes
+ * may also be sent before voting opens.
  */
 export function isInTime(mails: MailVisit, mailing: Mailing): boolean {
   if (mails.election.reading.value?.record.phase === 'open') return true
@@ -116,7 +116,10 @@ export async function textOf(visit: Visit, mails: MailVisit, mailing: Mailing): 
   return { subject: subject(facts), text: text(facts) }
 }
 
-/** Whether the voters' page is a web address, so that e-mails can link to it with the voting code. */
+/**
+ * Whether the setting `page` is a web address instead of free text. Only then can e-mails contain a link with
+ * the voting code.
+ */
 export function isWebPage({ page }: Pick<MailVisit, 'page'>): boolean {
   return parsePageAddress(page).ok
 }

@@ -1,6 +1,6 @@
 /**
- * Reads certified answers from the network for the pages. If the network does not answer, it returns the last
- * answer. The connection stays open while the desk runs.
+ * Reads certified answers from the network for the pages. If the network does not answer, the cache returns
+ * the last answer. The connection stays open while the desk runs.
  */
 import { setTimeout as wait } from 'node:timers/promises'
 import type {
@@ -34,7 +34,7 @@ export type Listed = ElectionSummary & { readonly administrator: string; readonl
 type Question<T> = (client: Client) => Promise<Result<T, Refusal>>
 type Entry = Reading<unknown> & {
   readonly running?: Promise<void> | undefined
-  /** Whether the desk has changed the item since it was read. */
+  /** Whether the next read must ask the network, for example because the desk has sent a transaction. */
   readonly isOutdated?: boolean
 }
 
@@ -98,7 +98,7 @@ export class NetworkCache {
     return this.#read(`poll ${id}`, (client) => client.poll(id))
   }
 
-  /** Reads the holders of all offices. */
+  /** Reads the network's current validators, administrators and registrars. */
   offices(): Promise<Reading<CertifiedGenesis>> {
     return this.#read('offices', (client) => client.genesis())
   }

@@ -47,7 +47,10 @@ export const attendancePage: Page = electionPage({
   take: make,
 })
 
-/** Saves the list as a spreadsheet, or with `print` shows it as a page to print. */
+/**
+ * Downloads the list of people who have voted as a spreadsheet. With the parameter `print`, shows the list
+ * for printing.
+ */
 export const attendanceFilePage: Page = electionPage({
   path: 'attendance-file',
   show: async (visit, election) => {

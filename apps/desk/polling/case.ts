@@ -5,8 +5,8 @@ import type { VoterStanding } from '../../../client/index.ts'
 export type VoterCase = 'not-on-roll' | 'on-paper' | 'ticked' | 'voted' | 'not-voted'
 
 /**
- * Returns the state of a voter. `isTicked` is set if the polling station has ticked the voter off, but has
- * not struck the voter off yet.
+ * Returns the state of a voter. `isTicked` says whether this desk has ticked the voter off as a voter on
+ * paper.
  */
 export function caseOf(
   { isOnRoll, isStruckOff, tracker }: Pick<VoterStanding, 'isOnRoll' | 'isStruckOff' | 'tracker'>,

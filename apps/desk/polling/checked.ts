@@ -1,8 +1,8 @@
 /**
- * Decides whether this desk can check whose credential it strikes off. It can if its own register has the
- * credential under the same name, or if it has scanned the code on the voter's telephone itself. Such a code
- * in another registrar's file proves nothing, because the registrar who made the credentials can make a code
- * for any of them.
+ * Decides whether this desk can check the owner of a credential before striking it off. The desk can if its
+ * own register has the credential under the same name. It also can if it has itself scanned the code on the
+ * voter's phone (`paper-codes.ts`). A scanned code in another registrar's file proves nothing, because the
+ * registrar who made the credentials can make such a code for any credential.
  */
 
 import { toHex } from '../../../core/base/index.ts'
@@ -28,8 +28,8 @@ export function uncheckedAmong(
 }
 
 /**
- * Finds the owner of the credential in a scanned code. Tickets are ignored, because any voter can register
- * someone's ticket as a credential.
+ * Finds the owner of the credential in a scanned code. Tickets (credentials for an exchange) are ignored,
+ * because a voter can hand in another person's public ticket as a new credential.
  */
 export function ownerOfCode(people: readonly KnownVoter[], credential: string): KnownVoter | undefined {
   return people.find((one) => one.credential === credential && !one.isTicket)
@@ -40,8 +40,8 @@ export const NAMES_SHOWN = 8
 
 /**
  * Checks the lines of another registrar's file, and uses this desk's own names for voters that it knows.
- * Verifying a code blocks the desk, so only one code per credential is verified, and the check stops after
- * `NAMES_SHOWN` contradictions.
+ * Verifying a scanned code blocks the desk's only thread. So at most one code is verified for each
+ * credential, and the check stops after `NAMES_SHOWN` contradictions.
  */
 export function checkLines(
   texts: Texts,
@@ -81,15 +81,16 @@ export function checkLines(
 }
 
 /**
- * Returns up to two keys for a person: the name with the voter's number, and the name with the e-mail
- * address.
+ * Returns up to two strings that identify a person: the name with the voter's number, and the name with the
+ * e-mail address.
  */
 function marksOf({ name, id = '', email = '' }: Person): readonly string[] {
   return [id, email].filter((cell) => cell !== '').map((cell) => `${nameKey(name)}\n${nameKey(cell)}`)
 }
 
 /**
- * Whether a line's number or address belongs to a namesake of the credential's holder, and not to the holder.
+ * Whether the number or address in an imported line identifies a different person with the same name as
+ * `holder`, the credential's owner.
  */
 function meansNamesake({ name, about }: KnownVoter, holder: Person, marks: ReadonlySet<string>): boolean {
   const told = about.split(', ').flatMap((id) => marksOf({ name, id }))

@@ -35,8 +35,8 @@ async function lateIn(
 }
 
 /**
- * Whether a voter is struck off. A credential and a ticket can have the same key, and then belong to two
- * voters.
+ * Whether a voter is struck off. Credentials and tickets are looked up separately, because one public key can
+ * be one voter's credential and another voter's ticket.
  */
 export function isAmong(
   { credentials, tickets }: StruckKeys,

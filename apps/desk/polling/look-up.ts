@@ -95,8 +95,8 @@ export async function takeHelp(visit: Visit, election: ElectionVisit, sent: Form
 }
 
 /**
- * Shows the voters who match a search but are in no register, so that the clerk does not choose a namesake by
- * mistake.
+ * Shows the matching people who are on the list of voters but in no register. Without this note, the clerk
+ * could choose a namesake by mistake.
  */
 export function absentHtml(
   { texts }: Visit,

@@ -40,8 +40,8 @@ export const paperFilePage: Page = electionPage({
 })
 
 /**
- * Says which other registrars must strike off the same voters, and offers the file and a message to send
- * them.
+ * Says which other registrars must strike off the same voters. Offers a file of these voters, and a message
+ * for those registrars.
  */
 export function othersHtml(
   { texts }: Visit,
@@ -111,15 +111,18 @@ export function sourcesHtml({ texts }: Visit, uuid: string, file: PaperFile): Ht
   return stack([heading(t.takenFiles), list(rows, 'rows')])
 }
 
-/** Labels an imported file by its position in `sources`, because its hash means nothing to a clerk. */
+/**
+ * Labels an imported file with its position in `sources` and its name. Drops the hash, which means nothing to
+ * a clerk.
+ */
 export function sourceHtml({ paper }: Texts, sources: readonly string[], source: string): Html {
   const name = source.replace(/ ?\([0-9a-f ]+\)$/, '')
   return html`${paper.takenFile({ number: sources.indexOf(source) + 1 })}: ${foreign(name)}`
 }
 
 /**
- * Imports another registrar's file, unless a line is on no roll or contradicts this desk's register
- * (`people`). Returns the mistakes.
+ * Imports another registrar's file of voters on paper, and returns error messages for the form. Refuses the
+ * whole file if a credential is on no roll, or if a line contradicts this desk's register (`people`).
  */
 export async function takeOver(
   { texts, network }: Visit,
@@ -191,8 +194,8 @@ function votersIn(bytes: Uint8Array): readonly KnownVoter[] | undefined {
     holders.value.some(({ credential }) => fromHex(credential, CREDENTIAL_BYTES) === undefined)
   )
     return undefined
-  // Collapse white space: no page shows long runs of it, and they could push `paper.json` over its size
-  // limit.
+  // Collapse white space. Long runs of it are invisible on the page, but could push `paper.json` over its
+  // size limit.
   return holders.value.map(({ name, credential, columns }) => ({
     name,
     about: (columns.about ?? '').replace(/\s+/g, ' '),

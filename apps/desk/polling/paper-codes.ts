@@ -2,10 +2,12 @@
  * The page that ticks off voters who give up their credential by showing a code on their telephone
  * (`core/election/paper-code.ts`). A scanner types each voter's code into the field.
  *
- * A voter can make a code for every polling station, and the network learns of a tick only later, when the
- * voter is struck off. So codes are safe only if one desk hands out all paper ballots. The desk cannot check
- * that, so it asks the clerk. The desk also cannot tell whether a name and a code of an unknown owner are the
- * same voter. So it accepts either names or such codes, whichever came first.
+ * A voter can make a code for every polling station, and other desks learn of a used code only when the voter
+ * is struck off. So codes are safe only if one desk hands out all paper ballots. The desk cannot check that,
+ * so it asks the clerk.
+ *
+ * If the desk does not know a code's owner, that owner could also be ticked off by name and get two ballots.
+ * So after the first such code the desk refuses names, and after the first name it refuses such codes.
  */
 
 import { toHex } from '../../../core/base/index.ts'
@@ -108,12 +110,13 @@ async function take(visit: Visit, election: ElectionVisit, sent: Form): Promise<
   if (value.isStruckOff) return refuse({ code: t.again })
   const credential = toHex(read.credential)
   const known = ownerOfCode((await paperPeopleOf(election)) ?? [], credential)
-  // A code may have any amount of white space, which could make the file for the other registrars unreadable.
+  // Remove white space. A valid code can contain any amount of it, which could make the file for the other
+  // registrars unreadable.
   const code = sent.text('code').replace(/\s+/g, '')
   const voter = known ?? { name: t.voter({ code: credential.slice(0, 8) }), about: station, credential, code }
   const hasTickets = situation.election!.record.tickets !== undefined
   let fault: string | undefined
-  // Check inside the file's change, because another window can tick off the same voter at the same moment.
+  // Check and save in one step, because another window can tick off the same voter at the same moment.
   await paperFileOf(folder).change((file) => {
     if ([...file.waiting, ...file.sent].some((one) => one.credential === credential)) fault = t.again
     else if (known === undefined && (hasTickets || hasNames(file))) fault = t.afterNames

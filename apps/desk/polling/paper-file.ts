@@ -1,6 +1,6 @@
 /**
- * Stores in `paper.json` the voters on paper that a registrar has ticked off. They wait in one list until the
- * registrar strikes them off, and then move to another list.
+ * Stores in `paper.json` the voters on paper that a registrar has ticked off. Ticking off is local and can be
+ * undone. Striking off is a transaction on the network, and moves a voter from `waiting` to `sent`.
  */
 import { createHash } from 'node:crypto'
 import { join } from 'node:path'
@@ -15,8 +15,8 @@ import type { KnownVoter } from './search.ts'
 export interface PaperFile {
   readonly version: 1
   /**
-   * The voters that this registrar has not struck off yet. This desk and each imported file keep their own
-   * lines, so a voter can appear several times. {@link waitingIn} returns each voter once.
+   * The voters that this registrar has not struck off yet. A voter can have several lines: one from this
+   * desk, and one from each imported file. {@link waitingIn} returns each voter once.
    */
   readonly waiting: readonly KnownVoter[]
   /** The voters that this registrar has struck off. */
@@ -57,8 +57,8 @@ export function paperFileOf({ path }: Pick<ElectionFolder, 'path'>): JsonFile<Pa
 }
 
 /**
- * Returns the id of a tick. A scanned code and a ticket can have the same key, but are still two different
- * ticks.
+ * Returns the id of a tick, the mark that a voter has voted on paper. Scanned codes get a prefix, because a
+ * code's credential can have the same public key as another voter's ticket.
  */
 export function tickOf({ credential, code }: KnownVoter): string {
   return code === undefined ? credential : `code-${credential}`
@@ -76,15 +76,18 @@ export function tickedIn({ waiting, sent }: PaperFile): (voter: KnownVoter) => b
 }
 
 /**
- * Returns a function that gives the same key to all lines about one voter. A scanned code and a named voter
- * with the same credential are one voter, unless the named voter's credential is a ticket.
+ * Returns a function that gives the same id to all lines about one voter. Lines with the same `credential`
+ * are about one voter. The exception is a ticket and a scanned code, which count as two voters.
  */
 function voterKeyAmong(lines: readonly KnownVoter[]): (line: KnownVoter) => string {
   const tickets = new Set(lines.filter(({ isTicket }) => isTicket).map(({ credential }) => credential))
   return (line) => (tickets.has(line.credential) ? tickOf(line) : line.credential)
 }
 
-/** Returns each waiting voter once: with this desk's own line, or else with the line that came first. */
+/**
+ * Returns one line for each voter who waits to be struck off. Prefers this desk's own line, or else takes the
+ * first imported line.
+ */
 export function waitingIn({ waiting }: PaperFile): readonly KnownVoter[] {
   const keyOf = voterKeyAmong(waiting)
   const voters = new Map<string, KnownVoter>()
@@ -93,7 +96,9 @@ export function waitingIn({ waiting }: PaperFile): readonly KnownVoter[] {
   return [...voters.values()]
 }
 
-/** Returns the imported files in which a waiting voter is not yet ticked off at this desk. */
+/**
+ * Returns the imported files that name at least one waiting voter whom this desk has not ticked off itself.
+ */
 export function sourcesIn({ waiting }: PaperFile): readonly string[] {
   const keyOf = voterKeyAmong(waiting)
   const own = new Set(waiting.filter(({ source }) => source === undefined).map(keyOf))
@@ -101,16 +106,16 @@ export function sourcesIn({ waiting }: PaperFile): readonly string[] {
 }
 
 /**
- * Returns the full SHA-256 of the lines. Another registrar chooses the lines, and could make a short hash
- * collide.
+ * Returns the full SHA-256 of the lines. A shorter hash is unsafe, because another registrar writes the lines
+ * and could search for a collision.
  */
 export function digestOf(lines: readonly KnownVoter[]): string {
   return createHash('sha256').update(JSON.stringify(lines)).digest('hex')
 }
 
 /**
- * Adds voters to the waiting lines, once per source, unless they are struck off. Removes the names in `found`
- * from the unclear names.
+ * Ticks voters off by adding them to `waiting`, unless they are already struck off. A voter gets at most one
+ * line from this desk and one from each imported file. Also removes the names in `found` from `unclear`.
  */
 export function ticked(
   file: PaperFile,

@@ -42,8 +42,8 @@ function matchesOf(electorate: DeskElectorate, list: VoterList | undefined): Mat
   const voters = new Set<RegisteredVoter>()
   const unclear: Matches['unclear'][number][] = []
   for (const row of list === undefined ? [] : matchPaperList(list, electorate)) {
-    // A line that matches by number but has another name counts as unclear, because the preview shows too few
-    // names for the clerk to notice.
+    // Treat a line as unclear if it has a voter's number but a different name. The clerk might not notice the
+    // difference, because the preview shows only a few names.
     if ('voter' in row && !row.isRenamed) voters.add(row.voter)
     else unclear.push({ name: labelOf(row.written), doubt: 'doubt' in row ? row.doubt : 'unknown' })
   }

@@ -60,7 +60,7 @@ const COUNTDOWN_MS = 48 * 3_600_000
 /** Maximum number of recently ticked voters that the page shows. */
 const LATEST = 5
 
-/** The pages whose work strikes off or looks up voters. */
+/** The pages whose background work strikes off or looks up voters. */
 const WORKING_PAGES = ['strike', 'paper']
 
 export const paperPage: Page = electionPage({ path: 'paper', show: screenOf, take, waitsFor: WORKING_PAGES })
@@ -129,8 +129,8 @@ async function screenOf(visit: Visit, election: ElectionVisit, outcome: Outcome 
 }
 
 /**
- * Says that this desk has no register to check names against. Links to the page that compares rolls, if a
- * register can still be stored there.
+ * Says that this desk has no register to check names against. If the clerk can still import a register, links
+ * to the page for doing so.
  */
 async function noRegisterHtml({ texts }: Visit, election: ElectionVisit): Promise<Html> {
   const compare = paragraph(link(linkTo('compare', { election: election.uuid }), texts.compare.keep))
@@ -159,7 +159,7 @@ function searchHtml({ texts }: Visit, uuid: string, { found, mistakes }: Outcome
   ])
 }
 
-/** Lists the unclear names from imported lists, so that the clerk can search for each. */
+/** Lists the unclear names from imported lists, so that the clerk can search for each name. */
 function unclearHtml({ texts }: Visit, uuid: string, { unclear }: PaperFile): Html | undefined {
   if (unclear.length === 0) return undefined
   const t = texts.paper
@@ -233,8 +233,9 @@ async function take(visit: Visit, election: ElectionVisit, sent: Form): Promise<
   const paper = paperFileOf(folder)
   const electorate = (await paperElectorateOf(election)) ?? { people: [], absent: [] }
   const { people } = electorate
-  // After a code of an unknown owner, ticking off by name is barred. Unclear names from an imported list are
-  // exempt, because those voters already have a paper ballot and must be struck off.
+  // Once the desk has accepted a scanned code whose owner it does not know, ticking off by name is barred.
+  // Unclear names from an imported list are exempt, because those voters already have a paper ballot and must
+  // be struck off.
   const isBarred = (file: PaperFile): boolean => sent.text('unclear') === '' && hasNamelessCodes(file, people)
   const barred = { mistakes: { name: visit.texts.paperCodes.afterCodes } }
   if (does === 'find' && isBarred(await paper.read())) return screenOf(visit, election, barred)
@@ -279,8 +280,8 @@ async function find(
   if (found.length === 0) return others === undefined ? { mistakes: { name: t.nobody } } : { found: others }
   const file = await paperFileOf(folder).read()
   const isTicked = tickedIn(file)
-  // A tick from another registrar's file is removed with that file, so the clerk may add this desk's own
-  // tick.
+  // Let the clerk tick off a voter who is so far ticked off only in another registrar's file. That tick would
+  // vanish if the clerk removed the file.
   const files = sourcesIn(file)
   const sources = new Map(waitingIn(file).map((voter) => [tickOf(voter), voter.source]))
   const rows = found.slice(0, FOUND_MAX).map((voter) => {

@@ -18,7 +18,9 @@ import { acceptedRegisters } from '../enrolment/registers.ts'
 import { keptRegister } from '../voters/kept-register.ts'
 import { aboutOf, type RegisteredVoter } from './search.ts'
 
-/** The people of this desk's registers, and the other voters of its list. */
+/**
+ * The voters in this desk's registers (`people`), and the listed voters who are in no register (`absent`).
+ */
 export type DeskElectorate = Electorate<RegisteredVoter>
 
 /** Caches the voters of the election that was read last. A register never changes, but it can be deleted. */
@@ -47,9 +49,10 @@ export async function peopleOf(election: ElectionVisit): Promise<DeskElectorate 
  * Reads the voters that this desk can strike off. They come from the desk's own register, or from the
  * register that it stored when signing another registrar's roll.
  *
- * If the roll comes from exchanges, the voters come from the registers of the exchanges that were held. Their
- * `credential` is then a ticket, because the registrars do not know their credentials. An exchange's register
- * is used only if it belongs to that exchange's accepted roll.
+ * If the roll comes from exchanges, the voters come from the registers of the exchanges that were held. A
+ * voter's `credential` is then the ticket with which the voter entered the exchange, because the registrars
+ * do not know the credential that the voter got for it. An exchange's register is used only if it belongs to
+ * that exchange's accepted roll.
  */
 export async function paperElectorateOf(election: ElectionVisit): Promise<DeskElectorate | undefined> {
   const own = (await registerOf(election)) ?? (await keptRegister(election))
@@ -95,8 +98,9 @@ async function peopleIn(
 }
 
 /**
- * Reads the voters who are in none of the given registers, from the files next to each register. Also looks
- * in the folder of the counted evidence, because a stored copy of a register has no such files next to it.
+ * Reads the voters who are in none of the given registers. They are listed in files next to each register. A
+ * stored copy of a register has no such files, so this also looks next to the originals in the folder
+ * `enrolment`.
  */
 async function othersOf(
   { folder }: ElectionVisit,

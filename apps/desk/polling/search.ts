@@ -11,8 +11,8 @@ export interface KnownVoter {
   /** The public credential in hexadecimal. It cannot be used to vote. */
   readonly credential: string
   /**
-   * For a voter who is in no register: the scanned and verified code that gave up the credential. `about` is
-   * then the polling station.
+   * The code that the desk scanned from the voter's phone, and verified. Set only if the voter is in no
+   * register. `about` is then the name of the polling station.
    */
   readonly code?: string | undefined
   /**
@@ -20,7 +20,7 @@ export interface KnownVoter {
    * off.
    */
   readonly source?: string | undefined
-  /** Whether `credential` is a ticket from the register of an exchange. A code never stands for a ticket. */
+  /** Whether `credential` is a ticket from the register of an exchange. Never true for a scanned code. */
   readonly isTicket?: boolean | undefined
 }
 
@@ -36,7 +36,7 @@ export function aboutOf({ id = '', email = '', others = [] }: Omit<Voter, 'weigh
   return cells.slice(0, CELLS_SHOWN).join(', ')
 }
 
-/** Finds people by parts of their names, numbers or addresses, in any order and spelling. */
+/** Finds the people whose name or details contain every word of `text`. Words are compared by `nameKey`. */
 export function findPeople<T extends Pick<KnownVoter, 'name' | 'about'>>(
   people: readonly T[],
   text: string,

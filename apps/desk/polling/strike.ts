@@ -1,5 +1,5 @@
 /**
- * The page that strikes off the collected voters, with the registrar's passphrase. An interrupted run can be
+ * The page that strikes off all ticked-off voters, with the registrar's passphrase. An interrupted run can be
  * repeated, because it skips voters who are already struck off.
  */
 

@@ -12,10 +12,10 @@ import { paperStanding } from '../../office/records/paper-standing.ts'
 import { CONTEST_MS } from '../limits.ts'
 import { blocked, CLOSED, done, isRegistrar, type Rule, type Situation, type Task, todo } from './task.ts'
 
-/** Whether this desk knows of voters on paper. */
+/** Whether the result needs paper totals, because this desk knows of voters on paper. */
 export function areTotalsDue(record: ElectionRecord, { files }: Situation): boolean {
-  // Count only agreed strikes and this desk's own voters. One registrar alone can report a voter on paper,
-  // and that must not make the result look unfinished at other desks.
+  // Count only voters whom enough registrars have struck off, and this desk's own voters on paper. A single
+  // registrar's claim must not make the result look unfinished at other desks.
   const hasOwnVoters = (files.paper?.waiting ?? 0) + (files.paper?.sent ?? 0) > 0
   return votersOnPaper(record) > 0 || (record.paper !== undefined && hasOwnVoters)
 }
@@ -32,7 +32,7 @@ const totals: Rule = (situation) => {
   if (!CLOSED.includes(record.phase)) return blocked('totals', 'not-closed')
   const { agreed, silent, needed } = paperStanding(record)
   if (agreed !== undefined) return done('totals')
-  // If all registrars have stated totals and disagree, all must count again.
+  // If all registrars have stated totals without agreeing, every registrar must count the ballots again.
   const isOwn =
     isRegistrar(situation) && (silent.length === 0 || silent.some((key) => equalBytes(key, registrar!)))
   if (isOwn) return todo('totals')

@@ -44,8 +44,9 @@ export function rollsOf({ roll, rolls }: ElectionRecord): readonly SignedRoll[] 
 }
 
 /**
- * Returns the complete rolls of other registrars that this clerk has not signed, or the signed ones if no
- * others exist. Only one roll can be accepted, so the clerk may have to give up this desk's own roll.
+ * Returns the completely published rolls of other registrars that this clerk has not signed. If the clerk has
+ * signed all such rolls, returns them all. Only one roll can be accepted, so the clerk may have to give up
+ * this desk's own roll.
  */
 export function foreignRolls({ election, registrar }: Situation): readonly SignedRoll[] {
   if (election === undefined || registrar === undefined) return []
@@ -66,8 +67,8 @@ export function hasSignedForeign({ election, registrar }: Situation): boolean {
 }
 
 /**
- * Whether another registrar has signed this clerk's roll, so that the ledger does not let the clerk replace
- * it.
+ * Whether another registrar has signed this clerk's roll, in which case the ledger does not let the clerk
+ * replace that roll.
  */
 export function isCosigned({ election, registrar }: Situation): boolean {
   if (election?.record.safeguards === undefined || registrar === undefined) return false
@@ -78,8 +79,8 @@ export function isCosigned({ election, registrar }: Situation): boolean {
 }
 
 /**
- * Returns the task of signing a roll. It is optional if the clerk has signed another registrar's roll,
- * because a new signature would withdraw that one.
+ * Returns the task of signing a roll. The task is optional if the clerk has already signed another
+ * registrar's roll, because a new signature would withdraw the earlier signature.
  */
 function toSign(id: 'codes' | 'compare', situation: Situation): Omit<Task, 'part'> {
   return hasSignedForeign(situation) ? { ...todo(id), isOptional: true } : todo(id)
@@ -114,7 +115,7 @@ export function mayMakeCodes(situation: Situation): boolean {
   return hasOthersCodes(situation) && !hasCodesElsewhere(situation)
 }
 
-/** Returns whether the clerk has made or published codes that a newer list of voters can still replace. */
+/** Whether the clerk has made or published codes that a newer list of voters can still replace. */
 export function mayReplaceRoll(situation: Situation): boolean {
   const { election, files } = situation
   const isOpen = election?.record.phase === 'draft' && election.record.roll === undefined
@@ -142,8 +143,8 @@ const codes: Rule = (situation) => {
 }
 
 /**
- * Returns the task of making codes, as shown to a clerk who is no registrar. It waits for any one of the
- * registrars.
+ * Returns the task of making codes, for a clerk who is not a registrar. The task waits until any one
+ * registrar has published a roll.
  */
 function codesOfOthers({ nameOf }: Situation, record: ElectionRecord): Omit<Task, 'part'> {
   if (rollsOf(record).some(({ isComplete }) => isComplete)) return done('codes')
@@ -189,8 +190,8 @@ const signatures: Rule = (situation) => {
 }
 
 /**
- * The task of waiting for the trustees' keys. Exchanges come first, because voters cannot log in without
- * their keys.
+ * The task of waiting for the trustees' keys. It shows the exchanges' keys before the election's key, because
+ * voters cannot log in until the exchanges have keys.
  */
 const key: Rule = ({ election, exchanges = [] }) => {
   if (election === undefined) return undefined

@@ -12,8 +12,8 @@ const voting: Rule = ({ election, now }) => {
 }
 
 /**
- * The task is optional until voters wait to be struck off, at this desk or because another registrar named
- * them.
+ * The task of striking off voters on paper. It is optional until this desk has ticked off a voter, or another
+ * registrar has struck off a voter who still needs this registrar's signature.
  */
 const paper: Rule = (situation) => {
   const { election, files } = situation

@@ -27,7 +27,7 @@ export function mayLogIn(situation: Situation): boolean {
 
 /**
  * Returns the exchange in use for each group of voters: the first exchange, or its reserve if the first was
- * abandoned. A group is left out only if its people could enrol and none did.
+ * abandoned. A group is left out if it has no voters, although enrolment for it was possible.
  */
 export function heldExchanges({
   exchanges = [],
@@ -46,24 +46,25 @@ export function heldExchanges({
     })
     const group = reserve === undefined ? [first] : [first, reserve]
     if (group.some(hasKey) && !group.some(hasVoters)) return []
-    // A group's only voter can hand in a ticket for the reserve exchange alone. The first exchange then gets
-    // no roll.
+    // Also use the reserve if only the reserve has voters. This happens if a group's only voter enrols for
+    // the reserve but not for the first exchange.
     const isLost = first.record.phase === 'abandoned' || (!hasVoters(first) && group.some(hasVoters))
     return isLost ? [reserve ?? first] : [first]
   })
 }
 
 /**
- * Returns the exchanges in use that are not abandoned. An abandoned exchange must not stop the election,
- * because the only voter of its group may be the accomplice of a cheating enrolment desk. The clerk is warned
- * of abandoned exchanges before signing.
+ * Returns the exchanges in use that are not abandoned. An abandoned exchange must not stop the election.
+ * Otherwise a cheating enrolment desk could stop it with the help of one voter who is alone in a group. The
+ * clerk is warned of abandoned exchanges before signing.
  */
 export function livingExchanges(situation: Situation): readonly ElectionWithCeremony[] {
   return heldExchanges(situation).filter(({ record }) => record.phase !== 'abandoned')
 }
 
 /**
- * Returns the elections whose rolls follow from the enrolment: the held exchanges, or the election itself.
+ * Returns the elections whose rolls are made from the enrolment evidence: the exchanges in use or, without
+ * exchanges, the election itself.
  */
 export function enrolledIn(situation: Situation): readonly ElectionRecord[] {
   const held = heldExchanges(situation).map(({ record }) => record)

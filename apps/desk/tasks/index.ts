@@ -1,6 +1,6 @@
 /**
  * The tasks of an election, from the draft to the archive. The tasks are derived only from the certified
- * record, this desk's files and the clerk's offices. So they are correct after any interruption, and at every
+ * record, this desk's files and the clerk's keys. So they are correct after any interruption, and at every
  * desk.
  */
 import { AFTER } from './after.ts'

@@ -6,7 +6,7 @@ import type { Phase } from '../../../core/ledger/index.ts'
 
 /** A summary of this desk's files of an election. */
 export interface DeskFiles {
-  /** Whether the election was drafted here. */
+  /** Whether the election was drafted at this desk. */
   readonly hasDraft: boolean
   /** Whether the draft has no mistakes. */
   readonly isDraftComplete: boolean
@@ -63,7 +63,7 @@ export interface Situation {
   /** The exchanges of the election, as certified; none if the network has none. */
   readonly exchanges?: readonly ElectionWithCeremony[]
   readonly files: DeskFiles
-  /** The public keys of the offices that the clerk holds. */
+  /** The clerk's public keys as administrator and as registrar; undefined for a role that the clerk lacks. */
   readonly administrator?: Uint8Array | undefined
   readonly registrar?: Uint8Array | undefined
   /** Returns the name of a registrar. */
@@ -118,13 +118,15 @@ export interface Task {
   /** Whether the election can go on without this task. */
   readonly isOptional?: boolean
   /**
-   * The people that the election waits for, how many of them are enough, and until when. Empty if it only
-   * waits for a time.
+   * The people that the task waits for, how many of them must act, and their deadline. `names` is empty if
+   * the task only waits until the time `until`.
    */
   readonly awaited?: {
     readonly names: readonly string[]
     readonly needed: number
-    /** How many people at the start of `names` cannot be replaced by others. They count towards `needed`. */
+    /**
+     * The number of people at the start of `names` who must all act. These people are included in `needed`.
+     */
     readonly mandatory?: number
     readonly until: number
   }

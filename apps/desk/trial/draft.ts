@@ -20,8 +20,8 @@ export function trialElection(draft: DraftContent, now: number, texts: Texts): T
   const title = name || texts.elections.unnamed
   const timeOf = (text: string): number => {
     const time = readTime(text, now, timeZone)
-    // Replace a missing date with midnight a week from now. Rounding to the day keeps the preview from
-    // changing while the draft does not.
+    // Replace a missing date with midnight a week from now. Without rounding to midnight, the date would
+    // differ on each request, and the preview would treat the draft as changed.
     return time.ok ? time.value : (Math.floor(now / DAY_MS) + 7) * DAY_MS
   }
   return {

@@ -10,7 +10,7 @@ import { JsonFile, versionOf } from '../folder/json-file.ts'
 
 interface Checks {
   readonly version: 1
-  /** The version of the texts that were tried. */
+  /** The hash of the draft's name, description and questions at the last trial; empty if there was none. */
   readonly tried: string
   /** The name of the person who proof-read the draft; empty if there was none. */
   readonly proofreader: string

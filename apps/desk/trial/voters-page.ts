@@ -96,7 +96,7 @@ export const trialDraftsPage: Page = {
 
 async function readDraft({ folder, now, texts }: Visit, uuid: string): Promise<TrialFile['elections']> {
   const election = new ElectionFolder(folder, uuid)
-  // Published drafts have no trial. The folder of a group belongs to a published poll.
+  // Published drafts have no trial. That includes the groups of a poll, whose folders are made on publishing.
   if (pollIdIn(uuid) !== undefined || !(await election.hasDraft())) return []
   if ((await election.journal.read()).isPublishing) return []
   return [trialElection(await election.draft.read(), now, texts)]

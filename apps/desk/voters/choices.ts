@@ -12,8 +12,8 @@ import type { ListView } from './list.ts'
 const CELL_SHOWN = 24
 
 /**
- * Draws the form with the reading options that apply to this list. `isOpen` is set if the desk cannot read
- * the list without them.
+ * Draws the form with the reading options that apply to this list. The form is collapsed unless `isOpen` is
+ * set, as it is when the desk cannot read the list.
  */
 export function optionsForm(
   texts: Texts,

@@ -1,7 +1,7 @@
 /**
- * The sets of voting codes of a registrar that has replaced its roll. Another registrar can publish an
- * earlier roll again, so the desk keeps every set until a roll is accepted. One set is in use, in
- * `credentials/`. The journal has the list of voters for each set.
+ * Keeps several sets of voting codes. A registrar makes a new set each time it replaces its roll. Another
+ * registrar can publish an earlier roll again, so the desk keeps every set until a roll is accepted. One set
+ * is in use, in `credentials/`. The journal has the list of voters for each set.
  */
 
 import { rm } from 'node:fs/promises'
@@ -49,15 +49,15 @@ export function keepCodes(
   })
 }
 
-/** Makes a kept set the one in use, together with its list of voters. */
+/** Switches to the stored set of codes whose roll has this hash, and to that set's list of voters. */
 export function useCodes(folder: ElectionFolder, hash: string): Promise<void> {
   return turns.take(() => switchTo(folder, hash))
 }
 
 /**
- * Switches to the codes of the accepted roll, gives them the addresses of the newest list, and deletes the
- * other sets. If no set matches the accepted roll, all sets stay, because that roll may still contain the
- * credentials of one set.
+ * Switches to the set of codes that belongs to the accepted roll, and deletes the other sets. Updates the
+ * voters' addresses in that set from the newest list of voters. If no set matches the accepted roll, deletes
+ * nothing, because that roll may still contain the credentials of one set.
  */
 export function settleCodes(folder: ElectionFolder, acceptedHash: string): Promise<void> {
   return turns.take(async () => {
@@ -75,13 +75,13 @@ export function settleCodes(folder: ElectionFolder, acceptedHash: string): Promi
     const { codeSets = {} } = await folder.journal.read()
     for (const hash of Object.keys(codeSets))
       await rm(directoryOf(folder, hash), { recursive: true, force: true })
-    // Drop `comparedLists` too. The list from which this desk made the codes applies, even if the clerk has
-    // compared their roll with a different list.
+    // Drop `comparedLists` too. The desk must use the list from which it made the codes, even if the clerk
+    // has since compared the same roll with a different list.
     await folder.journal.change((before) => ({ ...before, codeSets: undefined, comparedLists: undefined }))
   })
 }
 
-/** Finds the set of codes for the accepted roll, whether or not that roll spells out weights of 1. */
+/** Finds the set of codes for the accepted roll, whether or not that roll omits weights of 1. */
 async function setOf(folder: ElectionFolder, acceptedHash: string): Promise<string | undefined> {
   for (const hash of Object.keys((await folder.journal.read()).codeSets ?? {})) {
     const aside = join(directoryOf(folder, hash), 'roll.json')
@@ -93,7 +93,7 @@ async function setOf(folder: ElectionFolder, acceptedHash: string): Promise<stri
 }
 
 /**
- * Makes a stored set the one in use. Does nothing if there is no such set. An interrupted call can be
+ * Switches to a stored set of codes. Does nothing if there is no such set. An interrupted call can be
  * repeated.
  */
 async function switchTo(folder: ElectionFolder, hash: string): Promise<void> {

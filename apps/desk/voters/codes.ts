@@ -1,4 +1,4 @@
-/** Gives each voter a voting code, publishes the list without names, and signs it. */
+/** The page that makes a voting code for each voter, and publishes and signs the roll, which has no names. */
 
 import { CREDENTIALS_BYTES_MAX, ROLL_BYTES_MAX } from '../../office/limits.ts'
 import { publishRollFile } from '../../office/voters/roll-signing.ts'
@@ -19,11 +19,11 @@ export const codesPage: Page = electionPage({
   path: 'codes',
   show: screenOf,
   take,
-  // The same registrar may have made the codes at another desk a moment ago.
+  // Bypass the cache, because the same registrar may have made the codes at another desk a moment ago.
   readsAnew: true,
 })
 
-/** Saves a file for the other registrars: the roll, or with `register` the register of names. */
+/** Downloads the roll for the other registrars. With the parameter `register`, downloads its register. */
 export const rollPage: Page = electionPage({
   path: 'roll',
   show: async (visit, election) => {
@@ -47,8 +47,8 @@ function isToDo(situation: Situation): boolean {
 }
 
 /**
- * Whether the codes were made from an older list of voters than the current one, as after a failed
- * replacement.
+ * Whether the codes were made from an older list of voters than the current one. This happens if replacing
+ * the roll has failed.
  */
 function areOutdated({ journal, situation }: ElectionVisit): boolean {
   const list = journal.codeSets?.[situation.files.roll ?? '']

@@ -112,7 +112,10 @@ async function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistake
   }
 }
 
-/** Asks whether the clerk trusts the register's source, if the last imported register had no valid seal. */
+/**
+ * Asks whether the clerk trusts the sender of a register. Shown only if the last imported register had no
+ * valid seal, which would prove who made it.
+ */
 function trustHtml({ texts: { compare: t }, work }: Visit, place: string): Html | undefined {
   if (codeOf(work.at(place)?.error) !== 'register-unproven') return undefined
   const options = [
@@ -211,8 +214,8 @@ async function compareAndKeep(
     const { roll, standing, people } = await checkRoll(offeredRoll, checking, prompter)
     if (standing?.isPublished !== true)
       throw new OfficeError('roll-unknown', `this roll is not published for election ${uuid}`)
-    // Never replace an exchange's register: signing also records it beside the registrar's key, and that
-    // record keeps the first register.
+    // Never replace an exchange's register. Signing stores a second copy of the register next to the
+    // registrar's key file, and that copy is never replaced.
     const isExchange = exchangeIn(situation.election!.record.draft.questions) !== undefined
     const replaces = unproven === 'refuse' && !standing.accepted && !isExchange
     await keepRegister(folder, roll.hash, people, replaces)

@@ -1,7 +1,7 @@
 /**
  * Remembers the list of voters with which a registrar has compared another registrar's roll. Once that roll
- * is accepted, the desk uses this list. A newer list can give namesakes different numbers, and the wrong
- * person would then be struck off.
+ * is accepted, the desk uses the remembered list. A newer list could give people with the same name different
+ * numbers, so that the wrong person would be struck off.
  */
 import { toHex } from '../../../core/base/index.ts'
 import type { ElectionFolder, StoredList } from '../folder/election.ts'

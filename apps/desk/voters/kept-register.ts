@@ -66,9 +66,9 @@ export async function keptRegister({ folder, situation }: ElectionVisit): Promis
 }
 
 /**
- * Replaces the compared list of voters with a list that the clerk imports after the roll was accepted. The
- * new list must have exactly the people of the stored register, with the same numbers and e-mail addresses,
- * because the registrar who made the codes may have sent it as a supposed correction.
+ * Lets a list of voters that the clerk imports after the roll was accepted replace the list that was compared
+ * with the roll. The new list must have exactly the people of the stored register, with the same numbers and
+ * e-mail addresses. Otherwise the registrar who made the codes could pass off a false list as a correction.
  */
 export async function adoptIfFitting(
   election: ElectionVisit,

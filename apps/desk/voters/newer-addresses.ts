@@ -16,9 +16,9 @@ import type { ElectionFolder, StoredList } from '../folder/election.ts'
 type Named = Pick<Voter, 'name'>
 
 /**
- * Puts the addresses of `list` into `credentials.csv` in `directory`, for letters. For e-mails, writes them
- * to `register-for-mails.csv`, because the sealed register must not change. Names, numbers, weights and codes
- * stay the same. The call can be repeated.
+ * Updates the voters' addresses in `directory` from `list`. Addresses for letters go into `credentials.csv`.
+ * Addresses for e-mails go into `register-for-mails.csv`, because changing `register.csv` would break its
+ * seal. Names, numbers, weights and codes stay the same. The call can be repeated.
  */
 export async function useAddresses(
   folder: ElectionFolder,

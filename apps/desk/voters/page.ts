@@ -82,8 +82,8 @@ async function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistake
   }
   if (voters === undefined) return { title: t.title, mistakes, body: bringing(visit, uuid, mistakes) }
   const { list } = await viewList(folder, voters)
-  // A registrar that has made no codes can still correct its list of voters, to compare it with an accepted
-  // roll's register.
+  // A registrar that has made no codes may change its list of voters even after a roll is accepted. Until
+  // voting opens, it can compare the new list with that roll's register.
   const record = election.reading.value?.record
   const areMade = isFixed(election) || (record?.roll !== undefined && !mayFixRegister(record))
   return {
@@ -227,7 +227,7 @@ function replacesRoll(situation: Situation): boolean {
 }
 
 /**
- * Draws the button that accepts the list. If the list replaces a roll, it asks for the registrar's
+ * Draws the button that accepts the list. If the list replaces a roll, also asks for the registrar's
  * passphrase.
  */
 function taking({ texts }: Visit, election: ElectionVisit, count: number, mistakes: Mistakes): Html {

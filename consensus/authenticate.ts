@@ -1,8 +1,7 @@
 /**
- * Authenticates messages for the core: every author must be a validator, and every signature, nested ones
- * included, must be valid. Cheap checks come first. The core itself judges whether the justification is
- * sufficient (quorums of distinct authors, the right block) [R6] [R14]; nothing here depends on the state of
- * a height.
+ * Authenticates messages before they reach `step`: every author must be a validator, and every signature,
+ * nested ones included, must be valid. Cheap checks come first. Nothing here depends on the state of a
+ * height. `step` then checks whether the attached votes justify the message [R6] [R14].
  */
 import { ok, type Refusal, type Result, refuse } from '../core/base/index.ts'
 import { SIGNATURE_BYTES, verifySignature } from '../core/crypto/index.ts'
@@ -45,7 +44,7 @@ export function verifySigned(
   return ok(undefined)
 }
 
-/** Lists all signed statements of a message: its own first, then those that justify it. */
+/** Lists all signed statements of a message: the author's statement first, then the votes that justify it. */
 export function signaturesOf(message: Message): readonly Signed[] {
   if (message.kind === 'proposal') return [message.signed, ...message.roundChanges, ...message.prepares]
   return message.kind === 'roundChange' ? [message.signed, ...message.prepares] : [message.signed]

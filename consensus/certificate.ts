@@ -36,10 +36,7 @@ function bytesOf(id: BlockId): Uint8Array {
   return bytes
 }
 
-/**
- * Encodes a certificate with valid fields, such as one from `finalise` or one that `verifyCertificate`
- * accepts.
- */
+/** Encodes a certificate. Its fields must be valid, as they are after `finalise` or `verifyCertificate`. */
 export const encodeCertificate: ssz.Encode<Certificate> = certificates.encode
 export const decodeCertificate: ssz.Decode<Certificate> = certificates.decode
 

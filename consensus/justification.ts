@@ -10,7 +10,9 @@ import { ascending, countDistinct, votesOf } from './votes.ts'
 
 type Claim = { readonly round: number; readonly blockId: BlockId }
 
-/** Whether every validator of a set of `n` refuses this message, whatever its state. */
+/**
+ * Whether every validator refuses this message, whatever the validator's state. `n` counts the validators.
+ */
 export function isFlawed(message: Message, n: number): boolean {
   if (message.kind === 'roundChange') return roundChangeFlaw(message, n) !== undefined
   if (message.kind !== 'proposal') return false
@@ -68,8 +70,8 @@ export interface Justification {
 }
 
 /**
- * Builds the justification for a proposal in this round [R5]: exactly a quorum of round changes, including
- * the known round change with the highest prepared round.
+ * Builds the justification for a proposal in this round [R5]: exactly a quorum of round changes. Of the
+ * stored round changes, the one with the highest prepared round is always included.
  */
 export function justificationOf(state: State, round: number): Justification | undefined {
   const needed = quorum(state.n)
@@ -87,7 +89,9 @@ export function justificationOf(state: State, round: number): Justification | un
   }
 }
 
-/** Finds the prepared block with the highest round among these round changes; the first one in a tie. */
+/**
+ * Finds the prepared block with the highest round among these round changes. In a tie, the first block wins.
+ */
 export function highestPrepared(roundChanges: readonly Signed<'roundChange'>[]): Claim | undefined {
   let highest: Claim | undefined
   for (const { statement } of roundChanges) {

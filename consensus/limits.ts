@@ -1,4 +1,6 @@
-/** The limits of the agreement core, each with its reason. The limits of the encodings follow from these. */
+/**
+ * The limits of the consensus protocol, each with its reason. They also bound the sizes of encoded messages.
+ */
 
 /**
  * Maximum number of validators at one height: three times the 100 that the network is designed for. The
@@ -14,8 +16,8 @@ export const MAX_HEIGHT: number = Number.MAX_SAFE_INTEGER
 
 /**
  * Maximum number of rounds ahead of our round for which we keep prepares and commits [R19]. While the network
- * delivers messages, working validators are at most one round apart (README, liveness). The other rounds are
- * a margin for votes that arrive before the round changes that preceded them.
+ * delivers messages, working validators are at most one round apart (README, liveness). The limit is higher
+ * than 1 because a vote may arrive before the round changes that lead to its round.
  */
 export const MAX_ROUNDS_AHEAD: number = 8
 
@@ -27,8 +29,8 @@ export const MAX_ROUNDS_AHEAD: number = 8
 export const MAX_ROUNDS_BEHIND: number = 16
 
 /**
- * Maximum number of answers to `checkBlock` that the core remembers [R7]. It exceeds the number of rounds
- * whose votes are kept. A block whose answer was forgotten is executed again.
+ * Maximum number of answers to `checkBlock` that the state keeps [R7]. The limit exceeds the number of rounds
+ * whose votes are kept. If the answer for a block was dropped, the block is executed again.
  */
 export const MAX_BLOCKS_REMEMBERED: number = 64
 

@@ -1,7 +1,8 @@
 /**
  * Messages on the wire, in strict SSZ. A message consists of a signed statement and the signed statements
- * that justify it, and has the kind of its statement. Lists that a kind does not use must be empty, so that
- * each message has only one encoding. Decoders verify no signatures; `authenticate` does.
+ * that justify it, and has the kind of its statement. A list of votes must be empty if the message's kind
+ * does not use it, so that each message has only one encoding. Decoders verify no signatures; `authenticate`
+ * does.
  */
 import * as ssz from '../core/base/ssz/index.ts'
 import { SIGNATURE_BYTES } from '../core/crypto/index.ts'
@@ -12,7 +13,10 @@ import type { Message, Signed, StatementKind } from './types.ts'
 /** Size of a signed statement: the statement, its author (uint16) and the signature. */
 export const SIGNED_BYTES: number = STATEMENT_BYTES + 2 + SIGNATURE_BYTES
 
-/** Maximum size of a message: two offsets, a signed statement, and a vote of each validator in both lists. */
+/**
+ * Maximum size of a message: a signed statement, two SSZ offsets, and one round change and one prepare from
+ * each validator.
+ */
 export const MAX_MESSAGE_BYTES: number = SIGNED_BYTES + 2 * 4 + 2 * MAX_VALIDATORS * SIGNED_BYTES
 
 export const SIGNED: ssz.Schema<Signed> = ssz.container({

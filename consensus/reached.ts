@@ -1,7 +1,7 @@
 /**
  * A validator's signed report of the height that it has reached. The signature covers a random number that
  * the asker chose, so that an old answer cannot be replayed. A validator that lost its record of its own
- * votes asks the other validators for their heights, to learn up to which height it may have voted
+ * votes asks the other validators for these reports. The reports tell it up to which height it may have voted
  * (`node/repair/recovery.ts`). The signed bytes have a domain tag of their own, so they are never a consensus
  * statement.
  */

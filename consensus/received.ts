@@ -61,13 +61,16 @@ export function onProposal(turn: Turn, message: Message & { kind: 'proposal' }, 
   turn.effects.push({ type: 'checkBlock', blockId })
 }
 
-/** [R23] A block that a quorum prepared is never late, because an honest validator received it in time. */
+/**
+ * Classifies a proposal as `prepared`, `late` or neither [R23]. A block that a quorum prepared is never late,
+ * because an honest validator received it in time.
+ */
 function standingOf(message: Message & { kind: 'proposal' }, isLate: boolean): RoundVotes['standing'] {
   if (message.prepares.length > 0) return 'prepared'
   return isLate ? 'late' : undefined
 }
 
-/** Counts a prepare or commit in its round, if that round is within the window around ours [R19]. */
+/** Counts a prepare or commit, unless its round is too far behind or ahead of our round [R19]. */
 export function onVote(turn: Turn, signed: Signed<'prepare'> | Signed<'commit'>): void {
   const { round } = signed.statement
   const { state } = turn
@@ -104,8 +107,8 @@ function finalise(turn: Turn, round: number): void {
 }
 
 /**
- * Stores a justified round change. For rounds more than `MAX_ROUNDS_AHEAD` ahead of ours, only each
- * validator's highest round change is stored, to limit memory [R15] [R19].
+ * Stores a justified round change. To limit memory, we keep only each validator's highest round change among
+ * those more than `MAX_ROUNDS_AHEAD` rounds ahead of our round [R15] [R19].
  */
 export function onRoundChange(turn: Turn, message: Message & { kind: 'roundChange' }): void {
   const { signed } = message

@@ -1,6 +1,6 @@
 /**
- * The rules that depend only on the state, not on the input. `step` applies them after every input. The state
- * records the effects that the rules have requested, so that no effect is requested twice [R17].
+ * The rules that depend only on the state, not on the input. `step` applies these rules after every input.
+ * The state records the effects that the rules have requested, so that no effect is requested twice [R17].
  */
 import { hasSupport, justificationOf, roundToFollow } from './justification.ts'
 import { proposerOf, quorum } from './quorum.ts'
@@ -19,7 +19,7 @@ export function applyRules(turn: Turn): void {
 }
 
 /**
- * [R15] Enters a later round if f + 1 validators ask for it or a higher one, because at least one of these
+ * [R15] Enters a later round if f + 1 validators ask for that round or a higher one. At least one of these
  * validators is honest.
  */
 function followOthers(turn: Turn): void {
@@ -73,7 +73,7 @@ export function mayPropose(turn: Turn): boolean {
   return votesOf(turn.state, round).proposal === undefined
 }
 
-/** [R4] [R5] Asks for a signature under the proposal for our round, with its justification. */
+/** [R4] [R5] Asks the node to sign our proposal for this round, and attaches the proposal's justification. */
 export function proposeBlock(turn: Turn, blockId: BlockId): void {
   const { height, round } = turn.state
   fire(turn, 'R2', round === 0 ? 'R4' : 'R5')
@@ -88,8 +88,8 @@ export function proposeBlock(turn: Turn, blockId: BlockId): void {
 }
 
 /**
- * [R8] Prepares the proposal of our round if its block is valid and came in time [R23], unless we already
- * prepared or committed.
+ * [R8] Signs a prepare for our round's proposal if its block is valid and came in time [R23]. Does nothing if
+ * we have already signed a prepare or commit in this round.
  */
 function prepare(turn: Turn): void {
   const { self, height, round, signedKinds, blocks } = turn.state

@@ -20,13 +20,13 @@ export interface RoundVotes {
   /** The first justified proposal [R6]. */
   readonly proposal?: Signed<'proposal'>
   /**
-   * `prepared`: the proposal came with a quorum of prepares for its block. `late`: its block is new and came
-   * too late [R23].
+   * `prepared`: the proposal came with a quorum of prepares for its block. `late`: the proposal has no such
+   * prepares, and its block's time was too old when it arrived [R23].
    */
   readonly standing?: 'prepared' | 'late'
   readonly prepares: ReadonlyMap<number, Signed<'prepare'>>
   readonly commits: ReadonlyMap<number, Signed<'commit'>>
-  /** Justified round changes [R14]. Their certificates are in `State.certificates`. */
+  /** Justified round changes [R14]. The prepares that justify them are in `State.certificates`. */
   readonly roundChanges: ReadonlyMap<number, Signed<'roundChange'>>
 }
 
@@ -65,7 +65,7 @@ export interface State {
   /** The prepares that justify the kept round changes, by `preparedKey`. */
   readonly certificates: ReadonlyMap<string, readonly Signed<'prepare'>[]>
   readonly blocks: ReadonlyMap<BlockId, BlockStanding>
-  /** The prepared certificate with the highest round among those that we collected ourselves. */
+  /** The quorum of prepares from the highest round in which we collected such a quorum ourselves [R9]. */
   readonly prepared?: Prepared
   /** The equivocations already reported at this height, each as `kind/validator` [R18]. */
   readonly convicted: ReadonlySet<string>
@@ -73,7 +73,7 @@ export interface State {
   readonly finalised?: Certificate
 }
 
-/** Creates the initial state of a height, which waits for work [R3]. */
+/** Creates the initial state of a height. Round 0 does not begin until there is work [R3]. */
 export function createState(options: HeightOptions): State {
   const { height, validators, self, timing } = options
   const n = validators.keys.length

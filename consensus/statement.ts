@@ -1,20 +1,16 @@
 /**
  * Validates, compares and encodes the statements that validators sign.
  *
- * `statementBytes` is the canonical form that gets signed. It differs from the wire form: it contains a
- * domain tag and the network id, so that statements of other networks, purposes or kinds never have the same
- * bytes. Fields that a kind does not use are zero, and decoding refuses other values there, so that each
- * statement has only one encoding.
+ * `statementBytes` is the canonical form that gets signed. Unlike the wire form, it contains a domain tag and
+ * the network id, so a signature is invalid in any other network or for any other purpose. Fields that a kind
+ * of statement does not use must be zero, so that each statement has only one encoding.
  */
 import { assert, fromHex, toHex, utf8 } from '../core/base/index.ts'
 import * as ssz from '../core/base/ssz/index.ts'
 import { MAX_HEIGHT, MAX_ROUND } from './limits.ts'
 import type { BlockId, Statement, StatementKind } from './types.ts'
 
-/**
- * The domain tag for signed statements. It is padded with zeros to 32 bytes. The number at its end changes
- * with the protocol.
- */
+/** The domain tag for signed statements, padded with zeros to 32 bytes. Its last part is a version number. */
 export const STATEMENT_DOMAIN: string = 'psephos/consensus/statement/1'
 
 interface AllFields {

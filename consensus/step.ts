@@ -12,8 +12,8 @@ import { begin, fire, refuseMessage, rememberBlock, type Turn } from './turn.ts'
 import type { AuthenticMessage, BlockId, Effect, Input } from './types.ts'
 
 /**
- * Returns the state after an input, the effects in the order in which the runner must carry them out, and the
- * rules that fired.
+ * Handles one input. Returns the new state, the effects that the node must carry out in order, and the
+ * numbers of the rules that applied.
  */
 export function step(
   state: State,
@@ -47,8 +47,8 @@ function onMessage(turn: Turn, message: AuthenticMessage, isLate: boolean): void
     return
   }
   if (signed.validator >= n) {
-    // The message was authenticated against the larger validator set of another height, so it does not belong
-    // to this height.
+    // The author is not in this height's validator set, so the message was authenticated against the set of
+    // another height.
     refuseMessage(turn, signed, 'wrong-height', `no validator ${signed.validator} at height ${height}`)
     return
   }
@@ -58,7 +58,7 @@ function onMessage(turn: Turn, message: AuthenticMessage, isLate: boolean): void
 }
 
 /**
- * [R4] Proposes the block that we built, without checking it again. Ignores a block whose round has ended.
+ * [R4] Proposes the block that we built, without checking it again. Ignores the block if its round has ended.
  */
 function onBlockBuilt(turn: Turn, round: number, blockId: BlockId): void {
   assert(isBlockId(blockId), 'a block id is 32 bytes of hexadecimal')

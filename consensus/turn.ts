@@ -1,6 +1,4 @@
-/**
- * The working data of `step` while it handles one input. The turn is mutable, but the states in it are not.
- */
+/** The working data of `step` while it handles one input. `state` is replaced, never changed in place. */
 import { type Refusal, refuse } from '../core/base/index.ts'
 import { hasSupport } from './justification.ts'
 import { MAX_BLOCKS_REMEMBERED, MAX_ROUNDS_AHEAD, MAX_ROUNDS_BEHIND } from './limits.ts'
@@ -29,7 +27,7 @@ export function refuseMessage(turn: Turn, signed: Signed, code: MessageRefusalCo
 
 /**
  * Whether a statement counts: its round is not too old [R19], and it is its author's first statement of this
- * kind in that round. Reports a contradiction as evidence [R18].
+ * kind in that round. If it contradicts that first statement, reports both statements as evidence [R18].
  */
 export function counts(turn: Turn, signed: Signed): boolean {
   if (signed.statement.round < turn.state.round - MAX_ROUNDS_BEHIND) {
@@ -61,7 +59,7 @@ export function noteAskedRound(turn: Turn, { validator, statement }: Signed<'rou
   turn.state = { ...turn.state, askedRounds: askedRounds.with(validator, statement.round) }
 }
 
-/** Asks for a signature under our statement for this round, and remembers that we asked [R17]. */
+/** Asks the node to sign our statement, and records its kind so that we do not ask twice in a round [R17]. */
 export function sign(turn: Turn, draft: Draft): void {
   turn.state = { ...turn.state, signedKinds: new Set(turn.state.signedKinds).add(draft.kind) }
   turn.effects.push({ type: 'sign', draft })
@@ -92,7 +90,7 @@ export function startTimer(turn: Turn): void {
   turn.effects.push({ type: 'setTimer', round, afterMs: timeoutMs(timing, round) })
 }
 
-/** Begins the height in round 0 [R3]. Does nothing if it has begun. */
+/** Begins the height in round 0 [R3]. Does nothing if the height has already begun. */
 export function begin(turn: Turn): void {
   if (turn.state.isBegun) return
   fire(turn, 'R3')
@@ -101,8 +99,8 @@ export function begin(turn: Turn): void {
 }
 
 /**
- * Enters a later round: starts its timer, allows new statements, and drops votes outside the new window [R12]
- * [R15] [R16] [R19].
+ * Enters a later round: starts its timer, allows us to sign again, and drops the votes of rounds that are now
+ * too old [R12] [R15] [R16] [R19].
  */
 export function enterRound(turn: Turn, round: number): void {
   turn.state = withinWindow({

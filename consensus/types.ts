@@ -1,5 +1,5 @@
 /**
- * The types of agreement on one opaque block id for each height. The core knows no ballot, clock, socket or
+ * The types for agreeing on one opaque block id for each height. This folder uses no ballot, clock, socket or
  * disk.
  */
 import type { Refusal } from '../core/base/index.ts'
@@ -10,7 +10,7 @@ import type { Refusal } from '../core/base/index.ts'
  */
 export type BlockId = string
 
-/** The validators of one height, by index. All have equal power. */
+/** The validators of one height, by index. Every validator's vote has the same weight. */
 export interface ValidatorSet {
   /** Ed25519 public keys of 32 bytes, all different. There are 1 to MAX_VALIDATORS of them. */
   readonly keys: readonly Uint8Array[]
@@ -29,7 +29,9 @@ export type Statement =
       readonly height: number
       /** The round that the validator wants to enter, at least 1. */
       readonly round: number
-      /** The highest round in which the validator saw a quorum of prepares, and the block they are for. */
+      /**
+       * The highest round in which the validator saw a quorum of prepares, and the block of these prepares.
+       */
       readonly prepared?: { readonly round: number; readonly blockId: BlockId }
     }
 
@@ -53,8 +55,8 @@ export type Message =
       /** After round 0: a quorum of round changes for this round. In round 0: empty. */
       readonly roundChanges: readonly Signed<'roundChange'>[]
       /**
-       * If any of these round changes names a prepared block: a quorum of prepares for the highest prepared
-       * round and its block. Otherwise empty.
+       * A quorum of prepares for the block with the highest prepared round in `roundChanges`. Empty if no
+       * round change names a prepared block.
        */
       readonly prepares: readonly Signed<'prepare'>[]
     }
@@ -99,8 +101,8 @@ export type Input =
   /** Transactions are waiting for a block, or the heartbeat interval has passed: the height may begin. */
   | { readonly type: 'work' }
   /**
-   * A message from a validator, or our own after it was signed. `isLate`: the time of a proposed block is too
-   * old by our clock [R23].
+   * A message from another validator, or our own message after it was signed. `isLate` is set if the time of
+   * a proposed block is too old by our clock [R23].
    */
   | { readonly type: 'message'; readonly message: AuthenticMessage; readonly isLate?: true }
   | { readonly type: 'blockBuilt'; readonly round: number; readonly blockId: BlockId }
@@ -108,9 +110,9 @@ export type Input =
   | { readonly type: 'timeout'; readonly round: number }
 
 /**
- * An effect that the core asks for. The runner carries effects out in the given order. Safety depends on one
- * duty of the runner: before it carries out a `sign` or a `finalise`, all inputs up to and including the one
- * that caused it must be durable in the journal (persist, then speak).
+ * An action that `step` asks the node to carry out, in the given order. For safety, the node must write its
+ * journal first: before a `sign` or a `finalise`, all inputs so far must be durable, including the input that
+ * caused the effect.
  */
 export type Effect =
   /** Build a block for this height: we are the proposer and may choose its content. Answer: `blockBuilt`. */
@@ -121,21 +123,18 @@ export type Effect =
    */
   | { readonly type: 'checkBlock'; readonly blockId: BlockId }
   /**
-   * Sign through the last-signed record, send the message to all validators, and return it as an input. If
-   * the record refuses, drop the draft.
+   * Sign the draft through the last-signed record, send the message to all validators, and pass it to `step`
+   * as an input. If the record refuses to sign, drop the draft.
    */
   | { readonly type: 'sign'; readonly draft: Draft }
   /**
-   * Send our signed message again, because too few validators responded to it [R13]. A transport must not
-   * drop all repetitions as duplicates.
+   * Send our signed message again, because too few validators responded to it [R13]. The transport must let
+   * some of these repeats through, although they are duplicates.
    */
   | { readonly type: 'resend'; readonly message: Message }
-  /** Start the timer of this round; it replaces any earlier timer. Answer when it runs out: `timeout`. */
+  /** Start this round's timer, replacing any running timer. When it expires, answer with `timeout`. */
   | { readonly type: 'setTimer'; readonly round: number; readonly afterMs: number }
-  /**
-   * The block is final. The runner stores it with the certificate and starts the next height with a new
-   * state.
-   */
+  /** The block is final. Store it with the certificate, and start the next height with a new state. */
   | { readonly type: 'finalise'; readonly certificate: Certificate }
   | { readonly type: 'evidence'; readonly evidence: Evidence }
   /** The message was refused and had no other effect. The peer that delivered it gets a lower score. */

@@ -29,7 +29,7 @@ export const BUCKET = {
   state: 6,
   /** nothing -> height up to which this node has verified the proofs of all ballots (8 bytes) */
   proofsVerified: 7,
-  /** subject (32 bytes), height (8 bytes) of a block about this subject -> nothing */
+  /** subject, such as an election (32 bytes), height (8 bytes) of a block about this subject -> nothing */
   subject: 8,
   /**
    * nothing -> height up to which the current migration is done (8 bytes); absent when no migration is under

@@ -3,9 +3,9 @@
  * and the state after the last block. Each height is written in one batch, so that a crash leaves either the
  * whole height or nothing of it.
  *
- * The caller must have verified block, certificate and changes, which are opaque here. The store itself
- * checks the schema version and the network id before anything else, that heights have no gap, and that all
- * required entries exist (otherwise `damaged`).
+ * The caller must have verified block, certificate and changes, which are opaque here. When it opens, the
+ * store checks the schema version and the network id. It allows no gap between heights, and fails with
+ * `damaged` if a required entry is missing.
  */
 import { assert, concat, equalBytes, toHex } from '../core/base/index.ts'
 import {
@@ -35,8 +35,8 @@ const INDEXED_BYTES = 8
 const LAST: Uint8Array = Uint8Array.of(255)
 
 /**
- * Opens the chain store in a database, which the store owns from then on. With `upgrade`, it converts the
- * database of an older release (`migrations.ts`).
+ * Opens the chain store, which takes ownership of the database. If `upgrade` is given, converts the database
+ * of an older release first (`migrations.ts`).
  */
 export async function openChainStore(
   database: Database,
@@ -248,8 +248,7 @@ async function isEmpty(database: Database): Promise<boolean> {
 }
 
 /**
- * Returns the schema version if this program can read it or upgrade from it; otherwise throws. Changes
- * nothing.
+ * Returns the database's schema version. Throws if this release can neither read nor upgrade that version.
  */
 async function checkSchema(database: Database, upgrade: Upgrade | undefined): Promise<number> {
   const version = await schemaOf(database)

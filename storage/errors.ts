@@ -6,8 +6,7 @@
  * - `failed`: the disk or the operating system refused (full, no permission, I/O error), so the storage can
  *   no longer be trusted;
  * - `damaged`: the stored data is inconsistent in a way that a power cut does not explain;
- * - `missing`: the journal or the last-signed record, which guard against double signing, is missing although
- *   it must exist;
+ * - `missing`: a required file is missing, such as the journal or the last-signed record;
  * - `locked`: another process has the database open;
  * - `full`: a journal has reached its limit (`MAX_JOURNAL_BYTES`);
  * - `wrong-schema`, `wrong-network`: the database is intact but belongs to another release or another

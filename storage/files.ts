@@ -52,8 +52,8 @@ const syncDescriptor = promisify(fsync)
 
 /**
  * Opens a file or directory, writes the bytes if there are any, and makes it durable. Only the sync runs on
- * another thread: the other calls take less time than handing them to a thread. This matters because a
- * validator replaces three files for each block.
+ * another thread: for the other calls, the switch to a thread would take longer than the call. Speed matters
+ * because a validator replaces three files for each block.
  */
 async function syncFile(path: string, flags: string, bytes?: Uint8Array): Promise<void> {
   const descriptor = openSync(path, flags, 0o600)
@@ -125,8 +125,7 @@ export function syncDirectory(path: string): Promise<void> {
 }
 
 /**
- * Copies a file durably to a new name. The original is not moved, so a crash before the caller replaces it
- * loses nothing.
+ * Copies a file durably to a new name. The original stays, so a crash before it is replaced loses nothing.
  */
 export function copyAside(path: string, aside: string): Promise<void> {
   return withFailure(aside, async () => {

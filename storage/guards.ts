@@ -1,8 +1,9 @@
 /**
  * Opens the two guards against double signing, the journal and the last-signed record, and detects if one was
- * lost. Each file is created on the first start of a home, before anything is signed. Later it is replaced
- * but never removed. So a missing file was lost, unless the home is still new: the chain has no block, and
- * the other guard is empty. In a new home, a missing file only means that the first start was interrupted.
+ * lost. Both files are created on a node's first start, before anything is signed. Later they are replaced
+ * but never removed. So a missing file was lost, unless the node's home directory is new. A home is new if
+ * its chain has no block and neither file has recorded anything. In a new home, a missing file only means
+ * that the first start was interrupted.
  *
  * A home that lost all its files looks like a new one, and nothing on this disk tells them apart.
  * `node/agreement/own-key.ts` asks the peers whether they have seen this validator's key in use.
@@ -19,7 +20,7 @@ export interface GuardPaths {
 }
 
 /**
- * Opens both guards of a validator whose chain has this height, or creates them in a new home. Rejects with
+ * Opens a validator's journal and last-signed record, or creates them in a new home directory. Rejects with
  * `missing` or `damaged`.
  */
 export async function openGuards(

@@ -71,8 +71,8 @@ class IndexedDatabase implements Database {
     this.#indexed = indexed
     this.#keyRange = keyRange
     this.#unlock = unlock
-    // Close the database when another page wants to delete it or the browser has closed it. Later calls then
-    // fail with `closed`.
+    // Close the database when another page wants to delete the database, or when the browser has closed the
+    // connection. Later calls then fail with `closed`.
     indexed.onversionchange = () => void this.close()
     indexed.onclose = () => void this.close()
   }

@@ -116,7 +116,10 @@ function decodeFrame(bytes: Uint8Array, at: number): Frame {
   return { type: 'intact', records, end }
 }
 
-/** Whether a sector with a part of the frame's header was never written, and no intact frame follows. */
+/**
+ * Whether a power cut tore the header of the frame at `at`: a sector that holds part of the header was never
+ * written, and no intact frame follows.
+ */
 function isHeaderTorn(bytes: Uint8Array, at: number): boolean {
   const next = at - (at % SECTOR_BYTES) + SECTOR_BYTES
   const isMissing =

@@ -3,9 +3,9 @@
  * to disk. Starting another height replaces the file. After a failed write the journal accepts no more
  * records, because the content of the disk is then unknown until the journal is opened again.
  *
- * Only one process may open the journal at a time; the lock of the database in the same home ensures this. If
- * the last frame is damaged after it was written completely, it looks like a frame that a power cut tore, and
- * is dropped too. The last-signed record protects against double signing in this case.
+ * Only one process may open the journal at a time; the lock of the database in the same home ensures this.
+ * Opening drops a last frame that a power cut left incomplete. A last frame that was damaged later looks the
+ * same, and is dropped too. The last-signed record protects against double signing in this case.
  */
 import { assert, concat, Turns } from '../core/base/index.ts'
 import { StorageError } from './errors.ts'
@@ -23,8 +23,8 @@ import { MAX_JOURNAL_BYTES, MAX_JOURNAL_RECORD_BYTES } from './limits.ts'
 import type { Files, Journal, OpenFile } from './types.ts'
 
 /**
- * Opens the journal in a file, or creates one for height 0. Drops a torn last frame; any other inconsistency
- * is `damaged`.
+ * Opens the journal in a file, or creates one for height 0. Drops the last frame if a power cut left it
+ * incomplete. Rejects with `damaged` for any other inconsistency.
  */
 export function openJournal(path: string, files: Files = systemFiles): Promise<Journal> {
   return withFailure(path, async () => {
@@ -87,7 +87,9 @@ export class FileJournal implements Journal {
   #records: Uint8Array[]
   /** The position of the next frame: the length of the file's intact part. */
   #end: number
-  /** An upper bound for the file's length, which counts a frame header for each newly appended record. */
+  /**
+   * An upper bound for the file's length after the next sync. It assumes one frame for each appended record.
+   */
   #bytes: number
   #pending: Uint8Array[] = []
   /** Set once the journal is closed or a write has failed. All further calls fail with this error. */
@@ -185,7 +187,7 @@ export class FileJournal implements Journal {
     this.#end += frame.length
   }
 
-  /** Runs work on the file. If it fails, the journal accepts no more records. */
+  /** Runs `work` on the file. If `work` fails, the journal accepts no more records. */
   async #guarded(work: () => Promise<void>): Promise<void> {
     try {
       await work()

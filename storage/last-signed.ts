@@ -1,10 +1,10 @@
 /**
  * The last-signed record in a file: one line of JSON, which is replaced as a whole before each signature.
  *
- * The record first saves the slot and the hash of the bytes durably, then signs the bytes, and then returns
- * the signature. After a crash in between, the file has a slot whose signature was never returned. If asked
- * for the same bytes again, the record signs them again and gets the same signature, because Ed25519 is
- * deterministic (RFC 8032 section 5.1.6). So the file needs no signature, and it contains no secret.
+ * Before it signs, the record durably saves the slot (height, round and step) and the hash of the bytes to
+ * sign. So after a crash, the file may name a slot whose signature was never returned. If asked for the same
+ * bytes again, the record signs them again and gets the same signature, because Ed25519 is deterministic (RFC
+ * 8032 section 5.1.6). So the file needs no signature, and it contains no secret.
  *
  * If the validator has signed nothing yet, the file exists but has no slot. So a missing file was lost
  * (`guards.ts`).

@@ -6,8 +6,7 @@
  * - A complete table never changes.
  * - The MANIFEST lists the current tables and logs, and it only grows.
  * - Logs only grow, and a log is complete when a newer one appears.
- * - LevelDB removes a file only after it has appended the change that makes the file superfluous to the
- *   MANIFEST.
+ * - LevelDB removes a file only after the MANIFEST records that the file is no longer needed.
  *
  * So if the file CURRENT and the length of the MANIFEST are the same before and after the copy, all files
  * that the MANIFEST lists existed in between. The copy is then the database as a power cut at that moment
@@ -25,7 +24,10 @@ import { MAX_COPY_TRIES } from './limits.ts'
 
 export interface LevelCopy {
   readonly from: string
-  /** A directory that does not exist yet, on the same file system as `from`. It is removed at the end. */
+  /**
+   * A temporary directory on the same file system as `from`. It must not exist yet, and is removed at the
+   * end.
+   */
   readonly staging: string
   readonly to: string
   /** Called with the copy's size in bytes before copying begins. May throw to cancel the copy. */
@@ -35,8 +37,8 @@ export interface LevelCopy {
 }
 
 /**
- * Copies a database, even if another process has it open. Rejects with `failed` if LevelDB reorganised it
- * during every attempt.
+ * Copies a database, even if another process has it open. Rejects with `failed` if LevelDB reorganised its
+ * files during every attempt.
  */
 export async function copyLevelDatabase({ from, staging, to, onSize, onCopied }: LevelCopy): Promise<void> {
   try {

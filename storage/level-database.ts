@@ -116,8 +116,8 @@ async function refuseHeadless(path: string): Promise<void> {
 }
 
 /**
- * Matches LevelDB's message about a missing file, which can mean damage. The files LOCK and LOG are excluded,
- * because they are missing only if LevelDB cannot write to the directory.
+ * Matches LevelDB's message about a missing file, which can mean that the database is damaged. LOCK and LOG
+ * do not match, because these two files are missing only if LevelDB cannot write to the directory.
  */
 const LOST_FILE = /\/(?!LOCK:|LOG:)[^/]+: No such file or directory/
 

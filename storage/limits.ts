@@ -13,15 +13,15 @@ export const MAX_KEY_BYTES = 512
 export const MAX_VALUE_BYTES: number = 64 * 1024 * 1024
 
 /**
- * Maximum size of a block that the store compresses. A larger block has either large ballots, which hardly
- * shrink, or very many ballots. The latter means a load of over a thousand ballots a second, when time
- * matters more than space.
+ * Maximum size of a block that the store compresses. A larger block either has large ballots, which hardly
+ * shrink, or comes from a load of over a thousand ballots a second. Under such a load, speed matters more
+ * than disk space.
  */
 export const MAX_DEFLATED_BYTES: number = 384 * 1024
 
 /**
  * Maximum number of attempts to copy the database. An attempt takes some milliseconds, and fails if LevelDB
- * reorganises its files meanwhile. Under full load, LevelDB does so several times a second.
+ * reorganises its files meanwhile. Under full load, LevelDB reorganises them several times a second.
  */
 export const MAX_COPY_TRIES = 100
 
@@ -38,10 +38,10 @@ export const BLOCKS_A_PIECE = 200
 export const MAX_BATCH_OPERATIONS = 1_000_000
 
 /**
- * Maximum number of files that LevelDB keeps open; 74 is the lowest limit that it accepts, and allows 64
- * tables. LevelDB maps each open table of 2 MB into memory. With its default of 1,000 files, a node that
- * reads the whole chain would use half a gigabyte. 64 tables use 130 MB, and reopening a table takes about 50
- * microseconds.
+ * Maximum number of files that LevelDB keeps open; 74 is the lowest limit that LevelDB accepts, and leaves
+ * room for 64 table files. LevelDB maps each open table of 2 MB into memory. With its default of 1,000 files,
+ * a node that reads the whole chain would use half a gigabyte. 64 tables use 130 MB, and reopening a table
+ * takes about 50 microseconds.
  */
 export const MAX_OPEN_FILES = 74
 

@@ -1,8 +1,9 @@
 /**
  * Upgrades the database of an older release to the present layout. Each step leads from one schema version to
  * the next and works in pieces. A piece is one batch, which also records how far the step has come, so that
- * an interrupted migration can resume. The last batch of a step raises the version. Until then the older
- * release can still read the database, so a step may only add entries that the older release ignores.
+ * an interrupted migration can resume. The last batch of a step raises the version. Until that batch, the
+ * older release must still be able to read the database. So a step may only add entries that the older
+ * release ignores.
  *
  * The tests keep a database of each version from which an upgrade is possible (`test/fixtures`).
  */
@@ -13,9 +14,9 @@ import { BLOCKS_A_PIECE } from './limits.ts'
 import { unpack } from './packing.ts'
 import type { Database, Operation } from './types.ts'
 
-/** The functions that a migration needs from its caller, because blocks are opaque here. */
+/** The callbacks of a migration. The caller must read the blocks, because this folder cannot decode them. */
 export interface Upgrade {
-  /** The subjects of a block, as in `FinalisedHeight`; undefined if the block cannot be read. */
+  /** Returns the ids of a block's subjects, such as elections; undefined if the block cannot be read. */
   readonly subjectsOf: (block: Uint8Array) => readonly Uint8Array[] | undefined
   readonly onProgress?: (progress: UpgradeProgress) => void
 }
@@ -47,8 +48,8 @@ const STEPS: readonly Step[] = [{ from: 5, piece: indexSubjects }]
 export const OLDEST_SCHEMA: number = STEPS[0]!.from
 
 /**
- * Upgrades a database from a version, at least `OLDEST_SCHEMA`, to the present one. Rejects with `damaged` if
- * a block cannot be read.
+ * Upgrades a database from `version` to `SCHEMA_VERSION`. `version` must be at least `OLDEST_SCHEMA`. Rejects
+ * with `damaged` if a block cannot be read.
  */
 export async function migrate(database: Database, version: number, upgrade: Upgrade): Promise<void> {
   assert(version >= OLDEST_SCHEMA && version <= SCHEMA_VERSION, 'there is a way from this version')
@@ -74,7 +75,7 @@ export async function schemaOf(database: Database): Promise<number | undefined> 
   return stored === undefined ? undefined : fromUint32(stored)
 }
 
-/** The step to version 6, which adds the index of subjects. */
+/** Returns the entries that index these blocks by subject, for the upgrade to schema version 6. */
 async function indexSubjects(
   database: Database,
   { done, upTo }: { readonly done: number; readonly upTo: number },

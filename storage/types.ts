@@ -22,8 +22,8 @@ export interface Range {
 /**
  * An ordered map from bytes to bytes. Every method rejects with a `StorageError` (codes `closed`, `failed`,
  * `damaged`) if it fails; opening a database may also fail with `locked`. A failing database stops the node.
- * Keys have 1 to `MAX_KEY_BYTES` bytes and values at most `MAX_VALUE_BYTES`; a caller that exceeds this made
- * a mistake. The database copies the bytes passed to it, and the caller may change the bytes returned.
+ * Keys have 1 to `MAX_KEY_BYTES` bytes and values at most `MAX_VALUE_BYTES`; exceeding these limits fails an
+ * assertion. The database copies the bytes passed to it, and the caller may change the bytes returned.
  */
 export interface Database {
   get(key: Uint8Array): Promise<Uint8Array | undefined>
@@ -63,7 +63,7 @@ export interface FinalisedHeight {
   readonly subjects: readonly Uint8Array[]
   /** New values in the saved state; undefined removes the key. */
   readonly changes: readonly { readonly key: Uint8Array; readonly value: Uint8Array | undefined }[]
-  /** Whether the node trusted the block's certificate, and has yet to verify the ballots' proofs itself. */
+  /** Whether the node accepted the block on its certificate, and has not yet verified the ballots' proofs. */
   readonly areProofsDeferred?: boolean
 }
 
@@ -76,19 +76,16 @@ export interface Place {
 export interface ChainStore {
   /** Returns the last height, or 0 before the first block. */
   height(): number
-  /**
-   * Stores the next height. It is complete and durable when the promise resolves; after a failure, nothing of
-   * it is stored. One call at a time.
-   */
+  /** Stores the next height, durably and completely or not at all. Calls must not overlap. */
   append(finalised: FinalisedHeight): Promise<void>
   /**
-   * Returns the height up to which this node has verified the proofs of all ballots. `append` raises this
-   * height if no block has deferred proofs left.
+   * Returns the height up to which this node has verified the proofs of all ballots. `append` raises that
+   * height only if the proofs of the new block and of all earlier blocks are verified.
    */
   proofsVerifiedTo(): number
   /**
-   * Records that the proofs up to a height, at most `height()`, were verified. Durable. A lower height
-   * changes nothing.
+   * Records durably that the proofs are verified up to this height, which must not exceed `height()`. A
+   * height below the recorded one changes nothing.
    */
   markProofsVerified(height: number): Promise<void>
   /**
@@ -105,7 +102,9 @@ export interface ChainStore {
    * in ascending order.
    */
   heightsWithId(beginning: Uint8Array, limit: number): Promise<readonly number[]>
-  /** Returns up to `limit` heights of blocks about a subject, in ascending order from `from`. */
+  /**
+   * Returns the heights of up to `limit` blocks about a subject, such as an election, ascending from `from`.
+   */
   heightsOf(subject: Uint8Array, from: number, limit: number): Promise<readonly number[]>
   /** Iterates over the saved state in the order of its keys. */
   stateEntries(): AsyncIterable<readonly [Uint8Array, Uint8Array]>
@@ -152,8 +151,8 @@ export interface Journal {
   /** Returns all records of this height in order, including those from before the journal was opened. */
   records(): readonly Uint8Array[]
   /**
-   * Appends a record of at most `MAX_JOURNAL_RECORD_BYTES`, which is not yet durable. Rejects with `full` at
-   * `MAX_JOURNAL_BYTES`.
+   * Appends a record of at most `MAX_JOURNAL_RECORD_BYTES`. The record is not durable until `sync`. Rejects
+   * with `full` if the journal would exceed `MAX_JOURNAL_BYTES`.
    */
   append(record: Uint8Array): Promise<void>
   /** Makes all appended records durable. */
@@ -176,13 +175,13 @@ export interface SigningSlot {
 }
 
 /**
- * The second guard against double signing, independent of the journal. It saves a slot durably before it
- * signs there, and signs at most one statement in each slot.
+ * The second guard against double signing, independent of the journal. It signs at most one statement in each
+ * slot, and saves the slot durably before it signs.
  */
 export interface LastSigned {
   /**
-   * Signs in this slot. Calls run one after the other, in order. If `sign` throws, the error passes through
-   * and the slot stays taken.
+   * Signs the bytes in this slot. Calls run one at a time, in order. If the callback `sign` throws, the call
+   * rejects with that error and the slot stays used.
    */
   sign(
     slot: SigningSlot,

@@ -14,7 +14,7 @@ import * as limits from './limits.ts'
 import { NEWEST_VERSION, OLDEST_VERSION } from './protocol-version.ts'
 import type { Genesis, GenesisValidator, Parameters, Party } from './types.ts'
 
-/** Defaults for the parameters that a genesis file may omit. Milliseconds. */
+/** Defaults for the parameters that a genesis file may omit, in milliseconds. */
 export const DEFAULT_PARAMETERS = {
   blockIntervalMs: 100,
   heartbeatMs: 1000,

@@ -9,7 +9,7 @@ class JsonFault extends Error {
   override readonly name = 'JsonFault'
 }
 
-/** Aborts the reading by throwing a fault, which {@link checkedJson} turns into a refusal. */
+/** Throws an error about the JSON value at `where`. {@link checkedJson} turns the error into a refusal. */
 export function fault(where: string, what: string): never {
   throw new JsonFault(`${where}: ${what}`)
 }

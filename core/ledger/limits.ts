@@ -15,8 +15,8 @@ export const MAX_GENESIS_BYTES: number = 1 << 20
  */
 export const MAX_VALIDATORS = 256
 /**
- * Maximum number of a network's administrators, and likewise of its registrars and its trustees. Operators
- * list them by hand.
+ * Maximum number of entries in each of a network's lists of administrators, registrars and trustees.
+ * Operators write these lists by hand.
  */
 export const MAX_PARTIES = 1024
 /** Maximum length of a name in UTF-16 units, so that it fits on one line. */
@@ -26,7 +26,7 @@ export const MAX_NAME_BYTES: number = 3 * MAX_NAME_LENGTH
 /** Maximum number of listening addresses of one validator: enough for a few interfaces and transports. */
 export const MAX_ADDRESSES = 16
 export const MAX_ADDRESS_LENGTH = 256
-/** Maximum value of a time parameter: one hour. With longer pauses, a network has in effect stopped. */
+/** Maximum value of a time parameter: one hour. Longer waits would make a network unusable. */
 export const MAX_PARAMETER_MS = 3_600_000
 
 // ---- governance -------------------------------------------------------------------------------------------
@@ -37,11 +37,14 @@ export const MAX_PARAMETER_MS = 3_600_000
  */
 export const MAX_MOTIONS_PER_VALIDATOR = 2
 export const MAX_MOTIONS: number = MAX_MOTIONS_PER_VALIDATOR * MAX_VALIDATORS
-/** Maximum size of an encoded measure: enough for a key for each office, and a few addresses. */
+/**
+ * Maximum size of an encoded measure, which is the content of a motion. It allows one key for each office,
+ * and a few addresses.
+ */
 export const MAX_MEASURE_BYTES = 1024
 /**
- * Maximum number of seats that one measure changes. This lets one institution hand over its seats in all four
- * offices to another institution.
+ * Maximum number of seats that one measure changes. The limit lets one institution hand over its seats as
+ * validator, administrator, registrar and trustee to another institution.
  */
 export const MAX_OFFICE_CHANGES = 8
 /**
@@ -52,12 +55,15 @@ export const MAX_GOVERNANCE_BYTES: number = 1 << 20
 /** Maximum number of amendments to a genesis file: one a fortnight for twenty years. */
 export const MAX_AMENDMENTS = 512
 export const MAX_AMENDMENTS_BYTES: number = MAX_AMENDMENTS * (MAX_MEASURE_BYTES + 17)
-/** Maximum size of a proof of governance and amendments, with a branch and the keys of all validators. */
+/**
+ * Maximum size of a proof of the governance state and the amendments, including its Merkle branch and the
+ * keys of all validators.
+ */
 export const MAX_GOVERNANCE_PROOF_BYTES: number =
   MAX_GOVERNANCE_BYTES + MAX_AMENDMENTS_BYTES + 32 * MAX_VALIDATORS + 256
 /**
- * Default number of blocks between a decision and its effect, if the genesis file does not set one: an hour
- * on a quiet network.
+ * Default number of blocks between a decision and its effect, if the genesis file does not set one: about an
+ * hour at one block a second.
  */
 export const NOTICE_BLOCKS = 3600
 /**
@@ -65,13 +71,13 @@ export const NOTICE_BLOCKS = 3600
  * because the votes at that height and the header of the previous block depend on them.
  */
 export const MIN_NOTICE_BLOCKS = 2
-/** Maximum `noticeBlocks`: twelve days on a quiet network. More would delay decisions too long. */
+/** Maximum `noticeBlocks`: twelve days at one block a second. More would delay decisions too long. */
 export const MAX_NOTICE_BLOCKS: number = 2 ** 20
 /** Maximum protocol version, because headers store it in 16 bits. */
 export const MAX_PROTOCOL_VERSION = 65_535
 /**
- * Maximum number of blocks between a motion and its effect: a year on a quiet network. This also limits how
- * long a motion stays open.
+ * Maximum number of blocks between a motion and its effect: a year at one block a second. This also limits
+ * how long a motion stays open.
  */
 export const MAX_AHEAD_BLOCKS: number = 2 ** 25
 
@@ -79,7 +85,7 @@ export const MAX_AHEAD_BLOCKS: number = 2 ** 25
 
 /** Maximum length of a uuid. Belenios requires at least 14 base58 characters. */
 export const MAX_UUID_LENGTH = 64
-/** Maximum size of a name, question or answer in UTF-8. Voters see each as a heading or a line. */
+/** Maximum size of a name, question or answer in UTF-8. Voters see such a text as a heading or a line. */
 export const MAX_TEXT_BYTES = 1024
 /** Maximum size of an election's description in UTF-8: a page of text. */
 export const MAX_DESCRIPTION_BYTES = 8192
@@ -94,13 +100,11 @@ export const MAX_CHOICES = 512
 /** Maximum size of an encoded draft, which must fit into one transaction and into the election's record. */
 export const MAX_DRAFT_BYTES = 131_072
 /**
- * Maximum number of electorates in one poll, such as the communes of a district. The largest poll takes a
- * sixteenth of MAX_LIVE_ELECTIONS.
+ * Maximum number of electorates in one poll, such as the communes of a district. Each electorate is an
+ * election, so the largest poll uses a sixteenth of MAX_LIVE_ELECTIONS.
  */
 export const MAX_ELECTORATES = 256
-/**
- * Maximum number of registrars of one election. Each registrar is an office in which a person signs the roll.
- */
+/** Maximum number of registrars of one election. Each registrar needs a person to sign the roll. */
 export const MAX_REGISTRARS = 32
 /**
  * Depth of the Merkle tree of an election's trustees, including mandatory ones. The tree has room for every
@@ -109,8 +113,8 @@ export const MAX_REGISTRARS = 32
 export const TRUSTEES_DEPTH = 8
 export const MAX_TRUSTEES: number = 2 ** TRUSTEES_DEPTH
 /**
- * Maximum number of coefficients in one key ceremony (threshold times trustees). This allows a threshold of
- * 128 with 128 trustees, or of 64 with 256. More coefficients would take minutes to verify.
+ * Maximum number of polynomial coefficients in one key ceremony (threshold times trustees). This allows a
+ * threshold of 128 with 128 trustees, or of 64 with 256. More coefficients would take minutes to verify.
  */
 export const MAX_COEFFICIENTS = 16_384
 /** Depth of the state's Merkle tree of elections, which holds all elections that a network ever has. */
@@ -122,30 +126,31 @@ export const MAX_ELECTIONS: number = 2 ** ELECTIONS_DEPTH
  */
 export const MAX_LIVE_ELECTIONS = 4096
 /**
- * Maximum size of one administrator's live elections, as a multiple of the network's free places
- * (draft-places.ts). So on an otherwise empty network, one administrator can use 3,072 of the 4,096 places.
+ * Maximum total size of one administrator's live elections, as a multiple of the capacity that the network
+ * has left. Sizes are measured in places (used-places.ts). On an otherwise empty network, one administrator
+ * can use 3,072 of the 4,096 places.
  */
 export const LIVE_SHARE = 3
 /**
- * Number of places for live elections that an administrator may always use, however many places other
- * administrators use.
+ * Minimum quota of an administrator for live elections, in places (used-places.ts). The quota applies however
+ * much other administrators use.
  */
 export const MIN_LIVE_SHARE = 256
 /**
- * Maximum number of places that one administrator's drafts take in a day (draft-places.ts). So many places
- * permanently occupy less than 100 MB of every node's memory.
+ * Maximum total size of the elections that one administrator drafts in a day, in places (used-places.ts).
+ * Elections of this total size permanently occupy less than 100 MB of every node's memory.
  */
 export const MAX_PLACES_PER_DAY = 4096
 /**
- * Maximum number of places that all drafts of one administrator ever take. So filling the network takes 16
- * administrators.
+ * Maximum total size of all elections that one administrator ever drafts, in places (used-places.ts). So it
+ * takes at least 16 administrators to fill the network.
  */
 export const MAX_PLACES_EVER: number = MAX_ELECTIONS / 16
-/** Maximum closing time: the end of the year 9999. Later times have no ordinary written form. */
+/** Latest allowed closing time: the end of the year 9999. Later dates would need a five-digit year. */
 export const MAX_CLOSING_MS = 253_402_300_799_999
 /**
- * In the first attempt of a key ceremony, each step may take a third of the time left until the opening.
- * After four such steps, about a fifth of the original time remains for further attempts.
+ * In the first attempt of a key ceremony, each step may take a third of the time left until the election
+ * opens. After four such steps, about a fifth of the original time remains for further attempts.
  */
 export const FIRST_ATTEMPT_FRACTION = 3
 /**
@@ -160,27 +165,27 @@ export const MAX_REASON_BYTES = 2048
 
 /**
  * Maximum number of ciphertexts that a mixnet shuffles, over all questions for rankings and grades. This
- * allows 16,384 voters with one such question. A validator verifies a shuffle while it executes a block,
- * which takes 0.12 ms a ciphertext.
+ * allows 16,384 voters with one such question. A validator verifies a shuffle while it executes a block, and
+ * needs 0.12 ms for each ciphertext.
  */
 export const MAX_MIXED: number = 2 ** 14
 /** Maximum UTF-8 size of a question's `extra`: JSON with the counting method and the grades' names. */
 export const MAX_EXTRA_BYTES = 8192
 /**
- * Maximum nesting of arrays and objects in an `extra`. Writing JSON takes time quadratic in its depth, and
- * fails at a depth that depends on the stack.
+ * Maximum nesting of arrays and objects in a question's `extra`. Writing JSON takes time quadratic in its
+ * depth, and overflows the stack at a depth that differs between machines.
  */
 export const MAX_EXTRA_DEPTH = 32
 /**
- * Maximum number of answers to a question for rankings or grades. A voter's numbers for all answers must fit
- * into one point of the group.
+ * Maximum number of answers to a question for rankings or grades. A voter's ranks or grades for all answers
+ * must fit into one point of the elliptic curve.
  */
 export const MAX_NUMBERS = 30
 /** Maximum size of one part of a shuffle or a decryption: enough for a shuffle of 1,000 ciphertexts. */
 export const MAX_MIXING_PART_BYTES = 245_760
 /**
- * Time that a trustee's turn allows for each ciphertext: enough to verify and shuffle the ciphertext on a
- * slow machine.
+ * How long a trustee's turn to shuffle lasts for each ciphertext: enough to verify and shuffle the ciphertext
+ * on a slow machine.
  */
 export const MIXING_MS = 20
 /** Maximum size of the decrypted votes of one election: MAX_NUMBERS bytes for each ciphertext. */
@@ -192,15 +197,15 @@ export const MAX_VOTES_BYTES: number = MAX_MIXED * MAX_NUMBERS
 export const ROLL_DEPTH = 20
 export const MAX_VOTERS: number = 2 ** ROLL_DEPTH
 /**
- * Maximum total weight of a roll. The result is a discrete logarithm up to this value, which validators
- * compute in about 2^16 steps while they execute a block.
+ * Maximum total weight of a roll. To decrypt a result, validators must find a discrete logarithm of up to
+ * this value. That takes about 2^16 steps, during the execution of a block.
  */
 export const MAX_TOTAL_WEIGHT: bigint = 2n ** 32n
 /**
  * Depth of the Merkle tree of one chunk of a roll. All chunks except the last are full. Chunks are small
  * because validators must check every entry of a block's chunks within one round: the subgroup check takes 13
- * us an entry with the kernel, and half a millisecond without. A chunk is a subtree of the roll's tree, so it
- * can be hashed when it arrives.
+ * us an entry with the fast arithmetic of `core/crypto/kernel`, and half a millisecond without it. A chunk is
+ * a subtree of the roll's tree, so it can be hashed when it arrives.
  */
 export const CHUNK_DEPTH = 9
 export const CHUNK_ENTRIES: number = 2 ** CHUNK_DEPTH
@@ -218,19 +223,22 @@ export const MAX_PENDING_CHUNKS: number = 4 * MAX_ROLL_CHUNKS
 // ---- paper ------------------------------------------------------------------------------------------------
 
 /**
- * Maximum number of voters that one transaction, or one block, strikes off. For each voter, a validator reads
- * a ballot from disk and subtracts it from the tally, which takes some milliseconds.
+ * Maximum number of voters that one transaction, or one block, strikes off. For each voter, a validator needs
+ * some milliseconds to read the ballot from disk and subtract it from the tally.
  */
 export const MAX_STRIKES = 128
-/** Maximum number of a registrar's statements of paper totals, because each report reads them all. */
+/**
+ * Maximum number of times that one registrar states the totals of an election's paper ballots. The limit is
+ * needed because a report on the election reads every statement.
+ */
 export const MAX_PAPER_STATEMENTS = 64
 /**
- * Maximum number of ballots that one block sorts (sorting.ts), over all closed elections. Each ballot becomes
- * an event on the board, which takes 10 to 20 us.
+ * Maximum number of ballots that one block processes while it rebuilds the boards of closed elections
+ * (sorting.ts). Each ballot takes 10 to 20 microseconds.
  */
 export const MAX_BLOCK_SORTED = 16_384
 
-/** Maximum number of exchanges of one election, including reserves. It equals MAX_ELECTORATES. */
+/** Maximum number of ticket exchanges for one election, including reserves. Equals MAX_ELECTORATES. */
 export const MAX_EXCHANGES = 256
 /**
  * Maximum number of tickets in one transaction or batch. A batch's shuffle must fit into one transaction, and
@@ -238,13 +246,13 @@ export const MAX_EXCHANGES = 256
  */
 export const MAX_BATCH_TICKETS = 128
 /**
- * Minimum number of tickets in a batch before the closing, because a voter is anonymous only within the
- * batch.
+ * Minimum number of tickets in a batch before the election closes, because a voter is anonymous only among
+ * the voters of the same batch.
  */
 export const MIN_BATCH_TICKETS = 20
 /**
- * Maximum number of an election's batches that trustees open at the same time; each exchange has at most one.
- * The limit is needed because the election's record contains the open batches.
+ * Maximum number of ticket batches of one election that trustees shuffle or decrypt at the same time. Each
+ * exchange has at most one such batch. The limit is needed because the election's record contains them.
  */
 export const MAX_OPEN_BATCHES = 16
 /** Maximum sizes of a batch's shuffle and partial decryption; see core/election/mixnet/bytes.ts. */
@@ -267,13 +275,13 @@ export const MAX_BALLOTS_PER_MINUTE = 6
 /** Maximum size of an encoded transaction. The largest is a ballot of MAX_CHOICES (about 155 kB). */
 export const MAX_TRANSACTION_BYTES = 262_144
 /**
- * Maximum size of a ballot in compact form. Each choice has 64 bytes of ciphertext, two 64-byte branches of
- * its own proof, and one branch of the overall proof.
+ * Maximum size of a ballot in compact form. Each ciphertext takes 64 bytes, its own proof 2 * 64 bytes, and
+ * its part of the question's overall proof 64 bytes.
  */
 export const MAX_BALLOT_BYTES = 196_608
 /** Maximum size of a trustee's key with its proof, in compact form. */
 export const MAX_TRUSTEE_KEY_BYTES = 512
-/** Compact sizes of a ceremony's certificate, member key and complaint; see core/election/ceremony. */
+/** Encoded sizes of a key ceremony's certificate, member key and complaint (core/election/ceremony). */
 export const CERTIFICATE_BYTES = 128
 export const MEMBER_KEY_BYTES = 160
 export const COMPLAINT_BYTES = 96
@@ -293,16 +301,16 @@ export const MAX_CEREMONY_BYTES: number = 1 << 20
  */
 export const MAX_DECRYPTION_BYTES = 65_536
 /**
- * Size of the statement that a validator signs in agreement: domain tag, network id, slot (kind, height,
- * round), and content; see consensus/README.md.
+ * Size of a consensus statement as a validator signs it: domain tag, network id, slot (kind, height, round),
+ * and content; see consensus/README.md.
  */
 export const STATEMENT_BYTES = 114
 export const STATEMENT_TAG_BYTES = 32
 export const STATEMENT_SLOT_BYTES = 13
 export const STATEMENT_CONTENT_BYTES = 37
 /**
- * Evidence has a key, a slot, and two contents with their signatures. A conviction has a key, a slot, a
- * height and a transaction's id.
+ * Size of evidence of equivocation: the validator's key, the slot, and the content and signature of two
+ * statements. The resulting conviction has the key, the slot, a height and the evidence's transaction id.
  */
 export const EVIDENCE_BODY_BYTES: number = 32 + STATEMENT_SLOT_BYTES + 2 * (STATEMENT_CONTENT_BYTES + 64)
 export const CONVICTION_BYTES: number = 32 + STATEMENT_SLOT_BYTES + 8 + 32
@@ -319,21 +327,21 @@ export const MAX_BLOCK_BYTES: number = 1 << 20
  */
 export const MAX_BLOCK_TRANSACTIONS = 4096
 /**
- * Maximum work in one block, counted in subgroup checks of points (roll entries, dealings); other work is
- * converted to that unit. Without the kernel, this much work takes half a second, less than the first timeout
- * of a round.
+ * Maximum work in one block. The unit is the subgroup check of one curve point, and other work is converted
+ * to that unit. Even without the fast arithmetic of `core/crypto/kernel`, this much work takes half a second,
+ * which is less than the first round's timeout.
  */
 export const MAX_BLOCK_POINTS = 1024
 /** Maximum size of an election's record: the draft, the decryptions of all trustees, the tally. */
 export const MAX_RECORD_BYTES: number = 1 << 25
 /**
- * Maximum size of a record's proof: the record, its ceremony, a branch and offsets. A proof of absence is
- * smaller.
+ * Maximum size of the proof of an election's record: the record, its ceremony, a Merkle branch and SSZ
+ * offsets. A proof that the election does not exist is smaller.
  */
 export const MAX_ELECTION_PROOF_BYTES: number = MAX_RECORD_BYTES + MAX_CEREMONY_BYTES + 8192
 /**
- * Maximum size of a proof with an outline of a record: its small fields, five branches, and a path of at most
- * 960 hashes.
+ * Maximum size of a proof that has only the outline of an election's record (proofs/outline.ts): the record's
+ * small fields, five Merkle branches, and a path of at most 960 hashes.
  */
 export const MAX_SMALL_PROOF_BYTES = 65_536
 

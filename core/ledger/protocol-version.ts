@@ -5,16 +5,13 @@
  *
  * A release supports the versions from OLDEST_VERSION to NEWEST_VERSION. To add a version, add its rules to
  * `VERSIONS`, with a field of {@link VersionRules} for each difference. From version 2 on, all headers have
- * the same fields and end with the version (block.ts), so that software can read the number of a version that
- * it does not support.
+ * the same fields and end with the version (block.ts), so that a release can read the version number even if
+ * it does not support that version.
  */
 import { assert } from '../base/index.ts'
 import type { TransactionKind } from './transactions/transaction.ts'
 
-/**
- * The oldest version that this release supports. A network begins with it unless its genesis file names
- * another one.
- */
+/** The oldest protocol version that this release supports, and the default version of a new network. */
 export const OLDEST_VERSION = 1
 export const NEWEST_VERSION = 4
 
@@ -26,8 +23,8 @@ export interface VersionRules {
   /** Whether an election may ask for lists, rankings and grades. */
   readonly hasAllQuestions: boolean
   /**
-   * Whether the rules apply that stop a single cheating party from changing or blocking an election
-   * (safeguards.ts).
+   * Whether the safeguards apply: rules that stop a single cheating party from changing or blocking an
+   * election (safeguards.ts).
    */
   readonly hasSafeguards?: boolean
 }

@@ -16,7 +16,7 @@ export type * from './tickets/types.ts'
 
 /** The genesis file. Every node has the same bytes, and their SHA-256 is the network id. */
 export interface Genesis {
-  /** A name for people; 1..64 characters. */
+  /** The network's display name, of 1 to 64 characters. */
   readonly network: string
   readonly time: number
   readonly validators: readonly GenesisValidator[]
@@ -36,10 +36,7 @@ export interface GenesisValidator extends Party {
   /** libp2p multiaddrs, each with its /p2p/ peer id. */
   readonly addresses: readonly string[]
 }
-/**
- * Parameters on which all nodes of a network must agree, besides the protocol constants. Milliseconds, unless
- * the name says otherwise.
- */
+/** Parameters on which all nodes of a network must agree, besides the protocol constants. */
 export interface Parameters {
   /** Minimum time between two blocks. */
   readonly blockIntervalMs: number
@@ -58,12 +55,12 @@ export interface ElectionDraft {
   readonly name: string
   readonly description: string
   readonly questions: readonly AnyQuestion[]
-  /** Names for the Belenios election, which are optional there. */
+  /** Optional names of the administrator and the credential authority, copied into the Belenios election. */
   readonly administratorName?: string
   readonly credentialAuthorityName?: string
   /**
-   * `registrars` has the keys of this election's registrars, who must all be registered on the chain.
-   * `registrarThreshold` of them must sign the roll.
+   * The keys of this election's registrars, who must all be registered on the chain. `registrarThreshold` of
+   * them must sign the roll.
    */
   readonly registrars: readonly Uint8Array[]
   readonly registrarThreshold: number
@@ -76,15 +73,15 @@ export interface ElectionDraft {
    * Trustees that make one Belenios `Pedersen` key in a ceremony. Any `trusteeThreshold` of them can decrypt.
    */
   readonly trustees: readonly Party[]
-  /** 1..number of `trustees`, or 0 if there are none. */
+  /** Number of `trustees` needed to decrypt: from 1 to their number, or 0 if there are none. */
   readonly trusteeThreshold: number
   readonly opensAt: number
   readonly closesAt: number
 }
 
 /**
- * There is no phase `closed`, because the block that closes an election also computes its encrypted tally.
- * For `sorting`, see sorting.ts.
+ * The phase of an election. There is no phase `closed`, because the block that closes an election also
+ * computes its encrypted tally. In `sorting`, the board loses the ballots of paper voters (sorting.ts).
  */
 export type Phase = 'draft' | 'frozen' | 'open' | 'sorting' | 'decrypting' | 'tallied' | 'abandoned'
 
@@ -109,16 +106,16 @@ export interface Safeguards {
   /** Time of the block that contains the draft; 0 if that block's protocol version was below 4. */
   readonly draftedAt: number
   /**
-   * For each registrar, the step that its next roll must name, and the step that its next signature must
-   * name; see steps.ts.
+   * For each registrar, the step that its next roll must name, and the step that its next roll signature must
+   * name. A step is a sequence number that prevents replays (steps.ts).
    */
   readonly rollSteps: readonly number[]
   readonly signatureSteps: readonly number[]
-  /** By the trustee's place: the step of its next shuffle or decryption. */
+  /** For each trustee, by place: the step (sequence number) that its next shuffle or decryption must name. */
   readonly mixingSteps: readonly number[]
   /**
-   * The step that each accepted shuffle named, which is needed to verify the shuffle's signature. Shuffles
-   * from before protocol version 4 are not listed.
+   * The step (sequence number) of each accepted shuffle, which is needed to verify the shuffle's signature.
+   * Shuffles from before protocol version 4 are not listed.
    */
   readonly shuffleSteps: readonly { readonly owner: number; readonly step: number }[]
   /**
@@ -136,8 +133,8 @@ export interface Safeguards {
 }
 
 /**
- * One election as the state commits to it. Its `hash_tree_root` is a leaf of the state. It stays small,
- * because it has only the roots of large lists.
+ * One election as the state commits to it: the record's `hash_tree_root` is a leaf of the state's Merkle
+ * tree. The record stays small, because it stores large lists only by their roots.
  */
 export interface ElectionRecord {
   readonly draft: ElectionDraft
@@ -168,21 +165,24 @@ export interface ElectionRecord {
   /** Root of the set of ballot ids (see id-trie.ts), which can prove that a ballot is not on the board. */
   readonly idsRoot: Uint8Array
   /**
-   * SSZ root of the list that has the id of each voter's counting ballot, by place on the roll. The id is
-   * zeros if the voter has no ballot yet, and STRUCK_OFF if the voter is struck off.
+   * SSZ root of a list with one id for each voter on the roll: the id of the voter's ballot that counts. The
+   * id is zeros if the voter has no ballot yet, and STRUCK_OFF if the voter is struck off.
    */
   readonly countingRoot: Uint8Array
-  /** Number of voters with a counting ballot, and their total weight. */
+  /** Number of voters who have a ballot that counts, and their total weight. */
   readonly voted: number
   readonly votedWeight: bigint
   /** The encrypted sum of the ballots that count, from `encodeTally`. */
   readonly tally?: Uint8Array
   /**
    * The partial decryptions, in order of arrival. `owner` is the trustee's number in the Belenios structure,
-   * from 1. With a mixnet, `decryption` holds only the decryption's hash.
+   * from 1. If the ballots are shuffled, `decryption` holds only the decryption's hash.
    */
   readonly decryptions: readonly { readonly owner: number; readonly decryption: Uint8Array }[]
-  /** The counts by question and choice. The row for rankings or grades is empty; `mixing` has those votes. */
+  /**
+   * The number of votes by question and answer. A question for rankings or grades has an empty row here, and
+   * its votes are in `mixing`.
+   */
   readonly result?: Counts
   readonly reason?: string
   /** Present once a registrar has struck off a voter or stated totals of the paper ballots. */
@@ -196,8 +196,8 @@ export interface ElectionRecord {
 }
 
 /**
- * A key of the state's durable image with its new value; undefined removes the key. Storage treats key and
- * value as opaque bytes.
+ * A change to the stored state: a key and its new value, or undefined to remove the key. Storage treats key
+ * and value as opaque bytes.
  */
 export interface Change {
   readonly key: Uint8Array

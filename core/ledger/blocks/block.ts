@@ -1,9 +1,9 @@
 /**
  * Blocks and headers: their bytes, their ids, and the checks that need no execution.
  *
- * From protocol version 2 on, a header has one more field at its end: the version. So older headers keep
- * their bytes, and software that does not know a version can still read its number from a header that a
- * quorum signed. Later versions keep this form.
+ * From protocol version 2 on, a header has one more field at its end: the version. So headers of version 1
+ * keep their bytes. Later versions keep this form, so that a release can read the version number from a
+ * certified header even if it does not support that version.
  */
 
 import { assert, compareBytes, equalBytes, ok, type Refusal, type Result, refuse } from '../../base/index.ts'
@@ -82,7 +82,7 @@ export function decodeHeaderOf(block: Uint8Array): Result<BlockHeader, Refusal<'
 }
 
 /**
- * The room left in a block. Mutable: a proposer uses it to fill a block, a validator to check a block's
+ * Tracks the room left in a block. A proposer uses it to fill a block, and a validator to check a block's
  * limits.
  */
 export interface BlockRoom {
@@ -92,7 +92,9 @@ export interface BlockRoom {
   takes(transaction: Transaction, bytes: Uint8Array): boolean
 }
 
-/** Returns the room of the block after `state`, by the rules of its protocol version. */
+/**
+ * Returns the room in the empty block that follows `state`, by the rules of that block's protocol version.
+ */
 export function roomAfter(state: State): BlockRoom {
   return blockRoom(nextRules(state)?.hasSafeguards === true ? state : undefined)
 }
@@ -131,16 +133,16 @@ const FACTOR_BYTES = 96
 
 /**
  * Returns the cost of a transaction in the unit of `MAX_BLOCK_POINTS`: subgroup checks of points. Partial
- * decryptions count because block execution always verifies them again, which takes 1.5 to 2 ms for a
- * decryption of two choices.
+ * decryptions have a cost because block execution always verifies them again. Verifying the decryption of two
+ * ciphertexts takes 1.5 to 2 ms.
  */
 function pointsOf(transaction: Transaction): number {
   if (transaction.kind === 'partialDecryption') {
     const factors = Math.floor(transaction.decryption.length / FACTOR_BYTES)
     return Math.min(limits.MAX_BLOCK_POINTS, 2 * factors + 8)
   }
-  // Any part after the first costs a whole block. It may complete a shuffle or decryption of thousands of
-  // ciphertexts, whose proofs are then verified.
+  // Any part after the first uses a block's whole budget, because the part may complete a shuffle or
+  // decryption. The block must then verify the proofs for thousands of ciphertexts.
   if (transaction.kind === 'mixingPart')
     return transaction.index > 0
       ? limits.MAX_BLOCK_POINTS
@@ -158,7 +160,7 @@ function pointsOf(transaction: Transaction): number {
   return 2 * transaction.shares.length + Math.floor(transaction.polynomial.length / POINT_BYTES)
 }
 
-/** Cost, in points, of the proofs and signatures in a member's key or complaint. */
+/** Cost of verifying a ceremony member's key or complaint, in the unit of `MAX_BLOCK_POINTS`. */
 const MEMBER_POINTS = 8
 
 /**
@@ -167,8 +169,9 @@ const MEMBER_POINTS = 8
  * polynomials: the first member's key, and the transaction that freezes the election (the last key, or a
  * later signature under the roll).
  *
- * `state` lacks the drafts and attempts that begin in this block. This does no harm, because the block must
- * then also contain their dealings, which cost more than the part omitted here.
+ * `state` lacks a ceremony attempt that begins in this same block, so the cost of its keys is too low here.
+ * This does no harm: the block must then also contain the attempt's dealings, which cost more than the
+ * omitted amount.
  */
 function ceremonyPointsOf(transaction: Transaction, state: State, keys: ReadonlyMap<string, number>): number {
   const { kind } = transaction

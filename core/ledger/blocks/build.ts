@@ -18,7 +18,7 @@ export interface Built<B> {
   readonly rejected: readonly { readonly id: Uint8Array; readonly rejection: Rejection }[]
 }
 
-/** Builds a block like {@link buildWholeBlock}, from transactions without their bytes and ids. */
+/** Builds a block like {@link buildWholeBlock}, but first encodes the transactions and computes their ids. */
 export function buildBlock(
   state: State,
   candidates: readonly Transaction[],
@@ -69,9 +69,9 @@ export function buildWholeBlock(
 }
 
 /**
- * Passes the candidates that fit to `isAdmitted`, without duplicates and in a block's order. Rejected
- * transactions count against a separate budget, so that they do not crowd out valid ones. Once that budget is
- * used up, rejected transactions count against the block's room, so that the proposer's work stays limited.
+ * Passes the candidates that fit into the block to `isAdmitted`, without duplicates and with the ballots
+ * last. Rejected transactions use a separate budget, so that they do not crowd out valid ones. Once that
+ * budget is used up, they use the block's room, so that the proposer's work stays limited.
  */
 function offer(
   state: State,

@@ -34,7 +34,10 @@ export function atTime(election: ElectionState, moment: Moment, log: ChangeLog):
   return phase === 'decrypting' ? atTurnEnd(election, moment, log) : opened
 }
 
-/** Opens the election with its Setup event. From now on its definition never changes (T12). */
+/**
+ * Opens the election, and starts its board with the Setup event. The election's definition is now fixed
+ * (T12).
+ */
 function open(election: ElectionState): ElectionState {
   const mixing = newMixing(election)
   return withRecord(

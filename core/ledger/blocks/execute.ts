@@ -67,7 +67,7 @@ interface Cast {
   readonly counts: Map<number, number>
 }
 
-/** A block during its execution. Mutable; discarded afterwards. */
+/** The working data of a block's execution. It is changed in place, and discarded afterwards. */
 export interface Workspace {
   readonly moment: CeremonyMoment
   readonly inputs: ExecutionInputs
@@ -103,7 +103,7 @@ export function openWorkspace(state: State, time: number, inputs: ExecutionInput
     moment,
     inputs,
     hasSafeguards,
-    // The state root commits to the office holders at the height after this block's.
+    // The state root commits to the office holders of the next block, so use the height after this block.
     state: withKeysAt(beginGovernance(state, log), state.head.height + 2),
     touched: new Map(),
     cast: new Map(),
@@ -200,8 +200,8 @@ function apply(
 }
 
 /**
- * Accepts a ballot. The ballot is appended to the board only at the end of the block, because the checks of
- * the block's later ballots need only the numbers of ballots so far.
+ * Accepts a ballot, but defers appending it to the board until the end of the block. That is possible because
+ * checking the block's remaining ballots needs only counts of the ballots accepted so far.
  */
 function cast(workspace: Workspace, find: Find, one: CastBallot): Checked {
   const election = find(one.ballot.uuid)
@@ -243,8 +243,8 @@ function tallyOf({ inputs, counted }: Workspace, { index }: ElectionState): Tall
 }
 
 /**
- * Ends the execution. Returns the state with all changed records up to date. The state's head is still the
- * parent block.
+ * Applies the block's pending ballots and tally changes, and returns the state with the updated records. The
+ * state's head is still the parent block.
  */
 export function closeWorkspace(workspace: Workspace): State {
   let { state } = workspace
@@ -266,7 +266,7 @@ function tallied(election: ElectionState, ballots: readonly WeightedBallot[]): E
   return { ...election, tally: addBallots(election.tally, ballots) }
 }
 
-/** Completes the execution: the state with the block as its head, and all changes to the durable image. */
+/** Completes the execution. Returns the state with this block as its head, and all changes to be stored. */
 export function finished(workspace: Workspace, state: State, header: BlockHeader): Execution {
   const head = { height: header.height, id: blockId(header), time: header.time }
   const elections = state.inside.elections.length
@@ -311,8 +311,8 @@ export function executeWholeBlock(
 }
 
 /**
- * Returns the ids of the ballots that execution must subtract from the tally: ballots that these transactions
- * would replace, and ballots of voters that they would strike off.
+ * Returns the ids of the ballots that these transactions would remove from the tally, either by replacing
+ * them or by striking off their voters. The caller must load these ballots before the execution.
  */
 export function neededBallots(state: State, transactions: readonly Transaction[]): readonly Uint8Array[] {
   const needed = new Map<string, Uint8Array>()

@@ -15,9 +15,8 @@ import { type WholeBlock, wholeBlock } from './whole-block.ts'
 
 const ID_BYTES = 32
 /**
- * Size of the fixed part at the start of a ballot, and so a lower bound for a ballot's size. The assertion
- * below also covers the other kinds: evidence has a fixed size, and all other transactions contain a
- * signature.
+ * Size of the fixed part at the start of a ballot, and so a lower bound for a ballot's size. Other
+ * transactions are longer than an id too: evidence has a fixed size, and all others contain a signature.
  */
 const FIXED_BALLOT_BYTES = 136
 assert(

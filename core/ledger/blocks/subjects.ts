@@ -1,9 +1,8 @@
 /**
  * Finds the elections that a block acts on, for the index in a node's own database. The index maps an
  * election's uuid to the heights of its draft, ceremony, roll, signatures and decryptions. The index omits
- * ballots, because there are too many and the board lists them. It also omits changes that time alone makes
- * (opening, closing), because they follow from the draft and the blocks' times. The index is neither signed
- * nor sent.
+ * ballots, because there are too many and the board lists them. It also omits the opening and the closing,
+ * which follow from the draft and the blocks' times. The index is neither signed nor sent.
  */
 import { ok, type Refusal, type Result, refuse, utf8 } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'
@@ -15,7 +14,10 @@ export function subjectOf(uuid: string): Uint8Array {
   return sha256(utf8(uuid))
 }
 
-/** Returns the subjects of a block's transactions without duplicates, in order of first appearance. */
+/**
+ * Returns the index keys of the elections that these transactions act on, without duplicates and in order of
+ * first appearance. Ignores ballots.
+ */
 export function subjectsOf(transactions: readonly Transaction[]): readonly Uint8Array[] {
   const uuids = new Set<string>()
   for (const transaction of transactions) {

@@ -2,10 +2,9 @@
  * The SSZ root of a block's transactions: List[ByteList[MAX_TRANSACTION_BYTES], MAX_BLOCK_TRANSACTIONS]
  * (SimpleSerialize, "Merkleization").
  *
- * A small ballot takes 26 hashes, half of which have only zero padding as their right child. The library
- * hashes the transactions one after another, and most nodes one by one. This module hashes one level of all
- * transactions in a block at a time. The hasher can then use vector instructions, which is three times as
- * fast.
+ * The root of a small ballot takes 26 hashes, half of which have only zero padding as their right child. The
+ * SSZ library computes most of these hashes one by one. This module instead hashes one tree level of many
+ * transactions in a single call. The hasher can then use vector instructions, and is three times as fast.
  */
 import { hashInto, zeroHash } from '@chainsafe/persistent-merkle-tree'
 import { assert } from '../../base/index.ts'
@@ -71,8 +70,8 @@ function rootsOfRows(transactions: readonly Uint8Array[], length: number): Uint8
 }
 
 /**
- * Appends a node to each row. Copies word by word, because for so few bytes a loop is faster than calling a
- * copy method.
+ * Appends `node` to each row. Copies 32-bit words in a loop, which is faster than a copy method for so few
+ * bytes.
  */
 function widen(nodes: Uint8Array, rows: number, width: number, node: Uint8Array): void {
   const words = new Uint32Array(nodes.buffer)

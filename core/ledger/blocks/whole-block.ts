@@ -64,7 +64,7 @@ export function transactionIn(block: WholeBlock, id: string): Decoded | undefine
   return indexOf(block).get(id)
 }
 
-/** Decodes a block and its transactions, each by `decode`. */
+/** Decodes a block, and calls `decode` for each of its transactions. */
 export function decodeWholeBlock(
   bytes: Uint8Array,
   electionBy?: FindBelenios,

@@ -1,10 +1,11 @@
 /**
- * From protocol version 4 on, the key ceremony of an exchange waits only a short *grace* for members that it
- * does not need. Voters cannot enrol until all exchanges have their keys. If each step could last its full
- * length, one trustee could use up the time for enrolment by answering just before each deadline.
+ * From protocol version 4 on, the key ceremony of an exchange waits only for a short *grace* period for
+ * members beyond the threshold. Voters cannot enrol until all exchanges have their keys. If each step could
+ * last its full length, one trustee could use up the time for enrolment by answering just before each
+ * deadline.
  *
  * The grace begins when all mandatory trustees and a threshold of members have published their parts. So
- * enough members remain when the grace ends, and a delay that affects all trustees alike does not start the
+ * enough members remain when the grace ends. A delay that affects all trustees alike does not start the
  * grace.
  */
 import { exchangeIn, exchangeUuid } from '../../election/internal.ts'
@@ -15,16 +16,18 @@ import { awaitedPlaces } from './ceremony.ts'
 import { areInTime, type CeremonyMoment, LAST_STEP, leastStepMs } from './ceremony-time.ts'
 
 /**
- * The grace is the time left for enrolment divided by this number. A member can delay four steps before it is
- * left out, so it wastes at most an eighth of that time.
+ * The grace period is the time left for enrolment divided by this number. One member can delay at most four
+ * steps before it is left out, so it wastes at most an eighth of the time for enrolment.
  */
 const GRACE_FRACTION = 32
-/** Minimum grace, as a multiple of a step's minimum length. It allows for a restart or a lost transaction. */
+/**
+ * Minimum grace period, as a multiple of a step's minimum length: enough for a restart or a lost transaction.
+ */
 const GRACE_LEAST_STEPS = 3
 
 type FindRecord = (uuid: string) => { readonly record: ElectionRecord } | undefined
 
-/** Moves the ceremony's deadline to the end of the grace, if the latest publication starts the grace. */
+/** Brings the step's deadline forward to the end of the grace period, once enough trustees have published. */
 export function withGrace(election: ElectionState, find: FindRecord, at: CeremonyMoment): ElectionState {
   const { record, ceremony } = election
   if (record.safeguards === undefined || record.phase !== 'draft' || at.bounds === undefined) return election
@@ -44,10 +47,10 @@ export function withGrace(election: ElectionState, find: FindRecord, at: Ceremon
 /**
  * Returns the time until which voters can enrol; undefined if the record is not an exchange.
  *
- * An exchange's enrolment ends when the exchange opens. A reserve's key is needed sooner, before the
- * election's exchange number 0 opens. This function uses the opening of exchange 0 only if exchange 0 counts
- * for the election whenever the reserve counts. Without this condition, the administrator could shorten the
- * grace with an unrelated draft, and get an honest trustee left out.
+ * Enrolment for an exchange ends when the exchange opens. For a reserve exchange it ends sooner, when the
+ * election's exchange number 0 opens. That earlier time is used only if exchange 0 is valid for any election
+ * for which the reserve is valid. Otherwise the administrator could draft an unrelated exchange 0 to shorten
+ * the grace period, and get an honest trustee left out.
  */
 function endOfEnrolment({ draft, administrator }: ElectionRecord, find: FindRecord): number | undefined {
   const stated = exchangeIn(draft.questions)

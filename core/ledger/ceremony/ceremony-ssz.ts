@@ -1,5 +1,5 @@
 /**
- * The SSZ form of a key ceremony. The election's record contains only the ceremony's root. The durable image
+ * The SSZ form of a key ceremony. The election's record contains only the ceremony's root. The stored state
  * and answers to clients contain the encoded ceremony.
  */
 import { remembered } from '../../base/index.ts'

@@ -1,19 +1,19 @@
 /**
  * When the steps of a key ceremony end, by block time.
  *
- * In the first attempt a step gets a third of the time left until the opening. From the second attempt on,
- * all steps that may still come share the remaining time evenly. So the honest members keep enough time, even
- * if dishonest members take turns to delay each step until its deadline and then fall silent. A step lasts at
- * most a day. A standstill of the network does not count towards a deadline, because no trustee is to blame
- * for it.
+ * In the first attempt a step gets a third of the time left until the election opens. From the second attempt
+ * on, the remaining time is divided evenly among all steps that may still be needed. So the honest members
+ * keep enough time, even if dishonest members take turns to delay each step until its deadline and then fall
+ * silent. A step lasts at most a day. A standstill of the network does not count towards a deadline, because
+ * no trustee is to blame for it.
  *
  * From protocol version 2 on, a step also has a minimum length, {@link leastStepMs}: the time that an honest
  * trustee needs. A step's deadline leaves this minimum for each later step. In three cases too little
  * time is left for the remaining steps:
  *
  *  - A trustee was late: members of the last attempt were left out, or a mandatory trustee missed its
- *    deadline. The ceremony ends and names the late trustees (ceremony.ts). In version 1 it continued, and
- *    the other trustees were blamed for silence in steps of less than a second.
+ *    deadline. The ceremony ends and names the late trustees (ceremony.ts). Version 1 continues instead, and
+ *    may blame the other trustees for missing steps that last less than a second.
  *  - The administrator drafted the election too shortly before its opening, or the network stood still. No
  *    trustee is to blame, so the ceremony continues until the opening and leaves out no trustee for silence.
  *  - Version 2 began during a step. That step keeps its deadline.
@@ -42,7 +42,7 @@ export interface StepPlace {
 
 /**
  * Returns the maximum time between two blocks that counts towards deadlines: a heartbeat, plus one round in
- * case the proposer is down. Any further time is a standstill of the network.
+ * case the proposer is down. Beyond that time, the network counts as stalled and deadlines move.
  */
 export function countedMs({ heartbeatMs, roundTimeoutMs }: Parameters): number {
   return heartbeatMs + roundTimeoutMs
@@ -52,8 +52,8 @@ export function countedMs({ heartbeatMs, roundTimeoutMs }: Parameters): number {
  * Returns the time that an honest trustee needs for a step, in milliseconds. It allows one round to receive
  * the block that began the step, and one round to compute. It allows a heartbeat and one more round until the
  * next block, in case a proposer is down. It adds one round for each further block that the members' dealings
- * fill. A round suffices to compute, because a trustee has less work than the validators have with those
- * blocks (docs/ceremony.md).
+ * fill. One round suffices for computing, because a trustee's work in a step is less than a validator's work
+ * on the step's blocks (docs/ceremony.md).
  */
 export function leastStepMs(
   { heartbeatMs, roundTimeoutMs }: Parameters,
@@ -80,7 +80,10 @@ export function deadlineOf(draft: ElectionDraft, place: StepPlace, { time, bound
   return most < least ? opensAt : time + Math.min(most, Math.max(least, share))
 }
 
-/** Counts the steps that follow a step in its attempt. Without members, a ceremony ends with the dealings. */
+/**
+ * Counts the steps that follow this step in its attempt. If all trustees are mandatory, the last step is
+ * `dealings`.
+ */
 export function stepsAfter({ step, size }: Pick<StepPlace, 'step' | 'size'>): number {
   const last = size === 0 ? 'dealings' : 'keys'
   return Math.max(0, STEPS.indexOf(last) - STEPS.indexOf(step))

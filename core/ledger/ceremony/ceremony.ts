@@ -18,17 +18,17 @@
  * part by the deadline, in block time, the ceremony leaves them out by name, and the other members begin a
  * new attempt with new keys. Mandatory trustees cannot be left out, so the ceremony waits for them. If all
  * trustees are mandatory, the ceremony has only the two middle steps. A complaint ends the attempt at once.
- * It leaves out the dealer or the accuser, depending on which of them the proof convicts (T18). If fewer
- * members remain than the threshold, the election is abandoned. The ceremony always ends, because each
- * attempt has fewer members than the one before.
+ * The complaint's proof shows whether the dealer or the accuser cheated, and that member is left out (T18).
+ * If fewer members remain than the threshold, the election is abandoned. The ceremony always ends, because
+ * each attempt has fewer members than the one before.
  *
  * ceremony-time.ts defines when a step ends, and when too little time is left for the remaining steps.
  * ceremony-grace.ts shortens the steps of an exchange.
  *
  * Differences from the specification: the commitments are new, because in version 1 of Belenios the last
- * dealer can choose the key (4.0 fixes that). Complaints are new; the trustees of Belenios stop and talk
- * instead. Members publish no copy of the polynomial encrypted to themselves, because they do not need one
- * here.
+ * dealer can choose the key (4.0 fixes that). Complaints are new; in Belenios, the trustees must settle a bad
+ * share outside the protocol. Members publish no copy of the polynomial encrypted to themselves, because they
+ * do not need one here.
  *
  * Limit: a dealer that has seen the other members' coefficients can still fall silent, and so veto an
  * election key that it dislikes (docs/threat-model.md, T17).
@@ -94,7 +94,9 @@ export function newCeremony(draft: ElectionDraft, at: CeremonyMoment): Ceremony 
   return { ...attemptOf(draft, places, 1, at), faults: [] }
 }
 
-/** Mandatory trustees have no certificates, so a ceremony without members starts with the commitments. */
+/**
+ * Returns an attempt's first step. If all trustees are mandatory (`size` is 0), no certificates are needed.
+ */
 function firstStep(size: number): CeremonyStep {
   return size === 0 ? 'commitments' : 'certificates'
 }
@@ -115,7 +117,10 @@ function attemptOf(
   }
 }
 
-/** Returns a trustee's number among the members, from 0; undefined if it is mandatory or was left out. */
+/**
+ * Returns a trustee's index among the ceremony's members; undefined if the trustee is mandatory or was left
+ * out.
+ */
 export function memberNumber({ members }: Ceremony, place: number): number | undefined {
   const number = members.findIndex((member) => member.place === place)
   return number < 0 ? undefined : number
@@ -136,7 +141,7 @@ export function awaitedPlaces({ step, members, mandatory }: Ceremony): readonly 
   ]
 }
 
-/** Adds a trustee's publication to the present step. The last missing part begins the next step. */
+/** Adds a trustee's publication to the current step, and begins the next step if no other part is missing. */
 export function withPart(
   draft: ElectionDraft,
   ceremony: Ceremony,
@@ -156,8 +161,8 @@ export function withPart(
 }
 
 /**
- * Applies the ceremony's deadline at a block's time; keeps the same object if nothing changes. `stalledMs` is
- * the length of a standstill since the last block, which extends the deadline.
+ * Leaves out the trustees that have missed the step's deadline at this block time. `stalledMs` extends the
+ * deadline by the time that the network was stalled. Returns the same ceremony object if nothing changes.
  */
 export function atDeadline(
   draft: ElectionDraft,
@@ -236,8 +241,8 @@ export function faultText(draft: ElectionDraft, { place, kind, other }: Ceremony
 }
 
 /**
- * Returns the places of the trustees that an election waits for now; empty while it waits only for its
- * opening, for voters or for registrars.
+ * Returns the places of the trustees for which the election is waiting. Empty if the election waits only for
+ * its opening time, for voters or for registrars.
  */
 export function awaitedTrustees(record: ElectionRecord, ceremony: Ceremony): readonly number[] {
   if (record.phase === 'draft') return awaitedPlaces(ceremony)
@@ -300,8 +305,8 @@ function sharesList(shares: readonly Uint8Array[]): ListTree {
 }
 
 /**
- * Computes the state's commitment to a dealing: the SSZ root of the SHA-256 hashes of at most 256 encrypted
- * shares.
+ * Computes the SSZ root of the SHA-256 hashes of a dealing's encrypted shares (at most 256). The state stores
+ * this root instead of the shares.
  */
 export function sharesRoot(shares: readonly Uint8Array[]): Uint8Array {
   return listRoot(sharesList(shares))

@@ -1,6 +1,6 @@
 /**
- * The cheap checks of a step of the key ceremony: its author, attempt and step, and that it is not a
- * repetition. `verify-ceremony.ts` verifies the proofs.
+ * The cheap checks of a key ceremony's transaction: its author, attempt and step must be right, and the
+ * author must not have published this part before. `verify-ceremony.ts` verifies the proofs.
  */
 import { ok, refuse, toHex } from '../../base/index.ts'
 import { POINT_BYTES } from '../../crypto/index.ts'
@@ -66,7 +66,7 @@ function mayDo({ kind }: CeremonyTransaction, isMandatory: boolean): boolean {
   return isMandatory ? kind === 'ceremonyCommitment' || kind === 'trusteeKey' : kind !== 'trusteeKey'
 }
 
-/** Checks the size of a dealing, because each point in it costs a subgroup check later. */
+/** Checks the size of a dealing early, because verifying it costs a subgroup check for each point. */
 function checkDealing(
   { record: { draft }, ceremony }: ElectionState,
   { polynomial, shares }: TransactionOf<'ceremonyDealing'>,

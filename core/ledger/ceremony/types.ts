@@ -22,7 +22,9 @@ export interface CeremonyFault {
   readonly place: number
   readonly attempt: number
   readonly kind: CeremonyFaultKind
-  /** The place of the other party to a complaint. */
+  /**
+   * After a complaint: the place of the other trustee involved, that is, the accuser or the accused dealer.
+   */
   readonly other?: number
 }
 
@@ -31,7 +33,7 @@ export interface CeremonyMember {
   readonly certificate?: Uint8Array
   readonly commitment?: Uint8Array
   readonly dealing?: {
-    /** From `encodePublicPolynomial`. */
+    /** The member's public polynomial, encoded by `encodePublicPolynomial`. */
     readonly polynomial: Uint8Array
     /** SSZ root of the encrypted shares' SHA-256 hashes, in the order of the members. */
     readonly sharesRoot: Uint8Array
@@ -43,7 +45,7 @@ export interface CeremonyMember {
 
 export interface MandatoryPart {
   readonly commitment?: Uint8Array
-  /** From `encodeTrusteeKey`. */
+  /** The trustee's public key with its proof, encoded by `encodeTrusteeKey`. */
   readonly key?: Uint8Array
 }
 
@@ -55,8 +57,8 @@ export interface Ceremony {
   readonly attempt: number
   readonly step: CeremonyStep
   /**
-   * Block time by which the step must be complete. Members whose part is missing then are left out. 0 if
-   * `step` is `done`.
+   * Block time by which the step must be complete; 0 if `step` is `done`. Members that miss the deadline are
+   * left out.
    */
   readonly deadline: number
   /**

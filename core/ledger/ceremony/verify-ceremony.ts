@@ -3,7 +3,8 @@
  * outcome depends only on the transaction and on what members published in earlier steps of the same attempt.
  * These publications cannot change any more, so nodes may cache the outcome by the transaction's id.
  *
- * Only the recipient can read a share. The ledger checks everything that is public, and judges complaints.
+ * The ledger cannot check a share, because only its recipient can decrypt it. The ledger checks all public
+ * data, and judges the recipients' complaints about shares.
  */
 import { assert, equalBytes, ok, refuse, toHex, unreachable } from '../../base/index.ts'
 import { encodePoint, type Point, sha256 } from '../../crypto/index.ts'
@@ -71,7 +72,7 @@ export function verifyCeremonyStep(
       const verified = belenios.verifyMemberKey(at, decoded.value)
       return verified.ok ? ok(undefined) : invalid(verified.error.detail)
     }
-    // A complaint is valid whether it convicts the dealer or the accuser.
+    // A complaint is a valid transaction even if it proves that the accuser, not the dealer, is at fault.
     case 'ceremonyComplaint': {
       const dealing = members[memberNumber(election.ceremony, transaction.dealer) ?? -1]?.dealing
       assert(dealing !== undefined, 'every member has dealt before complaints')

@@ -31,8 +31,8 @@ export function boardIds(state: State, uuid: string): Iterable<Uint8Array> {
 }
 
 /**
- * Yields the ballots that the closing removed because their voters are struck off. Searches positions `from`
- * to `to` - 1 of the list of all ballots.
+ * Yields the ballots that were removed from the board at the closing, because their voters are struck off.
+ * Searches positions `from` to `to` - 1 of the list of all ballots.
  */
 export function* leftOutBallots(
   state: State,
@@ -73,8 +73,8 @@ export async function* boardEntries(
 }
 
 /**
- * Streams the entries of {@link boardEntries} to slow readers. `text` returns a ballot's JSON, given its id.
- * The roll is yielded in pieces.
+ * Streams the same entries as {@link boardEntries}, but yields the roll in pieces, for slow readers. `text`
+ * returns a ballot's JSON, given its id.
  */
 export function boardStream(
   state: State,
@@ -90,8 +90,8 @@ const NO_ENTRIES: AsyncIterable<never> = {
 }
 
 /**
- * Returns an open election without the data on who has voted. Each new ballot replaces this data, so a slow
- * stream that referred to it would keep outdated copies in memory.
+ * Returns an open election without its tables of ballot ids and strikes. New ballots replace these tables, so
+ * a slow stream that referred to them would keep outdated copies in memory.
  */
 function withoutVotes(found: ElectionState): ElectionState {
   return found.record.phase === 'open'
@@ -192,7 +192,10 @@ function* tallyEntries(election: ElectionState, chain: EventChain): Iterable<bel
   yield chain.event('Result', belenios.payloadHash(result))
 }
 
-/** Yields the entries of a trustee's shuffle or decryption, with the payload that names the trustee. */
+/**
+ * Yields the archive entries for a trustee's shuffle or decryption: its JSON, a payload that names the
+ * trustee, and the event.
+ */
 function* ownedEntries(
   type: belenios.EventType,
   owner: number,

@@ -1,8 +1,8 @@
 /**
  * Limits the elections of each administrator, from protocol version 4 on. The reason is that every node keeps
- * every election in memory, and rewrites all live elections after a standstill. An election's size is
- * measured in *places*. Three limits apply to an administrator's places: for live elections, for one day, and
- * for the life of the network.
+ * every election in memory, and rewrites all live elections after the network has stalled. An election's size
+ * is measured in *places* (used-places.ts). Three limits apply to an administrator's places: for live
+ * elections, for one day, and for the life of the network.
  */
 import { equalBytes, toHex } from '../../base/index.ts'
 import * as limits from '../limits.ts'
@@ -14,8 +14,8 @@ import { placesOf } from './used-places.ts'
 const DAY_MS = 86_400_000
 
 /**
- * Returns the reason why this draft would exceed its administrator's limits in a block at `time`; undefined
- * if it would not.
+ * Describes which of the administrator's limits this draft would exceed in a block at `time`; undefined if
+ * none.
  */
 export function faultOfPlaces(
   state: State,

@@ -37,9 +37,9 @@ const NAME_FAULT =
   'without control characters'
 
 /**
- * Checks a draft by the rules that give the same outcome on every JavaScript engine. It does not parse an
- * `extra` that is too deep for {@link checkExtraDepth}, because a stored draft from an older protocol version
- * may contain such an `extra`.
+ * Checks a draft by the rules that give the same outcome on every JavaScript engine. Skips a question's
+ * `extra` that exceeds `MAX_EXTRA_DEPTH`, because a draft stored under an older protocol version may contain
+ * such an `extra`.
  */
 export function checkDraftForm(draft: ElectionDraft): Checked {
   const shallow = draft.questions.map((question) =>
@@ -124,7 +124,10 @@ function faultOfQuestions(questions: readonly AnyQuestion[]): string | undefined
     : undefined
 }
 
-/** Finds faults that Belenios allows, but that would keep voters from reading or answering a question. */
+/**
+ * Finds faults in a question that would keep voters from reading or answering it, although Belenios allows
+ * them.
+ */
 function faultOfQuestion(question: AnyQuestion, place: string): string | undefined {
   const answers = question.answers.flat()
   const most = isNumbers(question) ? limits.MAX_NUMBERS : limits.MAX_ANSWERS

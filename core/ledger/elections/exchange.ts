@@ -1,8 +1,8 @@
 /**
  * The ledger's rules for exchanges of tickets (`core/election/exchange/exchange.ts`). To the ledger, an
  * exchange is an ordinary election with a shorter key ceremony (ceremony-grace.ts). Voters' devices need an
- * exchange's key before its roll is complete. They compute the key from the ceremony, so that they need not
- * trust a registrar.
+ * exchange's public key before the exchange's roll is complete. The devices compute that key from the
+ * ceremony, so that they need not trust a registrar.
  */
 import { equalBytes, toHex } from '../../base/index.ts'
 import { type AnyElection, electionKey } from '../../election/index.ts'
@@ -26,12 +26,12 @@ export function preparedElection(record: ElectionRecord, ceremony: Ceremony): An
 type Drafted = Pick<ElectionRecord, 'draft' | 'administrator' | 'safeguards'>
 
 /**
- * Returns the exchanges that count for an election, each with the terms stated in its question. `numbered`
- * has the candidates: the records found under the uuids for the election's exchanges 0, 1, 2 and so on.
+ * Returns the exchanges that are valid for an election, each with the terms stated in its question.
+ * `numbered` has the records found under the uuids of the election's exchanges 0, 1, 2 and so on.
  *
- * The administrator can draft further exchanges at any time, so exchanges with lower numbers take precedence:
- * the first exchange of a weight fixes the number of groups, and each group has one exchange and then one
- * reserve. A later draft never changes whether an earlier one counts.
+ * The administrator can draft further exchanges at any time, so an exchange with a lower number takes
+ * precedence. The first exchange for a voter weight fixes the number of groups for that weight. Each group
+ * has one exchange, followed by one reserve exchange. A later draft never invalidates an earlier exchange.
  */
 export function countingExchanges<T extends { readonly record: Drafted }>(
   election: Drafted,
@@ -52,8 +52,8 @@ export function countingExchanges<T extends { readonly record: Drafted }>(
 }
 
 /**
- * Whether the last exchange in `numbered` counts for the election. `numbered` begins with exchange 0 and has
- * no gap.
+ * Whether the last exchange in `numbered` is valid for the election. `numbered` must begin with exchange 0
+ * and have no gap.
  */
 export function isLastCounting(
   election: Drafted,
@@ -66,7 +66,8 @@ type Found = Exchange & { readonly found: { readonly record: Drafted } }
 
 /**
  * Whether an exchange opens and closes at the same times as the exchanges with lower numbers. Reserves are
- * compared only with reserves. A shorter exchange could shut out the voters with its weight.
+ * compared only with reserves. Otherwise the administrator could shut out the voters of one weight by keeping
+ * their exchange open only briefly.
  */
 function hasCommonTimes({ isReserve, found }: Found, earlier: readonly Found[]): boolean {
   const { opensAt, closesAt } = found.record.draft
@@ -75,8 +76,8 @@ function hasCommonTimes({ isReserve, found }: Found, earlier: readonly Found[]):
 }
 
 /**
- * Whether a reserve's times allow its voters to use it. Reserves drafted before protocol version 4 always
- * pass, because earlier releases drafted reserves of any length.
+ * Whether a reserve exchange opens late enough and stays open long enough for its voters. Reserves drafted
+ * before protocol version 4 always pass, because earlier releases drafted reserves of any length.
  */
 function isUsableReserve(exchange: Found, earlier: readonly Found[]): boolean {
   const { record } = exchange.found
@@ -88,8 +89,8 @@ function isUsableReserve(exchange: Found, earlier: readonly Found[]): boolean {
 type Times = Pick<ElectionDraft, 'opensAt' | 'closesAt'>
 
 /**
- * Returns the reason why the times of `reserve` do not suit a reserve for the exchange `first`; undefined if
- * they do.
+ * Describes why the times of `reserve` are unsuitable for a reserve of the exchange `first`; undefined if
+ * they are suitable.
  */
 export function reserveFault(reserve: Times, first: Times): string | undefined {
   if (reserve.opensAt < first.closesAt) return 'the exchange in reserve opens before the first one has closed'
@@ -98,8 +99,8 @@ export function reserveFault(reserve: Times, first: Times): string | undefined {
 }
 
 /**
- * Whether an exchange fits beside the exchanges with lower numbers. All exchanges of one weight must state
- * the same number of groups, and each group has one exchange and then one reserve.
+ * Whether the exchange's group still has room for it, given the exchanges with lower numbers. Each group has
+ * one exchange, followed by one reserve. All exchanges of one weight must state the same number of groups.
  */
 function isVacant(exchange: Exchange, earlier: readonly Exchange[]): boolean {
   const ofWeight = earlier.filter(({ weight }) => weight === exchange.weight)
@@ -124,7 +125,7 @@ export function exchangeFault(exchange: Drafted, election: Drafted): string | un
   return 'it has other registrars, or another number of them must sign'
 }
 
-/** The part of {@link exchangeFault} that blocks of protocol version 3 apply. It must never change. */
+/** Makes those checks of {@link exchangeFault} that protocol version 3 requires. They must never change. */
 export function exchangeFaultInVersion3(exchange: Drafted, election: Drafted): string | undefined {
   const [own, other] = [exchange.draft, election.draft]
   if (exchangeIn(own.questions)?.election !== other.uuid) return 'it is no exchange for this election'

@@ -76,9 +76,9 @@ function faultOfQuestions({ questions }: ElectionDraft): string | undefined {
 }
 
 /**
- * Refuses a draft if an unrelated election has the uuid of one of the draft's exchanges, because lists of
- * elections would then hide that election as an exchange. Checks the same elections as `exchangesAmong`.
- * Ignores elections of other administrators, so that no administrator can block another's draft.
+ * Refuses a draft if a uuid reserved for its exchanges belongs to an unrelated election. Lists of elections
+ * would mistake that election for an exchange and hide it. Checks the same uuids as `exchangesAmong`. Ignores
+ * elections of other administrators, so that no administrator can block another's draft.
  */
 function faultOfExchanges(draft: ElectionDraft, administrator: Uint8Array, find: Find): string | undefined {
   for (const uuid of exchangeUuidsWhile(draft.uuid, (one) => find(one) !== undefined)) {

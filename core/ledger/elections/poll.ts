@@ -5,7 +5,7 @@
  * Each electorate is an ordinary election with its own roll, key and result. Its uuid begins with the poll's
  * id and ends with its number. The id is a hash over everything that the electorates have in common (network,
  * administrator, questions, times) and over all their names. So anyone with a poll's certified records, or
- * its archives, can verify that they belong together and that none is missing.
+ * its archives, can verify that the electorates belong together and that no electorate is missing.
  */
 import {
   assert,
@@ -35,7 +35,7 @@ const SEPARATOR = ': '
 
 export interface PollNames {
   readonly poll: string
-  /** By the electorate's number, from 0. */
+  /** The electorates' names, ordered by electorate number. */
   readonly electorates: readonly string[]
 }
 
@@ -98,9 +98,9 @@ export function isPollId(text: string): boolean {
 }
 
 /**
- * Whether an id belongs to an ordinary election instead of a poll. This is so if the election was drafted
- * before the poll's last electorate, so a later draft never changes what an id means. The arguments are
- * indices in the network's list of elections; `election` is undefined if no election has that uuid.
+ * Whether an id names an ordinary election instead of a poll. The election keeps the id if it was drafted
+ * before the poll's last electorate, so a later draft never changes what an id means. Both arguments hold
+ * indices in the network's list of elections; `election` is undefined if no election has the id as its uuid.
  */
 export function isIdTaken(election: number | undefined, electorates: readonly number[]): boolean {
   return election !== undefined && electorates.some((place) => election < place)

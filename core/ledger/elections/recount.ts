@@ -4,8 +4,8 @@
  * counts from the decryptions and the encrypted tally. So a client need not trust the validators for a
  * result. Only an audit of the archive also verifies that the tally is the sum of the ballots.
  *
- * An election with rankings or grades is the exception. Its record has only hashes of what the trustees
- * published, so only an audit of the archive verifies the result.
+ * An election with rankings or grades is the exception. Its record has only the hashes of the shuffles and
+ * decryptions, so only an audit of the archive verifies the result.
  *
  * A dishonest quorum may have certified anything, so this module answers contradictory data with a refusal,
  * never with a failed assertion.

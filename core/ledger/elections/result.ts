@@ -1,6 +1,6 @@
 /**
- * Converts a result to and from the form in a record: the counts in one field, and the individual rankings
- * and grades in another.
+ * Converts between a Belenios result and its form in an election's record. The record has the counts in one
+ * field, and the individual rankings and grades in another.
  */
 
 import type { Counts } from '../../election/index.ts'

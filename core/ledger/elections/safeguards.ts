@@ -1,7 +1,8 @@
 /**
  * The part of an election's record that protocol version 4 adds, so that one cheating party cannot change or
- * stop the election: steps (steps.ts), proofs of decryption factors, agreed paper totals (paper-totals.ts),
- * and the counters for the limits on drafts and ballots (new-draft.ts, ballot-rate.ts).
+ * stop the election. It holds sequence numbers against replays (steps.ts), proofs of decryption factors,
+ * agreed paper totals (paper-totals.ts), and the counters for the limits on drafts and ballots (new-draft.ts,
+ * ballot-rate.ts).
  *
  * A new election gets its safeguards with its draft. A running election gets them in the first block of
  * version 4, and an ended election gets them with its next statement of paper totals. So the record alone
@@ -20,9 +21,9 @@ export function newSafeguards(draft: ElectionDraft, draftedAt: number): Safeguar
 }
 
 /**
- * Adds safeguards to an election that was drafted under an older version. Returns the same object if the
- * election already has safeguards. Transactions of older versions count as step 0, so all parties go on with
- * step 1.
+ * Adds safeguards to an election that was drafted before protocol version 4; returns the same object if it
+ * already has them. All sequence numbers (steps) start at 1, because the election's earlier transactions
+ * count as step 0.
  */
 export function safeguarded(election: ElectionState): ElectionState {
   const { record } = election

@@ -1,11 +1,11 @@
 /**
- * Removes the ballots of voters struck off from the Belenios board when an election closes, because a check
- * of the archive counts every ballot on it. The list of all ballots (`ballotsRoot`) does not change, so
- * anyone can see which ballots the board lost.
+ * Removes the ballots of struck-off voters from the Belenios board when an election closes. This is needed
+ * because an audit of the archive counts every ballot on the board. The list of all ballots (`ballotsRoot`)
+ * does not change, so anyone can see which ballots were removed.
  *
- * The board is rebuilt ballot by ballot. Each ballot takes 10 to 20 microseconds, so a block sorts at most
- * MAX_BLOCK_SORTED ballots. Until all ballots are sorted, the phase is `sorting`. In this phase the election
- * first waits until the trustees have opened all tickets of voters who voted on paper (tickets.ts).
+ * The board is rebuilt ballot by ballot in the phase `sorting`. Each ballot takes 10 to 20 microseconds, so a
+ * block handles at most MAX_BLOCK_SORTED ballots. The rebuilding starts only after the trustees have
+ * decrypted all tickets of voters who voted on paper (tickets.ts).
  */
 import { assert } from '../../base/index.ts'
 import { nextEvent, payloadHash, sizedTallyJson } from '../../election/index.ts'
@@ -23,7 +23,7 @@ export function phaseAfterOpen(record: Pick<ElectionRecord, 'paper' | 'tickets'>
   return (record.paper?.withdrawn ?? 0) > 0 || awaitsTickets(record) ? 'sorting' : 'decrypting'
 }
 
-/** Closes an open election at its closing time: completes its board, or begins to rebuild it. */
+/** Closes an election. Ends its board, or starts to rebuild the board if ballots may have to be removed. */
 export function closed(open: ElectionState, moment: CeremonyMoment): ElectionState {
   const election = { ...open, recent: NO_RECENT_BALLOTS }
   return phaseAfterOpen(election.record) === 'sorting'
@@ -39,7 +39,9 @@ export function sortedBallots({ phase, ballots, board, paper }: ElectionRecord):
   return phase === 'sorting' ? (board?.height ?? 0) + (paper?.leftOut ?? 0) : ballots
 }
 
-/** Sorts up to `room` more ballots of the election, and completes the board after the last ballot. */
+/**
+ * Continues rebuilding the board with up to `room` more ballots, and ends the board after the last ballot.
+ */
 export function sorted(election: ElectionState, room: number, moment: CeremonyMoment): ElectionState {
   const { record, ballots, voters } = election
   const { board, paper } = record

@@ -117,15 +117,18 @@ export function verificationKeyOf(draft: ElectionDraft, ceremony: Ceremony, owne
 }
 
 /**
- * The trustees that have contributed to a decryption or to the shuffles. Either task needs all mandatory
- * trustees and a threshold of the other trustees.
+ * The trustees that have published a decryption, or a shuffle. Decrypting and shuffling each need all
+ * mandatory trustees and a threshold of the other trustees.
  */
 interface GivenParts {
   readonly draft: ElectionDraft
   readonly decryptions: readonly { readonly owner: number }[]
 }
 
-/** The trustees that a tally waits for, by place: all of `mandatory`, and any `needed` of `members`. */
+/**
+ * The places of the trustees whose decryptions are missing. The result needs all trustees in `mandatory`, and
+ * any `needed` of the trustees in `members`.
+ */
 export interface MissingDecryptions {
   readonly mandatory: readonly number[]
   readonly members: readonly number[]

@@ -8,7 +8,7 @@ import { draftCodec } from '../state/record.ts'
 import type { ElectionDraft, ElectionRecord } from '../types.ts'
 import { allTrustees } from './trustees.ts'
 
-/** Counts the places of an election: usually one, and more for a large draft, tally or key ceremony. */
+/** Measures an election's size in places: usually one, and more for a large draft, tally or key ceremony. */
 export const placesOf: (draft: ElectionDraft) => number = remembered((draft) => {
   const bytes = draftCodec.encode(draft).length
   const choices = draft.questions.reduce((sum, question) => sum + choiceCount(question), 0)
@@ -17,10 +17,10 @@ export const placesOf: (draft: ElectionDraft) => number = remembered((draft) => 
   return parts.reduce((sum, part) => sum + Math.floor(part), 1)
 })
 
-/** The places of all elections ever drafted, by the administrator's key in hexadecimal. */
+/** The total size, in places, of all elections ever drafted, by the administrator's key in hexadecimal. */
 export type UsedPlaces = ReadonlyMap<string, number>
 
-/** Adds the places of a new election. */
+/** Adds the size of a new election to its administrator's total. */
 export function withPlacesOf(used: UsedPlaces, { administrator, draft }: ElectionRecord): UsedPlaces {
   const key = toHex(administrator)
   return new Map(used).set(key, (used.get(key) ?? 0) + placesOf(draft))

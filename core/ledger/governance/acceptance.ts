@@ -1,10 +1,10 @@
 /**
  * Turns decided measures into amendments, and records when new validators accept their seats.
  *
- * A newcomer must accept its seat as a validator in time. Its node does so by itself as soon as it has caught
- * up. Without this rule, a network could elect a validator that does not run, and would lack its vote from
- * then on. If the newcomer has not accepted before the first header that must name the new validator set, the
- * whole amendment lapses.
+ * A newcomer must accept its seat as a validator in time. Its node accepts automatically as soon as it has
+ * caught up with the chain. Without this rule, a network could elect a validator whose node is not running,
+ * and would be one vote short from then on. If the newcomer has not accepted before the first header that
+ * must name the new validator set, the whole amendment lapses.
  */
 import { ok, refuse, toHex } from '../../base/index.ts'
 import { amendmentsKey, type ChangeLog } from '../state/image.ts'
@@ -45,7 +45,7 @@ export function withDecided(state: State, measure: Amending, log: ChangeLog): St
   )
 }
 
-/** Drops the amendments that were not accepted in time for the next block. */
+/** Drops the amendments whose new validator has not accepted its seat and can no longer do so. */
 export function withoutLapsed(state: State, log: ChangeLog): State {
   const list = state.inside.amendments
   const height = state.head.height + 1

@@ -12,8 +12,8 @@ import type { Genesis, GenesisValidator, Party } from '../types.ts'
 import { type Amending, MEASURE, type Office, type OfficeChange } from './measure.ts'
 
 /**
- * A change takes effect at least this many blocks after it is settled, because a header already names the
- * validators of the next height.
+ * Minimum number of blocks between the last block that can affect an amendment and the amendment's effect.
+ * The gap is needed because each header already names the validators of the next height.
  */
 export const SETTLED_AHEAD = 2
 
@@ -50,8 +50,8 @@ export const encodeAmendments: ssz.Encode<readonly Amendment[]> = amendments.enc
 export const decodeAmendments: ssz.Decode<readonly Amendment[]> = amendments.decode
 
 /**
- * Reads the amendments from the entries of a durable image. The amendments' key sorts first, so only the
- * first entry is read.
+ * Reads the amendments from the entries of a stored state. The amendments' key sorts first, so only the first
+ * entry is read.
  */
 export async function amendmentsIn(
   entries: AsyncIterable<readonly [Uint8Array, Uint8Array]>,
@@ -72,7 +72,7 @@ export const amendmentsRoot: (list: readonly Amendment[]) => Uint8Array = rememb
 /** The part of a state that determines who holds an office. */
 export interface Amended {
   readonly genesis: Genesis
-  /** In the order in which they take effect. */
+  /** The amendments, in the order in which they take effect. */
   readonly inside: { readonly amendments: readonly Amendment[] }
 }
 
@@ -179,8 +179,8 @@ export const validatorKeysOf: (genesis: Genesis) => readonly Uint8Array[] = reme
 )
 
 /**
- * Lists the heights whose headers announce a new validator set, from `from` to `to` inclusive. Returns the
- * lowest `most` of these heights in ascending order.
+ * Returns the heights from `from` to `to` inclusive whose headers announce a new validator set. The list is
+ * ascending, and is cut off after `most` heights.
  */
 export function setEnds(
   { inside }: Pick<Amended, 'inside'>,

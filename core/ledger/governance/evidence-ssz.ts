@@ -5,8 +5,8 @@
  * The ledger knows only the form of the statements that validators sign (consensus/README.md, "Encodings"; a
  * test compares the two): domain tag, network id, slot (kind, height, round), and the rest, here called
  * content. The verifier inserts tag and network id, so that evidence convicts only in its own network (T15).
- * Evidence lists the two contents in ascending byte order, so that a contradiction has only one encoding,
- * apart from its signatures.
+ * Evidence lists the contents of the two statements in ascending byte order, so that swapping them does not
+ * give a second encoding.
  */
 import { assert, compareBytes, concat, remembered, utf8 } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
@@ -14,8 +14,8 @@ import { SIGNATURE_BYTES } from '../../crypto/index.ts'
 import * as limits from '../limits.ts'
 
 /**
- * The position of a statement in the agreement. An honest validator signs at most one statement for each
- * slot.
+ * The kind, height and round of a consensus statement. An honest validator signs at most one statement for
+ * each slot.
  */
 export interface StatementSlot {
   readonly kind: 'proposal' | 'prepare' | 'commit' | 'roundChange'
@@ -23,9 +23,9 @@ export interface StatementSlot {
   readonly round: number
 }
 
-/** The part of a statement after its slot, and the signature under the whole statement. */
+/** The rest of a statement after its slot (kind, height, round), and the signature of the whole statement. */
 export interface SignedContent {
-  /** 37 bytes: block id, whether prepared, prepared round. */
+  /** 37 bytes: the block id, a flag for a prepared block, and the prepared round. */
   readonly content: Uint8Array
   readonly signature: Uint8Array
 }
@@ -38,7 +38,9 @@ export interface Equivocation {
   readonly second: SignedContent
 }
 
-/** The state's entry for a validator that contradicted itself, from the first accepted evidence. */
+/**
+ * The state's record that a validator signed contradictory statements, made from the first accepted evidence.
+ */
 export interface Conviction {
   readonly validator: Uint8Array
   readonly slot: StatementSlot

@@ -1,4 +1,4 @@
-/** The bytes of governance: the validators' open motions, and their decisions about the protocol version. */
+/** The encoding of the governance state: the open motions, and the decisions about the protocol version. */
 import { remembered } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
 import { MAX_GOVERNANCE_BYTES, MAX_MOTIONS, MAX_VALIDATORS } from '../limits.ts'
@@ -26,7 +26,9 @@ export interface Upgrade {
 }
 
 export interface Governance {
-  /** Number of measures decided so far. A motion is valid only for the next decision. */
+  /**
+   * Number of measures decided so far. A motion must name this number, so it expires with the next decision.
+   */
   readonly decisions: number
   /** The protocol version in force at the state's head. */
   readonly version: number

@@ -10,8 +10,9 @@
  *      also drops a motion for a protocol version that is already in force.
  *  G3  A motion names the number of decisions made before it, and each decision ends all open motions. So
  *      approvals from an earlier situation decide nothing, two contradictory motions are never both decided,
- *      and neither a motion nor its approvals can be replayed. Amendments drop motions without a decision, so
- *      from protocol version 4 on a motion also names a step (steps.ts).
+ *      and neither a motion nor its approvals can be replayed. An amendment that takes effect can also end
+ *      motions. So from protocol version 4 on, a motion also names the number of amendments in force (its
+ *      step; see steps.ts).
  *  G4  A validator has at most two open motions, so it cannot use up the room of the others.
  *  G5  A measure must be valid on top of everything already decided (measure-rules.ts).
  *  G6  A change of the validator set ends all open motions, because approvals name places in the old set.
@@ -59,7 +60,7 @@ export function lastChance(genesis: Pick<Genesis, 'parameters'>, { from }: Measu
   return from - noticeBlocks(genesis)
 }
 
-/** Checks that the next block may contain this motion [G1] to [G5]. */
+/** Checks that the next block may contain this motion, by rules [G1] to [G5]. */
 export function checkMotion(state: State, motion: TransactionOf<'motion'>): Checked {
   const place = placeOfValidator(state, motion.validator)
   if (!place.ok) return place
@@ -83,7 +84,8 @@ export function checkMotion(state: State, motion: TransactionOf<'motion'>): Chec
 }
 
 /**
- * Returns the step that a motion in the block at `height` must name: the number of amendments in force [G3].
+ * Returns the step (sequence number) that a motion in the block at `height` must name [G3]. The step is the
+ * number of amendments in force, or 0 before protocol version 4.
  */
 export function motionStep(
   decided: { readonly governance: Governance; readonly amendments: readonly Amendment[] },
@@ -132,7 +134,7 @@ function checkMeasure(state: State, measure: Measure): Checked {
   return checkContent(state, governance(state), measure)
 }
 
-/** Begins the next block: puts a decided version into force and drops expired motions. */
+/** At the start of a block, activates an upgrade that is due and drops expired motions. */
 export function beginGovernance(before: State, log: ChangeLog): State {
   const state = withoutLapsed(before, log)
   const { upgrade, ...rest } = governance(state)

@@ -11,8 +11,8 @@
  *  M4  A key that was convicted of equivocation never belongs to a validator again.
  *  M5  Parameters stay within the limits of a genesis file.
  *
- * The rules must not depend on the JavaScript engine, as \p{...} in patterns does, because validators with
- * different releases of Node.js have to agree.
+ * Validators with different releases of Node.js must agree, so the rules must not depend on the JavaScript
+ * engine. For example, they must not use \p{...} in regular expressions.
  */
 import { equalBytes, ok, refuse, toHex } from '../../base/index.ts'
 import { isStrictPublicKey } from '../../crypto/index.ts'

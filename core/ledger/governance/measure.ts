@@ -10,7 +10,10 @@ import * as ssz from '../../base/ssz/index.ts'
 import * as limits from '../limits.ts'
 import type { GenesisValidator, Parameters } from '../types.ts'
 
-/** The offices, one for each list of the genesis file. The order never changes. */
+/**
+ * The offices, one for each list of the genesis file. An office is encoded as its index, so never reorder
+ * them.
+ */
 export const OFFICES = ['validator', 'administrator', 'registrar', 'trustee'] as const
 export type Office = (typeof OFFICES)[number]
 
@@ -25,7 +28,7 @@ export interface OfficeChange {
   readonly joining?: GenesisValidator
 }
 
-/** The names of the parameters. The index is the number in the encoding, so the order never changes. */
+/** The names of the parameters. A parameter is encoded as its index, so never reorder them. */
 export const PARAMETER_NAMES: readonly (keyof Parameters)[] = [
   'blockIntervalMs',
   'heartbeatMs',

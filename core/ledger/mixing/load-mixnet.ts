@@ -1,5 +1,5 @@
 /**
- * Rebuilds an election's mixnet and its ciphertexts for rankings and grades from the durable image. The
+ * Rebuilds an election's mixnet and its ciphertexts for rankings and grades from the stored state. The
  * election's record has only hashes of this data.
  */
 import { equalBytes } from '../../base/index.ts'

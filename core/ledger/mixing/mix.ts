@@ -27,13 +27,12 @@ export type MixJob = { readonly election: string; readonly rows: MixedRows } & (
    * trustee's private key, big-endian, and is wiped afterwards.
    */
   | { readonly kind: 'decryption'; readonly tally: Uint8Array; readonly key: Uint8Array }
-  /** A decryption followed by the proof of its factors, which protocol version 4 requires. */
+  /** Makes a partial decryption and appends the proof of its factors, which protocol version 4 requires. */
   | { readonly kind: 'proved-decryption'; readonly tally: Uint8Array; readonly key: Uint8Array }
   /** Verifies the JSON of a shuffle. */
   | { readonly kind: 'check'; readonly shuffle: string }
   /**
-   * A shuffle or decryption of a batch of tickets (ticket-batches.ts). `rows` has one row: the batch's
-   * ciphertexts.
+   * Shuffles or decrypts a batch of tickets (ticket-batches.ts). `rows` has one row: the batch's ciphertexts.
    */
   | { readonly kind: 'ticket-shuffle' }
   | { readonly kind: 'ticket-decryption'; readonly key: Uint8Array }
@@ -75,7 +74,7 @@ export function mix(job: MixJob, random: Random): Uint8Array {
   return isRight ? encodeShuffle(shuffle.value) : new Uint8Array(0)
 }
 
-/** Reads a private key and wipes it. */
+/** Converts a job's private key to a scalar, and overwrites the key's bytes with zeros. */
 function takenKey({ key }: { readonly key: Uint8Array }): bigint {
   const scalar = bigEndian(key)
   key.fill(0)

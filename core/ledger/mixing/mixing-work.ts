@@ -29,8 +29,8 @@ export function mixedTallyOf(state: State, uuid: string): EncryptedTally | undef
 }
 
 /**
- * Whether a shuffle is signed by the trustee that the record names as its author. An archive alone does not
- * prove who made a shuffle.
+ * Whether a shuffle carries the signature of the trustee that the record names as its author. An archive
+ * alone does not prove who made a shuffle.
  */
 export function isTrusteesShuffle(
   networkId: Uint8Array,

@@ -4,11 +4,11 @@
  * decrypted only after the shuffles, when they can no longer be linked to their voters.
  *
  *  - The trustees take turns: first the one with the fewest faults, then the one with the lowest number. A
- *    trustee that publishes nothing until the end of its turn, in block time, or publishes a false shuffle is
- *    passed over by name. It gets another turn only if no other trustee can take it.
+ *    trustee that misses its deadline or publishes a false shuffle loses its turn, and the record notes the
+ *    fault. It gets another turn only if no other trustee can take it.
  *  - The shuffles end when the trustees that have shuffled could also decrypt together. The votes can be
- *    linked to voters only if all of them collude, and then they could have decrypted the ballots anyway. So
- *    the mixnet needs no more trust than the decryption.
+ *    linked to voters only if all these trustees collude, in which case they could have decrypted the ballots
+ *    anyway. So the mixnet needs no more trust than the decryption.
  *  - A shuffle or decryption can be larger than a transaction. Its parts come in order. A trustee that begins
  *    anew with a first part replaces its earlier parts.
  *
@@ -196,7 +196,10 @@ export function checkMixingPart(election: ElectionState, part: Part): Checked {
   return step.ok ? checkContent(election, part) : step
 }
 
-/** Checks the length of a part, and that it has a proof of factors if, and only if, it needs one. */
+/**
+ * Checks a part's length and its proof of factors. From protocol version 4 on, the last part of a decryption
+ * must have that proof; no other part may have one.
+ */
 function checkContent(election: ElectionState, { index, content, factorProof }: Part): Checked {
   const { mixing, safeguards } = election.record
   const left = wholeBytes(election) - index * MAX_MIXING_PART_BYTES
@@ -226,7 +229,7 @@ function lengthsOf({ ciphertexts }: EncryptedTally): readonly number[] {
   return ciphertexts.map(({ length }) => length)
 }
 
-/** Adds a part. A completed shuffle or decryption is accepted if its proofs verify. */
+/** Stores a part of a shuffle or decryption. After the last part, verifies the proofs of the whole. */
 export function applyMixingPart(
   election: ElectionState,
   { trustee, hash, index, content, signature, step = 0, factorProof }: Part,
@@ -264,7 +267,7 @@ export function applyMixingPart(
   return withShuffle(noted, shuffle, { whole, signature }, moment, log)
 }
 
-/** Extends the digest of a publication's earlier parts by one more part. */
+/** Extends the hash chain over the parts of a shuffle or decryption by one more part. */
 export function nextDigest(before: Uint8Array | undefined, part: Uint8Array): Uint8Array {
   return sha256(concat(before ?? ZERO_ROOT, sha256(part)))
 }
@@ -318,10 +321,10 @@ function withShuffle(
   )
 }
 
-/** Caches tallies by their shuffles, because decoding the points is the slowest step. */
+/** Caches the tally to decrypt for each list of shuffles, because decoding the tally's points is slow. */
 const tallies = new WeakMap<Mixnet['shuffles'], EncryptedTally>()
 
-/** Returns the tally that the trustees decrypt: the sums, and the ciphertexts of the last shuffle. */
+/** Returns the tally to decrypt: the encrypted sums, and the last shuffle's rankings and grades. */
 export function tallyToDecrypt({ record, tally, mixnet }: ElectionState): EncryptedTally {
   assert(tally !== undefined && mixnet !== undefined, 'an election whose ballots are mixed has a tally')
   const known = tallies.get(mixnet.shuffles)
@@ -331,7 +334,7 @@ export function tallyToDecrypt({ record, tally, mixnet }: ElectionState): Encryp
   return mixed
 }
 
-/** Adds a trustee's decryption, or notes that it is false. */
+/** Adds a trustee's decryption if it verifies; otherwise records a fault of the trustee. */
 function withDecryption(
   election: ElectionState,
   owner: number,

@@ -26,8 +26,8 @@ export function mixedQuestions({ questions }: Pick<ElectionDraft, 'questions'>):
 }
 
 /**
- * Stores the encrypted rankings and grades of a block's ballots, by the voter's place on the roll. They
- * replace those of the voter's previous ballot.
+ * Stores the encrypted rankings and grades of a block's ballots, by the voter's place on the roll. A voter's
+ * new ciphertexts replace the ciphertexts of the voter's previous ballot.
  */
 export function withBallotNumbers(
   election: ElectionState,

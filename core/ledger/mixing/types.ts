@@ -4,8 +4,8 @@
 export type MixingFaultKind = 'silent' | 'false-shuffle' | 'false-decryption'
 
 /**
- * The mixnet of an election with rankings or grades, from its opening on; see mixing.ts. Trustees are named
- * by their owner numbers.
+ * The state of the shuffles in an election with rankings or grades; see mixing.ts. Trustees are identified by
+ * their Belenios owner numbers (trustees.ts).
  */
 export interface Mixing {
   /**
@@ -15,7 +15,7 @@ export interface Mixing {
   readonly numbersRoot: Uint8Array
   /** The trustee that has to shuffle next; 0 before the closing, and once enough trustees have shuffled. */
   readonly turn: number
-  /** Block time at which the turn ends; 0 without a turn. */
+  /** Block time at which the current trustee's turn to shuffle ends; 0 if `turn` is 0. */
   readonly deadline: number
   /** The accepted shuffles, in order. */
   readonly shuffles: readonly AcceptedShuffle[]
@@ -35,7 +35,7 @@ export interface Mixing {
 
 export interface AcceptedShuffle {
   readonly owner: number
-  /** SHA-256 of the compact form. */
+  /** SHA-256 of the shuffle in compact form. */
   readonly hash: Uint8Array
   /**
    * The trustee's signature on the shuffle's last part, which proves who made the shuffle (mixing-work.ts).
@@ -43,7 +43,7 @@ export interface AcceptedShuffle {
   readonly signature: Uint8Array
 }
 
-/** The first parts of a shuffle or a decryption that is too large for one transaction. */
+/** The progress of a shuffle or decryption that is sent in several parts and is not complete yet. */
 export interface Publication {
   readonly owner: number
   /** SHA-256 of the whole shuffle or decryption. */

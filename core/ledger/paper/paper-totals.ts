@@ -15,8 +15,9 @@ import type { ElectionRecord, Paper, PaperAgreement, PaperTotals } from '../type
 import { numberOf, paperOf } from './paper.ts'
 
 /**
- * Checks a registrar's statement of paper totals, except for its signature and the phase. With `hasLimits`,
- * the totals must not exceed the roll, and a registrar can make only a limited number of statements.
+ * Checks a registrar's statement of paper totals, but not its signature or the election's phase. With
+ * `hasLimits`, the totals must not exceed the roll, and a registrar can make only a limited number of
+ * statements.
  */
 export function checkPaperTotals(
   { record }: ElectionState,
@@ -61,8 +62,8 @@ function formFault({ draft, roll }: ElectionRecord, { ballots, counts }: PaperTo
 }
 
 /**
- * Describes how the totals exceed the roll; undefined if they do not. Tickets raise the allowed number of
- * ballots, because a ticket's voter may be missing from the roll.
+ * Describes how the paper totals exceed what the roll's voters can cast; undefined if they do not. Each
+ * struck-off ticket allows one more ballot, because the ticket's voter may be missing from the roll.
  */
 export function excessOverRoll(
   { draft, roll, tickets }: ElectionRecord,
@@ -98,8 +99,8 @@ export function applyPaperTotals(
 }
 
 /**
- * Returns each registrar's latest statement, if it was made after the last agreement. Only these statements
- * count towards a new agreement.
+ * Returns the latest statement of each registrar that has stated totals since the last agreement. Only these
+ * statements count towards a new agreement.
  */
 export function unspentStatements({ paper, safeguards }: ElectionRecord): Paper['totals'] {
   const spent = safeguards?.agreement?.numbers ?? []

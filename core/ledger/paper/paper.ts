@@ -5,9 +5,9 @@
  * Each registrar submits its own lists of voters, in any order. A voter is struck off once
  * `registrarThreshold` registrars have listed the voter. A registrar cannot withdraw a voter from its lists.
  *
- * In the list of counting ballots, a voter who is struck off has the value {@link STRUCK_OFF}, so the usual
- * proof of the counting ballot also shows the strike. A ballot that had counted is subtracted from the tally
- * at once, and never decrypted on its own. sorting.ts removes that ballot from the board.
+ * The state lists each voter's ballot that counts. For a struck-off voter, the list has {@link STRUCK_OFF}
+ * instead, so the usual Merkle proof of that entry also proves the strike. The voter's ballot is subtracted
+ * from the tally at once, and never decrypted on its own. sorting.ts removes that ballot from the board.
  */
 import { equalBytes, ok, type Result, refuse, toHex } from '../../base/index.ts'
 import { compareCredentials } from '../../election/index.ts'
@@ -46,8 +46,8 @@ function strikersAt(strikes: ListTree, place: number): number {
 }
 
 /**
- * Encodes the registrars that struck off a voter: bit n is registrar n of the draft. The durable image stores
- * only the first four of the 32 bytes.
+ * Encodes which registrars have struck off a voter: bit n stands for registrar n of the draft. Only the first
+ * four of the 32 bytes are stored on disk.
  */
 export function strikersValue(strikers: number): Uint8Array {
   const value = new Uint8Array(32)
@@ -143,7 +143,8 @@ export function struckOff(
 }
 
 /**
- * Splits voters into unsigned lists within the limits. `credentials` may have any order, but no duplicates.
+ * Splits credentials into unsigned `rollStrike` transactions of at most `MAX_STRIKES` each. `credentials` may
+ * have any order, but no duplicates.
  */
 export function splitStrikes(
   uuid: string,

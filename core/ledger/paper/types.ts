@@ -4,7 +4,7 @@ import type { Counts } from '../../election/index.ts'
 export interface PaperTotals {
   /** Number of ballots in the box, including invalid ones. */
   readonly ballots: number
-  /** By question and choice, as in the election's result. */
+  /** The number of paper votes by question and answer, arranged like the election's result. */
   readonly counts: Counts
 }
 
@@ -25,8 +25,8 @@ export interface Paper {
   /** Number of voters whose ballot was subtracted from the tally because they were struck off. */
   readonly withdrawn: number
   /**
-   * Number of ballots that the closing removed from the board because their voters are struck off, including
-   * replaced ballots.
+   * Number of ballots removed from the board at the closing because their voters are struck off. Includes
+   * ballots that these voters had replaced.
    */
   readonly leftOut: number
   /** The latest totals from each registrar, in the order of the draft. */

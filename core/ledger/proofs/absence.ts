@@ -61,8 +61,8 @@ export function verifyNoElection(
 }
 
 /**
- * Verifies that this state root commits to an empty set of elections. A proof of absence for any uuid shows
- * this if the proof's path is empty.
+ * Verifies that the state with this root has no elections at all. `proof` is a proof of absence for any uuid,
+ * and its path must be empty.
  */
 export function verifyNoElections(stateRoot: Uint8Array, proof: NoElectionProof): Verified {
   return proof.siblings.length === 0 && proof.bucket.length === 0

@@ -1,8 +1,8 @@
 /**
  * The questions that a client can ask about elections, and the proofs that answer them. A proof shows either
- * the value or its absence. Each proof rests on a single certified state root and names its election. If only
- * some fields of a record matter, the proof contains only those fields (outline.ts), so that it stays small.
- * The verifiers are safe to call with hostile input. They return undefined if there is proof that the
+ * the value or its absence. Each proof is verified against one certified state root, and names its election.
+ * If only some fields of a record matter, the proof contains only those fields (outline.ts), so that it stays
+ * small. The verifiers are safe to call with hostile input. They return undefined if there is proof that the
  * election does not exist.
  */
 import { equalBytes, ok, present, refuse } from '../../base/index.ts'
@@ -148,7 +148,7 @@ export interface BallotProof extends SummaryProof {
   readonly notOnRoll?: NotOnRollProof
 }
 
-/** The proved status of a ballot and a credential in an existing election. */
+/** The verified answer to a {@link BallotQuestion} about an election that exists. */
 export interface BallotStanding {
   readonly election: Outline<BallotField>
   /** Undefined if the board is proved not to have the ballot, or if the question named no ballot. */
@@ -220,8 +220,8 @@ function presence<P, A>(
 const BOARD_FIELDS: readonly ('uuid' | keyof BoardSize)[] = ['uuid', 'ballotsRoot', 'ballots']
 
 /**
- * The present size of a board, with a proof that shows whether the board extends an earlier version of
- * itself. `growth` is absent unless the board is longer than that version.
+ * The current size of a board, with a proof that shows whether the board extends an earlier version of
+ * itself. `growth` is present only if the board has more ballots than the earlier version.
  */
 export interface BoardGrowthProof extends SummaryProof {
   readonly growth?: GrowthProof
@@ -237,8 +237,8 @@ export interface BoardGrowth {
 }
 
 /**
- * Verifies whether a board extends an earlier version of itself. `stateRoot` must not be older than
- * `earlier`.
+ * Verifies whether a board extends its earlier version `earlier`. `stateRoot` must not be older than the
+ * state from which `earlier` was read.
  */
 export function verifyBoardGrowth(
   stateRoot: Uint8Array,

@@ -3,9 +3,9 @@
  * one in the same order, so no ballot was removed or changed.
  *
  * The proof follows Certificate Transparency (RFC 9162, section 2.1.4). It is simpler here, because the tree
- * has a fixed depth. The branch of the first new ballot has on its left exactly the subtrees that both boards
- * share. So this branch leads to the later root. With zeros for the new ballot and for all siblings on the
- * right, it leads to the earlier root.
+ * has a fixed depth. The proof is the Merkle branch of the first new ballot, which leads to the later board's
+ * root. The branch's left siblings are exactly the subtrees that both boards share. So if the new ballot and
+ * all right siblings are replaced by zeros, the branch leads to the earlier board's root.
  */
 import { zeroHash } from '@chainsafe/persistent-merkle-tree'
 import { equalBytes, ok, refuse } from '../../base/index.ts'
@@ -24,7 +24,8 @@ export interface GrowthProof {
 }
 
 /**
- * Proves that the board extends its first `ballots` ballots; undefined if the board has no further ballots.
+ * Proves that the board extends its earlier version with `ballots` ballots; undefined if it has not grown
+ * since.
  */
 export function proveExtends(state: State, uuid: string, ballots: number): GrowthProof | undefined {
   const board = findElection(state, uuid)?.ballots

@@ -1,7 +1,7 @@
 /**
- * The list of all elections of a network. The Merkle branch of each election's summary proves the election's
- * position and the length of the list. So a peer cannot leave out an election, and clients can read the list
- * in pieces. An empty set of uuids proves that the network has no elections.
+ * Proves the list of all elections of a network. The Merkle branch of each election's summary proves the
+ * election's position and the length of the list. So a peer cannot leave out an election, and clients can
+ * read the list in pieces. An empty set of uuids proves that the network has no elections.
  *
  * The state does not commit to the set of live elections. So a peer can prove each live election that it
  * lists, but not that the list is complete.
@@ -25,8 +25,8 @@ export interface Listed {
 }
 
 /**
- * A client adds this number to its start position in the list of elections to ask only for live elections.
- * Earlier releases refuse such a request.
+ * To list only live elections, a client adds this number to the start position in its request. Nodes of
+ * earlier releases refuse such a request.
  */
 export const LIVE_FROM: number = 2 ** 32
 
@@ -36,9 +36,7 @@ export const LIVE_FROM: number = 2 ** 32
  */
 const ADMINISTRATOR_FIELD = Object.keys(RECORD_FIELDS).indexOf('administrator')
 
-/**
- * Returns the live elections, which are neither tallied nor abandoned, without reading any ended election.
- */
+/** Returns the live elections, which are neither tallied nor abandoned. Reads no other elections. */
 export function liveElections({ inside: { elections, live } }: State): readonly ElectionRecord[] {
   return live.map((place) => elementAt(elections, place).record)
 }
@@ -67,7 +65,7 @@ function* placesFrom({ inside: { elections, live } }: State, from: number): Gene
   else yield* [...live.filter((place) => place < last), last].filter((place) => place >= from - LIVE_FROM)
 }
 
-/** Verifies that this state root commits to the election at this place, or to an empty list. */
+/** Verifies that the state with this root has the election at index `place`, or has no elections at all. */
 export function verifyListed(
   stateRoot: Uint8Array,
   place: number,
@@ -83,7 +81,7 @@ export function verifyListed(
     return refuse('bad-proof', `the election at place ${outline.index} in place of ${place}`)
   const election = verifyOutline(stateRoot, outline, SUMMARY_FIELDS)
   if (!election.ok) return election
-  // The branch leads to a certified root, so this sibling is the length of the list.
+  // The branch has been verified, so its sibling above the list's tree is the true length of the list.
   const chunk = outline.branch[ELECTIONS_DEPTH]!
   const length = new DataView(chunk.buffer, chunk.byteOffset).getUint32(0, true)
   return equalBytes(lengthChunk(length), chunk) && place < length

@@ -1,8 +1,8 @@
 /**
- * Proofs of selected fields of an election's record and its draft. They stay small even if the other fields
- * (drafts, tallies, decryptions) are large. The roots of all fields make the record's root, and one branch
- * leads from there to the state root. The proof also contains the values of the selected fields. The
- * verifiers are safe to call with hostile input, and return only proved values.
+ * An *outline* proves selected fields of an election's record and its draft. It stays small even if the other
+ * fields (drafts, tallies, decryptions) are large. The proof has the values of the selected fields and the
+ * roots of all fields. These roots hash to the record's root, from which one Merkle branch leads to the state
+ * root. The verifiers are safe to call with hostile input, and return only proved values.
  */
 import { hashInto } from '@chainsafe/persistent-merkle-tree'
 import { assert, equalBytes, ok, refuse, remembered } from '../../base/index.ts'
@@ -22,7 +22,7 @@ export type OutlineField = keyof OutlineValues & string
 /** The proved fields. Optional fields that the record lacks are absent here too. */
 export type Outline<F extends OutlineField> = Pick<OutlineValues, F>
 
-/** The fields that a list of elections and the turnout need. */
+/** The fields that clients need to list elections and to show their turnout. */
 export const SUMMARY_FIELDS = [
   'uuid',
   'name',
@@ -106,8 +106,8 @@ export function proveOutline(
 }
 
 /**
- * Verifies that this state root commits to exactly these fields of an election. Select `uuid` to learn which
- * election it is.
+ * Verifies an outline with exactly these fields against the state root, and returns their values. Include
+ * `uuid` in `fields` to learn which election the outline describes.
  */
 export function verifyOutline<F extends OutlineField>(
   stateRoot: Uint8Array,
@@ -134,8 +134,8 @@ export function verifyOutline<F extends OutlineField>(
 }
 
 /**
- * Whether these can be the roots of a record's fields. A record omits absent optional fields at its end, so
- * the last root must not be zeros if it belongs to such a field.
+ * Whether `roots` has a valid form for the roots of a record's fields. A record omits absent optional fields
+ * at its end, so if the last field is optional, its root must not be zeros.
  */
 function isRecord(roots: readonly Uint8Array[]): boolean {
   const { length } = roots

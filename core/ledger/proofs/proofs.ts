@@ -66,10 +66,7 @@ export function verifyRecord(stateRoot: Uint8Array, proof: RecordProof): Verifie
     : refuse('bad-proof', 'the state root does not commit to this record')
 }
 
-/**
- * Proves all convictions with their branch to the state root. This also proves that no other validator is
- * convicted.
- */
+/** Proves the whole list of convicted validators, and so also that no other validator is convicted. */
 export function proveConvictions(state: State): ConvictionsProof {
   return { convictions: encodeConvictions(state.inside.convictions), branch: convictionsBranch(state) }
 }
@@ -110,7 +107,7 @@ export function verifyValidators(
  */
 export interface GovernanceProof {
   readonly keys: readonly Uint8Array[]
-  /** Governance and amendments are both encoded in SSZ. */
+  /** The SSZ encoding of the governance state. `amendments` is encoded in SSZ too. */
   readonly governance: Uint8Array
   readonly amendments: Uint8Array
   readonly branch: readonly Uint8Array[]
@@ -221,7 +218,7 @@ export function verifyCounting(
   )
 }
 
-/** Reads a verified proof: which ballot counts, if any, and whether the voter is struck off. */
+/** Reads from a verified `CountingProof` which ballot counts, if any, and whether the voter is struck off. */
 export function countingIn({ ballotId }: Pick<CountingProof, 'ballotId'>): {
   readonly ballotId?: Uint8Array
   readonly isStruckOff: boolean

@@ -8,7 +8,7 @@ export interface RecordProof {
   readonly branch: readonly Uint8Array[]
 }
 export interface ConvictionsProof {
-  /** SSZ of the list. */
+  /** The SSZ encoding of the list of convictions. */
   readonly convictions: Uint8Array
   readonly branch: readonly Uint8Array[]
 }

@@ -3,9 +3,9 @@
  * any order. The roll is complete when all chunks are there, and accepted when enough registrars have signed
  * it (T11).
  *
- * A roll of a million voters must not slow down a single block. So each chunk, when it arrives, adds its part
- * of the Merkle tree and of the hash of Belenios' list. The last chunk then causes little more work than any
- * other chunk.
+ * No single block may have to hash a roll of a million voters. So each chunk is hashed when it arrives, both
+ * for the Merkle tree and for Belenios' list of credentials. The last chunk then causes little more work than
+ * any other chunk.
  */
 import { sha256 as nobleSha256 } from '@noble/hashes/sha2.js'
 import { equalBytes, ok, type Result, refuse, toHex, utf8 } from '../../base/index.ts'
@@ -28,9 +28,9 @@ export interface PendingRoll {
   readonly hash: Uint8Array
   readonly isWeighted: boolean
   readonly count: number
-  /** By the chunk's place in the roll. */
+  /** The chunks received so far, by their index in the roll. */
   readonly chunks: ReadonlyMap<number, HashedChunk>
-  /** SHA-256 of each chunk, by place. */
+  /** The SHA-256 of each chunk, by the chunk's index. */
   readonly hashes: ListTree
   readonly prefix: ListPrefix
   readonly signers: readonly Uint8Array[]
@@ -59,7 +59,9 @@ export function newPendingRoll({
   return { registrar, hash: rollHash, isWeighted, count, chunks: new Map(), hashes, prefix, signers: [] }
 }
 
-/** Checks the form of a chunk on its own. `verifyTransaction` checks that its credentials are points. */
+/**
+ * Checks the form of a single chunk. `verifyTransaction` later checks that its credentials are curve points.
+ */
 export function checkChunk(chunk: Unsigned<Chunk>): Checked {
   const { index, count, entries, isWeighted } = chunk
   if (count < 1 || count > MAX_ROLL_CHUNKS)
@@ -97,8 +99,7 @@ function lastOf({ bytes }: HashedChunk): Uint8Array {
 }
 
 /**
- * Adds a checked chunk. The last missing chunk completes the roll, which must then have the hash that its
- * chunks name.
+ * Adds a checked chunk. If this completes the roll, verifies that the roll has the hash that its chunks name.
  */
 export function withChunk(
   pending: PendingRoll,
@@ -147,7 +148,7 @@ export function progressOf(pending: PendingRoll): RollProgress {
 }
 
 /**
- * Splits a roll into unsigned chunks within the limits. `entries` may have any order. If the roll replaces an
+ * Splits a roll into unsigned `rollChunk` transactions. `entries` may have any order. If the roll replaces an
  * earlier roll, call `withStep` on each chunk before signing it.
  */
 export function splitRoll(

@@ -1,6 +1,6 @@
 /**
- * Limits a registrar's pending rolls, from protocol version 4 on. The reason is that every node keeps a roll
- * in memory from its first chunk on, before any other registrar has signed it.
+ * Limits the total size of a registrar's rolls that are not accepted yet, from protocol version 4 on. The
+ * limit is needed because every node keeps such a roll in memory, even if no other registrar has signed it.
  */
 import { ok, refuse, remembered, toHex } from '../../base/index.ts'
 import { CHUNK_ENTRIES, MAX_PENDING_CHUNKS } from '../limits.ts'

@@ -1,10 +1,10 @@
 /**
- * The accepted roll. It keeps the chunks as they were published, with flat entries in the order of Belenios'
- * list (`compareCredentials`). So a place on the roll is a line of that list. The roll never changes, so all
- * versions of the state share it.
+ * The accepted roll. It keeps the chunks as they were published: packed entries, sorted like Belenios' list
+ * of credentials (`compareCredentials`). So a voter's *place* on the roll is the voter's index in that list.
+ * The roll never changes, so all versions of the state share it.
  *
- * Only the part of the Merkle tree above groups of 16 entries is stored, so that entries and tree together
- * take 45 bytes a voter. Building a branch requires hashing one group again.
+ * The lowest levels of the Merkle tree are not stored: each group of 16 entries has only its root. So entries
+ * and tree together take 45 bytes a voter, and building a branch hashes one group again.
  *
  * The root is the SSZ root of List[RollEntry{credential: Bytes32, weight: uint64}, 2^20].
  */
@@ -20,7 +20,7 @@ import {
 import { CHUNK_DEPTH, CHUNK_ENTRIES, MAX_VOTERS, ROLL_DEPTH } from '../limits.ts'
 import { hashPair, isInList, lengthChunk, parents, ROOT_BYTES } from '../proofs/merkle.ts'
 
-/** Size of a flat entry: the credential, then the weight, little-endian. */
+/** Size of a packed ("flat") roll entry: the credential, then the weight in 8 bytes, little-endian. */
 export const ENTRY_BYTES = 40
 const CREDENTIAL_BYTES = 32
 /**
@@ -38,7 +38,7 @@ const SECTION_ENTRIES = 4
 
 /** A chunk of a roll with its part of the Merkle tree; immutable. */
 export interface HashedChunk {
-  /** Flat entries. */
+  /** The chunk's entries, packed into `ENTRY_BYTES` each. */
   readonly bytes: Uint8Array
   /** The tree above the chunk's groups: node 1 is the root, and node n has the children 2n and 2n + 1. */
   readonly nodes: Uint8Array
@@ -56,8 +56,8 @@ export interface Roll {
   readonly tops: readonly Uint8Array[]
   readonly root: Uint8Array
   /**
-   * The first place of each section ({@link sectionOf}), followed by the number of voters. An empty section
-   * has the same place as the next one.
+   * An index for searches: the place of the first entry in each section ({@link sectionOf}), followed by the
+   * number of voters. An empty section starts at the same place as the next section.
    */
   readonly sections: Uint32Array
 }
@@ -82,7 +82,7 @@ export function weightIn(bytes: Uint8Array, place: number): bigint {
   return view.getBigUint64(0, true)
 }
 
-/** Writes flat entries as Belenios' list of credentials, without the brackets. */
+/** Formats packed roll entries as the JSON of Belenios' list of credentials, without the outer brackets. */
 export function linesOf(bytes: Uint8Array, isWeighted: boolean): string {
   const entries = Array.from({ length: bytes.length / ENTRY_BYTES }, (_, place) => entryAt(bytes, place))
   return publicCredentialsJson(entries, isWeighted).slice(1, -1)
@@ -94,7 +94,10 @@ export function linesOf(bytes: Uint8Array, isWeighted: boolean): string {
  */
 const TEXT_ENTRIES = 1024
 
-/** Yields Belenios' list of a whole roll in pieces, so that the whole text need not be in memory. */
+/**
+ * Yields the roll as the JSON of Belenios' list of credentials, in pieces, so that the whole text need not be
+ * in memory.
+ */
 export function* rollTexts({ chunks }: Roll, isWeighted: boolean): Iterable<string> {
   let before = '['
   for (const { bytes } of chunks)
@@ -142,8 +145,8 @@ export function voterOf(roll: Roll, ballot: AnyBallot): number | undefined {
 }
 
 /**
- * Compares the credential at a place on the roll with `credential`. It creates no view of the roll's bytes,
- * because searches call it very often.
+ * Compares the credential at a place on the roll with `credential`. Searches call this function very often,
+ * so it avoids allocating a subarray.
  */
 function compareAt(roll: Roll, place: number, credential: Uint8Array): number {
   return compareCredentials(chunkOf(roll, place).bytes, credential, (place % CHUNK_ENTRIES) * ENTRY_BYTES)

@@ -1,7 +1,7 @@
 /**
- * Maps each position on a board to the voter's place on the roll. Each 32-byte value of a persistent list
- * holds eight places, so a ballot takes little more than four bytes. The list is not hashed, because it can
- * be derived from the ballots.
+ * Maps each position on a board to the voter's place on the roll. The map is a `ListTree` with eight places
+ * packed into each 32-byte value, so it takes little more than four bytes for each ballot. The list is not
+ * hashed, because it can be derived from the ballots.
  */
 import { BOARD_DEPTH } from '../limits.ts'
 import { ROOT_BYTES } from '../proofs/merkle.ts'

@@ -1,7 +1,7 @@
 /**
  * One election inside the state: its record, and the full data behind the record's roots. Immutable; a new
- * version shares everything that did not change. During a block, the roots, counts and tally of the record
- * are out of date. `sealed` updates them once, at the end of the block.
+ * version shares everything that did not change. While a block is executed, the record's roots, counters and
+ * tally are out of date. `sealed` updates them once, at the end of the block.
  */
 import { assert, changed, equalBytes, present } from '../../base/index.ts'
 import { decodePoint, type Point } from '../../crypto/index.ts'
@@ -31,17 +31,17 @@ import {
   zeroList,
 } from './list-tree.ts'
 
-/** The value in the list of counting ballots for a voter who is struck off. No ballot has this id. */
+/** Marks a struck-off voter in the list of ballots that count (`counting`). No ballot has this id. */
 export const STRUCK_OFF: Uint8Array = new Uint8Array(32).fill(255)
 
-/** The full contents of a mixnet. The record has only their hashes. */
+/** The ciphertexts, shuffles and decryptions of an election's mixnet. The record has only their hashes. */
 export interface Mixnet {
   /** The ciphertexts at the closing: a row for each question for rankings or grades. */
   readonly rows: readonly (readonly belenios.EncodedCiphertext[])[]
   readonly shuffles: readonly Shuffle[]
   /** The parts received so far of incomplete shuffles and decryptions, by the trustee's owner number. */
   readonly parts: ReadonlyMap<number, readonly Uint8Array[]>
-  /** In the same order as the record's `decryptions`. */
+  /** The accepted partial decryptions, in the same order as the record's `decryptions`. */
   readonly decryptions: readonly belenios.PartialDecryption[]
 }
 
@@ -64,11 +64,11 @@ export interface ElectionState {
   /** The voter's place on the roll, by position on the board; see voter-places.ts. */
   readonly voters: ListTree
   /**
-   * The places of all voters with a ballot on the board. Most ballots are a voter's first ballot, and for a
-   * first ballot this set avoids the lookups in `seen` and `counting`.
+   * The places on the roll of all voters who have cast a ballot. Most ballots are a voter's first, and for
+   * these ballots the set avoids the slower lookups in `seen` and `counting`.
    */
   readonly voted: PlaceSet
-  /** The numbers of ballots by voter in the latest minute in which a ballot was cast; see ballot-rate.ts. */
+  /** How many ballots each voter cast in the minute of the latest ballot; see ballot-rate.ts. */
   readonly recent: RecentBallots
   /** The registrars that have struck off the voter, by place on the roll; see paper.ts. */
   readonly strikes: ListTree
@@ -195,7 +195,9 @@ export function choiceElectionOf(record: ElectionRecord): belenios.Election | un
   return election !== undefined && belenios.isHomomorphic(election) ? election : undefined
 }
 
-/** Reads ballot ids by position on the board, without copies; see {@link viewAt}. */
+/**
+ * Returns a function that reads a ballot's id by its position on the board, without copying ({@link viewAt}).
+ */
 export function idAt(election: ElectionState): IdAt {
   return (position) => viewAt(election.ballots, position)
 }
@@ -222,7 +224,8 @@ export function withBallots(
   places: readonly number[],
 ): ElectionState {
   const { ballots, seen, counting, voters, voted } = election
-  // Packs place and index into one number, because sorting numbers is much faster than comparing pairs.
+  // Pack each voter's place and the ballot's index into one number, because sorting numbers is much faster
+  // than sorting pairs.
   const sorted = Float64Array.from(places, (place, i) => place * ids.length + i).sort()
   const last: [number, Uint8Array][] = []
   for (const number of sorted) {

@@ -1,13 +1,13 @@
 /**
  * A persistent map from 32-byte ids to their positions in a list, which also commits to the set of ids. It is
  * a radix trie over the nibbles of the ids. Its leaves are buckets of up to fifteen positions; the ids
- * themselves are read from the list. The shape depends only on the set: sixteen or more ids with a common
- * prefix get a branch. Ids are SHA-256 hashes, so the depth stays near log16(n). An attacker who wants ids
- * that share k leading bits must compute 2^k hashes, and adds only k/4 levels to the trie.
+ * themselves are read from the list. The trie's shape depends only on the set of ids: sixteen or more ids
+ * with a common prefix get a branch. Ids are SHA-256 hashes, so the depth stays near log16(n). An attacker
+ * who wants ids that share k leading bits must compute 2^k hashes, and adds only k/4 levels to the trie.
  *
  * A bucket stores each position in one number together with a *mark*: the last 16 bits of the position's id.
- * Reading an id from a long list takes longer than all other work here. The marks avoid nearly all reads for
- * ids that are not in the map.
+ * Reading an id from a long list takes longer than all other work here. Comparing marks first avoids nearly
+ * all such reads when an id is not in the map.
  *
  * An empty node has the hash zero (32 bytes). The hash of a bucket is SHA-256 over a tag and its ids,
  * ascending. The hash of a branch is SHA-256 over another tag and the hashes of its sixteen children. Hashes
@@ -24,22 +24,25 @@ const NIBBLES = 64
 const BUCKET_TAG: Uint8Array = utf8('psephos/id-bucket/1')
 const BRANCH_TAG: Uint8Array = utf8('psephos/id-branch/1')
 /**
- * Buffer for hashing a bucket. All buckets share it, because allocating a buffer takes longer than hashing
- * it.
+ * Buffer for hashing a bucket. All buckets share it, because allocating a new buffer would take longer than
+ * the hash.
  */
 const BUCKET: Uint8Array = concat(BUCKET_TAG, new Uint8Array(WIDTH * ROOT_BYTES))
 
-/** Up to fifteen positions, each with its mark. The ids at these positions have a common prefix. */
+/**
+ * A leaf of the trie: up to fifteen positions, each combined with the last 16 bits (the mark) of its id. The
+ * ids at these positions have a common prefix.
+ */
 type Bucket = readonly number[]
 
-/** Sixteen children, by the next nibble. */
+/** An inner node of the trie. The id's next four bits select one of its sixteen children. */
 interface Branch {
   readonly children: readonly (TrieNode | undefined)[]
   /** Whether any child is a branch. */
   readonly hasBranches: boolean
   /**
-   * The hashed bytes: the tag and the children's hashes. A set bit in `stale` marks a child whose hash is out
-   * of date or missing.
+   * The input of this branch's hash: the tag and the children's hashes. A set bit in `stale` marks a child
+   * whose hash is out of date or missing.
    */
   content: Uint8Array | undefined
   stale: number
@@ -76,8 +79,8 @@ export const MAX_TRIE_SIBLINGS: number = NIBBLES * (WIDTH - 1)
 export const MAX_BUCKET_IDS: number = WIDTH - 1
 
 /**
- * A mark is multiplied by this value and added to its position. All positions are below this value, so the
- * sum has at most 48 bits and is exact.
+ * A bucket stores `mark * MARK_UNIT + position`. Positions are below `MARK_UNIT` and marks have 16 bits, so
+ * the number has at most 48 bits and is exact.
  */
 const MARK_UNIT = 2 ** 32
 
@@ -140,8 +143,8 @@ export function withIds(trie: IdTrie, ids: readonly Uint8Array[], first: number,
 }
 
 /**
- * Adds marked positions to a node `level` nibbles below the root. Adjacent positions for the same child are
- * added in one step.
+ * Returns a node with the bucket entries `more` added. The node is `level` levels below the root. Consecutive
+ * entries for the same child are added together.
  */
 function grown(node: TrieNode | undefined, level: number, more: Bucket, idAt: IdAt): TrieNode {
   let [branch, below] = [node, more]
@@ -169,10 +172,10 @@ function grown(node: TrieNode | undefined, level: number, more: Bucket, idAt: Id
     stale |= 1 << at
   }
   const { content } = branch
-  // Copying `content` for nearly every new id would cost more than the hashing. So a branch directly above
-  // buckets gives its `content` away to its new version, and hashes its buckets again if the old version is
-  // still needed. A higher branch shares its `content` with its new version instead, because hashing its
-  // whole subtree again would cost far more.
+  // Copying `content` for nearly every new id would cost more than the hashing. So if all children are
+  // buckets, the new version of the branch takes over `content`. The old version must then hash its buckets
+  // again, if it is ever needed. A higher branch shares `content` with its new version instead, because
+  // hashing its whole subtree again would cost far more than a copy.
   const isShared = branch.isShared || hasBranches
   if (isShared) branch.isShared = true
   else {

@@ -1,11 +1,11 @@
 /**
- * Collects the entries of a durable image by kind. Boards are collected in flat byte arrays, because an
- * object for each ballot would take many times the board's size in memory.
+ * Collects the entries of a stored state (image.ts) by kind, for loading. Boards are collected in flat byte
+ * arrays, because an object for each ballot would take many times the board's size in memory.
  */
 import { type Refusal, type Result, toHex } from '../../base/index.ts'
 import { BOARD_ENTRY_BYTES, type Head, headCodec } from './image.ts'
 
-/** The reason why an image does not contain a valid state. Thrown only inside this folder. */
+/** The error for a stored state that is invalid. It is thrown and caught only inside the ledger. */
 export class Damage extends Error {
   override readonly name = 'Damage'
 }
@@ -21,18 +21,18 @@ export function sound<T>(what: string, decoded: Result<T, Refusal>): T {
 export interface ElectionParts {
   record?: Uint8Array
   ceremony?: Uint8Array
-  /** By registrar in hexadecimal, then by the chunk's place. */
+  /** The chunks of rolls, by the registrar's key in hexadecimal, then by the chunk's index. */
   readonly chunks: Map<string, Map<number, Uint8Array>>
   readonly board: BoardParts
   /** The registrars that have struck off a voter, by the voter's place on the roll. */
   readonly strikes: Map<number, number>
   /** Ciphertexts for rankings and grades, by the voter's place on the roll. */
   readonly numbers: Map<number, Uint8Array>
-  /** Shuffles and decryptions, by number. */
+  /** The accepted shuffles, followed by the decryptions, numbered from 0. */
   readonly mixed: Map<number, Uint8Array>
   /** Parts of incomplete shuffles and decryptions, by trustee, then by index. */
   readonly parts: Map<number, Map<number, Uint8Array>>
-  /** Tickets that registrars have named, by number. */
+  /** The encoded tickets that registrars have struck off, numbered from 0. */
   readonly tickets: Map<number, Uint8Array>
 }
 
@@ -78,7 +78,7 @@ export class BoardParts {
   }
 }
 
-/** All entries read so far. Mutable; discarded after loading. */
+/** The entries of the stored state that have been read so far. Discarded after loading. */
 export class ImageParts {
   head: Head | undefined
   readonly elections: Map<number, ElectionParts> = new Map()

@@ -59,8 +59,7 @@ function keyOf(kind: string, ...parts: readonly (number | Uint8Array)[]): Uint8A
 export const headKey = (): Uint8Array => keyOf('h')
 export const governanceKey = (): Uint8Array => keyOf('g')
 /**
- * This key sorts before all other keys, so that a reader finds the amendments without reading the whole
- * image.
+ * Returns the key of the amendments. It sorts first, so that they can be read without the rest of the state.
  */
 export const amendmentsKey = (): Uint8Array => keyOf('a')
 export const recordKey = (election: number): Uint8Array => keyOf('r', election)
@@ -87,7 +86,7 @@ export function boardEntries(ids: readonly Uint8Array[], places: readonly number
   }
   return bytes
 }
-/** The changes of one block: the last value of each key. Mutable; discarded after the block's execution. */
+/** Collects a block's changes to the stored state, keeping only the last value of each key. */
 export interface ChangeLog {
   put(key: Uint8Array, value: Uint8Array): void
   remove(key: Uint8Array): void

@@ -3,7 +3,7 @@ import { assert } from '../../base/index.ts'
 import { ROOT_BYTES, ZERO_ROOT } from '../proofs/merkle.ts'
 
 /**
- * Levels of the tree below a page's root. A page has at most 32 values, so that a 32-bit number can mark
+ * Depth of the Merkle tree within one page. A page has at most 32 values, so that a 32-bit mask can mark
  * which values are set.
  */
 export const PAGE_DEPTH = 5
@@ -27,7 +27,7 @@ class Rooted {
   #w6 = 0
   #w7 = 0
 
-  /** Copies the root from `HASHED`; `place` counts roots, not bytes. */
+  /** Takes this node's root from the buffer `HASHED`. `place` is an offset in units of 32 bytes. */
   readRoot(place: number): void {
     const at = place * ROOT_WORDS
     this.#w0 = HASHED_WORDS[at]!
@@ -55,9 +55,9 @@ class Rooted {
 }
 
 /**
- * The values of a page. A new version of a page shares the previous version's bytes if it only fills empty
- * places. Most changes do so: a list grows, or a voter casts a first ballot. Sharing is safe because a filled
- * place is never overwritten, and each version knows which places it has filled.
+ * A page of up to 32 list values. A new version of a page shares the previous version's bytes if it only
+ * fills empty places. Most changes are of that kind: a list grows, or a voter casts a first ballot. Sharing
+ * is safe because a filled place is never overwritten, and each version knows which places it has filled.
  */
 export class Page extends Rooted {
   readonly #bytes: Uint8Array
@@ -75,7 +75,10 @@ export class Page extends Rooted {
     this.#filled = filled
   }
 
-  /** Makes the next version. The caller then sets the places whose bits are in `places`. */
+  /**
+   * Creates the next version of this page. `places` is a bit mask of the values that the caller will then
+   * set.
+   */
   next(places: number): Page {
     if (this.#isHandedOn || (this.#filled & places) !== 0)
       return new Page(this.values().slice(), this.#filled)
@@ -94,7 +97,7 @@ export class Page extends Rooted {
     return this.#has(place) ? this.#bytes.subarray(place * ROOT_BYTES, (place + 1) * ROOT_BYTES) : ZERO_ROOT
   }
 
-  /** Returns all values, concatenated. Valid until the next version is made. */
+  /** Returns all values, concatenated. The result is valid only until `next` is called. */
   values(): Uint8Array {
     if (!this.#isHandedOn) return this.#bytes
     const own = this.#bytes.slice()

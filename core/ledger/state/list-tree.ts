@@ -4,7 +4,7 @@
  * of zeros take no memory. Each root is computed once, when it is first needed.
  *
  * A long list takes about 60 bytes a value (`npm run bench -- storage`). A tree with a node for each value
- * took 190 bytes.
+ * would take 190 bytes.
  */
 import { hashInto, zeroHash } from '@chainsafe/persistent-merkle-tree'
 import { assert } from '../../base/index.ts'
@@ -20,7 +20,7 @@ export interface ListTree {
   readonly tree: Tree
 }
 
-/** New values by index, ascending. */
+/** Pairs of an index and its new value, ascending by index. */
 export type Changes = readonly (readonly [index: number, value: Uint8Array])[]
 
 /** Makes a list of `length` zeros with room for 2^depth values. */
@@ -203,7 +203,10 @@ function hashEach<N extends Page | Branch>(
   }
 }
 
-/** Returns the branch from a value to {@link listRoot}: siblings from the leaf up, then the length chunk. */
+/**
+ * Returns the Merkle branch from a value to {@link listRoot}: the siblings from the leaf up, then the list's
+ * length.
+ */
 export function listBranch(list: ListTree, index: number): readonly Uint8Array[] {
   assert(index >= 0 && index < list.length, 'an index lies inside its list')
   const above: Uint8Array[] = []

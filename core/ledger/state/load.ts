@@ -1,7 +1,7 @@
 /**
- * Rebuilds the state from its durable image. It trusts nothing in the image: it computes every root again,
- * and compares it with the root stored in the election's record or, for the state root, in the head entry.
- * Any difference is refused as `state-damaged`.
+ * Rebuilds the state from its stored entries, the durable image (image.ts). Every root is computed again and
+ * compared with the stored root: an election's roots with its record, and the state root with the entry for
+ * the last block. Any difference is refused as `state-damaged`.
  */
 import { equalBytes, ok, type Refusal, type Result, refuse, toHex } from '../../base/index.ts'
 import { decodeTally } from '../../election/index.ts'
@@ -37,7 +37,7 @@ import { genesisState, type State, stateRoot, withConvicted, withElection, withK
 
 type Loaded = Result<State, Refusal<'state-damaged'>>
 
-/** Loads the state from its durable image, which has the last value of each key over all finalised blocks. */
+/** Loads the state from its stored entries: the last value of each key over all finalised blocks. */
 export function loadState(
   genesis: Genesis,
   networkId: Uint8Array,
@@ -54,8 +54,8 @@ export function loadState(
 }
 
 /**
- * Loads the state from entries that arrive one by one, so that the whole image is never in memory. Errors of
- * the source pass through.
+ * Loads the state like {@link loadState}, from entries that arrive one by one, so that they are never all in
+ * memory. Errors thrown by `entries` are not caught.
  */
 export async function loadStateFrom(
   genesis: Genesis,
@@ -182,7 +182,7 @@ function loadRolls(
 
 /**
  * Checks the size and the weights of a roll's chunk. Every chunk must be full, except that the last may be
- * shorter but not empty. Each weight must be one that the ledger accepts.
+ * shorter but not empty. Each weight must be 1, or from 1 to `MAX_TOTAL_WEIGHT` on a weighted roll.
  */
 function checkChunk(
   bytes: Uint8Array,

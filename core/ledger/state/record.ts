@@ -1,6 +1,6 @@
 /**
- * The SSZ form of an election's record. Its `hash_tree_root` is a leaf of the state. Proofs and the durable
- * image contain its bytes.
+ * The SSZ form of an election's record. Its `hash_tree_root` is a leaf of the state. Proofs and the stored
+ * state contain the encoded record.
  */
 import type { ContainerType } from '@chainsafe/ssz'
 import { assert, refuse } from '../../base/index.ts'
@@ -54,7 +54,7 @@ const COUNTS: ssz.Schema<Counts> = ssz.listOf(
 )
 export const PAPER_TOTALS: ssz.Schema<PaperTotals> = ssz.container({ ballots: ssz.UINT32, counts: COUNTS })
 
-/** Each phase is encoded as its index, so the order never changes. */
+/** Each phase is encoded as its index, so never reorder this list. */
 const PHASES: readonly Phase[] = ['draft', 'frozen', 'open', 'decrypting', 'tallied', 'abandoned', 'sorting']
 const SIGNERS = ssz.listOf(ssz.BYTES32, limits.MAX_REGISTRARS)
 
@@ -117,7 +117,7 @@ const PAPER: ssz.Schema<Paper> = ssz.container({
   ),
 })
 
-/** Each kind of fault is encoded as its index, so the order never changes. */
+/** Each kind of fault is encoded as its index, so never reorder this list. */
 const MIXING_FAULTS: readonly MixingFaultKind[] = ['silent', 'false-shuffle', 'false-decryption']
 const MIXING: ssz.Schema<Mixing> = ssz.container({
   numbersRoot: ssz.BYTES32,
@@ -190,8 +190,8 @@ export const RECORD_FIELDS: ssz.Fields<ElectionRecord> = {
   safeguards: ssz.optional(SAFEGUARDS),
 }
 /**
- * Optional fields that later releases added. The encoding omits absent fields at its end, so the encoding of
- * older records is unchanged.
+ * Optional fields that later releases added. Absent fields at the end of this list are not encoded, so
+ * records from older releases keep their bytes.
  */
 const LATER_FIELDS = ['paper', 'mixing', 'tickets', 'safeguards'] as const
 type LaterField = (typeof LATER_FIELDS)[number]
@@ -205,13 +205,13 @@ export function fieldCount(record: Pick<ElectionRecord, LaterField>): number {
 interface Form {
   readonly codec: ssz.Codec<ElectionRecord>
   /**
-   * The first byte of every record in this form. The draft comes first and has a variable size, so SSZ begins
-   * with the draft's offset, which equals the size of the form's fixed part.
+   * The first byte of every record in this form, which identifies the form. SSZ begins with the offset of the
+   * draft, and that offset equals the size of the form's fixed part.
    */
   readonly firstByte: number
 }
 
-/** The forms of a record. Form n has the first n of `LATER_FIELDS`. */
+/** The possible encodings ("forms") of a record. Form n includes the first n of `LATER_FIELDS`. */
 const FORMS: readonly Form[] = [0, ...LATER_FIELDS.keys()].map((_, later) => {
   const fields = Object.entries(RECORD_FIELDS).slice(0, FIRST_FIELDS + later)
   const schema: ssz.Schema<ElectionRecord> = ssz.container(

@@ -41,8 +41,8 @@ import { recordRoot } from './record.ts'
 import { elementAt, elementsOf, emptyVector, type Vector, withElement } from './vector.ts'
 
 /**
- * One version of the state. Immutable; versions share their structure, so an execution costs only what it
- * changes.
+ * One version of the state. Immutable; versions share their structure, so a block copies only the parts that
+ * it changes.
  */
 export interface State {
   readonly networkId: Uint8Array
@@ -56,7 +56,7 @@ export interface State {
 
 export interface Inside {
   readonly elections: Vector<ElectionState>
-  /** Place of an election by the SHA-256 of its uuid. */
+  /** The index of each election in `elections`, by the SHA-256 of its uuid. */
   readonly places: IdTrie
   readonly records: ListTree
   /**
@@ -65,8 +65,8 @@ export interface Inside {
    */
   readonly live: readonly number[]
   /**
-   * The places that each administrator has used. Derived from the records, so it is neither stored nor part
-   * of the state root.
+   * The total size of each administrator's elections (used-places.ts). Derived from the records, so it is
+   * neither stored nor part of the state root.
    */
   readonly usedPlaces: UsedPlaces
   readonly keyRoots: KeyRoots
@@ -234,7 +234,7 @@ export function findElection(state: State, uuid: string): ElectionState | undefi
   return elementAt(elections, at)
 }
 
-/** Replaces an election by its sealed new version, or appends a new one. */
+/** Stores the new version of an election, or appends a new election. The election must be `sealed` first. */
 export function withElection(state: State, election: ElectionState): State {
   const { elections, places, records, live, usedPlaces } = state.inside
   const { index, record } = election

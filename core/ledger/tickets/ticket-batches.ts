@@ -1,10 +1,11 @@
 /**
- * The trustees of an exchange open tickets that registrars have struck off (tickets.ts).
+ * The trustees of an exchange open the tickets that registrars have struck off (tickets.ts): they decrypt the
+ * credentials that voters handed in for these tickets.
  *
  *  - **A batch** has tickets of one exchange: at least MIN_BATCH_TICKETS before the closing, and any number
- *    after it. An exchange has one batch at a time, so the tickets that are named meanwhile make the next one
- *    larger. A voter is anonymous only within the batch. **A batch of one shows which credential was that
- *    voter's.**
+ *    after it. An exchange has one batch at a time, so the tickets that are named meanwhile make the next
+ *    batch larger. A voter is anonymous only within the batch. **A batch of one shows which credential was
+ *    that voter's.**
  *  - **From protocol version 4 on**, a batch before the closing leaves MIN_BATCH_TICKETS tickets waiting.
  *    Otherwise a registrar could leave one voter out of a list, and have that ticket opened alone at the end.
  *  - **No deadlines and no turns.** Any trustee that is still needed may publish the next shuffle, which fits
@@ -18,8 +19,8 @@
  *    credentials. So a node knows which ballots it has to load before it executes the block, and anybody who
  *    reads the chain sees who was struck off.
  *
- * All credentials of a batch get the same strikers: all registrars that have named any ticket of the batch.
- * Separate strikers for each credential could reveal which ticket it belongs to.
+ * Every credential of a batch is recorded as struck off by all registrars that named any ticket of the batch.
+ * Recording the registrars of each ticket separately could reveal which ticket a credential belongs to.
  */
 import { assert, equalBytes, ok, refuse, toHex } from '../../base/index.ts'
 import { decryptionBytes, shuffleBytes, sortedRow } from '../../election/internal.ts'
@@ -46,8 +47,8 @@ import {
 import { ballotOf, exchangeNumbered, ticketsOf } from './tickets.ts'
 
 /**
- * Begins the batches of tickets that are due. With `isLastCall`, the election has closed and all waiting
- * tickets are due. Returns the same object if nothing changes.
+ * Forms batches of waiting tickets, if enough tickets wait. With `isLastCall`, the election has closed, and
+ * any number of tickets is enough. Returns the same object if nothing changes.
  */
 export function withDueBatches(
   election: ElectionState,
@@ -138,7 +139,10 @@ function openingOf(election: ElectionState, number: number, find: Find): Opening
   return batch && exchange && { batch, exchange }
 }
 
-/** Returns the next step in opening a batch, and the owner numbers of the trustees that can take it. */
+/**
+ * Returns whether a batch of tickets needs a shuffle or a decryption next, and the owner numbers of the
+ * trustees that may publish it.
+ */
 export function awaitedFor(
   { shuffles, decryptions }: Pick<TicketBatch, 'shuffles' | 'decryptions'>,
   { record, ceremony }: Pick<ElectionState, 'record' | 'ceremony'>,
@@ -150,7 +154,7 @@ export function awaitedFor(
     : { step: 'decryption', owners: neededOwners({ draft, decryptions }, ceremony) }
 }
 
-/** Checks that a trustee's shuffle or decryption of a batch comes next, without its proofs. */
+/** Checks that a batch of tickets is waiting for this trustee's shuffle or decryption. Verifies no proofs. */
 export function checkTicketWork(election: ElectionState, work: Work, find: Find): Checked {
   const opening = openingOf(election, work.batch, find)
   if (opening === undefined)
@@ -183,8 +187,8 @@ export function checkTicketWork(election: ElectionState, work: Work, find: Find)
 }
 
 /**
- * Verifies the proofs of a shuffle or decryption, and that a last decryption names the right credentials. The
- * outcome depends on the state.
+ * Verifies the proofs of a batch's shuffle or decryption. If a decryption completes the batch, also verifies
+ * the credentials that it names. The outcome depends on the state.
  */
 export function verifyTicketWork(election: ElectionState, work: Work, find: Find): Checked {
   const opening = openingOf(election, work.batch, find)

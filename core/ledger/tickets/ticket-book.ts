@@ -1,6 +1,6 @@
 /**
- * The tickets of an election that registrars have named (tickets.ts): a persistent list in the order in which
- * they were first named, with an index by ticket.
+ * The tickets that registrars have named for striking off (tickets.ts): a persistent list in the order of
+ * first naming, with an index by ticket.
  */
 import { equalBytes } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
@@ -11,8 +11,9 @@ import { appended, type ListTree, withValue, zeroList } from '../state/list-tree
 import { elementAt, emptyVector, type Vector, withElement } from '../state/vector.ts'
 
 /**
- * The status of a ticket. `named`: too few registrars have named it. `waiting`: it waits for a batch.
- * `absent`: it has no ballot on the board of its exchange. `opened`: it is or was in a batch.
+ * The status of a ticket that is to be struck off. `named`: too few registrars have named it so far.
+ * `waiting`: it waits for a batch. `absent`: it has no ballot on the board of its exchange. `opened`: it is
+ * or was in a batch.
  */
 export type TicketStanding = 'named' | 'waiting' | 'absent' | 'opened'
 
@@ -44,7 +45,7 @@ export function emptyBook(): TicketBook {
 const STANDINGS: readonly TicketStanding[] = ['named', 'waiting', 'absent', 'opened']
 let entryCodec: ssz.Codec<NamedTicket> | undefined
 
-/** Makes the codec on first use, so that bundlers can leave it out of the pages. */
+/** Returns the codec, which is created on first use so that bundlers can leave it out of the web pages. */
 function codec(): ssz.Codec<NamedTicket> {
   entryCodec ??= ssz.codecOf(
     ssz.container<NamedTicket>({
@@ -96,7 +97,7 @@ export function hasNamed({ by }: NamedTicket, registrar: number): boolean {
   return by.some((one) => one.registrar === registrar)
 }
 
-/** Returns the ids of the lists that named any of these tickets, without duplicates. */
+/** Returns the ids of the `ticketStrike` transactions that named any of these tickets, without duplicates. */
 export function listsOf(entries: readonly NamedTicket[]): readonly Uint8Array[] {
   const lists: Uint8Array[] = []
   for (const { by } of entries)

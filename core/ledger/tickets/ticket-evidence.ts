@@ -24,7 +24,7 @@ export interface BatchEvidence {
   readonly tickets: readonly Uint8Array[]
   /** The registrars' lists that name the tickets. */
   readonly lists: readonly TransactionOf<'ticketStrike'>[]
-  /** The ballot of each ticket in the exchange. */
+  /** For each ticket, the ballot that was cast with it in the exchange. */
   readonly ballots: readonly AnyBallot[]
   readonly shuffles: readonly TransactionOf<'ticketShuffle'>[]
 }
@@ -145,10 +145,10 @@ export function provenCredentials(
 }
 
 /**
- * Whether an opened ticket of this exchange strikes off a credential with this weight on the roll. For a
- * reserve, the weight must equal the reserve's weight. The reason: in a reserve, a voter can hand in another
- * voter's credential that an earlier exchange has made public. That credential keeps its real owner's weight,
- * and its owner must not be struck off.
+ * Whether a credential with this weight on the roll may be struck off when a ticket of this exchange reveals
+ * it. In a reserve exchange, the weight must equal the reserve's weight, because a cheating voter can hand in
+ * a credential that an earlier exchange has made public. That credential keeps its real owner's weight, and
+ * the owner must not be struck off.
  *
  * For elections drafted before protocol version 4 the answer is always true, so that clients need not know
  * when a batch was opened.

@@ -1,12 +1,13 @@
 /**
  * The steps by which trustees open a batch of tickets (ticket-batches.ts): shuffles of its ciphertexts, then
- * partial decryptions, each with its proof. They have the compact forms of a mixnet with one question.
+ * partial decryptions, each with its proof. Shuffles and decryptions are encoded like those of an election
+ * with one ranking question.
  *
  * Unlike in Belenios (specification 4.20), a decryption's proofs here also cover the hash of the ciphertexts
- * and of all factors. Belenios does not hash the factors, so a trustee that chooses the commitments first can
- * find a false factor, a random point, for which the proof verifies. In a tally such a factor is noticed,
- * because the sum no longer decrypts to a count. In a batch of tickets it would go unnoticed and keep a voter
- * from being struck off.
+ * and of all factors. Belenios does not hash the factors, so a trustee that chooses the proof's commitments
+ * first can make the proof verify for a false, random factor. In a tally such a factor is noticed, because
+ * the sum no longer decrypts to a count. In a batch of tickets it would go unnoticed and keep a voter from
+ * being struck off.
  */
 import {
   assert,
@@ -68,7 +69,7 @@ export function ticketBytes(row: readonly EncodedCiphertext[]): Uint8Array {
   return concatAll(row.flatMap(({ alpha, beta }) => [alpha, beta]))
 }
 
-/** Shuffles the ciphertexts of a batch. Returns the compact form. */
+/** Shuffles the ciphertexts of a batch, and returns the encoded shuffle with its proof. */
 export function createTicketShuffle(
   exchange: AnyElection,
   ciphertexts: Uint8Array,
@@ -102,8 +103,8 @@ export function factorsIn(decryption: Uint8Array, count: number): Uint8Array {
 }
 
 /**
- * Decrypts the shuffled ciphertexts of a batch with a trustee's private key for the exchange. Returns the
- * compact form.
+ * Computes a trustee's partial decryption of a batch's shuffled ciphertexts, and returns it encoded with its
+ * proofs. `privateKey` is the trustee's key in the exchange.
  */
 export function createTicketDecryption(
   exchange: AnyElection,
@@ -113,8 +114,8 @@ export function createTicketDecryption(
 ): Uint8Array {
   const tally = tallyOf(ciphertexts)
   const { factors } = createPartialDecryption(exchange, tally, privateKey, random)
-  // The proofs must cover the factors, so decrypt twice: the first run gives the factors, and the second run
-  // gives the same factors with proofs that cover them.
+  // The proofs must cover the factors, so decrypt twice. The first run, above, gave the factors. The second
+  // run gives the same factors, with proofs that include their hash.
   const bound = boundTo(exchange, ciphertexts, factorBytes(factors))
   return encodeLongDecryption(createPartialDecryption(bound, tally, privateKey, random))
 }
@@ -137,7 +138,10 @@ export function verifyTicketDecryption(
   return verified.ok ? ok(factors) : refuse('decryption-invalid', verified.error.detail)
 }
 
-/** Decrypts the credentials of a batch, sorted like a roll. Undefined if more decryptions are needed. */
+/**
+ * Combines the partial decryptions of a batch, and returns the credentials sorted like a roll. Undefined if
+ * more decryptions are needed.
+ */
 export function openedCredentials(
   { record, ceremony }: TicketExchange,
   ciphertexts: Uint8Array,

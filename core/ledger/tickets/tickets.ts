@@ -1,8 +1,8 @@
 /**
  * Strikes off voters who vote on paper without showing their credential, in an election whose roll comes from
  * an exchange (`core/election/exchange/exchange.ts`). Only the voter knows the credential, but registrars
- * know the voter's ticket, and the trustees can open the ballot in which the ticket's owner handed in the
- * credential.
+ * know the voter's ticket, and the trustees can *open* the ticket: they decrypt the ballot in which the
+ * ticket's owner handed in the credential.
  *
  *  - **Registrars name tickets**, each in its own lists and in any order. As with credentials (paper.ts), a
  *    ticket is struck off once `registrarThreshold` registrars have named it. The ticket must be on the roll
@@ -17,13 +17,14 @@
  * **The closing waits.** Registrars can name tickets until the election closes. Then comes the last call: all
  * waiting tickets are opened, however few they are. The election stays in the phase `sorting` until the last
  * ticket's voter is struck off, and only then are the ballots counted. So a voter who was named in time
- * cannot vote twice, however slow the trustees are. A last call before the closing would have to guess how
- * long the trustees take, would miss votes on paper in the last minutes, and would fail if the trustees took
- * longer. Waiting costs little: the trustees of an exchange are those of its election, so the result depends
- * on them anyway. But the trustees must keep the keys of the exchange until the election has its result.
+ * cannot vote twice, however slow the trustees are. A last call before the closing would miss the paper votes
+ * of the last minutes, and would fail if the trustees took longer than expected. Waiting costs little: the
+ * trustees of an exchange are those of its election, so the result depends on them anyway. But the trustees
+ * must keep the keys of the exchange until the election has its result.
  *
- * An exchange in reserve counts only if the exchange that it backs up was abandoned. Otherwise the same voter
- * could be opened in two batches, once by each ticket, and only that voter's credential would be in both.
+ * An exchange in reserve counts only if the exchange that it backs up was abandoned. Otherwise a voter's two
+ * tickets could be opened in two batches. The one credential that appears in both batches would then be known
+ * to be that voter's.
  */
 import { ok, refuse, toHex } from '../../base/index.ts'
 import { compareCredentials } from '../../election/index.ts'
@@ -57,24 +58,23 @@ export function ticketsOf({ draft, tickets }: ElectionRecord): Tickets {
 }
 
 /**
- * Whether the ballots of an election cannot be counted yet, because voters who voted on paper are still to be
- * struck off.
+ * Whether the election's result must wait, because the tickets of some paper voters are not decrypted yet.
  */
 export function awaitsTickets({ tickets }: Pick<ElectionRecord, 'tickets'>): boolean {
   return (tickets?.waiting ?? 0) > 0
 }
 
 /**
- * Counts the paper voters who cannot vote electronically, because they are struck off or had no credential.
- * The number of paper ballots must equal this count.
+ * Counts the voters who are recorded as voting on paper: struck-off voters, and voters whose ticket was never
+ * exchanged for a credential. The number of paper ballots must equal this count.
  */
 export function votersOnPaper({ paper, tickets }: Pick<ElectionRecord, 'paper' | 'tickets'>): number {
   return (paper?.struck ?? 0) + (tickets?.absent ?? 0)
 }
 
 /**
- * Counts the credentials and tickets that at least one registrar has named, but fewer than
- * `registrarThreshold` registrars.
+ * Counts the credentials and tickets that some registrars, but fewer than `registrarThreshold`, have struck
+ * off.
  */
 export function undecidedStrikes({ paper, tickets }: Pick<ElectionRecord, 'paper' | 'tickets'>): number {
   const credentials = paper === undefined ? 0 : paper.named - paper.struck
@@ -99,8 +99,8 @@ export function exchangeNumbered(
 
 /**
  * Finds the exchanges that made credentials for this election's roll. An exchange never drops out of this
- * list, because results and abandonments are final. Block execution depends on this function, so the rules of
- * exchange.ts are part of the protocol from version 3 on.
+ * list, because results and abandonments are final. From protocol version 3 on, block execution depends on
+ * this function, so changing the rules in exchange.ts changes the protocol.
  */
 function heldExchanges(election: ElectionState, find: Find): readonly NumberedExchange[] {
   const all = exchangesOf(election, find)
@@ -110,8 +110,8 @@ function heldExchanges(election: ElectionState, find: Find): readonly NumberedEx
 }
 
 /**
- * Finds the exchanges that count for an election. Protocol version 3 was more lenient: it also accepted
- * exchanges with other registrars, and several exchanges for the same voters.
+ * Finds the exchanges that are valid for an election. Protocol version 3 also accepts exchanges with other
+ * registrars, and several exchanges for the same voters; later versions do not.
  */
 function exchangesOf(election: ElectionState, find: Find): readonly NumberedExchange[] {
   const numbered: ElectionState[] = []
@@ -135,8 +135,8 @@ function exchangesOf(election: ElectionState, find: Find): readonly NumberedExch
 }
 
 /**
- * Finds the exchange in which a ticket is opened. A ticket that was named before keeps its exchange, unless
- * that exchange stopped counting with the upgrade to protocol version 4.
+ * Finds the exchange to which a ticket belongs. A ticket that a registrar has named before keeps its
+ * exchange, unless the upgrade to protocol version 4 made that exchange invalid.
  */
 function exchangeFor(
   exchanges: readonly NumberedExchange[],
@@ -171,7 +171,8 @@ export function checkTicketStrike(
       'strike-invalid',
       `${tickets.length} tickets in a list, allowed are 1 to ${MAX_BATCH_TICKETS}`,
     )
-  // Only new tickets count towards the limit. Protocol version 3 also counted tickets that were named before.
+  // Only new tickets count towards the limit. In protocol version 3, tickets that were named before count
+  // again.
   const added =
     election.record.safeguards === undefined
       ? tickets
@@ -251,7 +252,10 @@ export function ballotOf(exchange: ElectionState, ticket: Uint8Array): ExchangeB
   return id === undefined || ciphertext === undefined ? undefined : { id, ciphertext }
 }
 
-/** Splits tickets into unsigned lists within the limits. `tickets` may have any order, but no duplicates. */
+/**
+ * Splits tickets into unsigned `ticketStrike` transactions of at most `MAX_BATCH_TICKETS` each. `tickets` may
+ * have any order, but no duplicates.
+ */
 export function splitTicketStrikes(
   uuid: string,
   registrar: Uint8Array,

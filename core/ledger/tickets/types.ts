@@ -1,9 +1,11 @@
 /** The state of the tickets that registrars have struck off. */
 
-/** The tickets of an exchange whose voters voted on paper; see tickets.ts. */
+/**
+ * The part of an election's record about paper voters who are struck off by their tickets; see tickets.ts.
+ */
 export interface Tickets {
   /**
-   * SSZ root of the SHA-256 hashes of the named tickets' entries, in the order in which registrars first
+   * SSZ root of a list with the SHA-256 of each encoded `NamedTicket`, in the order in which registrars first
    * named the tickets.
    */
   readonly entriesRoot: Uint8Array
@@ -15,21 +17,21 @@ export interface Tickets {
    */
   readonly named: number
   /**
-   * Number of tickets whose credentials are not struck off yet. A closed election's ballots are counted only
-   * when this number is 0.
+   * Number of tickets whose credentials are not struck off yet. The election is tallied only once this number
+   * is 0.
    */
   readonly waiting: number
   /** Number of tickets that have no ballot on their exchange's board, and so stand for no credential. */
   readonly absent: number
-  /** Number of tickets that the trustees have opened. */
+  /** Number of tickets whose credentials the trustees have decrypted. */
   readonly opened: number
   /** Number of batches so far. */
   readonly batches: number
-  /** The batches that the trustees are opening. */
+  /** The batches of tickets that the trustees are still shuffling or decrypting. */
   readonly open: readonly TicketBatch[]
 }
 
-/** Tickets of one exchange that its trustees open together; see ticket-batches.ts. */
+/** Tickets of one exchange that the trustees shuffle and decrypt together; see ticket-batches.ts. */
 export interface TicketBatch {
   /** The batch's number, from 1. */
   readonly number: number

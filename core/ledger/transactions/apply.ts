@@ -1,7 +1,7 @@
 /**
  * The effect of each accepted transaction on its election. `check.ts` and `verify.ts` must have accepted the
- * transaction. This module refuses only the few faults that first appear here: a completed roll with the
- * wrong hash, and a verification key that another trustee already uses.
+ * transaction. This module refuses only two faults, which show up while a transaction is applied: a completed
+ * roll with the wrong hash, and a verification key that another trustee already uses.
  */
 import {
   assert,
@@ -106,12 +106,13 @@ export function applyCeremonyStep(
 }
 
 /**
- * Whether two certificates have the same verification key. Then one party holds two seats, because each
- * signature proves knowledge of the private key.
+ * Whether two certificates have the same verification key. If so, one party holds two seats, because each
+ * certificate's signature proves knowledge of the private key.
  *
- * Encryption keys may repeat. A certificate does not prove knowledge of the private encryption key. If
- * repetition were refused, a party could publish another's encryption key first and so keep its owner out. A
- * party gains nothing else by copying an encryption key (core/election/ceremony/certificate.ts).
+ * Two certificates may have the same encryption key, because a certificate does not prove knowledge of that
+ * key's private half. If duplicates were refused, a party could publish another trustee's encryption key
+ * first and so lock that trustee out. A party gains nothing else by copying an encryption key
+ * (core/election/ceremony/certificate.ts).
  */
 function hasSameSigner(one: Uint8Array | undefined, other: Uint8Array): boolean {
   return one !== undefined && equalBytes(one.subarray(0, POINT_BYTES), other.subarray(0, POINT_BYTES))
@@ -183,9 +184,9 @@ export function removeChunks(election: ElectionState, roll: PendingRoll, log: Ch
 
 /**
  * Withdraws a registrar's earlier signature under a roll when the registrar signs again, from protocol
- * version 4 on. This prevents an attack: a dishonest registrar publishes a copy of a roll before its author
- * does. The author signs that roll, later corrects it and deletes the old voting codes. With the old
- * signature still valid, the outdated copy could be accepted.
+ * version 4 on. This prevents an attack: a dishonest registrar publishes a copy of an honest registrar's roll
+ * first. The honest registrar signs that roll, but later corrects it and deletes the old voting codes. If the
+ * old signature stayed valid, the outdated copy could be accepted.
  */
 function withoutSignature(election: ElectionState, registrar: Uint8Array): ElectionState {
   if (election.record.safeguards === undefined) return election
@@ -231,8 +232,8 @@ export function applyRollSignature(
 }
 
 /**
- * Freezes the election if nothing is missing any more. The ledger computes the election's key and hash itself
- * (T16).
+ * Freezes the election once its roll is accepted and its key ceremony is done. The ledger computes the
+ * election's key and hash itself (T16).
  */
 function frozen(election: ElectionState): ElectionState {
   const { roll, ceremony, record } = election
@@ -249,7 +250,7 @@ function frozen(election: ElectionState): ElectionState {
   )
 }
 
-/** A ballot of a block that has passed its checks. */
+/** A ballot that has passed its checks in the block that is being executed. */
 export interface CastBallot extends Pick<Decoded, 'hash' | 'id' | 'accelerator'> {
   readonly ballot: AnyBallot
 }

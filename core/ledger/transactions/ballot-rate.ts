@@ -3,8 +3,8 @@
  * without a limit one voter could fill the validators' disks. A credential's total number of ballots has no
  * limit, because a thief of the credential could exhaust such a limit and lock the voter out.
  *
- * The record says which minute had the last ballot, and at which position of the board that minute began. The
- * counts follow from the board, so they are not stored.
+ * The election's record stores the minute of the latest ballot, and the board position of that minute's first
+ * ballot. Each voter's number of ballots follows from the board, so it is not stored.
  */
 import { ok, refuse } from '../../base/index.ts'
 import { MAX_BALLOTS_PER_MINUTE } from '../limits.ts'
@@ -13,13 +13,15 @@ import type { Checked } from './transaction.ts'
 /** Numbers of ballots, by the voter's place on the roll. */
 export type BallotCounts = ReadonlyMap<number, number>
 
-/** The numbers of ballots in the latest minute in which a ballot was cast. */
+/** How many ballots each voter cast in the minute of the latest ballot. */
 export interface RecentBallots {
   /** Minutes since 1970. */
   readonly minute: number
   /** Position on the board of the minute's first ballot. */
   readonly from: number
-  /** One map for each block, so that a new block need not copy earlier counts. */
+  /**
+   * The ballot counts of each block in this minute. Separate maps save copying the counts for each new block.
+   */
   readonly counts: readonly BallotCounts[]
 }
 
@@ -43,7 +45,9 @@ export function checkBallotRate(ballots: number): Checked {
       )
 }
 
-/** Adds the ballots of a block at `time`, which begin at `position` on the board. */
+/**
+ * Adds the ballot counts of a block at `time`. `position` is the board position of the block's first ballot.
+ */
 export function withRecent(
   recent: RecentBallots,
   counts: BallotCounts,
@@ -56,7 +60,10 @@ export function withRecent(
     : { minute, from: position, counts: [counts] }
 }
 
-/** Rebuilds the counts after a restart, from the ballots between position `from` and the end of the board. */
+/**
+ * Rebuilds each voter's number of recent ballots after a restart, from the board's ballots at position `from`
+ * and later.
+ */
 export function loadRecent(
   minute: number,
   from: number,

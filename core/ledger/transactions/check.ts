@@ -34,12 +34,12 @@ import { isInLongerForm } from './transaction-ssz.ts'
 
 /**
  * Checks a transaction for the pool: form, phase at `time`, authorship, roll, duplicates. Verifies no proofs.
- * The pool always applies the limits of protocol version 4, even while an older version allows blocks to
- * exceed them.
+ * The pool always applies the limits of protocol version 4, even if the network runs an older version, whose
+ * blocks may exceed these limits.
  */
 export function checkTransaction(state: State, transaction: Transaction, time: number): Checked {
-  // Verify a `ticketStrike`'s signature first, because its other checks look up the election's exchanges,
-  // which can cost far more than the signature.
+  // Verify a `ticketStrike`'s signature first. Its other checks look up the election's exchanges, which can
+  // take far longer than verifying the signature.
   const author = transaction.kind === 'ticketStrike' ? verifyAuthor(state.networkId, transaction) : undefined
   if (author?.ok === false) return author
   return checkIn(state, (uuid) => findElection(state, uuid), transaction, time, true)
@@ -155,7 +155,8 @@ function checkReplacement({ record, rolls }: ElectionState, registrar: Uint8Arra
 }
 
 /**
- * Checks the roll of an election with rankings or grades: it must have no weights, and must fit the mixnet.
+ * Checks the roll of an election with rankings or grades: it must have no weights, and no more voters than
+ * the trustees can shuffle.
  */
 function checkMixedRoll(
   draft: ElectionDraft,

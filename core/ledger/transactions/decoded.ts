@@ -18,7 +18,7 @@ import {
 export interface Decoded {
   readonly transaction: Transaction
   readonly bytes: Uint8Array
-  /** `transactionId`, 32 bytes. */
+  /** The transaction's id in 32 bytes (`transactionId`). `id` is the same value in hexadecimal. */
   readonly hash: Uint8Array
   readonly id: string
   /**
@@ -33,8 +33,8 @@ export type FindBelenios = (uuid: string) => AnyElection | undefined
 const FINDS_NONE: FindBelenios = () => undefined
 
 /**
- * Decodes a transaction, which has only one valid encoding. Keeps the bytes without a copy, so they must not
- * change. Never throws.
+ * Decodes a transaction and computes its id. Refuses all but the canonical encoding, and never throws. The
+ * result refers to `bytes` without a copy, so the caller must not change them.
  */
 export function decodeWithId(
   bytes: Uint8Array,

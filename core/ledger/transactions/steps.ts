@@ -2,10 +2,11 @@
  * Step numbers make the ledger accept a signed transaction only once, and only in the situation for which it
  * was signed.
  *
- * Most transactions cannot be sent again, because the state keeps their effect. But the ledger drops a
- * replaced roll with its signatures, the parts of a shuffle that came too late, and the motions of an earlier
- * validator set. So from protocol version 4 on these transactions name a step, and the ledger advances the
- * step no later than it drops them. A replayed transaction then names an outdated step.
+ * Most transactions cannot be replayed, because the state keeps their effect. But the ledger drops some data:
+ * a replaced roll with its signatures, the parts of a shuffle that came too late, and the motions of an
+ * earlier validator set. So from protocol version 4 on, the transactions with such data name a *step*, which
+ * is a sequence number. The ledger advances the step at the latest when it drops the data. A replayed
+ * transaction then names an outdated step.
  *
  *  S1  A publication (a roll, a shuffle, a decryption) takes its author's next step. All its pieces name that
  *      step.
@@ -29,7 +30,7 @@ import type { ElectionRecord, RollProgress } from '../types.ts'
 import type { Checked, TransactionOf } from './transaction.ts'
 import type { Unsigned } from './transaction-ssz.ts'
 
-/** A transaction of an election that names a step. */
+/** A transaction that belongs to an election and names a step (a sequence number against replays). */
 export type Stepped = Unsigned<TransactionOf<'rollChunk' | 'rollSignature' | 'mixingPart'>>
 
 /** The fields of a record that determine its steps. */
@@ -37,7 +38,7 @@ interface Standing extends Pick<ElectionRecord, 'draft' | 'safeguards'> {
   readonly rolls: readonly Pick<RollProgress, 'registrar' | 'hash'>[]
 }
 
-/** Returns the step that the ledger expects of a transaction now; 0 in an election without safeguards. */
+/** Returns the step (sequence number) that a transaction must name now; 0 before protocol version 4. */
 export function stepOf({ draft, safeguards, rolls }: Standing, body: Stepped): number {
   if (safeguards === undefined) return 0
   if (body.kind === 'mixingPart') {
@@ -61,7 +62,7 @@ export function withStep<T extends Stepped>(record: ElectionRecord, body: T): T 
   return atStep(body, stepOf(record, body))
 }
 
-/** Sets the step of a transaction. Step 0 is left out. */
+/** Sets a transaction's step (sequence number). For step 0, removes the property instead. */
 export function atStep<T extends Stepped | Unsigned<TransactionOf<'motion'>>>(body: T, step: number): T {
   const { step: _, ...rest } = body
   return (step === 0 ? rest : { ...rest, step }) as T
@@ -74,7 +75,10 @@ export function checkStep({ step = 0 }: { readonly step?: number }, expected: nu
     : refuse('wrong-step', `signed for step ${step}, but its author is at step ${expected}; sign it again`)
 }
 
-/** Advances the steps when a registrar begins a roll [S1] [S3]. */
+/**
+ * Advances a registrar's roll step when it begins a roll [S1]. If the roll replaces the registrar's earlier
+ * roll, also advances its signature step [S3].
+ */
 export function afterRollBegun(
   election: ElectionState,
   registrar: Uint8Array,
@@ -94,7 +98,7 @@ export function afterSignatureStep(election: ElectionState, registrar: Uint8Arra
 }
 
 /**
- * Advances the step of the trustee at this place, when it begins a publication [S1] or misses its turn [S2].
+ * Advances a trustee's step when the trustee begins a shuffle or decryption [S1], or misses its turn [S2].
  */
 export function afterMixingStep(election: ElectionState, place: number): ElectionState {
   return withSafeguards(election, ({ mixingSteps }) => ({ mixingSteps: movedOn(mixingSteps, place) }))

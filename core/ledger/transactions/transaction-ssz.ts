@@ -30,7 +30,10 @@ export type UnsignedTransaction = Unsigned<Transaction>
 const SIGNING_DOMAIN = utf8('psephos/transaction/1')
 const ID_DOMAIN = utf8('psephos/transaction-id/1')
 
-/** The order determines the first byte of a transaction. A number is never reused for another kind. */
+/**
+ * All kinds of transaction. A kind's position determines its first byte, so never reorder them or reuse a
+ * position.
+ */
 const KINDS: readonly TransactionKind[] = [
   'draft',
   'trusteeKey',
@@ -55,8 +58,8 @@ const KINDS: readonly TransactionKind[] = [
   'ticketDecryption',
 ]
 /**
- * The kinds of transaction that have a longer form. The first bytes of the longer forms continue the
- * numbering of KINDS.
+ * The kinds of transaction to which protocol version 4 adds fields. With these fields, a transaction has its
+ * own first byte, which continues the numbering of KINDS.
  */
 const LONGER_KINDS = ['rollChunk', 'rollSignature', 'motion', 'mixingPart', 'partialDecryption'] as const
 type LongerKind = (typeof LONGER_KINDS)[number]

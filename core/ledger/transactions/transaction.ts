@@ -21,7 +21,7 @@ export type Transaction =
    */
   | (CeremonyAct & {
       readonly kind: 'trusteeKey'
-      /** From `encodeTrusteeKey`. */
+      /** The public key with its proof, encoded by `encodeTrusteeKey`. */
       readonly key: Uint8Array
     })
   | (RegistrarAct &
@@ -33,10 +33,7 @@ export type Transaction =
         /** This chunk's place, 0..count-1. */
         readonly index: number
         readonly count: number
-        /**
-         * Strictly ascending in the order of the Belenios list (`compareCredentials`), within and across
-         * chunks.
-         */
+        /** The chunk's voters, strictly ascending by `compareCredentials`, both within and across chunks. */
         readonly entries: readonly RollEntry[]
       })
   | (RegistrarAct & InStep & { readonly kind: 'rollSignature'; readonly rollHash: Uint8Array })
@@ -52,7 +49,10 @@ export type Transaction =
    */
   | (RegistrarAct & {
       readonly kind: 'ticketStrike'
-      /** Credentials on the rolls of the election's exchanges, strictly ascending in the order of a roll. */
+      /**
+       * The tickets, which are credentials on the rolls of the election's exchanges. Strictly ascending, like
+       * a roll.
+       */
       readonly tickets: readonly Uint8Array[]
     })
   /** A trustee shuffles the ciphertexts of a batch of tickets; see ticket-batches.ts. */
@@ -63,12 +63,12 @@ export type Transaction =
        * but the batch's first shuffle.
        */
       readonly tickets: readonly Uint8Array[]
-      /** From `encodeShuffle`. */
+      /** The shuffled ciphertexts with their proof, encoded by `encodeShuffle`. */
       readonly shuffle: Uint8Array
     })
   | (BatchAct & {
       readonly kind: 'ticketDecryption'
-      /** From `encodeLongDecryption`. */
+      /** The trustee's partial decryption of the batch, encoded by `encodeLongDecryption`. */
       readonly decryption: Uint8Array
       /**
        * The decrypted credentials, sorted like a roll. Empty unless this decryption completes the
@@ -93,9 +93,12 @@ export type Transaction =
       readonly kind: 'partialDecryption'
       readonly uuid: string
       readonly trustee: Uint8Array
-      /** From `encodePartialDecryption`. */
+      /** The trustee's partial decryption of the tally, encoded by `encodePartialDecryption`. */
       readonly decryption: Uint8Array
-      /** From `proveFactors`. Required from protocol version 4 on, and refused in older versions. */
+      /**
+       * The proof of the decryption's factors (`proveFactors`). Required from protocol version 4 on, and
+       * refused in older versions.
+       */
       readonly factorProof?: Uint8Array
       readonly signature: Uint8Array
     }
@@ -113,8 +116,8 @@ export type Transaction =
       readonly index: number
       readonly content: Uint8Array
       /**
-       * From `proveFactors`. From protocol version 4 on, required in the last part of a decryption. All other
-       * parts omit it.
+       * The proof of the decryption's factors (`proveFactors`). From protocol version 4 on, required in the
+       * last part of a decryption. All other parts omit it.
        */
       readonly factorProof?: Uint8Array
       readonly signature: Uint8Array
@@ -122,20 +125,20 @@ export type Transaction =
   /** Steps of one attempt at the key ceremony (Belenios specification 4.6); see ceremony.ts. */
   | (CeremonyAct & {
       readonly kind: 'ceremonyCertificate'
-      /** From `encodeTrusteeCertificate`. */
+      /** The member's keys for this attempt, encoded by `encodeTrusteeCertificate`. */
       readonly certificate: Uint8Array
     })
   | (CeremonyAct & {
       readonly kind: 'ceremonyCommitment'
       /**
-       * From `commitmentTo`, for the points that the author will reveal: a dealer's coefficients, or a
+       * The hash (`commitmentTo`) of the points that the author will reveal: a dealer's coefficients, or a
        * mandatory trustee's key.
        */
       readonly commitment: Uint8Array
     })
   | (CeremonyAct & {
       readonly kind: 'ceremonyDealing'
-      /** From `encodePublicPolynomial`. */
+      /** The dealer's public polynomial, encoded by `encodePublicPolynomial`. */
       readonly polynomial: Uint8Array
       /**
        * The encrypted shares, from `encodeShare`: one for each member, including the dealer, in the order of
@@ -145,7 +148,7 @@ export type Transaction =
     })
   | (CeremonyAct & {
       readonly kind: 'ceremonyKey'
-      /** From `encodeMemberKey`. */
+      /** The member's public key share with its proof, encoded by `encodeMemberKey`. */
       readonly key: Uint8Array
     })
   /**
@@ -158,7 +161,7 @@ export type Transaction =
       /** The share as the dealer published it, and its branch to the dealing's `sharesRoot`. */
       readonly share: Uint8Array
       readonly branch: readonly Uint8Array[]
-      /** From `encodeComplaint`. */
+      /** The proof of what the accuser decrypted from the share, encoded by `encodeComplaint`. */
       readonly complaint: Uint8Array
     })
   /**
@@ -174,7 +177,7 @@ export type Transaction =
         readonly decisions: number
         readonly measure: Measure
       })
-  /** `motion` is the id of the motion's transaction. */
+  /** A validator approves a motion. `motion` is the id of the motion's transaction. */
   | (ValidatorAct & { readonly kind: 'approval'; readonly motion: Uint8Array })
   /**
    * A new validator accepts its seat. `decided` is the height at which the seat was decided; see
@@ -183,9 +186,7 @@ export type Transaction =
   | (ValidatorAct & { readonly kind: 'acceptance'; readonly decided: number })
 
 interface InStep {
-  /**
-   * The step for which the transaction was signed, from protocol version 4 on (steps.ts). Absent for step 0.
-   */
+  /** A sequence number against replays, from protocol version 4 on (steps.ts). Absent if it is 0. */
   readonly step?: number
 }
 interface RegistrarAct {
@@ -198,7 +199,10 @@ interface BatchAct {
   readonly trustee: Uint8Array
   /** The number of the batch. */
   readonly batch: number
-  /** Number of earlier shuffles of the batch, or for a decryption the number of earlier decryptions. */
+  /**
+   * For a shuffle, the number of shuffles that the batch already has. For a decryption, its number of
+   * decryptions.
+   */
   readonly step: number
   readonly signature: Uint8Array
 }

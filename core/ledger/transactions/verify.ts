@@ -4,7 +4,7 @@
  *
  * Except for the kinds in {@link dependsOnState}, the outcome depends only on the transaction, the network id
  * and data that can no longer change: the election that a ballot names by hash, or a ceremony's earlier
- * steps. So a node may cache the outcome, and still agrees with nodes that verify again.
+ * steps. So a node that caches the outcome still agrees with nodes that verify the transaction again.
  */
 import { equalBytes, ok, refuse, toHex } from '../../base/index.ts'
 import { encodePoint, IDENTITY, pointRefusals } from '../../crypto/index.ts'
@@ -105,7 +105,7 @@ function verifyChunk(chunk: TransactionOf<'rollChunk'>): Checked {
       return refuse('roll-invalid', `entry ${i} of chunk ${index}: ${toHex(credential)}: ${fault}`)
   }
   // Check the hash of a one-chunk roll here, before it enters the pool. Otherwise each validator would keep
-  // an invalid roll in its pool until its own turn as proposer.
+  // an invalid roll in its pool until it tried to put the roll into a block.
   const whole = chunk.count === 1 ? withChunk(newPendingRoll(chunk), index, flatEntries(entries)) : undefined
   return whole?.ok === false ? whole : ok(undefined)
 }

@@ -23,10 +23,10 @@ export interface Deadline {
    */
   readonly signal: AbortSignal
   restart(): void
-  /** Stops the clock until `restart`, for time that is not the other side's fault. */
+  /** Stops the timer until `restart` is called. Use it during delays that the peer has not caused. */
   pause(): void
   end(error: NetworkError): void
-  /** Releases the timer and the parents, without aborting the signal. */
+  /** Cancels the timer and stops listening to the parent signals. Does not abort `signal`. */
   stop(): void
 }
 
@@ -44,8 +44,8 @@ export function deadlinesBy(setTimer: SetTimer): CreateDeadline {
 }
 
 /**
- * Starts a deadline without `AbortSignal.any`, which leaks memory in a parent signal that lives as long as
- * the host.
+ * Starts a deadline. Avoids `AbortSignal.any`, which leaks memory if a parent signal lives as long as the
+ * host.
  */
 function startDeadline(
   setTimer: SetTimer,

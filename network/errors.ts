@@ -1,4 +1,4 @@
-/** Converts errors of libp2p from starting and dialling to NetworkErrors that say what to do. */
+/** Converts libp2p's errors on starting and dialling to NetworkErrors with advice for the operator. */
 import { NetworkError, type NetworkErrorCode } from './types.ts'
 
 /**
@@ -39,7 +39,10 @@ function messagesOf(error: unknown): string {
   return [error.name, error.message, ...parts, cause].join('\n')
 }
 
-/** Converts the error of a failed start. Nearly always, the host cannot listen on one of its addresses. */
+/**
+ * Converts the error of a failed start. The cause is nearly always an address on which the host cannot
+ * listen.
+ */
 export function startError(error: unknown, listen: readonly string[]): NetworkError {
   const addresses = listen.join(', ')
   // libp2p puts each failed address on a separate line, before its error.

@@ -11,8 +11,8 @@ const MIB = 1024 * KIB
 /** Maximum bytes of a transaction: twice the ledger's own limit. A ballot with 50 options has 20 KiB. */
 export const MAX_TRANSACTION_BYTES: number = 512 * KIB
 /**
- * Maximum bytes of an accelerator, the data that speeds up a ballot's verification. It holds the coordinates
- * of all points of the largest ballot.
+ * Maximum bytes of an accelerator, the data that speeds up a ballot's verification. The limit is enough for
+ * the coordinates of all curve points of the largest ballot.
  */
 export const MAX_ACCELERATOR_BYTES: number = 512 * KIB
 /**
@@ -32,12 +32,9 @@ export const MAX_BATCH_BYTES: number = MIB + 16 * KIB
 export const MAX_CONSENSUS_MESSAGE_BYTES: number = 256 * KIB
 /** Maximum bytes of a block: twice the ledger's own limit. */
 export const MAX_BLOCK_BYTES: number = 2 * MIB
-/**
- * Maximum bytes of a certificate. With 100 validators, a quorum's signatures have 5 KiB; the limit is enough
- * for 300 validators.
- */
+/** Maximum bytes of a commit certificate: enough for 300 validators. With 100, a certificate has 5 KiB. */
 export const MAX_CERTIFICATE_BYTES: number = 64 * KIB
-/** Maximum bytes of a block header, which always has about 200. */
+/** Maximum bytes of a block header. Real headers have about 200 bytes. */
 export const MAX_HEADER_BYTES = 1024
 /**
  * Maximum bytes of an election's record, as in the ledger. It usually has a few kilobytes, but each of 256
@@ -49,8 +46,8 @@ export const MAX_RECORD_BYTES: number = 32 * MIB
  */
 export const MAX_PROOF_BYTES: number = MAX_RECORD_BYTES + MIB + 8 * KIB
 /**
- * Maximum bytes of a proof with only a record's outline, as in the ledger: small fields, five Merkle
- * branches, and a path in a set of ids.
+ * Maximum bytes of a proof that has only selected fields of an election's record, as in the ledger: the
+ * fields, five Merkle branches, and a path in a set of ids.
  */
 export const MAX_SMALL_PROOF_BYTES: number = 64 * KIB
 /**
@@ -65,8 +62,7 @@ export const MAX_CODE_BYTES = 64
  */
 export const MAX_DETAIL_BYTES = 512
 /**
- * Maximum number of heights in one answer to `acts`, or 32 kB. This covers several days of an election that
- * receives ballots continuously.
+ * Maximum number of heights (32 kB) in one answer to `acts`, which lists the blocks that concern an election.
  */
 export const MAX_ACT_HEIGHTS = 4096
 /**
@@ -79,8 +75,9 @@ export const MAX_IDS_PER_REQUEST: number = MAX_BATCH_TRANSACTIONS
 /** Maximum number of keys in a validator set that is sent with a header. The ledger has the same limit. */
 export const MAX_VALIDATOR_KEYS = 256
 /**
- * Maximum number of light blocks in one answer. A network needs years for this many changes of its validator
- * set. If there are more, the client asks again.
+ * Maximum number of certified headers (light blocks) in one answer. A client needs one for each change of the
+ * validator set, and a network takes years to make this many changes. If there are more, the client asks
+ * again.
  */
 export const MAX_LIGHT_BLOCKS = 64
 
@@ -91,14 +88,14 @@ export const MAX_LIGHT_BLOCKS = 64
  */
 export const MAX_CONNECTIONS = 512
 /**
- * A host's fair share of the connections. If connections run out, a host above its share loses connections
- * first. Until then a host may exceed its share, which a whole network on one machine or a school behind one
- * address needs.
+ * The fair share of connections for one remote host (IP address). If connections run out, a host above its
+ * share loses connections first. While connections are free, a host may exceed its share, because a school or
+ * a whole test network may be behind one address.
  */
 export const CONNECTIONS_SHARE_OF_HOST: number = MAX_CONNECTIONS / 4
 /**
- * Maximum number of a kept peer's connections that `room.ts` protects from closing. There can be several,
- * because both sides may dial at once, and again after a restart.
+ * Maximum number of connections to one kept peer, such as a validator, that `room.ts` protects from closing.
+ * A peer can have several, because both sides may dial at once, and again after a restart.
  */
 export const MAX_KEPT_CONNECTIONS_PER_PEER = 4
 /**
@@ -107,8 +104,8 @@ export const MAX_KEPT_CONNECTIONS_PER_PEER = 4
  */
 export const MAX_CONNECTIONS_PER_HOST_AND_SECOND = 128
 /**
- * Maximum number of extra connections allowed while displaced connections are closing. Closing may take
- * CLOSE_TIMEOUT_MS, in which one host may open 128 connections.
+ * Maximum number of connections beyond `MAX_CONNECTIONS` while evicted connections are still closing. Closing
+ * may take CLOSE_TIMEOUT_MS, and one host may open 128 new connections in that time.
  */
 export const MAX_LEAVING_CONNECTIONS: number = 2 * MAX_CONNECTIONS_PER_HOST_AND_SECOND
 /**
@@ -117,13 +114,12 @@ export const MAX_LEAVING_CONNECTIONS: number = 2 * MAX_CONNECTIONS_PER_HOST_AND_
  */
 export const MAX_PENDING_CONNECTIONS = 256
 /**
- * Maximum number of one host's connections that have not proved their peer id yet. A host's silent
- * connections then leave room for other hosts, and many users behind one address still get through within a
- * second.
+ * Maximum number of one host's connections that have not proved their peer id yet. So one host's silent
+ * connections cannot lock out other hosts, and many users behind one address still connect within a second.
  */
 export const MAX_PENDING_CONNECTIONS_PER_HOST: number = MAX_PENDING_CONNECTIONS / 4
 /**
- * Maximum number of sockets at a port for WebSockets, including those that libp2p has not seen or has
+ * Maximum number of sockets at a WebSocket port, including sockets that libp2p has not seen yet or has
  * refused.
  */
 export const MAX_WEBSOCKET_SOCKETS: number =
@@ -161,11 +157,14 @@ export const PING_INTERVAL_MS = 10_000
  * is answered.
  */
 export const MAX_PINGS_PER_CONNECTION = 8
-/** How long a host first waits before it redials a kept peer. The wait doubles up to `REDIAL_CAP_MS`. */
+/**
+ * How long a host waits before it first redials a kept peer, such as a validator. Each failure doubles the
+ * wait, up to `REDIAL_CAP_MS`.
+ */
 export const REDIAL_FIRST_MS = 200
 /** Maximum wait before a redial, so that a restarted validator is found within a few round timeouts. */
 export const REDIAL_CAP_MS = 5_000
-/** How often the connections to kept peers are checked. */
+/** How often a host checks its connections to kept peers, such as validators. */
 export const CONNECTION_CHECK_MS = 1_000
 /**
  * How often gossip streams are checked. If a stream is broken at two consecutive checks, the host closes its
@@ -176,13 +175,13 @@ export const GOSSIP_CHECK_MS: number = 5 * CONNECTION_CHECK_MS
 // ---- streams -----------------------------------------------------------------------------------------------------------------
 /** Maximum unread bytes of an answer before the sender is paused. */
 export const READ_AHEAD_BYTES: number = MIB
-/** Small pieces of an answer are combined into one write of up to this many bytes. */
+/** Target size of one write: small pieces of an answer are combined until they reach this many bytes. */
 export const GATHERED_BYTES: number = 64 * KIB
 /** Maximum bytes that a sender may send before the receiver asks for more (the yamux window). */
 export const STREAM_WINDOW_BYTES: number = 2 * MIB
 /**
- * Maximum bytes that a paused stream may buffer before it is aborted. It leaves room for a whole window that
- * was granted to the sender before the pause.
+ * Maximum bytes that a paused stream may buffer before it is aborted. The limit exceeds
+ * `STREAM_WINDOW_BYTES`, because the sender may still send a whole window after the pause.
  */
 export const STREAM_BUFFER_BYTES: number = 4 * MIB
 /** Maximum bytes of a WebSocket frame. The encryption layer sends pieces of 64 KiB, each in its own frame. */
@@ -196,9 +195,9 @@ export const MAX_STATEMENT_BYTES = 128
 
 // ---- gossip --------------------------------------------------------------------------------------------------------------------
 /**
- * Maximum size of a received gossip frame. A peer that exceeds it loses its connection for a moment. Honest
- * peers stay below it: gossipsub sends at most 4 MiB, and discards an answer to an IWANT request that would
- * be larger.
+ * Maximum bytes of a received gossip frame. A peer that exceeds the limit is briefly disconnected. Honest
+ * peers stay below it: gossipsub sends at most 4 MiB, and discards a larger answer to a request for messages
+ * (IWANT).
  */
 export const MAX_GOSSIP_FRAME_BYTES: number = 16 * MIB
 /**
@@ -208,7 +207,9 @@ export const MAX_GOSSIP_FRAME_BYTES: number = 16 * MIB
 export const MAX_GOSSIP_FRAME_FIELDS = 50_000
 /** Maximum bytes of a topic's name in a frame. Our topic names have about 100 bytes. */
 export const MAX_TOPIC_NAME_BYTES = 1024
-/** Maximum unread bytes of a gossip stream. Above this, the stream is cut without a penalty. */
+/**
+ * Maximum unread bytes of a gossip stream. Above this, the stream is aborted, but the peer is not penalised.
+ */
 export const MAX_GOSSIP_UNREAD_BYTES: number = 2 * MAX_GOSSIP_FRAME_BYTES
 /**
  * Maximum number of gossip frames that are still read after their stream has closed. Further frames are
@@ -229,8 +230,8 @@ export const GOSSIP_OPENING_TIMEOUT_MS: number = IDENTIFY_TIMEOUT_MS
  */
 export const MESH_PEERS = 8
 /**
- * With at most this many bootstrap peers, a host sends its own messages to all peers and not only to the
- * mesh.
+ * Maximum number of bootstrap peers with which a host sends its own messages to all peers. With more, it
+ * sends them only to its gossip mesh.
  */
 export const FLOOD_PUBLISH_PEERS = 16
 /**
@@ -239,29 +240,29 @@ export const FLOOD_PUBLISH_PEERS = 16
  */
 export const PRUNE_BACKOFF_MS = 5_000
 /**
- * A peer that asks to rejoin a mesh within this time after its removal is penalised twice. Gossipsub's
- * default is longer than PRUNE_BACKOFF_MS, so it would double the penalty for every early request.
+ * How long after its removal from a mesh a peer gets a double penalty for asking to rejoin. Gossipsub's
+ * default is longer than PRUNE_BACKOFF_MS, and would double the penalty for every early request.
  */
 export const GRAFT_FLOOD_MS = 1_000
 /**
- * When a message of at least this size arrives, the host tells its neighbours that it needs no further copy.
- * For smaller messages, this notice would cost more than the copies.
+ * Minimum size of a received message for which the host tells its neighbours that it needs no further copy
+ * (IDONTWANT). For smaller messages, the notice would cost more than the copies.
  */
 export const ANNOUNCED_BYTES = 1024
 /**
  * How long a batch of transactions waits before it is forwarded. The author has already sent the batch to all
- * its neighbours, and a neighbour on another continent needs this long to report that it has the batch.
- * Without the wait, each of four validators 100 ms apart would receive each ballot three times.
+ * its neighbours, and a neighbour on another continent needs this long to report that it needs no copy from
+ * us. Without the wait, each of four validators 100 ms apart would receive each ballot three times.
  */
 export const FORWARD_DELAY_MS = 300
 /**
- * Number of round trips to a peer that a forwarded batch also waits. On a lossy connection, the peer's notice
- * that it already has the batch arrives later than usual.
+ * How long a batch waits before it is forwarded to a peer, in round trips to that peer and in addition to
+ * `FORWARD_DELAY_MS`. On a lossy connection, the peer's notice that it already has the batch takes longer.
  */
 export const FORWARD_ROUND_TRIPS = 2
 /**
- * The initial and the minimum limit on batch bytes that a peer has not acknowledged yet. The minimum is the
- * amount that TCP Reno carries in one round trip at 1 % packet loss.
+ * Initial and minimum size of the window: the bytes of transaction batches that may be sent to a peer without
+ * an acknowledgement. The minimum is the amount that TCP Reno carries in one round trip at 1 % packet loss.
  */
 export const FIRST_WINDOW_BYTES: number = 64 * KIB
 export const MIN_WINDOW_BYTES: number = 16 * KIB
@@ -276,18 +277,18 @@ export const QUEUE_DELAY_MS = 250
  */
 export const OWN_BATCH_LIFETIME_MS = 10_000
 /**
- * How long a forwarded batch waits for a slow connection before it is dropped. Gossipsub forgets after 5 s
- * that a peer already has the batch.
+ * How long a forwarded batch waits for a slow connection before it is dropped. The wait must be below 5 s,
+ * after which gossipsub forgets that the peer already has the batch.
  */
 export const FORWARDED_BATCH_LIFETIME_MS = 4_000
 /**
- * How long gossipsub recognises a message as a duplicate. It offers a message to peers for only 3 s. Once it
- * has forgotten the message, a node can send it again to a peer that has reconnected.
+ * How long gossipsub recognises a message as a duplicate. Gossipsub offers a message to peers for only 3 s,
+ * so a peer that reconnects later gets the message only if a node publishes it again after this time.
  */
 export const SEEN_MS = 15_000
 /**
- * Maximum number of remembered ids of consensus messages from kept peers. A message whose id was forgotten
- * may be validated twice.
+ * Maximum number of ids that a host remembers of consensus messages from kept peers, such as validators. A
+ * message whose id was forgotten may be validated twice.
  */
 export const MAX_KEPT_MESSAGE_IDS = 4096
 /**
@@ -298,7 +299,7 @@ export const VERDICT_TIMEOUT_MS = 10_000
 
 // ---- the thread ------------------------------------------------------------------------------------------
 /**
- * How long work for peers may run before timers and sockets get a turn. The minimum applies on an idle node,
+ * How long work for peers may run before timers and sockets are served. The minimum applies on an idle node,
  * the maximum on a busy node.
  */
 export const MIN_SLICE_MS = 10
@@ -309,8 +310,8 @@ export const MAX_SLICE_MS = 100
  */
 export const MAX_CHARGE_MS = 50
 /**
- * Maximum number of idle lines (`thread.ts`) whose used time is remembered: one line for each connection and
- * kind of work.
+ * Maximum number of idle work queues (lines, in `thread.ts`) whose used time is remembered: one for each
+ * connection and kind of work.
  */
 export const MAX_THREAD_LINES: number = 6 * MAX_CONNECTIONS
 
@@ -330,8 +331,8 @@ export const DENY_MS = 300_000
  */
 export const MAX_SCORED_PEERS = 4096
 /**
- * Penalty points for a rejected gossip message. A peer is refused after more than five within seconds, which
- * do not happen by accident.
+ * Penalty points for a rejected gossip message. A peer is refused after more than five such messages within
+ * seconds; so many do not happen by accident.
  */
 export const REJECTED_MESSAGE_POINTS = 20
 /**

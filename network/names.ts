@@ -15,15 +15,15 @@ export function protocolId(networkId: Uint8Array, protocol: Protocol): string {
   return `/${questionPath(networkTag(networkId), protocol)}`
 }
 /**
- * Version 2 has blocks by reference, and accelerators beside transactions. Peers with another version do not
- * receive each other's gossip.
+ * The version of the gossip topics. In version 2, blocks name their transactions by id, and ballots may come
+ * with data that speeds up verification. Peers with different versions do not receive each other's gossip.
  */
 const TOPIC_VERSION = 2
 export function topicName(networkId: Uint8Array, topic: Topic): string {
   return `psephos/${networkTag(networkId)}/${topic}/${TOPIC_VERSION}`
 }
 
-/** Returns a protocol's path below a node's base address. */
+/** Returns a protocol's URL path, relative to a node's base address. */
 export function webPath(networkId: Uint8Array, protocol: Protocol): string {
   return questionPath(networkTag(networkId), protocol)
 }

@@ -25,8 +25,8 @@ export interface ProtocolLimits {
    */
   readonly idleMs: number
   /**
-   * Maximum number of concurrent requests. `streams` is the total for all peers that are not kept;
-   * `streamsPerPeer` applies to each peer.
+   * Maximum number of concurrent requests. `streams` is the total over all peers except kept peers, such as
+   * validators. `streamsPerPeer` applies to each peer.
    */
   readonly streams: number
   readonly streamsPerPeer: number
@@ -42,7 +42,7 @@ export interface TopicLimits {
   readonly queuedBytes: number
   /**
    * Maximum number of messages that are validated at once. A quarter of this number is reserved for kept
-   * peers.
+   * peers, such as validators.
    */
   readonly concurrency: number
 }
@@ -83,14 +83,13 @@ export const PROTOCOL_LIMITS: Readonly<Record<Protocol, ProtocolLimits>> = {
     limits.MAX_BLOCKS_PER_REQUEST,
   ),
   transactions: list(IDS.maxBytes, limits.MAX_TRANSACTION_BYTES, limits.MAX_BATCH_TRANSACTIONS),
-  // Enough for the transactions of one block (1 MiB), plus accelerators of up to three times that size.
+  // Enough for one block's transactions (1 MiB), plus 3 MiB of data that speeds up their verification.
   offered: list(IDS.maxBytes, limits.MAX_BATCH_BYTES, limits.MAX_BATCH_TRANSACTIONS, {
     answerBytes: 8 * MIB,
   }),
   // The answer comes only after the ballots' proofs are verified, so it may take a while.
   submit: one(limits.MAX_BATCH_BYTES, OUTCOMES.maxBytes, { idleMs: 60_000 }),
-  // Enough for 1,000 live elections, each with its record's outline and a Merkle branch. For past elections,
-  // a client sends further requests.
+  // Enough for the proved summaries of 1,000 live elections. To list more, a client sends further requests.
   elections: list(questions.ELECTIONS_REQUEST.maxBytes, questions.MAX_SMALL_ANSWER_BYTES, 4096, {
     answerBytes: 16 * MIB,
     idleMs: 10_000,
@@ -103,8 +102,9 @@ export const PROTOCOL_LIMITS: Readonly<Record<Protocol, ProtocolLimits>> = {
   ballot: one(questions.BALLOT_REQUEST.maxBytes, questions.MAX_SMALL_ANSWER_BYTES),
   // Heights are read from an index on disk, a limited number at a time.
   acts: one(questions.PAGE_REQUEST.maxBytes, questions.HEIGHTS.maxBytes, { streams: 16, streamsPerPeer: 4 }),
-  // No limit on size here: voters can make an archive grow, so a fixed limit would let them stop a recount.
-  // The client limits the archive's size and download time by the certified record (client/archive/pace.ts).
+  // An archive's size has no limit here: voters can make an archive grow, so a fixed limit would let them
+  // prevent a recount. The client derives its own limits on size and time from the election's certified
+  // record (client/archive/pace.ts).
   archive: one(questions.UUID.maxBytes, questions.ANSWER.maxBytes, {
     chunks: Number.MAX_SAFE_INTEGER,
     answerBytes: Number.MAX_SAFE_INTEGER,
@@ -121,8 +121,7 @@ export const PROTOCOL_LIMITS: Readonly<Record<Protocol, ProtocolLimits>> = {
       streamsPerPeer: 2,
     },
   ),
-  // Answers are kept short, because each header is read from disk together with its block. A client verifies
-  // MAX_LIGHT_BLOCKS light blocks within a moment.
+  // Answers are kept short, because reading a header from disk means reading its whole block.
   light: one(blocks.LIGHT_REQUEST.maxBytes, blocks.LIGHT_BLOCK.maxBytes, {
     chunks: limits.MAX_LIGHT_BLOCKS,
     answerBytes: limits.MAX_LIGHT_BLOCKS * blocks.LIGHT_BLOCK.maxBytes,
@@ -144,7 +143,7 @@ export const TOPIC_LIMITS: Readonly<Record<Topic, TopicLimits>> = {
     concurrency: 20,
   },
   // A round of 100 validators has 300 messages, and several rounds may arrive at once. The concurrency is
-  // high because validating some messages waits for transactions that the node must fetch.
+  // high because a message's validation may have to wait while the node fetches missing transactions.
   consensus: {
     payloadBytes: blocks.ENVELOPE.maxBytes,
     messages: 4096,

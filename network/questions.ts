@@ -1,2 +1,5 @@
-/** Exports what a page's first script needs to ask a node before the client is loaded. */
+/**
+ * Exports the HTTP helpers with which a page's first script asks a node, before the client library has
+ * loaded.
+ */
 export { type Fetch, post, questionPath, webAddress } from './http/question.ts'

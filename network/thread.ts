@@ -1,12 +1,12 @@
 /**
- * Shares the node's only thread among its peers and web visitors by the time that they use (start-time fair
+ * Shares the node's main thread among its peers and web visitors by the time that they use (start-time fair
  * queueing: Goyal, Vin and Cheng, 1996). Work never waits while the thread is free. Work is never refused
- * either, so each caller must limit how many of its turns are waiting. A caller that frees a request's place
- * when the request ends must pass the request's signal, which removes the waiting turn.
+ * either, so each caller must limit how many of its turns are waiting. If a caller stops counting a request
+ * once it ends, the caller must pass the request's signal, so that the request's waiting turn is removed too.
  *
  * Each peer has a queue, called a *line*, for each kind of work. The line that has used the least time goes
- * next, so costly work delays only its own line. Anyone can create many peer ids, so all peers that are not
- * kept share one half of the time.
+ * next, so costly work delays only its own line. Anyone can create many peer ids, so kept peers, such as
+ * validators, get one half of the time, and all other peers share the other half.
  *
  * A turn lasts until no promise is ready to continue. So a turn covers everything that the work does before
  * it waits for a socket, the disk or another thread. Costly work after such a wait must take another turn.
@@ -18,14 +18,16 @@ import { monotonic } from './tuning.ts'
 import type { IsKept, TakeTurn } from './types.ts'
 
 interface Line {
-  /** The time that the line has used, in milliseconds. Comparable only within its group. */
+  /**
+   * The thread time that this queue has used, in milliseconds. Comparable only with queues of the same group.
+   */
   used: number
   readonly waiting: Set<() => void>
 }
 
-/** A group of lines: either the lines of all kept peers, or the lines of all other peers. */
+/** A group of work queues (lines): either those of all kept peers, or those of all other peers. */
 class Group {
-  /** The lines that wait or run, in the order of their last turns. */
+  /** The lines that have waiting or running work, in the order of their last turns. */
   readonly busy = new Map<string, Line>()
   readonly #usedByIdle = new RecentMap<number>(MAX_THREAD_LINES)
   /**
@@ -44,7 +46,7 @@ class Group {
     this.busy.set(key, line)
   }
 
-  /** Removes a turn that still waits. Its line keeps the time that it has used. */
+  /** Removes a turn that has not begun. The line's used time is remembered. */
   remove(key: string, begin: () => void): void {
     const line = this.busy.get(key)!
     line.waiting.delete(begin)
@@ -111,8 +113,8 @@ export function shareThread(isKept: IsKept, now: () => number = monotonic): Take
       sliceMs -= endedAt - begunAt
       if (sliceMs > 0) continue
       await new Promise((resolve) => setImmediate(resolve))
-      // Give the lines as much time as the event loop just took, so that a node with much other work still
-      // reads its messages.
+      // Let the next slice of peers' work last as long as the event loop's other work just took, so that a
+      // busy node still reads its messages.
       sliceMs = Math.min(Math.max(now() - endedAt, MIN_SLICE_MS), MAX_SLICE_MS)
     }
     isRunning = false

@@ -15,8 +15,8 @@ export interface Tuning {
   /** Replaces `CONNECTIONS_SHARE_OF_HOST`. */
   readonly shareOfHost?: number
   /**
-   * A clock in milliseconds that never goes back, for scores and seen messages. The system's clock by
-   * default.
+   * The clock for peers' scores and for duplicate messages, in milliseconds. It must never go back. Default:
+   * `monotonic`.
    */
   readonly now?: () => number
   /** Sets the timers for all time limits of a memory transport. Default: the system's timers. */

@@ -38,8 +38,8 @@ export type IsKept = (peer: PeerName) => boolean
 /** The kinds of work that a peer causes. `answers` is reading the peer's answers to our requests. */
 export type Work = Topic | 'frames' | 'requests' | 'answers'
 /**
- * Resolves when it is this peer's turn on the thread. The peer is charged for the time until the caller next
- * waits. Rejects with a `NetworkError` if the signal is aborted first.
+ * Resolves when this peer's work may run on the main thread. The time until the caller's next wait counts
+ * against the peer's share. Rejects with a `NetworkError` if the signal is aborted first.
  */
 export type TakeTurn = (peer: PeerName, work: Work, signal?: AbortSignal) => Promise<void>
 
@@ -51,8 +51,8 @@ export interface Peer {
 /** Validates a gossip message. `from` is the peer that delivered the message, not its author. */
 export type GossipHandler = (from: PeerName, payload: Uint8Array) => Promise<Verdict>
 /**
- * Answers a request with chunks. If the handler throws a NetworkError, the peer gets its message; other
- * errors' messages stay hidden. The signal is aborted when the request ends or the host stops.
+ * Answers a request with chunks. If the handler throws a NetworkError, the peer gets the error's message; the
+ * messages of other errors stay hidden. The signal is aborted when the request ends or the host stops.
  */
 export type RequestHandler = (
   from: PeerName,

@@ -1,7 +1,8 @@
 /** The limits of the layers below our protocols: sockets, noise, yamux and multistream-select. */
 
 /**
- * Number of pieces at the start of a `Uint8ArrayList` that are never merged. Most messages have fewer pieces.
+ * Number of pieces at the start of a `Uint8ArrayList` that are never merged (patches/pieces.ts). Most
+ * messages have fewer pieces than this, and so are not copied.
  */
 export const UNMERGED_PIECES = 8
 /**
@@ -16,8 +17,8 @@ export const MAX_WEBSOCKET_FRAGMENTS = 256
  */
 export const MAX_WEBSOCKET_READS = 4096
 /**
- * Maximum units of work that a connection may cause before it waits for its next turn. Each piece or frame
- * counts as one unit in each layer that handles it.
+ * Maximum units of work that a connection may cause before it must let other connections run. Each piece or
+ * frame counts as one unit in each layer that handles it.
  */
 export const TURN_WORK = 1024
 /** Units of work (see `TURN_WORK`) that are counted for each stream that the peer opens. */
@@ -50,8 +51,8 @@ export const MAX_UNSENT_FRAMES = 16_384
 /** Maximum unsent bytes of a connection: the full windows of 32 streams. */
 export const MAX_UNSENT_BYTES: number = 64 * 1024 * 1024
 /**
- * Maximum number of unread pieces of a gossip stream. Above this number, the stream is cut, and the peer gets
- * no penalty.
+ * Maximum number of unread pieces of a gossip stream. Above this number, the stream is aborted, but the peer
+ * is not penalised.
  */
 export const MAX_GOSSIP_UNREAD_PIECES = 100_000
 
@@ -66,7 +67,8 @@ export const MAX_HTTP_SOCKETS = 4096
  */
 export const MAX_PIPELINED_REQUESTS = 16
 /**
- * Minimum average size of the pieces of an HTTP body. Even a piece of one byte takes about this much memory.
+ * Minimum average size of the pieces in which an HTTP body arrives, because even a piece of one byte takes
+ * about this much memory.
  */
 export const MIN_BODY_PIECE_BYTES = 256
 /**
@@ -85,7 +87,7 @@ export const MAX_UPGRADE_BYTES: number = 32 * 1024
  */
 export const MAX_DELIVERY_RECORDS = 10_000
 /**
- * Maximum number of message ids that gossipsub remembers to detect duplicates. If it misses a duplicate, the
- * subscriber ignores that message.
+ * Maximum number of message ids that gossipsub remembers to detect duplicates. A duplicate that gossipsub
+ * misses is ignored by the topic's subscriber.
  */
 export const MAX_SEEN_IDS = 100_000

@@ -3,9 +3,9 @@
  * apply to each nesting level separately, so a frame within those limits can still cost seconds and hundreds
  * of megabytes.
  *
- * The decoder ignores the wire type of a field that it knows, lets a field run past its parent, and reads the
- * padding of a number as further fields. This module refuses frames with any of these three faults, so that
- * the decoder sees exactly the fields that were counted.
+ * The decoder is lenient in three ways: it ignores the wire type of a known field, lets a field run past its
+ * parent, and reads the padding of a number as further fields. This module refuses such frames, so that the
+ * decoder sees exactly the fields that were counted.
  */
 import { MAX_GOSSIP_FRAME_FIELDS, MAX_TOPIC_NAME_BYTES } from '../limits.ts'
 

@@ -48,7 +48,7 @@ const ID_BYTES = 32
 
 /**
  * Returns the key of a message id in gossipsub's tables. An id of the wrong length gets an empty key, because
- * a peer can send ids of megabytes, which would take seconds to encode.
+ * a peer could send a huge id whose encoding would take seconds.
  */
 function idText(id: Uint8Array): string {
   return id.length === ID_BYTES ? toHex(id) : ''
@@ -127,8 +127,8 @@ function gossipOptions(
     batchPublish: true,
     allowPublishToZeroTopicPeers: true,
     ignoreDuplicatePublishError: true,
-    // If mesh peers were tagged, libp2p would close a kept peer's connection before the connection of a
-    // stranger in our mesh.
+    // If gossipsub tagged its mesh peers, libp2p would rank a stranger in our mesh above a kept peer, such as
+    // a validator, when it chooses connections to close.
     tagMeshPeers: false,
     doPX: false,
     // Never accept addresses from peers, or a peer with a good score could make this host dial any address.
@@ -174,7 +174,9 @@ export interface Gossip {
   stop(): void
 }
 
-/** Creates the gossipsub service on which `createGossip` builds. `pointsOf` reads the score book. */
+/**
+ * Creates the gossipsub service for `createGossip`. `pointsOf` returns a peer's penalty points (scores.ts).
+ */
 export function gossipService(
   networkId: Uint8Array,
   bootstrapPeers: number,
@@ -225,8 +227,8 @@ export function createGossip(
     forwarding.add(timer)
   }
 
-  // Report the verdict on a duplicate only if it is `accept`. Any other verdict would stop gossipsub from
-  // forwarding the message's first copy.
+  // Validate duplicates from kept peers too, but report only `accept` to gossipsub. Reporting another outcome
+  // would stop gossipsub from forwarding the message's first copy.
   const copies = hearKeptCopies(pubsub, votes, isKept, async (id, from, payload) => {
     const verdict = await queues.get('consensus')?.judge(from, payload)
     if (verdict === 'accept' && copies.noteAccepted(id)) report(id, from, verdict)

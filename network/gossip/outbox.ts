@@ -4,9 +4,9 @@
  * So the connection gets only as many batch bytes as it can deliver in a short time, and the other batches
  * wait here.
  *
- * The answer to a ping acknowledges all bytes that were sent before it. The window of unacknowledged bytes
- * grows while answers come quickly and shrinks when they come late, as in LEDBAT (RFC 6817), but in steps of
- * whole round trips.
+ * The answer to a ping acknowledges all bytes that were sent before the ping. The *window* limits the
+ * unacknowledged bytes. It grows while answers come quickly and shrinks when they come late. LEDBAT (RFC
+ * 6817) works alike, but here the window changes only once in a round trip.
  */
 import type { SetTimer } from '../deadline.ts'
 import * as limits from '../limits.ts'
@@ -33,7 +33,7 @@ interface Waiting {
   readonly since: number
 }
 
-/** Maximum factors by which the answer to one ping grows or shrinks the window. */
+/** Maximum factors by which the answer to one ping raises or lowers the limit on unacknowledged bytes. */
 const GROWTH = 4
 const SHRINKING = 2
 /** Maximum amount by which the answer to one ping raises the estimate of the shortest round trip. */
@@ -113,8 +113,8 @@ export class Outbox {
   #takeForwarded(now: number): Parcel | undefined {
     const [first] = this.#forwarded
     if (first === undefined) return undefined
-    // Cap the delay. After a stall, the average round trip stays too high until the next ping, and a ping
-    // follows only when a batch is sent.
+    // Cap the delay. After a stall, the average round trip stays too high until the next ping. That ping
+    // comes only after a batch is sent, so without a cap forwarded batches could expire unsent.
     const delayMs = Math.min(
       limits.FORWARD_ROUND_TRIPS * this.#usualMs,
       limits.FORWARDED_BATCH_LIFETIME_MS / 2,

@@ -4,9 +4,9 @@
  *
  * Only a limited number of messages are validated at once; each takes one *place*. Each peer has its own line
  * of waiting messages, and the lines take turns for the places. Equal shares are not enough, because anyone
- * can create many peer ids. So kept peers, such as validators, get every second place and a reserve of
- * places, and may push other peers' messages out of a full queue. A message that has a place then waits for
- * its peer's turn on the thread (`thread.ts`).
+ * can create many peer ids. So kept peers, such as validators, get every second place, and some places are
+ * reserved for them. Their messages may also push other peers' messages out of a full queue. A message that
+ * has a place then waits for its peer's turn on the thread (`thread.ts`).
  */
 import { type CreateDeadline, createDeadline, orAborted } from '../deadline.ts'
 import { VERDICT_TIMEOUT_MS } from '../limits.ts'
@@ -16,8 +16,8 @@ import type { GossipHandler, IsKept, PeerName, Verdict } from '../types.ts'
 
 export interface VerdictQueue {
   /**
-   * Resolves to the subscriber's verdict, or to `ignore` if the queue is full or the subscriber throws or
-   * takes too long. Never rejects.
+   * Validates a message with the subscriber, and resolves to the outcome. The outcome is `ignore` if the
+   * queue is full, or if the subscriber throws or takes too long. Never rejects.
    */
   judge(from: PeerName, payload: Uint8Array): Promise<Verdict>
 }
@@ -40,8 +40,8 @@ interface Line extends Load {
   readonly isKept: boolean
   readonly waiting: Waiting[]
   /**
-   * Whether a message of this line is waiting for its turn on the thread. Only one message may wait, so that
-   * a slow line cannot take all places.
+   * Whether a message of this peer is waiting for its turn on the thread. Only one message of a peer may wait
+   * there, so that a slow peer's messages cannot block all concurrent validations.
    */
   isAtThread: boolean
 }
@@ -94,7 +94,7 @@ class Lines {
   readonly #limits: TopicLimits
   readonly #isKept: IsKept
   readonly #drop: (message: Waiting) => void
-  /** The lines of peers with messages, in the order of their turns. */
+  /** The queue of each peer that has messages, in the order in which the peers are served. */
   readonly #lines = new Map<PeerName, Line>()
   readonly #all: Load = { messages: 0, bytes: 0, running: 0 }
   #isTurnOfKept = true
@@ -105,7 +105,7 @@ class Lines {
     this.#drop = drop
   }
 
-  /** Adds a message to its sender's line, or drops it and returns false. */
+  /** Adds a message to its sender's queue. If the message does not fit, drops it and returns false. */
   add(message: Waiting): boolean {
     const { from, payload } = message
     const line = this.#lines.get(from) ?? this.#newLine(from)
@@ -126,8 +126,8 @@ class Lines {
   }
 
   /**
-   * Takes the next message that may be validated. The last quarter of the places is reserved for kept peers
-   * that have no message being validated.
+   * Takes the next message to validate. The last quarter of the concurrent validations is reserved for kept
+   * peers that have no message in validation yet.
    */
   begin(): Waiting | undefined {
     const free = this.#limits.concurrency - this.#all.running
@@ -165,8 +165,8 @@ class Lines {
   }
 
   /**
-   * Drops the newest messages of other lines until `needed` more messages or bytes fit. Drops from the
-   * longest line first, and from kept peers last.
+   * Drops other peers' newest messages until `needed` more messages or bytes fit. Drops from the longest
+   * queue first, and from kept peers last.
    */
   #makeSpace(own: Line, unit: 'messages' | 'bytes', needed: number, limit: number): boolean {
     const rank = (line: Line): number => line[unit] + (line.isKept ? 0 : limit)

@@ -3,7 +3,7 @@ import type { ComponentLogger, Metrics } from '@libp2p/interface'
 import type { Tuning } from '../tuning.ts'
 import type { Topic, Transport } from '../types.ts'
 
-/** `info` lines are for operators, and `debug` lines for tracing a fault. */
+/** The level of a log line: `info` is for operators, and `debug` for tracing a fault. */
 export type HostLogLevel = 'info' | 'debug'
 
 export interface Libp2pTransport extends Transport {

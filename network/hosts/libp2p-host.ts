@@ -1,6 +1,6 @@
 /**
- * The Transport port over libp2p: gossip, requests, connections (membership.ts) and the score book. A host
- * can be started only once.
+ * The Transport port over libp2p: gossip, requests, connections (membership.ts) and peers' penalty points
+ * (scores.ts). A host can be started only once.
  */
 import { type Connection, type Stream, setMaxListeners } from '@libp2p/interface'
 import { randomBytes } from '@noble/hashes/utils.js'
@@ -43,7 +43,7 @@ export interface Platform {
   readonly resolvers?: Resolvers
   /** Converts the error of a host that cannot listen. Absent if hosts on this platform only dial. */
   readonly startError?: typeof startError
-  /** Absent if hosts on this platform take no part in gossip. */
+  /** The functions that create gossip. Absent if hosts on this platform take no part in gossip. */
   readonly gossip?: { readonly service: typeof gossipService; readonly over: typeof createGossip }
 }
 
@@ -78,7 +78,9 @@ class Libp2pHost implements Libp2pTransport {
   /** The peers to which connections are kept, each with the controller that ends its redialling. */
   readonly #kept = new Map<PeerName, AbortController>()
   readonly isKept: IsKept = (peer) => this.#kept.has(peer)
-  /** A host without gossip is a client. It does not schedule peers' work, so every turn begins at once. */
+  /**
+   * Waits for a peer's turn on the thread. A host without gossip is a client, and begins every turn at once.
+   */
   readonly takeTurn: TakeTurn = (...turn) => this.#gossip?.takeTurn(...turn) ?? Promise.resolve()
   readonly #members: Membership
   readonly #gossip: Gossip | undefined
@@ -237,8 +239,8 @@ class Libp2pHost implements Libp2pTransport {
           const displaced = new AbortController()
           const host = hostOf(connection.remoteAddr)
           const holder: Holder = { host, end: (reason) => displaced.abort(reason) }
-          // Admit a request only once it has fully arrived. Otherwise a peer could hold a place for long by
-          // sending its request slowly.
+          // Count a request towards the limit on concurrent requests only once it has fully arrived.
+          // Otherwise a peer could block other requests for a long time by sending its own slowly.
           const admit: RequestHandler = (_, request, ended) => {
             const isAdmitted = admission.enter(from, holder)
             return inTurns(

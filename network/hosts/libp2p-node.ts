@@ -33,7 +33,7 @@ export interface NodeOptions {
   readonly privateKey: Uint8Array
   readonly listen: readonly string[]
   readonly transports: Transports
-  /** Without resolvers, `/dnsaddr` cannot be dialled. */
+  /** The resolvers for `/dnsaddr` addresses. Without them, such addresses cannot be dialled. */
   readonly resolvers?: Resolvers | undefined
   /** The gossipsub service. Without it, the node takes no part in gossip. */
   readonly gossip?: ServiceFactoryMap[string]
@@ -79,7 +79,8 @@ export async function createNode(options: NodeOptions): Promise<Node> {
     nodeInfo: { name: 'psephos', version: '1', userAgent: 'psephos' },
     addresses: { listen: [...options.listen] },
     transports: [...options.transports],
-    // Pace the connection here, because no other hook gets every connection before its first byte is read.
+    // Install the limit on each connection's work here, because no other hook gets every connection before
+    // its first byte is read.
     connectionProtector: () => ({ protect: async (connection) => paced(connection) }),
     connectionEncrypters: [strictNoise()],
     streamMuxers: [
@@ -105,7 +106,7 @@ export async function createNode(options: NodeOptions): Promise<Node> {
       reconnectRetries: 0,
       resolvers: options.resolvers ?? {},
     },
-    // pings.ts replaces this monitor.
+    // Disable libp2p's connection monitor, because pings.ts replaces it.
     connectionMonitor: { enabled: false },
     connectionGater: {
       denyDialMultiaddr: () => false,

@@ -34,8 +34,8 @@ export function withAnswerer<T extends Transport>(
   const answer: Answerer = (protocol, from, request, signal) => {
     const handler = handlers.get(protocol)
     if (handler === undefined) throw new Error(`nothing answers ${protocol} yet`)
-    // Submissions wait in a separate line, so that a host's other requests do not wait behind hundreds of its
-    // submissions.
+    // Give submissions their own work queue, so that a host's other requests do not wait behind hundreds of
+    // its submissions.
     const work = protocol === 'submit' ? 'transactions' : 'requests'
     return inTurns(
       () => handler(from, request, signal),

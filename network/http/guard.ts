@@ -28,9 +28,9 @@ interface Held {
  * Limits the sockets and requests of a server that already has its handler. Pass `accepting` if another
  * server accepts the sockets for `server`.
  *
- * A pipelined request begins only when the earlier ones are answered. The reason is that on Node.js 20 a
- * waiting response gets no `close` event when its connection ends, so a handler that had started would keep
- * its place in a queue forever.
+ * A pipelined request begins only when the earlier ones are answered. On Node.js 20, a waiting response gets
+ * no `close` event when its connection ends. So a handler that started earlier would never learn of the end,
+ * and would stay in its queue for ever.
  */
 export function guardHttp(
   server: Server,

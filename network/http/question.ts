@@ -1,7 +1,7 @@
 /**
- * Requests over HTTP, for browsers. Each is a POST whose body is the encoded request. The URL is the base
- * address of the node, then the protocol's id. The body has no content type, so a browser asks other origins
- * without a preflight request.
+ * Requests over HTTP, for browsers. Each request is a POST whose body is the encoded request. The URL is the
+ * base address of the node, then the protocol's id. The body has no content type, so a browser needs no CORS
+ * preflight to ask another origin.
  *
  * This file imports no code, because a page's first script uses it before the client is loaded.
  */
@@ -47,7 +47,8 @@ export function webAddress(address: string): string | undefined {
 
 /**
  * The versions of the protocols whose encoding has changed; all others have version 1. In version 2, `status`
- * has a clock, transactions have accelerators, and proofs can show absence.
+ * includes the peer's time, submitted ballots may have data that speeds up their verification, and proofs can
+ * show that an election or ballot does not exist.
  */
 const PROTOCOL_VERSIONS: Readonly<Partial<Record<Protocol, number>>> = {
   status: 2,
@@ -59,8 +60,8 @@ const PROTOCOL_VERSIONS: Readonly<Partial<Record<Protocol, number>>> = {
 }
 
 /**
- * Returns a protocol's path below a node's base address. `tag` is the first 16 hexadecimal digits of the
- * network id.
+ * Returns a protocol's URL path, relative to a node's base address. `tag` is the first 16 hexadecimal digits
+ * of the network id.
  */
 export function questionPath(tag: string, protocol: Protocol): string {
   return `psephos/${tag}/${protocol}/${PROTOCOL_VERSIONS[protocol] ?? 1}`

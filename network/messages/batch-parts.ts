@@ -1,7 +1,7 @@
 /**
- * Reads a batch of transactions without the SSZ library, which would encode it again to check that it is
- * canonical. Speed matters here, because every ballot arrives in a batch. A batch is a list of offsets,
- * followed by the records. Each record consists of two offsets, then the transaction, then its accelerator.
+ * Reads a batch of transactions without the SSZ library, which would encode the batch again to check that it
+ * is canonical. Speed matters here, because every ballot arrives in a batch. A batch is a list of offsets,
+ * followed by the entries. Each entry has two offsets, the transaction, and its accelerator.
  */
 import * as limits from '../limits.ts'
 
@@ -11,7 +11,7 @@ import * as limits from '../limits.ts'
  */
 export interface OfferedTransaction {
   readonly bytes: Uint8Array
-  /** The accelerator, if the transaction is a ballot. */
+  /** Data that speeds up the verification of a ballot. Absent for other transactions. */
   readonly accelerator?: Uint8Array | undefined
 }
 

@@ -4,15 +4,15 @@ import * as limits from '../limits.ts'
 import { type Message, message } from './message.ts'
 
 /**
- * A message of the gossip topic `consensus`. For a proposal or a prepared round change, it also carries the
- * block, which names its transactions by id.
+ * A message of the gossip topic `consensus`. A proposal, or a round change that names a prepared block, comes
+ * with that block. The block names its transactions by id.
  */
 export interface ConsensusEnvelope {
   readonly message: Uint8Array
   readonly block?: Uint8Array
   /**
    * A counter that changes each time the message is repeated; absent the first time. Without it, gossip would
-   * drop a repeated message as a duplicate, although a validator that was offline needs it.
+   * drop a repeated message as a duplicate, although a validator that was offline still needs the message.
    */
   readonly repeat?: number
 }
@@ -153,11 +153,12 @@ export const encodeBlocksRequest: ssz.Encode<BlocksRequest> = BLOCKS_REQUEST.enc
 export const decodeBlocksRequest: ssz.Decode<BlocksRequest> = BLOCKS_REQUEST.decode
 
 /**
- * Request of `light`. The response has, in order, each block between `from` and the target after which the
- * validator set changes, and then the target.
+ * Request of `light`: asks for the headers that lead a light client from height `from` to the target. The
+ * response has, in order, the last header before each change of the validator set, and then the target's
+ * header.
  */
 export interface LightRequest {
-  /** The height of the head that the client trusts; 0 for the genesis. */
+  /** The height of the latest header that the client trusts; 0 for the genesis. */
   readonly from: number
   /** The height of the target; 0 for the newest block. */
   readonly to: number

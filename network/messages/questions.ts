@@ -83,7 +83,10 @@ export const BALLOT_REQUEST: Message<BallotRequest> = message(
 export const encodeBallotRequest: ssz.Encode<BallotRequest> = BALLOT_REQUEST.encode
 export const decodeBallotRequest: ssz.Decode<BallotRequest> = BALLOT_REQUEST.decode
 
-/** Request of `growth`: whether the board still begins with an earlier board, which had this many ballots. */
+/**
+ * Request of `growth`: asks for proof that the board still begins with its earlier version of `ballots`
+ * ballots.
+ */
 export interface GrowthRequest {
   readonly uuid: string
   readonly ballots: number
@@ -97,8 +100,8 @@ export const encodeGrowthRequest: ssz.Encode<GrowthRequest> = GROWTH_REQUEST.enc
 export const decodeGrowthRequest: ssz.Decode<GrowthRequest> = GROWTH_REQUEST.decode
 
 /**
- * Request of `acts`: asks for the heights of the blocks that contain a transaction of an election, starting
- * at height `from`.
+ * Request of `acts`: asks for the heights of the blocks with an election's transactions other than ballots,
+ * starting at height `from`.
  */
 export interface ActsRequest {
   readonly uuid: string
@@ -132,7 +135,10 @@ export function idInSubject(subject: string): Uint8Array | undefined {
 export const encodeLeftOutRequest: ssz.Encode<LeftOutRequest> = PAGE_REQUEST.encode
 export const decodeLeftOutRequest: ssz.Decode<LeftOutRequest> = PAGE_REQUEST.decode
 
-/** Chunk of `left-out`: a left-out ballot, encoded as a transaction, and its position. */
+/**
+ * Chunk of `left-out`: a struck-off voter's ballot as an encoded transaction, and its position among all
+ * ballots.
+ */
 export interface PlacedBallot {
   readonly position: number
   readonly transaction: Uint8Array

@@ -76,7 +76,7 @@ export const OUTCOMES: Message<readonly SubmitOutcome[]> = message(
 export const encodeOutcomes: ssz.Encode<readonly SubmitOutcome[]> = OUTCOMES.encode
 export const decodeOutcomes: ssz.Decode<readonly SubmitOutcome[]> = OUTCOMES.decode
 
-/** Cuts a text for people at MAX_DETAIL_BYTES of UTF-8, between two characters. */
+/** Truncates a text to at most MAX_DETAIL_BYTES of UTF-8, without splitting a character. */
 export function cutText(text: string): string {
   // A UTF-16 code unit takes at most three bytes in UTF-8, so a text this short always fits.
   if (3 * text.length <= limits.MAX_DETAIL_BYTES) return text

@@ -1,7 +1,8 @@
 /**
- * Stores the addresses of kept peers, and the addresses that have answered a dial. The number of dialled
- * peers is limited: a full book forgets the oldest. A kept address is never evicted, because a cheat can list
- * many addresses under an honest peer's id. Addresses that peers report are not stored.
+ * Stores the configured addresses of kept peers, such as validators, and the addresses that have answered a
+ * dial. When the book has too many dialled peers, it forgets the oldest. A configured address is never
+ * evicted, because an attacker could push it out by listing many addresses under an honest peer's id.
+ * Addresses that peers report are not stored.
  */
 
 import { MAX_ADDRESSES_PER_PEER, MAX_KNOWN_PEERS } from '../limits.ts'

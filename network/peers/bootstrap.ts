@@ -7,13 +7,13 @@ import { CONNECTION_CHECK_MS, REDIAL_CAP_MS, REDIAL_FIRST_MS } from '../limits.t
 export interface Kept {
   readonly isConnected: () => boolean
   readonly dial: (signal: AbortSignal) => Promise<unknown>
-  /** Ends early, rejected or resolved, if the signal is aborted. */
+  /** Waits for `ms` milliseconds. May resolve or reject early if the signal is aborted. */
   readonly sleep: (ms: number, signal: AbortSignal) => Promise<void>
-  /** Called once for each outage, not for each attempt. */
+  /** Called when a dial fails, but only once for each outage. */
   readonly onFailure: (error: unknown) => void
 }
 
-/** Runs until the signal is aborted. Never rejects. */
+/** Keeps the peer connected until the signal is aborted. Never rejects. */
 export async function keepConnected(kept: Kept, signal: AbortSignal): Promise<void> {
   let wait = REDIAL_FIRST_MS
   let isReported = false

@@ -1,8 +1,8 @@
 /**
  * Dials addresses independently of each other. libp2p's own queue merges all dials with the same peer id and
- * tries their addresses in turn. With that queue, a cheat could list a silent address under an honest peer's
- * id, and use up the time allowed for dialling that peer. The key exchange checks the peer id, so a dial
- * fails if another peer answers.
+ * tries their addresses in turn. With that queue, an attacker could list a silent address under an honest
+ * peer's id, and use up the time allowed for dialling that peer. The key exchange checks the peer id, so a
+ * dial fails if another peer answers.
  */
 import type { Connection } from '@libp2p/interface'
 import type { Multiaddr } from '@multiformats/multiaddr'

@@ -1,6 +1,6 @@
 /**
  * Resolves `/dnsaddr` within limits. libp2p's resolver follows references to further names, and keeps every
- * answer. The owner of one name could use this to fill the memory of each node that dials it.
+ * answer. The owner of one name could use this to fill the memory of each node that dials that name.
  */
 import { Resolver } from 'node:dns/promises'
 import { type Multiaddr, multiaddr } from '@multiformats/multiaddr'
@@ -11,7 +11,7 @@ import { peerOf, usablePeerAt } from './addresses.ts'
 
 const PREFIX = 'dnsaddr='
 
-/** Reads the TXT records of a name. Each is a list of strings. */
+/** Reads the TXT records of a DNS name. Each record is a list of strings. */
 type ReadTexts = (name: string, signal?: AbortSignal) => Promise<readonly (readonly string[])[]>
 
 /** Returns a resolver that takes the first few addresses of a name, and ignores references to other names. */

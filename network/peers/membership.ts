@@ -39,7 +39,7 @@ export class Membership {
   readonly #dial: Dial
   readonly #identities = new WeakMap<Connection, Promise<IdentifyResult>>()
   readonly #members = new Map<PeerName, { readonly peer: Peer; readonly identity: IdentifyResult }>()
-  /** When each connected peer was last useful, for room.ts. */
+  /** When each connected peer last sent a request, an answer or new gossip; see room.ts. */
   readonly #usedAt = new Map<PeerName, number>()
   readonly #leaving = new WeakSet<Connection>()
 
@@ -87,8 +87,8 @@ export class Membership {
   }
 
   /**
-   * Tells libp2p whether a peer is important, so that libp2p does not pick its connections first when it
-   * closes some.
+   * Tags or untags a peer as important. If libp2p must close connections, it closes those of important peers
+   * last.
    */
   weigh(peer: PeerName): void {
     const { node, isImportant } = this.#options
@@ -273,7 +273,7 @@ function hangUp(connection: Connection, reason: string): void {
     .catch(() => connection.abort(error))
 }
 
-/** Whether a stream is a running request, which may take minutes. */
+/** Whether a stream belongs to a running request. A request may run for minutes. */
 function isRequest({ protocol }: Stream): boolean {
   return (protocol.split('/')[3] ?? '') in PROTOCOL_LIMITS
 }

@@ -1,8 +1,8 @@
 /**
  * Finds connections whose peer is silent. This replaces libp2p's own monitor, which also closes good
- * connections. That monitor closes all connections if the wall clock is set back by an hour. It also closes a
- * connection whose peer pauses for ten seconds, because it then sends a second ping although only one is
- * allowed.
+ * connections. That monitor closes all connections if the wall clock is set back by an hour. If a peer pauses
+ * for ten seconds, the monitor sends a second ping although only one is allowed, and so closes that
+ * connection too.
  *
  * Silence is measured by the number of checks, not by the clock, so that a node that was suspended does not
  * blame its peers.

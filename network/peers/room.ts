@@ -2,9 +2,10 @@
  * Chooses which connection to close when there are too many, so that idle connections never shut out new
  * ones.
  *
- * Connections to kept peers, such as validators, stay open. Among the other connections, a host with more
- * than its share loses one first. Otherwise the least recently useful peer loses its connection. A peer is
- * useful when it sends a request, an answer or new gossip.
+ * Connections to kept peers, such as validators, stay open. Of the other connections, the one whose peer has
+ * gone longest without being useful is closed. If a remote host has more than its share of connections, one
+ * of that host's connections is closed first. A peer is useful when it sends a request, an answer or new
+ * gossip.
  */
 import type { Connection, MultiaddrConnection } from '@libp2p/interface'
 import type { Multiaddr } from '@multiformats/multiaddr'

@@ -103,8 +103,9 @@ function printable(bytes: Uint8Array): string {
 }
 
 /**
- * Takes a turn on the thread before each chunk is made, and again before the chunk is sent. Any wait ends a
- * turn: making a chunk may wait for the disk, and sending it may wait for the reader.
+ * Yields an answer's chunks, and waits for the peer's turn on the thread before it makes or sends each chunk.
+ * Two turns are needed because any wait ends a turn: making a chunk may wait for the disk, and sending it may
+ * wait for the reader.
  */
 export async function* inTurns(
   answer: () => AsyncIterable<Uint8Array>,

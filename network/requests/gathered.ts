@@ -1,6 +1,6 @@
 /**
- * Combines small pieces of an answer that are available at the same time. Each send has a fixed overhead,
- * which is about the cost of sending some kilobytes.
+ * Combines small pieces of an answer that are available at the same time. This saves work, because the fixed
+ * overhead of each send costs about as much as sending a few kilobytes.
  */
 import { Uint8ArrayList } from 'uint8arraylist'
 import { GATHERED_BYTES } from '../limits.ts'

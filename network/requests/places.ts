@@ -7,14 +7,14 @@ import { NetworkError } from '../types.ts'
 /** A request that occupies one of the places for concurrent requests. */
 export interface Holder {
   readonly host: string
-  /** Ends the request, because another host gets its place. */
+  /** Ends the request, to make room for another host's request. */
   readonly end: (reason: NetworkError) => void
 }
 
 /**
- * Frees a place for `host` when all places are taken: ends and returns the newest request of the host with
- * the most places. Returns undefined if that host has at most one place more than `host`, so a host never
- * loses its only place.
+ * Makes room for a request of `host` when the limit on concurrent requests is reached. Ends and returns the
+ * newest request of the host with the most requests. Returns undefined instead if that host has at most one
+ * request more than `host`, so a host never loses its only request.
  */
 export function displace<T extends Holder>(holders: Iterable<T>, host: string): T | undefined {
   const ofHosts = new Map<string, T[]>()

@@ -57,8 +57,8 @@ export async function* ask(
     // Must listen before the request is sent, because the whole answer may arrive before `send` returns.
     const frames = framesOf(stream, maxFrameBytes(limits), signal)
     await send(stream, encode([...choiceOf(protocol), request]), signal)
-    // Close our half only after the peer has agreed to the protocol. Older releases lose the request if it
-    // closes earlier.
+    // Close our half of the stream only after the peer has agreed to the protocol. Peers with older releases
+    // lose the request if the stream closes before that.
     const close = (): Promise<void> => stream!.close({ signal })
     yield* readAnswer(afterAgreement(frames, protocol, what, close), limits, deadline)
   } catch (error) {
@@ -78,7 +78,7 @@ export interface Served {
   readonly limits: ProtocolLimits
   /** Aborted when the host stops. */
   readonly signal: AbortSignal
-  /** Aborted when another host's request takes this request's place (`places.ts`). */
+  /** Aborted when this request must end to make room for another host's request (`places.ts`). */
   readonly displaced?: AbortSignal
   /** Called if the handler fails, which is our own fault. */
   readonly onFailure: (error: unknown) => void

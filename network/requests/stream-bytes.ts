@@ -67,9 +67,9 @@ function pauseIfFull(stream: Stream, queue: Uint8ArrayList): void {
 }
 
 /**
- * Resumes a paused stream, and pauses it again only afterwards, if the queue is full. `stream.resume` ends by
- * telling the sender to continue. A pause during that call would therefore not stop the sender, and the
- * stream's buffer would overflow.
+ * Resumes a paused stream, and then pauses it again if the queue is full. The pause must wait until
+ * `stream.resume` has returned, because that call ends by telling the sender to continue. An earlier pause
+ * would not stop the sender, and the stream's buffer would overflow.
  */
 function resume(stream: Stream, queue: Uint8ArrayList, state: Arrivals): void {
   state.isResuming = true

@@ -37,12 +37,14 @@ import { startThread } from './thread.ts'
 import { createVerifierPool } from './verifier/verifier-pool.ts'
 import { parseHttpListen, type RunningWeb, startWeb } from './web/index.ts'
 
-/** A running node. `stop` stops its parts in the reverse order of starting. */
+/** A running node. `stop` stops the node's parts in the reverse order of starting. */
 export interface Daemon extends Pick<Lifetime, 'stop' | 'done'> {
   addresses(): readonly string[]
   readonly httpUrl?: string
   diagnostics(): Diagnostics
-  /** Applies changed settings that need no restart. Never rejects: the result goes to the log. */
+  /**
+   * Rereads the settings and applies the changes that need no restart. Logs the outcome, and never rejects.
+   */
   reload(): Promise<void>
 }
 
@@ -130,8 +132,8 @@ export async function startDaemon(options: {
 }
 
 /**
- * Opens the node's ports (database, transport and so on). If one fails, closes those already opened. Without
- * a validator key, the journal and the last-signed record are kept only in memory.
+ * Opens the node's ports (database, transport and so on). If a port fails to open, closes the ports that are
+ * already open. Without a validator key, the journal and the last-signed record are kept only in memory.
  */
 async function openPorts(
   home: Home,
@@ -187,7 +189,7 @@ async function openPorts(
 
 /**
  * Returns the addresses to stay connected with: first the operator's peers, then the other validators. Skips
- * a validator's unusable addresses, which can exist because the ledger does not refuse them.
+ * unusable addresses of validators, because the ledger does not filter them out.
  */
 function bootstrapOf(
   { genesis, keys, settings }: Pick<Home, 'genesis' | 'keys' | 'settings'>,

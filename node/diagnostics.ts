@@ -1,6 +1,6 @@
 /**
- * The report that `psephos status` shows, as JSON. It is a node's own account of itself, so other nodes never
- * rely on it.
+ * The report that `psephos status` shows, as JSON. Nothing in it is certified, so other nodes never rely on
+ * it.
  */
 
 import { awaitedExchanges, missingNames, waitingText } from '../client/index.ts'
@@ -30,11 +30,11 @@ import type { Pool } from './pool/pool.ts'
 import type { Recovery } from './repair/recovery.ts'
 import type { Sync } from './sync/sync.ts'
 
-/** Equivocation: the chain has evidence that this validator signed two statements for one slot. */
+/** An equivocation on the chain's record: a validator signed two conflicting statements in one step. */
 interface Contradiction extends StatementSlot {
   /** Height of the block with the evidence. */
   readonly since: number
-  /** Id of the transaction with the two statements. */
+  /** Id of the transaction that contains the two conflicting statements. */
   readonly evidence: string
 }
 
@@ -76,15 +76,15 @@ export interface Diagnostics {
   readonly protocol: ProtocolStanding
   readonly isCatchingUp: boolean
   /**
-   * The height up to which this node has verified all ballots' proofs. Above it, the node relies on the
-   * validators' certificates for now.
+   * The height up to which this node has verified all ballots' proofs. For higher blocks, the node relies on
+   * the validators' certificates until it has verified their ballots, too.
    */
   readonly proofsVerifiedTo: number
-  /** The current height's report. Absent while the node catches up. */
+  /** The state of consensus on the next block. Absent while the node catches up. */
   readonly consensus?: HeightReport
   readonly lastHeight?: PastHeight
   readonly checks: readonly Check[]
-  /** Current problems with agreement and with this machine, in words, the most important first. */
+  /** Descriptions of current problems with consensus and with this machine, the most important first. */
   readonly situations: readonly Situation[]
   readonly pool: { readonly transactions: number; readonly bytes: number; readonly verifying: number }
   readonly elections: Readonly<Record<Phase, number>>
@@ -94,8 +94,8 @@ export interface Diagnostics {
    */
   readonly waitingElections: readonly WaitingElection[]
   /**
-   * A text that says why no block becomes final or, if blocks do, what an election waits for. Absent if
-   * nothing is delayed.
+   * Says why no block becomes final. If blocks do become final, says what the first waiting election waits
+   * for. Absent if nothing is delayed.
    */
   readonly waiting?: string
 }

@@ -1,8 +1,8 @@
 /**
  * Writes files and directories so that they survive a power cut, on every platform and file system that
- * clerks use. Windows cannot sync a directory, and sometimes refuses to replace a file or an empty directory.
- * FAT and some network drives have no hard links. Only a validator's journal and last-signed record use
- * another writer (`storage/files.ts`).
+ * clerks use. It works around these limits: Windows cannot sync a directory, and sometimes refuses to replace
+ * a file or an empty directory; FAT and some network drives have no hard links. A validator's journal and
+ * last-signed record are the only files with a writer of their own (`storage/files.ts`).
  */
 import { randomUUID } from 'node:crypto'
 import {
@@ -33,7 +33,7 @@ export interface FileSystem {
   readonly sync: (path: string, flags: 'r' | 'r+') => Promise<void>
 }
 
-/** Error codes of file systems without hard links. Node.js reports Windows' error as `EISDIR`. */
+/** Error codes which mean that the file system has no hard links. On Windows, Node.js reports `EISDIR`. */
 const NO_LINKS = ['EPERM', 'ENOTSUP', 'EOPNOTSUPP', 'ENOSYS', 'EISDIR']
 
 /**
@@ -55,7 +55,7 @@ const SYSTEM: FileSystem = {
 const RENAME_ATTEMPTS = 20
 const RENAME_WAIT_MS = 100
 
-/** Matches the names of temporary files. A process that is killed while it writes leaves one behind. */
+/** Matches the names of temporary files. Such a file remains if a process is killed while it writes. */
 export const DRAFT_NAME: RegExp = /^\.[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/
 
 /** A file that is being written. */
@@ -146,7 +146,7 @@ export async function moveDurably(from: string, to: string): Promise<void> {
   for (const directory of new Set([dirname(to), dirname(from)])) await syncDirectory(directory)
 }
 
-/** Gives the file `draft` the name `path` in the same directory. Fails with `EEXIST` if the name is taken. */
+/** Links or copies `draft` to `path` in the same directory. Fails with `EEXIST` if `path` exists. */
 export async function placeNew(draft: string, path: string, system: FileSystem = SYSTEM): Promise<void> {
   try {
     await system.link(draft, path)
@@ -192,8 +192,8 @@ export async function placeDirectory(
 }
 
 /**
- * Creates and fills a directory atomically. Only its owner may read it. Fails with `code` if the directory
- * exists and is not empty.
+ * Creates and fills a directory atomically. Only the current user may read the directory. Fails with `code`
+ * if the directory exists and is not empty.
  */
 export async function createDirectory<T>(
   path: string,

@@ -6,17 +6,17 @@ import type { Logger } from './log.ts'
 import { WebError } from './web/index.ts'
 
 export interface Lifetime {
-  /** Resolves when everything stopped on request. Rejects with a `NodeError` when a failure stopped it. */
+  /** Resolves after `stop` has closed the service. Rejects with a `NodeError` if the service failed. */
   readonly done: Promise<void>
-  /** Closes everything. Idempotent. */
+  /** Closes the service. Idempotent. */
   stop(): Promise<void>
-  /** Logs a fatal error, closes everything, and rejects `done`. */
+  /** Logs a fatal error, closes the service, and rejects `done`. */
   fail(error: unknown): void
 }
 
 /**
  * Creates a lifetime that calls `close` when the service stops or fails. `name` names the service in the log.
- * `directory` is its home, which {@link nodeError} names in its advice.
+ * `directory` is the service's home directory, for the advice that {@link nodeError} adds to errors.
  */
 export function createLifetime(
   name: string,

@@ -1,7 +1,7 @@
 /**
  * Combines abort signals. In Node.js 20, `AbortSignal.any` leaks memory at every call if a parent signal
- * lives as long as the node. With `linkedTo`, the caller avoids the leak by calling `letGo`, which removes
- * the listeners.
+ * lives as long as the node. `linkedTo` does not leak, provided that the caller finally calls `letGo` to
+ * remove the listeners from the parents.
  */
 
 export interface Linked {

@@ -1,7 +1,8 @@
 /**
  * The Logger port and its adapters. A log line is one constant message with structured fields. It never
- * contains a key, a voter's choice, or a link between a ballot and a connection (T38). Levels: error means
- * that an operator must act; info is about one line a height; debug is about one line a message.
+ * contains a key, a voter's choice, or a link between a ballot and a connection (T38). The level `error`
+ * means that an operator must act. `info` writes about one line for each block, and `debug` about one line
+ * for each network message.
  */
 import { type DestinationStream, type Logger as PinoLogger, pino } from 'pino'
 import { LOG_LEVELS, type LogFormat, type LogLevel } from './log-levels.ts'

@@ -1,6 +1,6 @@
 /**
- * The Meter port: events that a node reports for metrics. A meter returns nothing, so a node behaves the same
- * without metrics.
+ * The Meter port, to which a node reports events for its metrics. The meter's methods return nothing, so a
+ * node behaves the same with and without metrics.
  */
 import type { HeightReport, StatementKind } from '../consensus/index.ts'
 import type { PoolOutcome } from './pool/entry.ts'
@@ -15,7 +15,7 @@ export interface VerifiedBatch {
   readonly tookMs: number
 }
 
-/** How full a bounded queue or collection is. If `length` counts bytes, the name in `queue` says so. */
+/** How full a bounded queue or collection is. `length` counts items, unless the name `queue` says "bytes". */
 export interface QueueFill {
   readonly queue: string
   readonly length: number
@@ -24,12 +24,12 @@ export interface QueueFill {
 
 /** Receives events of a node. Never throws. */
 export interface Meter {
-  /** Reports that agreement has reached a step, or `undefined` if this node does not take part at present. */
+  /** Reports the step that consensus has reached, or `undefined` if this node is not taking part. */
   agreement(step: AgreementStep | undefined): void
   lateVote(kind: StatementKind): void
   offered(code: PoolOutcome['code']): void
   verified(batch: VerifiedBatch): void
-  /** Reports ballots that were refused because too many wait for verification. */
+  /** Reports ballots that were refused because the queue for verification is full. */
   turnedAway(ballots: number): void
 }
 

@@ -8,8 +8,8 @@ import { hasher as portable } from '@chainsafe/persistent-merkle-tree/hasher/as-
 import { equalBytes } from '../core/base/index.ts'
 
 /**
- * Input for testing the native library: an odd number of pairs of tree nodes, and more pairs than any
- * processor instruction hashes at once.
+ * Input for testing the native library. It has an odd number of pairs of tree nodes, and more pairs than a
+ * processor can hash in parallel.
  */
 const SAMPLE: Uint8Array = Uint8Array.from({ length: 64 * 37 }, (_, i) => (i * 167 + (i >> 8)) % 256)
 
@@ -22,8 +22,8 @@ export async function hashNatively(): Promise<boolean> {
     const native = await import('@chainsafe/hashtree')
     if (!equalBytes(hashesBy(native.hashInto), hashesBy(portable.hashInto))) return false
     const { hasher } = await import('@chainsafe/persistent-merkle-tree/hasher/hashtree')
-    // Load the SSZ module before `setHasher`, because loading it sets the portable hasher and would replace
-    // the native one.
+    // Load the SSZ module first. When that module loads, it installs the portable hasher, which would undo
+    // our `setHasher`.
     await import('../core/base/ssz/index.ts')
     setHasher(hasher)
     return true

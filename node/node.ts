@@ -49,20 +49,23 @@ export interface NodeOptions {
   readonly release?: Release
 }
 
-/** The ports of a node. The node owns them from `startNode` on and closes them when it stops. */
+/** A node's interfaces to the outside world. `startNode` takes them over, and closes them when it stops. */
 export interface NodePorts {
   readonly clock: Clock
   readonly transport: Transport
   readonly database: Database
   readonly journal: Journal
   readonly lastSigned: LastSigned
-  /** The locked journal and last-signed record of a restored validator (`repair/recovery.ts`). */
+  /**
+   * The journal and last-signed record of a restored validator. They stay locked until the validator may sign
+   * again (`repair/recovery.ts`).
+   */
   readonly locked?: LockedGuards
   readonly random: Random
   readonly logger: Logger
   /** The record of what the trustee has decrypted. Default: kept in memory only. */
   readonly decryptions?: Decryptions
-  /** Shuffles and decrypts ballots for the trustee. Default: on threads. */
+  /** Shuffles and decrypts ballots for the trustee. By default, worker threads do this work. */
   readonly mixer?: Mixer
   readonly verifier: BallotVerifier
   /** Measures this machine's free disk space and event loop delay. Without it, these values are unknown. */
@@ -77,7 +80,7 @@ export interface RunningNode {
   readonly chain: Chain
   readonly pool: Pool
   queues(): readonly QueueFill[]
-  /** Stops in the reverse order of starting and closes the ports. Idempotent. */
+  /** Stops the node's parts in the reverse order of starting, and closes the ports. Idempotent. */
   stop(): Promise<void>
 }
 
@@ -217,8 +220,8 @@ function afterCommit(parts: Parts, committed: Committed): void {
   parts.logger.info('finalised', { height, blockId: block.id, round, transactions })
   parts.upgrades.afterCommit()
   parts.pool.afterCommit(committed)
-  // `heights` must come before `agreement`, because it reads the report of the finished height before
-  // agreement moves on.
+  // Call `heights` before `agreement`. It needs agreement's report on the finished height, which is gone once
+  // agreement starts the next height.
   parts.heights.afterCommit(committed)
   parts.agreement.afterCommit(committed)
   parts.sync.afterCommit()
@@ -242,8 +245,8 @@ async function start(parts: Parts): Promise<void> {
     addresses: transport.addresses(),
   })
   sync.start({
-    // These parts start as soon as the node may vote. They do not wait until the node counts as caught up,
-    // because a faulty validator could delay that.
+    // Start agreement, the recheck and the trustee as soon as the node may vote. Do not wait until the node
+    // counts as caught up, because a faulty validator could delay that state.
     onMayVote: (mayVote) => {
       agreement.allow(mayVote)
       recheck.allow(mayVote)
@@ -302,7 +305,7 @@ function createTrustee(
     { networkId, seed, minVoters },
     { ...dependencies, random, decryptions, board, ...(mixer && { mixer }) },
   )
-  // The trustee may act only when the node has caught up.
+  // Pause the trustee until `Sync` reports that the node may vote.
   trustee.allow(false)
   return trustee
 }

@@ -1,4 +1,4 @@
-/** The system's randomness. */
+/** Returns cryptographically secure random bytes from the operating system. */
 import { randomBytes } from 'node:crypto'
 import type { Random } from '../core/crypto/index.ts'
 

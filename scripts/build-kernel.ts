@@ -1,9 +1,10 @@
 /**
  * Compiles the kernel (`core/crypto/kernel/assembly`, AssemblyScript) to WebAssembly in three variants:
- * without 128-bit vectors, with them, and with fused multiply-add. Also compiles the kernel for secrets,
- * which needs vectors. Writes `binaries.json` and `secrets.json` in `core/crypto/kernel`, which are in the
- * repository so that psephos runs without compiling them. `npm run build:kernel`; a test compares the files
- * with their source.
+ * without 128-bit vectors, with vectors, and with fused multiply-add. Also compiles the kernel that computes
+ * with secrets, which needs vectors.
+ *
+ * `npm run build:kernel` writes `binaries.json` and `secrets.json` in `core/crypto/kernel`. Both files are in
+ * the repository, so that psephos runs without the compiler. A test checks that they match their source.
  */
 import { type ChildProcess, fork } from 'node:child_process'
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
@@ -30,8 +31,8 @@ const OPTIONS = [
 ]
 
 /**
- * The optimisation level for tests of the kernel's source. Compiling takes a third of the time of `-O3`, and
- * gives a slower binary.
+ * The optimisation level for tests of the kernel's source. It compiles three times as fast as `-O3`, but the
+ * binary runs more slowly.
  */
 export const HARDLY_OPTIMISED = '-O1'
 
@@ -60,8 +61,8 @@ export async function compileKernel(
       `core/crypto/kernel/assembly/${entry}`,
       ...OPTIONS,
       ...(isQuick ? [] : ['-O3']),
-      // `--converge` repeats all passes until the code stops shrinking. Omit it with `--runPasses`, because
-      // it never ends if a pass adds instructions.
+      // `--converge` repeats all optimisation passes until the code stops shrinking. It is omitted with
+      // `--runPasses`, because the repetition never ends if a pass adds instructions.
       ...(isQuick || more.includes('--runPasses') ? [] : ['--converge']),
       // Optimise the kernel for secrets for size, because every voter's page loads it. This makes it a
       // quarter smaller and no slower.
@@ -77,10 +78,10 @@ export async function compileKernel(
   }
 }
 
-/** The answer of `kernel-compiler.js`. */
+/** The message that `kernel-compiler.js` sends when a compilation has ended. */
 interface Compiled {
   readonly number: number
-  /** Undefined if the compilation succeeded. */
+  /** The compiler's error message. Undefined if the compilation succeeded. */
   readonly fault?: string
 }
 
@@ -118,7 +119,7 @@ function startCompiler(): ChildProcess {
   })
 }
 
-/** Returns the texts of `binaries.json` and `secrets.json`: the binary of each kind in base64. */
+/** Compiles the kernels, and returns the texts of `binaries.json` and `secrets.json`, by file name. */
 export async function kernelBinaries(): Promise<Readonly<Record<string, string>>> {
   return {
     'binaries.json': await binariesOf(KERNEL_KINDS),

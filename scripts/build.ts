@@ -1,6 +1,6 @@
 /**
- * Deletes and rebuilds `dist/`: the command, the library with its types, the web pages, what the clerk's desk
- * loads, and the licences of everything in them. `npm run build`.
+ * Deletes and rebuilds `dist/`: the command, the library with its types, the web pages, the files that the
+ * clerk's desk serves, and the licences of all bundled packages. Run it with `npm run build`.
  */
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'

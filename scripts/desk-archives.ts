@@ -1,7 +1,7 @@
 /**
- * Makes the archives of the clerk's desk, for people without Node.js. It reads `dist/` and writes to
- * `archives/`. Run `npm run package:desk`, optionally with the names of some systems. Prints the SHA-256 of
- * each archive, to be published beside the archive.
+ * Makes the zip files of the clerk's desk, for people without Node.js. Reads `dist/` and writes to
+ * `archives/`. Run `npm run package:desk`, optionally with the names of some operating systems. Prints the
+ * SHA-256 of each zip file, to be published beside it.
  */
 import { createHash } from 'node:crypto'
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'

@@ -5,7 +5,7 @@
  */
 import { main } from 'assemblyscript/asc'
 
-/** The compiler has global settings, so it does one compilation after the other. */
+/** The latest compilation. The next one waits for it, because the compiler has global settings. */
 let last = Promise.resolve()
 
 process.on('message', ({ number, words }) => {

@@ -42,7 +42,7 @@ const ELECTION = {
   ],
 }
 const VOTERS = 420
-/** Number of ballots for each answer, the blank vote first, apart from the one ballot cast in the browser. */
+/** Numbers of ballots: first the blank ones, then one number an answer. The browser casts one more. */
 const VOTES = [9, 131, 86, 47]
 /** How long the election is open: enough to cast the ballots on a busy machine. */
 const OPEN_S = 240
@@ -73,7 +73,7 @@ async function vote(page: Page, link: string): Promise<readonly Buffer[]> {
   // Remove the notice that the election ends soon, because voters rarely see it.
   const [notice = ''] = TEXTS.endsSoon({ time: '' }).split(':')
   await page.getByText(notice).evaluate((element) => element.remove())
-  // Move the mouse away, because the page highlights the answer under it, which would look like a selection.
+  // Move the mouse away, because an answer under the pointer is highlighted and would look selected.
   await page.mouse.move(0, 0)
   const question = await page.screenshot()
   await press(TEXTS.next)

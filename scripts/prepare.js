@@ -1,7 +1,8 @@
 /**
- * npm runs this script when it installs psephos from a git repository. `dist/` is missing then, so the script
- * builds it. npm also runs it after each installation in a checkout. After `npm ci`, the script only compiles
- * the translations, which the source imports. The commands that need `dist/` build it themselves.
+ * npm runs this script after each installation in a checkout, and when it installs psephos from a git
+ * repository. If `dist/` is missing, the script builds it. After `npm ci`, or if `dist/` exists, the script
+ * only compiles the translations, which the source imports. The npm scripts that need `dist/` build it
+ * themselves.
  */
 import { execFileSync } from 'node:child_process'
 import { existsSync } from 'node:fs'

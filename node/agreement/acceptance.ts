@@ -1,7 +1,7 @@
 /**
- * Accepts the seat that the other validators have decided to give this validator
- * (core/ledger/governance/acceptance.ts), without an operator. As soon as the node has caught up, it submits
- * an acceptance transaction. It submits it again after each block until the transaction is final.
+ * Automatically accepts the seat that the other validators have decided to give this validator
+ * (core/ledger/governance/acceptance.ts). As soon as the node has caught up, it submits an acceptance
+ * transaction. It submits the transaction again after each block, until the transaction is final.
  */
 import { toHex } from '../../core/base/index.ts'
 import { publicKeyOf } from '../../core/crypto/index.ts'
@@ -24,8 +24,8 @@ export class SeatAcceptance {
   }
 
   /**
-   * Submits an acceptance if the chain waits for one from this validator. Call it only when the node has
-   * caught up and could vote.
+   * Submits an acceptance if the validators have offered this validator a seat. Call this method only when
+   * the node has caught up and could vote.
    */
   submit(): void {
     const { chain, pool, logger, onFailure } = this.#dependencies

@@ -1,9 +1,9 @@
 /**
  * Agrees with the other validators on the next block. The rest of the node uses agreement through this file.
  *
- * `runner.ts` goes from height to height, and `height-run.ts` runs one height: it feeds the core
+ * `runner.ts` goes from height to height. `height-run.ts` runs one height: it feeds the consensus core
  * (`consensus/`), writes the journal, and has votes signed (`vote-signer.ts`). This file checks the messages
- * of peers before they reach the core, and detects if another process uses this validator's key.
+ * of peers before they reach the consensus core, and detects if another process uses this validator's key.
  */
 
 import type { Evidence, Signed, Statement } from '../../consensus/index.ts'
@@ -82,7 +82,7 @@ export class Agreement {
     })
   }
 
-  /** Recovers the current height from the journal. Sends nothing before `allow`. */
+  /** Recovers the current height from the journal. The node sends no vote until `allow(true)` is called. */
   async start(store: ChainStore): Promise<void> {
     await this.#latestVotes.recall(store, this.#dependencies.journal)
     await this.#runner.start()
@@ -136,24 +136,25 @@ export class Agreement {
       return 'ignore'
     }
     if (height > next) sync.noteHeight(from, height - 1)
-    // If the validator set of this height can still change, the signer may lose its seat. Check this before
-    // any `await`, because the set can become certain meanwhile.
+    // Ignore the message if the validator set of its height can still change, because the signer may lose its
+    // seat. Check this before any `await`: afterwards the set could be final, but differ from the set that
+    // authenticated the message.
     if (height > next + MAX_HEIGHTS_AHEAD || !validatorSets.isCertain(height)) return 'ignore'
-    // The core does not check a statement that it already knows. Check the message here, because other nodes
-    // would reject a flawed copy that this node forwarded.
+    // Check the message for flaws here, because the consensus core skips statements that it already knows.
+    // Otherwise this node could forward a flawed copy, which other nodes would reject.
     if (isFlawed(message.value, validatorSets.at(height).keys.length)) return 'reject'
     const bytes = envelope.value.block
     if (!isAttached(decoded.value, bytes)) return 'reject'
     const round = this.#runner.roundAt(height)
     if (!this.#signers.admits(signed, round)) return 'ignore'
-    // Ignore a repeated message whose block has whole transactions instead of ids. Validators send only ids,
-    // and forwarding the larger copy would make honest peers do costly work.
+    // Ignore a repeated message whose block has whole transactions instead of their ids. Validators send only
+    // ids, and forwarding the larger copy would waste the bandwidth and time of honest peers.
     if (bytes !== undefined && this.#signers.wasForwarded(signed) && !hasOnlyIds(bytes)) return 'ignore'
     const block = bytes === undefined ? ok(undefined) : decodeReferring(bytes)
     if (!block.ok) return 'reject'
     if (block.value !== undefined && isPadded(decoded.value, block.value)) return 'ignore'
-    // Remember the message only after its block is complete, because a peer may send a valid message with
-    // wrong transaction ids. That copy must not block a correct one.
+    // Mark the message as seen only after its block is complete. A peer may send a valid message with wrong
+    // transaction ids, and that copy must not make the node ignore a correct copy.
     const whole = block.value && (await this.#assembly.complete(block.value, from))
     if (whole === false) return 'reject'
     if (block.value !== undefined && whole === undefined) return 'ignore'
@@ -194,10 +195,10 @@ export class Agreement {
   unlocked(): void {
     const { signer } = this.#options.validatorSets
     const own = signer && this.#latestVotes.of(signer.publicKey)
-    // Votes heard earlier can be checked only now that the last-signed record is open.
+    // Check our latest known vote now. It could not be checked while the last-signed record was locked.
     if (own !== undefined) this.#ownKey.hear(own)
-    // Meanwhile the chain may have passed the height at which this validator must not vote. Start now instead
-    // of at the next commit, because the next block may need this validator's vote.
+    // Start the runner now instead of after the next commit. The chain may already have passed the heights at
+    // which this validator must not vote, and the next block may need this validator's vote.
     void this.#runner.start()
   }
 

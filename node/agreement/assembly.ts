@@ -3,15 +3,15 @@
  * from the pool, from the blocks of the current height, or from peers.
  *
  * A peer forwards a block only after it has completed the block itself. So the sender has all transactions
- * and is asked first. If it is slow, the node also asks other peers and each later sender of the block. If no
- * peer has the transactions, the node drops the block, and the round times out. The bytes, peers and time of
- * a fetch are limited.
+ * and is asked first. If the sender is slow, the node also asks other peers, and each peer that sends the
+ * block later. If no peer has the transactions, the node drops the block, and the round times out. Each fetch
+ * is limited in bytes, number of peers and time.
  *
  * A message that waits for transactions occupies a place in the queue of its gossip topic, and its sender can
- * prolong the wait. So each peer may have only a few waiting messages, and all strangers (peers that the
- * transport does not keep connected) share one further limit. Kept peers, such as validators, never depend on
- * a stranger: they have their own places, do not join a stranger's fetch, and are not asked on a stranger's
- * behalf.
+ * prolong the wait. So each peer may have only a few waiting messages. "Kept peers" are the validators and
+ * the configured peers, to which the transport stays connected. All other peers are "strangers", and share
+ * one further limit. A stranger cannot hold up a kept peer's block: kept peers have their own places, do not
+ * join a stranger's fetch, and get no extra requests because of a stranger's block.
  */
 import { setMaxListeners } from 'node:events'
 import { fromHex, RecentMap } from '../../core/base/index.ts'
@@ -55,8 +55,8 @@ export class Assembly {
   readonly #partly = new PartialBlocks()
   readonly #shared = new SharedStreams()
   /**
-   * Each peer's average time in milliseconds until it answers or fails. The newest request has a weight of
-   * one half in the average.
+   * For each peer, the average milliseconds until a request to it is answered or fails. Each new measurement
+   * is averaged with the previous value.
    */
   readonly #answerMs = new RecentMap<number>(MAX_PEER_BUDGETS)
   /** Number of messages that wait for a fetch, by the peer that sent them. */
@@ -65,13 +65,14 @@ export class Assembly {
   constructor(dependencies: AssemblyDependencies) {
     this.#dependencies = dependencies
     this.#transactions = new TransactionsById(dependencies)
-    // Each fetch adds an abort listener. The limits on waiting messages bound the number of fetches.
+    // Lift the listener limit, because each fetch adds a listener. The number of fetches has its own limits.
     setMaxListeners(Number.POSITIVE_INFINITY, this.#stopping.signal)
   }
 
   /**
-   * Completes a block with its transactions. Returns undefined if they do not arrive in time or too many
-   * messages wait, and `false` if the sender should not have forwarded the block.
+   * Completes a block with its transactions. Returns undefined if the transactions do not arrive in time, or
+   * if too many messages wait. Returns `false` if the transactions do not match the block's header, which is
+   * the sender's fault.
    */
   async complete(block: ReferringBlock, from: PeerName): Promise<WholeBlock | false | undefined> {
     const { find } = this.#dependencies
@@ -156,7 +157,7 @@ export class Assembly {
     else this.#ofPeer.set(from, ofPeer)
   }
 
-  /** Fetches the missing transactions into `fetched`. `senders` can grow meanwhile. */
+  /** Fetches the missing transactions into `fetched`. Peers may be added to `senders` during the fetch. */
   async #fetch(
     missing: ReadonlySet<string>,
     fetched: Fetched,
@@ -165,7 +166,7 @@ export class Assembly {
   ): Promise<void> {
     const { clock, nodes } = this.#dependencies
     const over = linkedTo(this.#stopping.signal)
-    // Each request to a peer adds an abort listener. The time limit of the fetch bounds the number of
+    // Lift the listener limit, because each request adds a listener. The fetch's timeout bounds the number of
     // requests.
     setMaxListeners(Number.POSITIVE_INFINITY, over.signal)
     const timer = clock.setTimer(ASSEMBLY_TIMEOUT_MS, over.abort)
@@ -176,16 +177,17 @@ export class Assembly {
       await this.#ask(peer, missing, fetched, over.signal)
       if (fetched.count === missing.size || fetched.isTooLarge) over.abort()
     }
-    // A request may wait for a shared stream to a peer. If that peer sends the block meanwhile, the loop
-    // below asks the peer directly, and the waiting request is skipped.
+    // A peer that has not sent the block is asked through `SharedStreams`, where the request may wait. If
+    // that peer sends the block during the wait, the loop below asks it directly, and the waiting request is
+    // skipped.
     const hedge = (peer: PeerName): Promise<void> =>
       senders.has(peer)
         ? ask(peer)
         : this.#shared.use(peer, from, over.signal, async () => (isNew(peer) ? ask(peer) : undefined))
     try {
       const first = ask(from)
-      // The sender can be slow on purpose, so the other peers always get at least half of the fetch's time
-      // limit.
+      // Wait for the sender at most half of the fetch's timeout, because the sender may be slow on purpose.
+      // The rest of the time is left for other peers.
       const usualMs = Math.max(ASSEMBLY_HEDGE_MS, 2 * (this.#answerMs.get(from) ?? 0))
       const patienceMs = Math.min(usualMs, ASSEMBLY_TIMEOUT_MS / 2)
       await Promise.race([first, sleep(clock, patienceMs, over.signal)])
@@ -228,7 +230,7 @@ export class Assembly {
         bytes += offered.bytes.length
         // Copy the bytes, because a view would keep the peer's whole message in memory.
         const decoded = decodeSparingWithId(new Uint8Array(offered.bytes), electionBy)
-        // The node did not ask for this transaction, or the answer is too long.
+        // Stop reading if the peer sends a malformed or unrequested transaction, or more than a block's size.
         if (!decoded.ok || !missing.has(decoded.value.id) || bytes > MAX_BLOCK_BYTES) return
         const beside = fitting(decoded.value.transaction, offered.accelerator)
         fetched.add(beside ? { ...decoded.value, accelerator: new Uint8Array(beside) } : decoded.value)
@@ -242,7 +244,7 @@ export class Assembly {
 
 interface Fetch {
   readonly block: ReferringBlock
-  /** Whether the senders of the block are kept peers, not strangers. */
+  /** Whether the block's senders are validators or configured peers (`Transport.isKept`). */
   readonly isKept: boolean
   /** The peers that have sent this block with the same list of transactions. */
   readonly senders: Set<PeerName>

@@ -27,9 +27,9 @@ export function hasOnlyIds(bytes: Uint8Array): boolean {
 }
 
 /**
- * Whether a newly proposed block names a transaction twice, which no honest proposer does. Older releases
- * forward these blocks, so the sender is not at fault. A block that a quorum has already prepared does not
- * count as padded, because this node must then follow the quorum.
+ * Whether a newly proposed block names a transaction twice, which no honest proposer does. The forwarding
+ * peer is not to blame, because older releases forward such blocks. Returns false if a quorum has already
+ * prepared the block, because this node must then follow the quorum.
  */
 export function isPadded(message: Message, { items }: ReferringBlock): boolean {
   if (message.kind !== 'proposal' || message.prepares.length > 0) return false

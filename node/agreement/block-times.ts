@@ -22,14 +22,16 @@ type Dated = Pick<WholeBlock, 'id' | 'header'>
 export class BlockTimes {
   readonly #clock: Clock
   readonly #chain: Pick<Chain, 'state'>
-  /** Age of each new block when it arrived, in milliseconds. */
+  /**
+   * For each newly proposed block, our clock's time at its arrival minus the block's time, in milliseconds.
+   */
   readonly #ages = new RecentMap<number>(MAX_BLOCKS_PER_HEIGHT)
   /**
-   * Ages of the last f + 1 final blocks when they arrived, the newest first. At least one of these blocks has
-   * an honest proposer.
+   * How old the last f + 1 final blocks were when they arrived, the newest block first. At least one of these
+   * blocks has an honest proposer.
    */
   #finalAges: readonly number[] = []
-  /** The usual age at arrival of blocks that a quorum accepts [T4]. */
+  /** The smallest of `#finalAges`, but at least 0. A new block may be this much older than its limit [T4]. */
   #usualAgeMs = 0
 
   constructor(dependencies: { readonly clock: Clock; readonly chain: Pick<Chain, 'state'> }) {
@@ -51,8 +53,8 @@ export class BlockTimes {
   }
 
   /**
-   * Whether a newly proposed block arrives too late: it is older than its round allows, and an election was
-   * due to change after the block's time [T2] [T3].
+   * Whether a newly proposed block arrives too late [T2] [T3]. That is so if the block is older than its
+   * round allows, and its early time would postpone an election's opening, closing or ceremony deadline.
    */
   isLate(block: Dated, round: number): boolean {
     const ageMs = this.#clock.now() - block.header.time
@@ -72,8 +74,8 @@ export class BlockTimes {
 }
 
 /**
- * Returns the maximum age in milliseconds that a new block may have on arrival. The limit applies only if an
- * election was due to change after the block's time [T2].
+ * Returns how old a newly proposed block may be when it arrives, in milliseconds. The limit applies only if
+ * the block's early time would postpone an election's opening, closing or ceremony deadline [T2].
  */
 export function maxDelayMs(round: number): number {
   return MAX_BLOCK_DELAY_MS * BLOCK_DELAY_GROWTH ** round

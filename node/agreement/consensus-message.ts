@@ -1,5 +1,6 @@
 /**
- * Helpers for consensus messages: the signing slot and key of a statement, and the id of the attached block.
+ * Helpers for consensus messages: map keys for statements, the id of the attached block, and a statement's
+ * slot (its height, round and kind, for which a validator may sign only once).
  */
 import type {
   BlockId,
@@ -55,7 +56,9 @@ export function attachedBlockId({ signed: { statement } }: Message): BlockId | u
   return statement.kind === 'roundChange' ? statement.prepared?.blockId : undefined
 }
 
-/** Returns the id of the block that must accompany an input of the core, or undefined if it needs none. */
+/**
+ * Returns the id of the block that an input of the consensus core refers to, or undefined if there is none.
+ */
 export function blockIdOf(input: Input): BlockId | undefined {
   if (input.type === 'message') return attachedBlockId(input.message)
   return input.type === 'blockBuilt' || input.type === 'blockChecked' ? input.blockId : undefined

@@ -1,9 +1,9 @@
 /**
- * Brings evidence of equivocation to the chain. When agreement finds two contradicting statements of a
- * validator, this node puts them into an evidence transaction, at most one against each validator. The
- * transaction waits in the pool and is gossiped like any other. Every node that saw the equivocation does
- * this, observers too. If the pool refuses or loses the transaction, the node offers it again after each
- * block until the validator is convicted.
+ * Submits evidence of equivocation to the chain. When the node sees two contradicting statements of a
+ * validator, it puts them into an evidence transaction, at most one against each validator. The transaction
+ * waits in the pool and is gossiped like any other. Observers submit evidence, too. If the pool refuses or
+ * loses the transaction, the node offers it again after each block, until the chain has convicted the
+ * validator.
  */
 
 import { type Evidence, type Signed, statementBytes, type ValidatorSet } from '../../consensus/index.ts'

@@ -31,8 +31,8 @@ export class Fetched {
 
 /**
  * Keeps the transactions of incomplete fetches, so that the next sender of a block is asked only for the
- * rest. Each sender has its own limit, so a peer can evict only its own entries. Entries of strangers never
- * evict entries of kept peers.
+ * missing transactions. Each sender has its own limit, so a peer can evict only its own entries. Unknown
+ * peers ("strangers") never evict the entries of validators and configured peers ("kept peers").
  */
 export class PartialBlocks {
   readonly #ofKept = new RecentMap<RecentMap<Fetched>>(MAX_PARTIAL_KEPT_PEERS)
@@ -51,7 +51,7 @@ export class PartialBlocks {
 
   /**
    * Returns the transactions in `missing` that earlier fetches of this block have received. It does not
-   * matter which peer sent them, because their ids are hashes.
+   * matter which peer sent a transaction, because its id is a hash of its content.
    */
   resume(blockId: string, missing: ReadonlySet<string>): Fetched {
     const fetched = new Fetched()

@@ -1,6 +1,6 @@
 /**
- * Runs one height: feeds inputs to the core and carries out the effects that it asks for. Safety depends on
- * this order:
+ * Runs one height: feeds inputs to the consensus core (`consensus/`), and carries out the effects that the
+ * consensus core asks for. Safety depends on this order:
  *
  * 1. An input that changes the state is appended to the journal before its effects are carried out.
  * 2. The journal is synced before the node signs or finalises anything (persist, then speak).
@@ -9,8 +9,8 @@
  * 4. After a restart the node steps through the journal's inputs again without sending anything. Then it
  *    carries out the requests that have no answer yet.
  *
- * An input that leaves the state unchanged and has no effects is not journalled, because stepping through it
- * again would do nothing either.
+ * An input that leaves the state unchanged and has no effects is not journalled, because a replay does not
+ * need it.
  */
 
 import {
@@ -64,7 +64,7 @@ export interface HeightRunDependencies extends VoteSignerDependencies {
   readonly sync: Pick<Sync, 'wantBlock' | 'expectBlock'>
   readonly times: BlockTimes
   readonly proposer: Proposer
-  /** Queues work behind all earlier inputs. A failure stops the node. */
+  /** Queues work behind all earlier inputs of the consensus core. If the work fails, the node stops. */
   readonly post: (work: () => Promise<void>) => void
   /** Called when a validator has signed two contradicting statements. */
   readonly onEvidence: (evidence: Evidence) => void
@@ -82,7 +82,7 @@ export class HeightRun {
   readonly #ending = new AbortController()
   #state: State
   #roundTimer: Timer | undefined
-  /** Whether this node carries out all requests of the core. If false, the node only finalises blocks. */
+  /** Whether this node carries out all requests of the consensus core. If false, it only finalises blocks. */
   #isActive = false
   #isOver = false
 
@@ -115,7 +115,9 @@ export class HeightRun {
     return this.#isOver
   }
 
-  /** Steps through the journal's inputs again. Signs, sends and starts nothing. */
+  /**
+   * Rebuilds the consensus state from the journal's records. Signs and sends nothing, and starts no timer.
+   */
   replay(records: readonly Uint8Array[]): void {
     this.#trace('replay', ['R21'])
     for (const [index, bytes] of records.entries()) {
@@ -136,7 +138,7 @@ export class HeightRun {
     await this.#carryOutRequests([])
   }
 
-  /** Starts to take part in this height: carries out all pending and future requests of the core. */
+  /** Starts to take part in this height: carries out the consensus core's pending and future requests. */
   async takePart(): Promise<void> {
     if (this.#isOver || this.#isActive) return
     this.#isActive = true
@@ -174,8 +176,8 @@ export class HeightRun {
   }
 
   /**
-   * Feeds an input to the core, followed by each message that this validator signs as a result. If the input
-   * is a message that the core refuses, resolves with the reason.
+   * Feeds an input to the consensus core, followed by each message that this validator signs as a result. If
+   * the input is a message and is refused, resolves with the reason.
    */
   async feed(input: Input, block?: WholeBlock): Promise<Refusal<MessageRefusalCode> | undefined> {
     if (this.#isOver) return undefined
@@ -220,8 +222,8 @@ export class HeightRun {
   }
 
   /**
-   * Whether a request of the core can be carried out now. A prepared block can be proposed again before this
-   * node has its bytes, so `checkBlock` waits for the bytes.
+   * Whether a request of the consensus core can be carried out now. `checkBlock` must wait until this node
+   * has the block's bytes, which may be missing if a block of an earlier round is proposed again.
    */
   #mayBegin(request: Request): boolean {
     if (request.type === 'finalise') return true
@@ -266,8 +268,8 @@ export class HeightRun {
     switch (request.type) {
       case 'sign': {
         assert(this.#signer !== undefined, 'only a validator is asked to sign')
-        // The final block may have arrived from a peer meanwhile, because this run is ended only after the
-        // current input. Then nothing needs to be signed.
+        // Sign nothing if this height is already final. A peer may have delivered the final block while the
+        // current input was processed, and this run ends only after that input.
         const isFinal = this.#dependencies.chain.height() >= this.height
         const message = isFinal ? undefined : await this.#signer.sign(request.draft)
         if (message === undefined) this.#requests.drop(request)
@@ -292,7 +294,7 @@ export class HeightRun {
   }
 
   #inBackground(work: () => Promise<void>): void {
-    // Passes the failure to the queue of inputs, which stops the node.
+    // Rethrow a failure inside the queue of inputs, because a failure there stops the node.
     work().catch((error: unknown) => this.#dependencies.post(() => Promise.reject(error)))
   }
 
@@ -304,12 +306,13 @@ export class HeightRun {
   }
 
   /**
-   * Executes a proposed block and tells the core whether it is valid. Waits first until our clock is near the
-   * block's time or a quorum has prepared the block.
+   * Executes a proposed block, and tells the consensus core whether the block is valid. If the block's time
+   * is too far ahead of our clock, first waits until our clock has caught up or a quorum has prepared the
+   * block.
    */
   async #check(id: BlockId): Promise<void> {
     const block = this.#blocks.get(id)
-    // Later blocks have evicted this block from memory, so its round is long over.
+    // The block is missing if newer proposals have evicted it from memory. Its round is then long over.
     if (block === undefined) return
     const { chain, logger, post, times } = this.#dependencies
     const isExempt = (): boolean => chain.height() >= this.height || wasPrepared(this.#state, id)

@@ -15,20 +15,20 @@ interface Kept {
 export class Inbox {
   readonly #kept = new Map<number, Kept[]>()
 
-  /** The largest number of kept messages from any one validator. */
+  /** The largest number of messages that the inbox holds from any one validator. */
   get fullest(): number {
     return Math.max(0, ...[...this.#kept.values()].map(({ length }) => length))
   }
 
   /**
-   * Keeps a message for `height` or one of the next heights. Drops the message if its validator's limit is
-   * reached, which is safe because validators repeat their messages.
+   * Stores a message if it is for `height` or one of the next `MAX_HEIGHTS_AHEAD` heights. Drops the message
+   * if its signer's limit is reached, which is safe because validators repeat their messages.
    */
   put(message: AuthenticMessage, block: WholeBlock | undefined, height: number): void {
     const { statement, validator } = message.signed
     if (statement.height < height || statement.height > height + MAX_HEIGHTS_AHEAD) return
     const kept = this.#kept.get(validator) ?? []
-    // Keep each statement only once. Otherwise a stranger could fill a validator's space with copies.
+    // Keep each statement only once. Otherwise any peer could fill a validator's space with copies.
     const key = statementKey(message.signed)
     if (kept.some((one) => statementKey(one.message.signed) === key)) return
     const bytes = kept.reduce((sum, one) => sum + (one.block?.bytes.length ?? 0), block?.bytes.length ?? 0)
@@ -38,8 +38,8 @@ export class Inbox {
   }
 
   /**
-   * Removes and returns the messages for a height, each validator's in their order of arrival. Drops the
-   * messages for lower heights.
+   * Removes and returns the messages for a height. They are grouped by validator, and in order of arrival
+   * within each group. Drops the messages for lower heights.
    */
   take(height: number): readonly Kept[] {
     const taken: Kept[] = []

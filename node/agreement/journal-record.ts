@@ -1,6 +1,6 @@
 /**
- * The records that the runner writes into the journal. Each is an input of the core. The first record about a
- * block also has the bytes of the block, so that a prepared block survives a crash.
+ * The records that the runner writes into the journal. Each record is an input of the consensus core. The
+ * first record about a block also has the block's bytes, so that a prepared block survives a crash.
  */
 import type { ValueOf } from '@chainsafe/ssz'
 import { BooleanType, ByteListType, ContainerType, OptionalType, UintNumberType } from '@chainsafe/ssz'
@@ -18,15 +18,16 @@ import {
 import { codec } from '../../core/base/ssz/index.ts'
 import { MAX_JOURNAL_RECORD_BYTES } from '../../storage/index.ts'
 
-/** An input of the core. The first record about a block also has the encoded block. */
+/** An input of the consensus core, with the encoded block if no earlier record contains that block. */
 export interface JournalRecord {
   readonly input: Input
   readonly block?: Uint8Array
 }
 
 /**
- * The first record of a height at which this validator does not vote, because its signed statements were lost
- * (`repair/`). No encoded input has these bytes.
+ * A marker that `repair/` writes as the first journal record of a height. It means that this validator must
+ * not vote at the height, because the record of what it signed there was lost. No encoded input has these
+ * bytes.
  */
 export const SILENCE: Uint8Array = utf8('psephos/silent-height/1')
 
@@ -36,8 +37,8 @@ export function isSilent(records: readonly Uint8Array[]): boolean {
 }
 
 /**
- * The kinds of journalled input. `lateMessage` is a message with `isLate` [R23]. Releases from before that
- * rule treat a `lateMessage` record as damaged, but can read all other records.
+ * The kinds of journalled input. `lateMessage` is a message with `isLate` [R23]. Releases without rule R23
+ * treat a `lateMessage` record as damaged, but can read all other records.
  */
 const INPUTS = ['work', 'message', 'blockBuilt', 'blockChecked', 'timeout', 'lateMessage'] as const
 const RECORD = new ContainerType({

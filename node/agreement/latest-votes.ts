@@ -1,11 +1,11 @@
 /**
- * Remembers two things for each validator: the signed statement of its highest slot, and the message that
- * arrived last.
+ * Remembers two things for each validator: its highest signed statement (by height, round and kind), and its
+ * most recently received message.
  *
- * A starting validator asks its peers for its own highest statement (`own-key.ts`). An authentic answer shows
- * whether its key was used meanwhile. The statements come from consensus messages, including nested ones, and
- * from certificates. They are not stored: after a restart, the node reads them from the journal and from the
- * certificates of the last blocks.
+ * A starting validator asks its peers for its own highest statement (`own-key.ts`). The answer shows whether
+ * another process has used its key. The statements come from consensus messages, including nested ones, and
+ * from certificates. They are kept only in memory: after a restart, the node reads them from the journal and
+ * from the certificates of the last blocks.
  */
 
 import type { AuthenticMessage, Signed, StatementKind } from '../../consensus/index.ts'
@@ -18,7 +18,7 @@ import { decodeRecord } from './journal-record.ts'
 import { LATE_VOTE_INTERVAL_MS, MAX_HEIGHTS_AHEAD, RECALLED_CERTIFICATES } from './limits.ts'
 import type { ValidatorSets } from './validator-sets.ts'
 
-/** The last message that arrived from a validator, and when, by the monotonic clock. */
+/** A validator's most recently received message. `at` is the time of arrival by the monotonic clock. */
 export interface Heard {
   readonly height: number
   readonly round: number
@@ -30,11 +30,11 @@ export class LatestVotes {
   readonly #validatorSets: ValidatorSets
   readonly #clock: Pick<Clock, 'monotonic'>
   readonly #onVote: (signed: Signed) => void
-  /** The statement of the highest slot of each validator, by its key in hexadecimal. */
+  /** Each validator's highest statement (by height, round and kind), by its public key in hexadecimal. */
   readonly #highest = new Map<string, Signed>()
   readonly #heard = new Map<string, Heard>()
 
-  /** `onVote` is called for every noted statement, even if the statement is already known. */
+  /** `onVote` is called for every statement that is recorded, even if the statement is already known. */
   constructor(sets: ValidatorSets, clock: Pick<Clock, 'monotonic'>, onVote: (signed: Signed) => void) {
     this.#validatorSets = sets
     this.#clock = clock
@@ -45,7 +45,7 @@ export class LatestVotes {
     return this.#highest.get(toHex(publicKey))
   }
 
-  /** The last message from each validator, by its key in hexadecimal. */
+  /** Returns each validator's most recently received message, by its public key in hexadecimal. */
   heard(): ReadonlyMap<string, Heard> {
     return this.#heard
   }
@@ -64,7 +64,7 @@ export class LatestVotes {
     for (const signed of signaturesOf(message)) this.note(signed)
   }
 
-  /** Records the commits of an encoded certificate that was verified. */
+  /** Records the commit votes of a certificate. The caller must have verified the certificate. */
   noteCertificate(encoded: Uint8Array): void {
     const certificate = decodeCertificate(encoded)
     if (!certificate.ok) return
@@ -73,8 +73,9 @@ export class LatestVotes {
   }
 
   /**
-   * Loads the statements in the certificates of the last blocks and in the journal of the current height.
-   * Older statements are not needed, because a validator could equivocate only from these heights on.
+   * Loads the statements from the journal of the current height and from the certificates of the last blocks.
+   * Older statements are not needed, because a validator that restarts could only contradict its recent
+   * votes.
    */
   async recall(store: ChainStore, journal: Journal): Promise<void> {
     for (const record of journal.records()) {

@@ -1,14 +1,14 @@
 /**
  * Detects that another process signs with this validator's key (T31). The last-signed record is durable
- * before a statement is sent, so this home has signed nothing above the record. If an authentic statement of
- * ours is above the record, or differs from it in the recorded slot, then another process made it with our
- * key, or this home was restored from a backup that is older than the statement. In both cases the validator
- * would equivocate if it went on, so the node stops.
+ * before a statement is sent, so this home has signed nothing later than the recorded statement. Suppose a
+ * statement with our valid signature is later than the recorded one, or contradicts it. Then another process
+ * uses our key, or this home was restored from a backup that is older than the statement. In both cases the
+ * validator would equivocate if it went on, so the node stops.
  *
- * The node checks all of its own statements in gossip and in certificates, at all times. Before its first
- * statement, it also asks its peers for the last statement that they have heard from this validator. A peer
- * cannot invent a statement, because it would need our signature. A peer can hide a statement, so the node
- * asks all peers.
+ * The node checks every statement with its key that appears in gossip or in a certificate. Before it signs
+ * its first statement, it also asks its peers for the last statement that they have heard from this
+ * validator. A peer cannot invent a statement, because it would need our signature. A peer can hide a
+ * statement, so the node asks all peers.
  *
  * If two copies of a home start at the same moment, they may equivocate before they hear of each other. Only
  * an operator can prevent that.
@@ -31,7 +31,7 @@ export interface OwnKeyDependencies {
   readonly lastSigned: LastSigned
   readonly transport: Transport
   readonly logger: Logger
-  /** Must stop the node immediately. */
+  /** Called with a fatal error. The function must stop the node immediately. */
   readonly onFailure: (error: NodeError) => void
 }
 
@@ -78,8 +78,8 @@ export class OwnKeyWatch {
   }
 
   /**
-   * Stops the node if the evidence is against this validator. Ignores evidence at or below the height up to
-   * which `psephos repair` has blocked signing, because an operator has already dealt with it.
+   * Stops the node if the evidence is against this validator. Ignores the evidence if `psephos repair` has
+   * already blocked signing at its height, because an operator has then dealt with the cause.
    */
   hearEvidence({ first }: Evidence): void {
     if (!this.#isOurs(first)) return

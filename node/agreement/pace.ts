@@ -1,12 +1,12 @@
 /**
- * Decides when a height begins. A height begins when a transaction waits, when an election is due to open or
- * close, or at the heartbeat, which keeps block time advancing. At most one height begins in each block
- * interval.
+ * Decides when a height begins. A height begins when a transaction waits, or when an election is due to open
+ * or close. Otherwise it begins after `heartbeatMs`, so that the chain's time keeps advancing. At most one
+ * height begins in each block interval.
  *
  * The interval grows with the size of the last block. Every height costs each validator tens of messages,
  * signatures and durable writes. This overhead is negligible for a large block, but is most of the cost of a
- * small one. So blocks are few and large under load, and a single ballot does not wait. All validators have
- * the same last block, so they begin a height at about the same time.
+ * small one. With a growing interval, blocks are few and large under load, while a ballot on an idle network
+ * is not delayed. All validators have the same last block, so they begin a height at about the same time.
  */
 import {
   type ElectionRecord,
@@ -34,7 +34,7 @@ export class Pace {
   readonly #parameters: () => Pick<Parameters, 'blockIntervalMs' | 'heartbeatMs'>
   readonly #dependencies: PaceDependencies
   #height = 0
-  /** The next block time at which an election is due to change, according to the current state. */
+  /** The next time at which an election opens or closes, or 0 if an election needs a block at once. */
   #dueAt = Number.POSITIVE_INFINITY
   #timer: Timer | undefined
   #intervalMs: number
@@ -76,11 +76,11 @@ export class Pace {
     this.#timer = undefined
     if (this.#height !== chain.height() + 1) return
     const passedMs = clock.monotonic() - chain.committedAt()
-    // The next block's time decides whether an election is due, even if the chain is ahead of the clocks.
+    // Compare the elections' times with the time that the next block would get, because the chain's time may
+    // be ahead of our clock.
     const blockTime = Math.max(clock.now(), chain.state().head.time + 1)
     const idleMs = Math.min(this.#parameters().heartbeatMs - passedMs, this.#dueAt - blockTime)
-    // A short pause always follows a commit, so that a late validator can import the blocks that it has
-    // missed.
+    // Always pause briefly after a commit, so that a slow validator can import the blocks that it has missed.
     const leastMs = Math.min(COMMIT_PAUSE_MS, this.#intervalMs) - passedMs
     const earliest = (this.#lastBegunAt ?? chain.committedAt()) + this.#intervalMs
     const waitMs = Math.max(leastMs, earliest - clock.monotonic(), hasWork() ? 0 : idleMs)
@@ -111,7 +111,10 @@ export function intervalAfter(
   return Math.min(longest, blockIntervalMs + transactions * BLOCK_INTERVAL_TRANSACTION_MS)
 }
 
-/** Returns the next block time at which an election opens or closes, or 0 if one is sorting its ballots. */
+/**
+ * Returns the next time at which an election opens or closes. Returns 0 if an election is in the phase
+ * `sorting`, because that phase needs further blocks at once.
+ */
 export function dueAt(records: readonly ElectionRecord[]): number {
   let due = Number.POSITIVE_INFINITY
   for (const { phase, draft } of records) {

@@ -1,10 +1,10 @@
 /**
- * Tracks the core's unanswered requests. After a replay of the journal, exactly the requests that a crash
- * interrupted remain, and recovery carries them out.
+ * Tracks the consensus core's unanswered requests. After a replay of the journal, only the requests that a
+ * crash interrupted are left, and the node carries them out.
  */
 import { type BlockId, type Effect, type Input, isSameStatement } from '../../consensus/index.ts'
 
-/** Effects that need an answer or an action. All other effects are handled once, when they occur. */
+/** The consensus core's effects that stay pending until they are done. Other effects are handled at once. */
 export type Request = Extract<
   Effect,
   { readonly type: 'buildBlock' | 'checkBlock' | 'sign' | 'setTimer' | 'finalise' }
@@ -34,8 +34,8 @@ export class PendingRequests {
   }
 
   /**
-   * Returns the requests that have not begun and that `mayBegin` allows, in the order in which the core made
-   * them. Marks them as begun.
+   * Returns the requests that have not begun and that `mayBegin` allows, the oldest first. Marks them as
+   * begun.
    */
   begin(mayBegin: (request: Request) => boolean): readonly Request[] {
     const begun = this.#requests.filter(({ request, isStarted }) => !isStarted && mayBegin(request))

@@ -22,11 +22,11 @@ export class Proposer {
   readonly #parameters: () => RoundTimes
   readonly #dependencies: ProposerDependencies
   /**
-   * Average time in milliseconds to build a block, per transaction. The newest block has a weight of one half
-   * in the average.
+   * Average milliseconds that building a block takes per transaction. Each new measurement is averaged with
+   * the previous value.
    */
   #transactionMs = 0
-  /** Maximum number of transactions in a block on which the validators can still agree in time. */
+  /** Estimated maximum number of transactions in a block, if the validators are to agree on it in time. */
   #agreeable = Number.POSITIVE_INFINITY
 
   /** `parameters` returns the parameters of the next block. */
@@ -35,10 +35,10 @@ export class Proposer {
     this.#dependencies = dependencies
   }
 
-  /** Builds a block on top of the head. Transactions that the ledger rejects permanently leave the pool. */
+  /** Builds the next block. Removes the transactions that the ledger rejects permanently from the pool. */
   async propose(): Promise<ExecutedBlock> {
     const { chain, pool, clock, ownTransactions } = this.#dependencies
-    // Send waiting transactions now, so that they arrive before the proposal that names them.
+    // Gossip this node's unsent transactions now, so that peers get them before the proposal that names them.
     ownTransactions.flush()
     const time = Math.max(clock.now(), chain.state().head.time + 1)
     const candidates = pool.candidates(this.#most(), MAX_BLOCK_BYTES)
@@ -60,13 +60,13 @@ export class Proposer {
     if (begunAt === undefined || (isSmall && round > 0)) return
     const times = this.#parameters()
     let tookMs = this.#dependencies.clock.monotonic() - begunAt
-    // Subtract the rounds that timed out. They say nothing about this block's size, because their proposers
-    // may have been offline.
+    // Subtract the time of the rounds that timed out. That time says nothing about this block's size, because
+    // the proposers of those rounds may have been offline.
     for (let lost = 0; lost < round; lost++) tookMs -= timeoutMs(times, lost)
     const agreeable = (length * times.roundTimeoutMs) / AGREEMENT_ROUND_FRACTION / Math.max(1, tookMs)
-    // A small block's time is mostly fixed cost, so a small block may raise the limit but not lower it. It
-    // must be able to raise the limit: at the lowest limit, one rejected candidate is enough to make a block
-    // count as small, and the limit could stay there forever.
+    // A small block may not lower the limit, because its time is mostly fixed cost. But it may raise the
+    // limit. At the lowest limit, a block counts as small if even one candidate is rejected, so the limit
+    // could otherwise stay there forever.
     this.#agreeable = isSmall ? Math.max(agreeable, this.#agreeable) : agreeable
   }
 

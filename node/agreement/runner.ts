@@ -23,13 +23,13 @@ import type { AgreementOptions } from './validator-sets.ts'
 
 export interface RunnerDependencies extends Omit<HeightRunDependencies, 'times' | 'post'> {
   readonly pool: Pick<Pool, 'size' | 'onAdded'>
-  /** Must stop the node. */
+  /** Called with a fatal error. The function must stop the node. */
   readonly onFailure: (error: unknown) => void
 }
 
 /**
- * The result of giving a message to the core. `new`: the message has changed the core's state. `known`: the
- * core already had the message's statement.
+ * The result of giving a message to the consensus core. `new`: the message changed the consensus state.
+ * `known`: the state already had the message's statement. `ignore`: the message was dropped or postponed.
  */
 export type Outcome = 'new' | 'known' | 'ignore'
 
@@ -99,7 +99,9 @@ export class Runner {
     return this.#run?.transaction(id)
   }
 
-  /** Returns a report on the current height and its start time. Undefined while the node catches up. */
+  /**
+   * Returns a report on the current height, and when that height began. Undefined while the node catches up.
+   */
   current(): { readonly report: HeightReport; readonly begunAt: number | undefined } | undefined {
     const run = this.#isAllowed ? this.#run : undefined
     return run && { report: run.report(), begunAt: run.begunAt }
@@ -119,9 +121,9 @@ export class Runner {
   }
 
   /**
-   * Gives a message and its block to the core. The caller must have checked the message for flaws, and
-   * authenticated it against a validator set that can no longer change. Returns `ignore` if the core drops
-   * the message or this node cannot judge it yet.
+   * Gives a message and its block to the consensus core. The caller must have checked the message with
+   * `isFlawed`, and authenticated it against a validator set that can no longer change. Returns `ignore` if
+   * the message is dropped or this node cannot judge it yet.
    */
   async receive(message: AuthenticMessage, block: WholeBlock | undefined): Promise<Outcome> {
     const { height } = message.signed.statement
@@ -139,7 +141,8 @@ export class Runner {
       if (run?.height !== height || run.isOver) return
       const before = run.state
       const refusal = await run.feed({ type: 'message', message }, block)
-      // Forward only a block that this node keeps, because peers ask the sender for its transactions.
+      // Forward the message only if this node has stored its block, because peers will ask this node for the
+      // block's transactions.
       const canServe = block === undefined || run.hasBlock(block.id)
       if (refusal !== undefined || !canServe) return
       if (isHeld(message.signed, before)) outcome = 'known'
@@ -164,8 +167,8 @@ export class Runner {
   }
 
   /**
-   * Queues work behind all earlier work. A failure stops the node, because agreement without its journal is
-   * not safe.
+   * Queues work behind all earlier work. If the work fails, the node stops, because voting is unsafe if a
+   * journal write may have been lost.
    */
   #post(work: () => Promise<void>): Promise<void> {
     return this.#turns.take(async () => {
@@ -185,8 +188,8 @@ export class Runner {
     this.#run = undefined
     demandKnownVersion(chain.state())
     if (journal.height() > height) {
-      // The database is being fetched again, but the journal was kept. Do not reset the journal, because its
-      // signed statements still bind this validator.
+      // The journal is ahead of the chain if the database was lost and its blocks are being fetched again. Do
+      // not reset the journal, because this validator must not contradict the statements in it.
       if (!this.#isBehindJournal && journal.height() < MAX_HEIGHT) {
         logger.warn('the journal is ahead of the chain', { height, journal: journal.height() })
       }

@@ -1,8 +1,9 @@
 /**
- * Limits the requests for a block's transactions that go to peers other than the block's sender. The block
- * may name ids that do not exist, and a peer answers only a few requests at once. So these requests share a
- * few streams to each peer, and the remaining streams stay free for blocks that the peer has sent itself.
- * Each sender's blocks may use one shared stream to a peer, and senders take turns.
+ * Limits the requests for a block's transactions that go to peers other than the block's sender. A faulty
+ * sender's block may name ids that do not exist, and a peer answers only a few requests at once. So such
+ * requests share a few streams to each peer. The remaining streams stay free for requests about blocks that
+ * the peer has sent itself. The requests about one sender's blocks use at most one shared stream to a peer,
+ * and the senders take turns.
  */
 import { assert } from '../../core/base/index.ts'
 import { type PeerName, PROTOCOL_LIMITS } from '../../network/index.ts'
@@ -18,7 +19,7 @@ interface Request {
 }
 
 export class SharedStreams {
-  /** The waiting requests in the order of their turns. The limits on fetches bound their number. */
+  /** The waiting requests, the next one first. Their number is bounded by the limits in `assembly.ts`. */
   readonly #waiting = new Set<Request>()
   readonly #running = new Set<Request>()
 

@@ -2,8 +2,8 @@
  * Limits how many of one validator's statements this node processes, journals and forwards, no matter how
  * many peers deliver them.
  *
- * A stranger can send copies of an honest validator's messages, and vary their unsigned parts. So the limits
- * count statements instead of messages, and processing a statement is charged only once.
+ * Any peer can send copies of an honest validator's messages, and vary their unsigned parts. So the limits
+ * count statements instead of messages, and each statement is charged to its signer only once.
  */
 
 import { MAX_ROUNDS_AHEAD, type Signed } from '../../consensus/index.ts'
@@ -23,8 +23,9 @@ import {
 } from './limits.ts'
 
 /**
- * Number of statements in a slot that are not charged to the validator's budget: a vote and one that
- * contradicts it. So a validator cannot hide its equivocation by using up its own budget.
+ * Number of a validator's statements of one height, round and kind that are exempt from its rate limit: a
+ * vote, and a second vote that contradicts the first. So a validator cannot hide an equivocation by
+ * exhausting its own rate limit.
  */
 const FREE_PER_SLOT = 2
 
@@ -32,7 +33,7 @@ export class SignerLimits {
   readonly #clock: Pick<Clock, 'monotonic'>
   /** The admitted statements, and when each was last forwarded. */
   readonly #forwardedAt = new RecentMap<number>(MAX_SEEN_MESSAGES)
-  /** The number of admitted statements in each slot. */
+  /** The number of admitted statements for each validator, height, round and kind. */
   readonly #inSlot = new RecentMap<number>(MAX_SEEN_MESSAGES)
   /** The highest round of each validator at each height. */
   readonly #highest = new RecentMap<number>(MAX_SIGNER_BUDGETS)
@@ -44,7 +45,10 @@ export class SignerLimits {
     this.#clock = clock
   }
 
-  /** Whether an authentic statement may go to the core. `ours` is our round at the statement's height. */
+  /**
+   * Whether an authentic statement may go to the consensus core. `ours` is this node's round at the
+   * statement's height.
+   */
   admits(signed: Signed, ours: number): boolean {
     const key = statementKey(signed)
     if (this.#forwardedAt.has(key)) return true
@@ -55,8 +59,8 @@ export class SignerLimits {
     this.#highest.set(signer, highest)
     const earlier = this.#inSlot.get(slotKey(signed)) ?? 0
     if (kind === 'roundChange' && round > ours + MAX_ROUNDS_AHEAD) {
-      // Drop round changes below the validator's highest round, so that replayed copies do not use up the
-      // budget that its latest round change needs.
+      // Drop a round change below the validator's highest round. Otherwise replayed old round changes could
+      // use up the budget that the validator's latest round change needs.
       if (round < highest || !this.#far.take(signer, 1, now)) return false
     } else if (earlier >= FREE_PER_SLOT || !isNear(signed, ours)) {
       if (!this.#unusual.take(signer, 1, now)) return false
@@ -70,7 +74,10 @@ export class SignerLimits {
     return Number.isFinite(this.#forwardedAt.get(statementKey(signed)))
   }
 
-  /** Whether to forward a statement that the core has just accepted (`new`) or already had (`known`). */
+  /**
+   * Whether to forward a statement that the consensus core has just accepted (`new`) or already had
+   * (`known`).
+   */
   forwards(signed: Signed, outcome: 'new' | 'known', ours: number): boolean {
     const key = statementKey(signed)
     const now = this.#clock.monotonic()

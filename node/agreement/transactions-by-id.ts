@@ -1,7 +1,7 @@
 /**
  * Asks peers for transactions by their ids. With the `offered` protocol, peers send each ballot with its
- * accelerator, which makes verification several times faster. Nodes of release 0.4.0 do not know that
- * protocol, so they are asked for the transactions alone.
+ * accelerator: extra data that makes verification several times faster. Nodes of release 0.4.0 do not know
+ * that protocol, so they are asked for the transactions alone.
  */
 import { RecentMap } from '../../core/base/index.ts'
 import {
@@ -27,7 +27,9 @@ export class TransactionsById {
     this.#clock = clock
   }
 
-  /** Yields the peer's transactions, unchecked. Throws NetworkErrors. */
+  /**
+   * Yields the transactions that the peer sends, without checking them. Throws a `NetworkError` on failure.
+   */
   async *ask(
     peer: PeerName,
     ids: readonly Uint8Array[],

@@ -1,7 +1,7 @@
 /**
- * Signs and sends this validator's messages at one height. Each signature goes through the last-signed
- * record. Messages are repeated while the height lasts, because gossip loses messages and other validators
- * may have been offline.
+ * Signs and sends this validator's messages at one height. The last-signed record must allow each signature,
+ * which prevents signing twice. Messages are repeated while the height lasts, because gossip loses messages
+ * and other validators may have been offline.
  */
 
 import type {
@@ -56,8 +56,9 @@ export class VoteSigner {
   }
 
   /**
-   * Signs and sends a draft message. The inputs that led to it must be durable in the journal. Returns
-   * undefined if the last-signed record has a later statement, which can happen after a crash.
+   * Signs and sends a draft message. The inputs that led to the draft must be durable in the journal. Returns
+   * undefined if the last-signed record refuses, for example because this validator signed a later statement
+   * before a crash.
    */
   async sign(draft: Draft): Promise<AuthenticMessage | undefined> {
     const { self, networkId, validators, height } = this.#options
@@ -74,7 +75,8 @@ export class VoteSigner {
       return undefined
     }
     const signed = { statement, validator: self.index, signature: signature.value }
-    // A draft has the parts of the message of its kind. `authenticate` checks that they belong together.
+    // The cast is safe, because a draft has all other fields of its message. `authenticate` checks the
+    // result.
     const message = authenticate({ ...rest, signed } as Message, validators, networkId)
     assert(message.ok, 'our own messages are authentic')
     this.remember(message.value)

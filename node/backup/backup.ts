@@ -1,9 +1,9 @@
 /**
- * `psephos backup`: copies a home from its files, whether its daemon runs or not. The copy has the settings,
- * genesis file, card, peer id, keys (still encrypted, if they are), the record of the trustee's decryptions,
- * and the database. It does not have the journal and the last-signed record. They would be outdated when the
- * backup is restored, and an outdated guard against signing twice is worse than none (T31).
- * `../repair/recovery.ts` replaces them.
+ * `psephos backup`: copies the files of a home (a node's directory), even while its daemon runs. The copy has
+ * the settings, genesis file, card, peer id, keys (encrypted keys stay encrypted), the record of the
+ * trustee's decryptions, and the database. It omits the journal and the last-signed record, which guard
+ * against signing twice. They would be outdated when the backup is restored, and an outdated guard is worse
+ * than none (T31). `../repair/recovery.ts` protects a restored validator instead.
  *
  * A home that was never started has no database. A backup is still useful, because its keys exist nowhere
  * else.
@@ -41,7 +41,7 @@ import {
 interface BackupOptions {
   readonly home: string
   readonly out: string
-  /** Milliseconds since 1970. */
+  /** The time of the backup, in milliseconds since 1970. */
   readonly now: number
   readonly release: string
   readonly onProgress?: (done: number, total: number) => void
@@ -101,14 +101,14 @@ async function copyChain(
     onCopied: (bytes) => onProgress?.(bytes, total),
   })
   const head = await headOfDatabase(copy, home)
-  // Remove LevelDB's lock and log files. The log contains names of directories.
+  // Remove LevelDB's lock file and its text logs, which reveal this machine's directory names.
   for (const name of ['LOG', 'LOG.old', 'LOCK']) await rm(join(copy, name), { force: true })
   return head
 }
 
 /**
- * Lists the files that psephos uses in the home, outside `data/`, by relative path. Files outside the home,
- * such as a token file, are left out.
+ * Lists the relative paths of the home's files outside `data/` that belong in a backup. A file that lies
+ * outside the home, as the HTTP token file may, is left out.
  */
 async function smallFiles({ directory, settings }: HomeOfNoNetwork): Promise<readonly string[]> {
   const folder = join(directory, DECRYPTED_FOLDER)
@@ -135,8 +135,8 @@ async function smallFiles({ directory, settings }: HomeOfNoNetwork): Promise<rea
 const STAGING = 'backup-'
 
 /**
- * Removes the staging directories that killed backups left behind. Otherwise they would keep obsolete tables
- * of the database on the disk.
+ * Removes the staging directories that killed backups left behind. Otherwise they would keep table files on
+ * the disk that LevelDB has already deleted.
  */
 async function removeStale(data: string): Promise<void> {
   for (const name of await readdir(data).catch(() => [])) {

@@ -32,7 +32,9 @@ interface BackupFile {
   readonly sha256: string
 }
 
-/** The last block of a chain. At height 0, `blockId` is the network id, or null without a network. */
+/**
+ * The last block of a chain. At height 0, `blockId` is the network id, or null if the home has no network.
+ */
 export interface ChainHead {
   readonly height: number
   readonly blockId: string | null
@@ -77,7 +79,7 @@ export function encodeManifest({ files, ...about }: BackupManifest): Uint8Array 
 }
 
 /**
- * Decodes a manifest. Checks that every path stays inside the backup and is not the journal or last-signed
+ * Decodes a manifest. Refuses it if a path leads outside the backup, or names the journal or the last-signed
  * record.
  */
 export function decodeManifest(bytes: Uint8Array): Result<BackupManifest, Refusal<'backup-invalid'>> {
@@ -110,7 +112,7 @@ export async function copyInto(to: string, from: string, path: string): Promise<
   await chmod(copy, 0o600)
 }
 
-/** Makes all files and names below a directory durable, and returns the length and SHA-256 of each file. */
+/** Syncs a directory and everything in it to the disk, and returns the length and SHA-256 of each file. */
 export async function settleFiles(
   directory: string,
   onRead?: (bytes: number) => void,

@@ -28,9 +28,9 @@ interface RestoreOptions {
 export interface Restored {
   readonly manifest: BackupManifest
   /**
-   * When the restored home starts to vote. `waits`: after it has asked the other validators for their
-   * heights. `alone`: the network has too few other validators to ask. `joins`: the home has no network yet.
-   * `observes`: never, because the home has no validator key.
+   * Whether and when the restored home votes. `waits`: it votes after it has asked the other validators for
+   * their heights. `alone`: it cannot ask, because the network has too few other validators. `joins`: it has
+   * not joined a network yet. `observes`: it never votes, because it has no validator key.
    */
   readonly vote: 'waits' | 'alone' | 'joins' | 'observes'
 }

@@ -1,6 +1,6 @@
 /**
- * `psephos db`: maintains the database of a home while no other process uses it. LevelDB's lock ensures this
- * (`home-in-use`).
+ * `psephos db`: checks, measures and compacts the database of a home. If another process has the database
+ * open, LevelDB's lock makes the command fail with `home-in-use`.
  */
 import { readdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -39,7 +39,7 @@ export interface DatabaseFigures {
   readonly height: number
   readonly elections: number
   readonly ballots: number
-  /** Growth over the last `days` of the chain, 30 at most. Absent if the chain covers no time yet. */
+  /** Growth over the chain's last `days` (30 at most). Absent if there are too few blocks to tell. */
   readonly growth?: { readonly days: number; readonly bytesPerDay: number }
 }
 

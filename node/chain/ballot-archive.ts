@@ -24,12 +24,12 @@ export interface BallotArchive {
 export interface BoardArchive extends BallotArchive {
   /**
    * Returns a function that reads a ballot's JSON by id. The function is fastest if ballots are read in the
-   * board's order, because it first tries the transactions that follow the previous ballot.
+   * order of the bulletin board, because it first looks right after the ballot that it read last.
    */
   texts(): (id: Uint8Array) => Promise<string>
 }
 
-/** Maximum number of other ballots skipped in a block before the index is used to find a ballot. */
+/** Maximum number of ballots that a sequential read skips before it uses the database's index instead. */
 const PASSED_OVER = 4
 
 interface Found {

@@ -20,8 +20,8 @@ import { type Chain, isWhole, type ProofsBy } from './chain.ts'
 import { divergence, fork } from './divergence.ts'
 
 /**
- * Why a block could not be shown to be certified. All codes but `unknown-set` are the sender's fault.
- * `unknown-set` means that this node lacks the earlier blocks that name the validators.
+ * Why a block's certification could not be verified. `unknown-set` means that this node lacks the earlier
+ * blocks that name the block's validators. The other codes are the sender's fault.
  */
 export type ProofRefusal = Refusal<'malformed' | 'bad-certificate' | 'unknown-set'>
 /** Why a block is not imported. `not-next`: this node has the block already, or lacks blocks before it. */
@@ -42,8 +42,8 @@ export interface ProvenBlock {
 }
 
 /**
- * Checks a block without using the chain's state: its form, that its transactions match the header, and that
- * a quorum signed this block of this network.
+ * Checks that a block is well-formed, that its transactions match its header, and that a quorum of this
+ * network's validators signed it. Does not execute the block.
  */
 export function proveBlock(
   certified: CertifiedBlock,
@@ -84,8 +84,8 @@ function proveHeader(
 }
 
 /**
- * Commits a proven block if it is the next one. Rejects with a `NodeError` if the block contradicts the chain
- * or does not execute.
+ * Executes and commits a certified block if it directly follows this node's last block. Rejects with a
+ * `NodeError` if the block contradicts the chain or does not execute.
  */
 export async function commitProven(
   { height, id, bytes, certificate }: ProvenBlock,
@@ -107,7 +107,7 @@ async function commitNext(
 ): Promise<void> {
   const { height, blockId } = certificate
   const executed = block.ok ? await chain.execute(block.value, proofsBy) : block
-  // Agreement may have committed the block meanwhile.
+  // Consensus may have committed this height while the block was being executed.
   if (chain.height() >= height) return
   if (!executed.ok) {
     const { code, detail } = executed.error
@@ -119,7 +119,8 @@ async function commitNext(
 
 /**
  * Imports the next block from a peer's announcement, after verifying its certificate and its ballots. Reads
- * the block's transactions only after the header's certificate is verified. Rejects like `commitProven`.
+ * the block's transactions only after the certificate is verified. Rejects with a `NodeError` if the block
+ * contradicts the chain or does not execute.
  */
 export async function importAnnounced(
   header: BlockHeader,

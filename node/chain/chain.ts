@@ -1,7 +1,7 @@
 /**
- * The finalised chain: holds the state at its head, executes blocks on top of it (each block once), and
- * commits each height in one durable batch. A commit is never undone, because every committed block has a
- * quorum's certificate.
+ * The chain of finalised blocks. It holds the state after the last block (the head), executes each new block
+ * once, and commits each block in one durable write. A commit is never undone, because every committed block
+ * has a quorum's certificate.
  */
 
 import type { Certificate } from '../../consensus/index.ts'
@@ -59,9 +59,9 @@ export interface ExecutedBlock extends WholeBlock {
 }
 
 /**
- * How the proofs of a block's ballots are accepted. `verification`: this node verifies them now.
- * `certificate`: this node verifies them later, and until then relies on the quorum that certified the block,
- * which includes more than f honest validators.
+ * Why this node accepts the proofs of a block's ballots. `verification`: it verifies them now. `certificate`:
+ * it verifies them later, and until then relies on the block's certificate, whose signers include more than f
+ * honest validators.
  */
 export type ProofsBy = 'verification' | 'certificate'
 
@@ -95,7 +95,7 @@ export interface CommonParts {
   readonly chain: Chain
   readonly transport: Transport
   readonly logger: Logger
-  /** Must stop the node. */
+  /** Called with a fatal error. The function must stop the node. */
   readonly onFailure: (error: unknown) => void
 }
 
@@ -120,8 +120,8 @@ export class Chain {
   }
 
   /**
-   * Loads the stored state. Rejects with `storage-damaged`, or with `upgrade-needed` if this release cannot
-   * continue from there.
+   * Loads the stored state. Rejects with `storage-damaged` if the state is invalid, or with `upgrade-needed`
+   * if this release does not know the protocol version of the next block.
    */
   static async open(
     options: { readonly genesis: Genesis; readonly networkId: Uint8Array; readonly release?: Release },
@@ -161,7 +161,7 @@ export class Chain {
     return this.#head
   }
 
-  /** When the head was committed or loaded, by the monotonic clock. */
+  /** Returns when the last block was committed or loaded, by the monotonic clock. */
   committedAt(): number {
     return this.#committedAt
   }
@@ -179,8 +179,8 @@ export class Chain {
   }
 
   /**
-   * Adds a second source of verified transaction ids. The pool already knows most verified ids, and copying
-   * them into the chain's own table would cost time.
+   * Sets a function that knows further verified transactions. The pool passes its own look-up, because
+   * copying all its verified ids into the chain's table would cost time.
    */
   relyOn(isVerified: (id: string) => boolean): void {
     this.#isVerifiedElsewhere = isVerified
@@ -199,8 +199,8 @@ export class Chain {
   }
 
   /**
-   * Builds a block on top of the head. Also returns the candidates that the ledger rejected, with the
-   * reasons.
+   * Builds the next block from the candidate transactions. Also returns the candidates that the ledger
+   * rejected, with the reasons.
    */
   async build(
     candidates: readonly Decoded[],
@@ -216,17 +216,18 @@ export class Chain {
     return { block: remembered, rejected }
   }
 
-  /** Returns a block's execution, if the block was executed on top of the current head. */
+  /** Returns the cached execution of a block, if that block directly follows the last final block. */
   executed(id: string): ExecutedBlock | undefined {
     const block = this.#executed.get(id)
     return block !== undefined && block.header.height === this.height() + 1 ? block : undefined
   }
 
   /**
-   * Executes a block on top of the head. Checks everything except the block's time against our clock: first
-   * the cheap rules, then the ballots' proofs (letting other work run in between), then the ledger's
-   * execution. If `proofsBy` is `certificate`, unverified proofs are left for later. A block with unverified
-   * proofs may only be committed, and is not cached as valid.
+   * Executes a block on the state after the last final block. Checks the cheap rules first, then the ballots'
+   * proofs, then all rules of the ledger. Does not compare the block's time with our clock.
+   *
+   * If `proofsBy` is `certificate`, proofs that are not verified yet are left for later. The caller may then
+   * only commit the block, and the block is not cached as valid.
    */
   async execute(
     block: WholeBlock,
@@ -257,8 +258,8 @@ export class Chain {
   }
 
   /**
-   * Returns the height up to which this node has verified all ballots' proofs. Above it, some proofs were
-   * accepted on certificates.
+   * Returns the height up to which this node has verified all ballots' proofs. Higher blocks may have ballots
+   * that were accepted only because the block is certified.
    */
   proofsVerifiedTo(): number {
     return this.#dependencies.store.proofsVerifiedTo()
@@ -303,8 +304,8 @@ export class Chain {
     this.#head = { header: block.header, certificate: encoded }
     this.#committedAt = this.#dependencies.clock.monotonic()
     this.#executed.clear()
-    // Forget the verified ids, because no later block can have these transactions. But while deferred proofs
-    // remain, keep the ids, so that the recheck can skip these ballots.
+    // Forget that these transactions are verified, because no later block can contain them. Exception: while
+    // `recheck.ts` has blocks left to verify, keep the ids, so that it can skip these ballots.
     const isChecked = this.proofsVerifiedTo() === height
     for (const { id } of block.transactions)
       if (isChecked) this.#verified.delete(id)

@@ -12,26 +12,24 @@ export const PROGRESS_INTERVAL_MS = 5000
 export const MAX_VERIFIED_IDS = 65_536
 
 /**
- * Maximum number of ballots that the recheck of past blocks gives to the verifier at once. It is small, so
- * that the recheck soon notices a stop or a failure.
+ * Maximum number of ballots that `recheck.ts` gives to the verifier at once. The limit is small, so that the
+ * recheck reacts quickly when the node stops or a proof fails.
  */
 export const RECHECK_BALLOTS = 16
 /**
- * Maximum number of blocks that the recheck passes without saving its progress, if they have no unverified
- * ballots. Saving after every block would cost more than checking the block.
+ * Maximum number of blocks that `recheck.ts` reads without saving its progress, if none of them has a ballot
+ * to verify. Saving after each of these blocks would take longer than reading it.
  */
 export const RECHECK_BLOCKS = 256
 
-/**
- * Maximum number of cached executions of proposals. A height needs one, and one more for each round change.
- */
+/** Maximum number of executed proposals that are cached. A height has one proposal for each round. */
 export const MAX_EXECUTED_BLOCKS = 8
-/** Maximum number of decoded blocks that are cached while replaced ballots are looked up. */
+/** Maximum number of decoded blocks that are cached for reading finalised ballots by id. */
 export const MAX_CACHED_BLOCKS = 8
 
 /**
- * Number of blocks over which the time per block is averaged, to estimate the time until an upgrade. These
- * blocks take a minute or more.
+ * Number of blocks over which the interval between blocks is averaged, to estimate the time until an upgrade.
+ * Making this many blocks takes at least a minute.
  */
 export const PACE_BLOCKS = 64
 

@@ -1,6 +1,6 @@
 /**
- * Opens a chain that an older release may have stored. Converts it to the current layout first and logs the
- * progress.
+ * Opens the stored chain. If an older release wrote the database, first converts it to the current layout,
+ * and logs the progress.
  */
 import { subjectsOfBlock } from '../../core/ledger/index.ts'
 import { type ChainStore, type Database, openChainStore } from '../../storage/index.ts'

@@ -15,7 +15,7 @@ export interface ProtocolStanding {
   /** Version of the next block. */
   readonly version: number
   readonly knownTo: number
-  /** The upgrade that the validators have decided on, until it takes effect. */
+  /** The protocol upgrade that the validators have decided on. Absent once it has taken effect. */
   readonly upgrade?: {
     readonly version: number
     readonly from: number
@@ -45,7 +45,7 @@ export class UpgradeWatch {
 
   afterCommit(): void {
     const { genesis, head } = this.#chain.state()
-    // Cap the time of one block, so that a long standstill of the chain does not distort the average.
+    // Cap the interval between two blocks, so that a long standstill does not distort the average.
     const tookMs = Math.min(head.time - this.#headTime, 2 * genesis.parameters.heartbeatMs)
     this.#blockMs += (tookMs - this.#blockMs) / PACE_BLOCKS
     this.#headTime = head.time

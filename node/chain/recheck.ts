@@ -46,8 +46,8 @@ export class Recheck {
   }
 
   /**
-   * Looks for work after every block. Even a verified block is not marked as verified if it is stored while
-   * the recheck saves its progress.
+   * Starts the recheck if the new block is not marked as verified. Even a fully verified block can lack the
+   * mark, if it was stored while the recheck was saving its progress.
    */
   afterCommit(): void {
     this.#startIfBehind()
@@ -137,7 +137,7 @@ export class Recheck {
   }
 
   /**
-   * Returns the ballots of a block that still need verification, or undefined if the block cannot be read.
+   * Returns a verification job for each unverified ballot of a block; undefined if the block is unreadable.
    */
   #jobsOf(height: number, bytes: Uint8Array): readonly BallotJob[] | undefined {
     const { chain } = this.#dependencies

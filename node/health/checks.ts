@@ -35,7 +35,7 @@ export interface Check {
   readonly state: 'ok' | 'warn' | 'fail'
   /** The measured value. Absent if it could not be measured, which is not a failure. */
   readonly value?: number
-  /** The highest allowed value, or the lowest for values such as free space. */
+  /** The threshold: a maximum, or a minimum for values such as free disk space. */
   readonly limit: number
   readonly unit: 'blocks' | 'ms' | 'validators' | 'nodes' | 'ballots' | 'bytes'
   readonly advice?: string
@@ -51,8 +51,8 @@ interface Rule extends Pick<Check, 'name' | 'unit'> {
   readonly fails?: (vitals: Vitals) => boolean
   readonly advice: string
   /**
-   * Describes the problem, for a check of this machine. Absent for a check of the network, because
-   * `situations.ts` describes the network's problems.
+   * Describes the problem, if the check concerns this machine. Absent if the check concerns the network,
+   * because `situations.ts` describes the network's problems.
    */
   readonly problem?: (value: number) => string
 }
@@ -64,8 +64,8 @@ const RULES: readonly Rule[] = [
     value: ({ height, othersHeight }) =>
       othersHeight === undefined ? undefined : Math.max(0, othersHeight - height),
     limits: () => ({ fail: MAX_BLOCKS_BEHIND }),
-    // Sometimes gossip loses a block and the node fetches it. Being one block behind is therefore not a
-    // failure.
+    // Do not fail if the node is only one block behind, because gossip sometimes loses a block, which the
+    // node then fetches.
     fails: ({ isCatchingUp, height, othersHeight = Number.POSITIVE_INFINITY }) =>
       isCatchingUp && othersHeight > height + 1,
     advice: 'it is catching up with the others: wait; if the number does not fall, see its log',
@@ -110,7 +110,8 @@ const RULES: readonly Rule[] = [
     limits: () => ({ warn: LOW_DISK_BYTES, fail: MIN_DISK_BYTES }),
     isLeast: true,
     advice: 'make room on the disk of the home; a node that cannot write stops',
-    // This text omits the amount of free space, because every peer can read it. Only HTTP shows the amount.
+    // The text omits the amount of free space, because every peer can request this text. The operator can
+    // read the amount over HTTP.
     problem: () => 'little disk space is left',
   },
   {

@@ -1,6 +1,6 @@
 /**
- * Records the last heights: how long each took, how many rounds it needed, and which validators delayed it.
- * Logs the slow heights.
+ * Records for the latest heights how long each took, how many rounds it needed, and which validators delayed
+ * it. Logs the slow heights.
  */
 
 import { type HeightReport, maxFaulty, proposerOf, quorum } from '../../consensus/index.ts'
@@ -20,7 +20,7 @@ export interface PastHeights {
   slow(): (PastHeight & { readonly at: number }) | undefined
 }
 
-/** Records each height at which this node followed agreement. Skips heights whose blocks it only fetched. */
+/** Records each height whose consensus this node followed. Skips heights whose blocks it only downloaded. */
 export function watchHeights(
   validatorSets: Pick<ValidatorSets, 'genesis'>,
   {
@@ -32,8 +32,8 @@ export function watchHeights(
   const telling = new SlowHeights(logger)
   let last: PastHeight | undefined
   let slow: (PastHeight & { readonly at: number }) | undefined
-  // The validators and parameters of the height that is committed next. `validatorSets` cannot supply them in
-  // `afterCommit`, because it has already moved on to the following height.
+  // Remember the validators and parameters of the current height. When `afterCommit` runs, `validatorSets`
+  // already returns the values of the following height.
   let present = validatorSets.genesis()
   const afterCommit = ({ height, round }: Committed): void => {
     const { parameters, validators } = present
@@ -53,10 +53,10 @@ export function watchHeights(
 }
 
 /**
- * Returns the validators that are to blame for the rounds that timed out. Normally that is the round's
- * proposer, because a late proposal keeps honest validators from voting. But if the proposal got votes, and
- * more than f validators neither voted nor asked for the next round, these silent validators are blamed
- * instead.
+ * Returns the validators that are to blame for the rounds that timed out. Normally a round's proposer is to
+ * blame, because a late proposal keeps honest validators from voting. The exception is a round whose proposal
+ * got votes, while more than f validators neither voted nor asked for the next round. Then these silent
+ * validators are to blame.
  */
 export function lateIn(report: HeightReport, lastRound: number, n: number): readonly number[] {
   const late = new Set<number>()
@@ -76,10 +76,7 @@ export function lateIn(report: HeightReport, lastRound: number, n: number): read
 
 export interface PastHeight {
   readonly height: number
-  /**
-   * Milliseconds from the height's beginning (caused by a waiting transaction or the heartbeat) until its
-   * block was final on this node.
-   */
+  /** Milliseconds from the moment when this node began the height until the height's block was final here. */
   readonly tookMs: number
   /** Number of rounds. 1 if no round timed out. */
   readonly rounds: number
@@ -105,8 +102,8 @@ interface Series {
 
 /**
  * Logs slow heights without flooding the log. While one of n validators is offline, every n-th height loses a
- * round. So this class logs only the first slow height, any change (a new late validator, or a much longer
- * time), an hourly summary, and the end of the slowness.
+ * round. So this class logs only the first slow height, an hourly summary, and the return to normal. It also
+ * logs a height if a further validator is late, or if the slowness first reaches the level `warn`.
  */
 export class SlowHeights {
   readonly #logger: Logger
@@ -121,7 +118,7 @@ export class SlowHeights {
     if (slowness === 'none') {
       if (series === undefined || now - series.lastSlowAt < SLOW_HEIGHTS_OVER_MS) return
       this.#series = undefined
-      // A single slow height was already logged in full.
+      // Omit the summary if only one height was slow, because that height has its own log line.
       if (series.slow > 1)
         this.#logger.info('heights are no longer slow', summaryOf(series, series.lastSlowAt))
       return

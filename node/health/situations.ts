@@ -16,11 +16,11 @@ import { type Presence, silenceLimitMs, type Vitals } from './vitals.ts'
 export interface Scene {
   readonly timing: Pick<Parameters, 'heartbeatMs' | 'roundTimeoutMs'>
   readonly vitals: Vitals
-  /** The current height's report. Undefined while this node does not take part. */
+  /** The state of consensus on the next block. Undefined while this node does not take part. */
   readonly report?: HeightReport | undefined
   /** Whether the journal is ahead of the chain: it belongs to a later height than the next block. */
   readonly isBehindJournal?: boolean
-  /** Why a restored home cannot vote yet. */
+  /** A text that says why this validator, restored from a backup, cannot vote yet. */
   readonly restored?: string | undefined
   readonly slow?: (PastHeight & { readonly agoMs: number }) | undefined
 }
@@ -104,8 +104,8 @@ function noQuorum({ timing, vitals: { validators, quorum, progressAgeMs } }: Sce
 }
 
 /**
- * Explains a stall that validators of older releases cause: they do not vote for a block whose time is ahead
- * of their clocks.
+ * Explains a stall that occurs if the chain's time is ahead of the clocks. Validators of older releases then
+ * refuse to vote until their clocks have caught up.
  */
 function clocksBehind({ timing, vitals: { progressAgeMs, chainLeadMs } }: Scene): string | undefined {
   if (chainLeadMs <= MAX_CLOCK_LEAD_MS || progressAgeMs < WAITING_AFTER_HEARTBEATS * timing.heartbeatMs)

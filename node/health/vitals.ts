@@ -1,8 +1,8 @@
 /**
- * The measurements for a node's health checks. No part of the node reports its own health, because a part
- * that has stopped could not report that. A validator's signed votes show that it takes part, whichever peer
- * forwards them. A validator whose node answers status requests but does not vote is reported separately,
- * because its problem is not the connection.
+ * The measurements for a node's health checks. They are taken from outside the node's parts, because a part
+ * that has stopped could not report its own failure. A validator counts as present if its signed votes
+ * arrive, through any peer. If a validator's node answers status requests but does not vote, the report says
+ * so, because the connection is then not the problem.
  */
 
 import { maxFaulty, quorum, type StatementKind, timeoutMs } from '../../consensus/index.ts'
@@ -22,7 +22,7 @@ export interface Vitals extends MachineReadings {
   readonly isValidator: boolean
   readonly isCatchingUp: boolean
   readonly height: number
-  /** The highest height that at least one honest node claims. Absent if no node has reported its height. */
+  /** The highest height that at least one honest peer claims to have. Absent if no peer has reported one. */
   readonly othersHeight?: number
   /** Milliseconds since this node last finalised a block, and the limit above which it counts as stuck. */
   readonly progressAgeMs: number
@@ -56,7 +56,7 @@ export interface Presence {
    * validator is this node.
    */
   readonly silentMs: number
-  /** Whether `silentMs` is longer than an honest validator needs to vote. */
+  /** Whether `silentMs` is longer than the longest gap between the votes of a working validator. */
   readonly isSilent: boolean
   /** The last known height of the validator's node. Absent if that node is not connected. */
   readonly standsAt?: number
@@ -137,7 +137,7 @@ function presencesOf(sources: VitalsSources, nodes: readonly PeerName[]): readon
   })
 }
 
-/** Returns the maximum time that an honest validator needs to vote. */
+/** Returns the longest time in milliseconds that may pass between two votes of a working validator. */
 export function silenceLimitMs({
   heartbeatMs,
   roundTimeoutMs,
@@ -151,8 +151,8 @@ interface Claim {
 }
 
 /**
- * Returns the heights and clocks that validators' nodes report. Other nodes are used only if no validator is
- * connected, because anyone can run any number of nodes.
+ * Returns the heights and clock offsets that the validators' nodes report. Falls back on other nodes' reports
+ * only if no validator is connected, because anyone can run any number of nodes.
  */
 function claimsOf({ genesis, sync }: VitalsSources, nodes: readonly PeerName[]): readonly Claim[] {
   const validators = nodes.filter((id) => genesis.validators.some((validator) => isPeerOf(validator, id)))
@@ -185,8 +185,9 @@ export function medianTowardsZero(values: readonly number[]): number | undefined
 }
 
 /**
- * Returns how long a node may go without a block before it counts as stuck: a heartbeat, plus the consecutive
- * rounds that may time out because of faulty proposers, plus one more round.
+ * Returns how long a node may go without a block before it counts as stuck. The time is the sum of
+ * `heartbeatMs`, the timeouts of the rounds that faulty proposers may waste, and the timeout of one more
+ * round.
  */
 export function progressLimitMs(parameters: Parameters, validators: number): number {
   const lost = Math.min(maxFaulty(validators), MAX_LOST_ROUNDS)

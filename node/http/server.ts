@@ -2,9 +2,9 @@
  * The HTTP server of a daemon, for probes, monitors and people. It is read-only: no endpoint changes anything
  * or knows a secret. Only the node's operator relies on the answers. `endpoints.ts` has the endpoints.
  *
- * Without a token, only this machine can connect, but that includes its browsers. A foreign web page whose
- * host name resolves to 127.0.0.1 (DNS rebinding) could then read the endpoints. That page's requests have
- * the foreign name in their `Host` header, so the server refuses them.
+ * Without a token, only programs on this machine can connect, but they include web browsers. A foreign web
+ * page whose host name resolves to 127.0.0.1 (DNS rebinding) could then read the endpoints. That page's
+ * requests have the foreign name in their `Host` header, so the server refuses them.
  */
 import { timingSafeEqual } from 'node:crypto'
 import { lookup } from 'node:dns/promises'
@@ -38,8 +38,8 @@ export function jsonAnswer(value: object, status = 200): HttpAnswer {
 }
 
 /**
- * Serves the endpoints. If a token is configured, requests need `Authorization: Bearer TOKEN`. Otherwise
- * their `Host` header must be `localhost` or a loopback address.
+ * Serves the endpoints. If a token is configured, requests need `Authorization: Bearer TOKEN`. Without a
+ * token, a request's `Host` header must be `localhost` or a loopback address.
  */
 export async function startHttpServer(
   { address, token }: { readonly address: HttpAddress; readonly token?: string | undefined },

@@ -20,7 +20,7 @@ export interface Metrics {
   readonly registry: Registry
   readonly host: Required<Pick<Libp2pOptions, 'metrics' | 'onOverflow'>>
   over(ports: Pick<NodePorts, 'database' | 'transport'>): Pick<NodePorts, 'database' | 'transport' | 'meter'>
-  /** Creates the endpoint `/metrics` of the node that uses these ports. */
+  /** Creates the HTTP endpoint `/metrics` for a running node. */
   endpointOf(node: RunningNode, ports: Pick<NodePorts, 'lastSigned'>): Endpoint
 }
 

@@ -1,7 +1,7 @@
 /**
  * Defines the metrics that are read from the node when `/metrics` is requested. Labels name only validators,
  * phases, queues and health checks, so the number of series stays small. No label names an election, a voter,
- * a peer or a client (T38), and no metric concerns the options of an election (T36).
+ * a peer or a client (T38), and no metric concerns the answers that voters choose (T36).
  */
 import type { ElectionRecord } from '../../core/ledger/index.ts'
 import type { Diagnostics } from '../diagnostics.ts'
@@ -181,9 +181,9 @@ export function createReadings(instruments: Instruments): (moment: Moment) => vo
 }
 
 /**
- * Counts the blocks that each validator has missed. A certificate cannot show this, because it has only a
- * quorum's commits. Instead, a block counts as missed if the validator was heard neither at its height nor at
- * a later one.
+ * Counts the blocks that each validator has missed. A block counts as missed if no vote of the validator
+ * arrived for that height or a later one. The block's certificate cannot tell, because it has the commit
+ * votes of only a quorum.
  */
 export function createMissedBlocks(instruments: Instruments): (moment: Moment) => void {
   const missed = instruments.counter(

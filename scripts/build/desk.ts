@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { build } from 'esbuild'
 import { bundledIn, ROOT } from './settings.ts'
 
-/** Builds `dist/desk/`; returns the paths of all files in the bundles. */
+/** Builds `dist/desk/`, and returns the paths of the bundled source files. */
 export async function buildDesk(): Promise<readonly string[]> {
   const { metafile } = await build({
     absWorkingDir: ROOT,

@@ -28,7 +28,7 @@ export function fewFiles(first: string, next: string): Plugin {
       const [ofFirst, ofNext] = await Promise.all([first, next].map(importsOf))
       // Modules that `browser` in package.json excludes must stay empty, so they get no added imports.
       const { browser } = JSON.parse(await readFile(join(ROOT, 'package.json'), 'utf8'))
-      /** For each lazily loaded part, the modules that the page has already loaded by then. */
+      /** For each lazily loaded part, the modules that the page has loaded before that part. */
       const known = new Map([[join(ROOT, next), ofFirst]])
       onResolve({ filter: /^\./ }, async ({ path, pluginData, ...from }) => {
         if (from.kind !== 'dynamic-import' || pluginData === known) return undefined

@@ -1,7 +1,7 @@
 /**
  * Bundles the modules that programs and pages import (`exports` of package.json), with their dependencies,
- * into `dist/library/node/` and `dist/library/browser/`. The entries of one platform share their modules, so
- * that a value from one entry works with all others.
+ * into `dist/library/node/` and `dist/library/browser/`. The entry points of one platform share their
+ * modules, so that a value made by one entry point can be passed to any other.
  */
 import { isBuiltin } from 'node:module'
 import { join } from 'node:path'
@@ -38,9 +38,9 @@ const BUILTINS: Plugin = {
 }
 
 /**
- * Bundles the kernel into the browser entries that verify, because their functions are synchronous and cannot
- * wait for the kernel to load. Other pages load the kernel on demand
- * (`core/crypto/kernel/start-in-pages.ts`).
+ * Bundles the arithmetic kernel into the browser's `election` and `ledger` entry points, because their
+ * functions are synchronous and cannot wait for the kernel to load. Other code in pages loads the kernel on
+ * demand (`core/crypto/kernel/start-in-pages.ts`).
  */
 const WITH_KERNEL: Plugin = {
   name: 'with-kernel',
@@ -56,7 +56,7 @@ const WITH_KERNEL: Plugin = {
   },
 }
 
-/** Builds both platforms; returns the paths of all files in the bundles. */
+/** Builds the library for Node.js and for browsers, and returns the paths of the bundled source files. */
 export async function buildLibrary(): Promise<readonly string[]> {
   const platforms = await Promise.all([
     bundle('node', { ...ENTRIES, client: 'client/programs.ts' }, NODE_TARGET),

@@ -46,7 +46,7 @@ const TEXTS = {
   ISC: `The ISC License\n\nCopyright (c) HOLDER\n\n${ISC}`,
 }
 
-/** The licences and copyright holders of packages whose published files lack their repository's licence. */
+/** The licences and copyright holders of packages that are published without their licence file. */
 const LEFT_OUT: Readonly<Record<string, readonly (readonly [keyof typeof TEXTS, string])[]>> = {
   // https://github.com/lddubeau/saxes/blob/master/LICENSE
   saxes: [
@@ -63,17 +63,12 @@ interface Manifest {
   readonly author?: string | { readonly name: string }
 }
 
-/**
- * Writes the licences of all packages to which these files belong. Fails if a licence is missing or not
- * allowed.
- */
+/** Writes the licences of the packages that contain `files`. Fails if a licence is missing or not allowed. */
 export async function writeLicences(files: readonly string[]): Promise<void> {
   await writeFile(join(ROOT, 'dist/licences.txt'), licencesOf(files))
 }
 
-/**
- * Returns the licences of the packages to which these files belong. Paths are relative to the project's root.
- */
+/** Returns the licences of the packages that contain `files`. Paths are relative to the project's root. */
 export function licencesOf(files: readonly string[]): string {
   const packages = new Set(
     files.flatMap(

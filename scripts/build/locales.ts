@@ -21,7 +21,7 @@ import { ROOT } from './settings.ts'
 
 const SOURCE = 'apps/locales'
 const TARGET = `${SOURCE}/compiled`
-/** Contains a hash of the inputs of the last compilation. */
+/** The file with a hash of the inputs of the last compilation. */
 const STAMP = `${TARGET}/inputs.txt`
 
 /**
@@ -32,15 +32,16 @@ const CLIENT_TARGET = 'client/compiled'
 const CLIENT_PARTS = ['counting', 'custody']
 
 /**
- * Parts whose callers cannot wait for a dynamic import. The modules of these parts export all languages as
- * `ALL_TEXTS`.
+ * The sets of messages that are needed synchronously, so that a dynamic import is too late. Their modules
+ * export all languages as `ALL_TEXTS`.
  */
 const EAGER_PARTS = ['letters', 'warnings']
 
 const HEAD = '// Compiled from apps/locales/ by `npm run build:locales`. Do not edit.\n// @ts-nocheck\n'
 
 /**
- * Compiles all parts, unless nothing has changed. Throws an error that lists the mistakes in the messages.
+ * Compiles all translations, unless they are unchanged since the last run. Throws an error that lists the
+ * mistakes in the messages.
  */
 export async function buildLocales(
   root: string = ROOT,
@@ -100,7 +101,7 @@ function fileNames(root: string, languages: readonly string[]): readonly string[
   return english
 }
 
-/** Returns the modules of a part by their paths. */
+/** Returns the source code of the modules for one set of messages, by path. */
 function modulesOf(part: string, { type, code }: Compiled): ReadonlyMap<string, string> {
   const modules = new Map<string, string>()
   const others = Object.keys(code).filter((language) => language !== 'en')

@@ -6,7 +6,7 @@
 import core from '@messageformat/core'
 import { parse, type Token } from '@messageformat/parser'
 
-/** The content of a file of messages. Its path is used in error messages. */
+/** A parsed JSON file of messages. `path` is used only in error messages. */
 export interface MessageFile {
   readonly path: string
   readonly json: unknown
@@ -22,7 +22,7 @@ export interface Compiled {
 type Use = 'shown' | 'number' | 'boolean' | 'choice'
 type Uses = Map<string, Set<Use>>
 
-/** The value at one key in one language. */
+/** The value that one language's file has for one key. */
 interface Entry {
   readonly language: string
   readonly path: string
@@ -35,8 +35,9 @@ type Complain = (entry: Entry, key: string, problem: string) => void
 const NOTE = '@'
 
 /**
- * Compiles one part from its files by language, which must include `en`. The top-level keys of a language's
- * files are merged. Throws an error that lists each mistake with its file and key.
+ * Compiles one set of messages. `files` lists the set's files for each language, and must include `en`. The
+ * top-level keys of a language's files are merged. Throws an error that lists each mistake with its file and
+ * key.
  */
 export function compileMessages(files: Readonly<Record<string, readonly MessageFile[]>>): Compiled {
   const problems: string[] = []
@@ -69,7 +70,7 @@ export function compileMessages(files: Readonly<Record<string, readonly MessageF
   }
 }
 
-/** Compiles a message, a list or a group. The first entry is the English one. */
+/** Compiles a message, a list or a group of messages. `entries` has one entry a language, English first. */
 function compileEntry(entries: readonly Entry[], key: string, complain: Complain): Compiled {
   const kind = kindOf(entries[0]!.value)
   if (kind === undefined) {
@@ -121,8 +122,8 @@ function compileMessage(entries: readonly Entry[], key: string, complain: Compla
   const code: Record<string, string> = {}
   let english: Uses | undefined
   /**
-   * The placeholders that any language treats as numbers. English may only show a count, while Russian needs
-   * the same count to choose a plural form.
+   * The placeholders that at least one language treats as numbers. For example, English may only print a
+   * count, while Russian also chooses a plural form by that count.
    */
   const numbers = new Set<string>()
   for (const entry of entries) {
@@ -160,7 +161,7 @@ function checkUses(uses: Uses, english: Uses): void {
       throw new Error(`the placeholder {${name}} is missing`)
 }
 
-/** Collects how a message uses each value. `count` names the value that `#` stands for. */
+/** Collects how a message uses each placeholder. `count` names the placeholder that `#` stands for. */
 function usesIn(tokens: readonly Token[], uses: Uses = new Map(), count = ''): Uses {
   const add = (name: string, use: Use): void => {
     if (!/^[a-z]\w*$/i.test(name)) throw new Error(`{${name}} is not a valid name for a placeholder`)
@@ -196,7 +197,7 @@ function joined(message: unknown): string {
   )
 }
 
-/** The package exports the class itself, but its types declare it as a member named `default`. */
+/** `@messageformat/core` exports the class itself, but its types declare the class as a member `default`. */
 const MessageFormat = core as unknown as typeof core.default
 type MessageFormat = InstanceType<typeof MessageFormat<'string'>>
 

@@ -1,8 +1,8 @@
 /**
- * Builds the web pages into `dist/pages/`: one HTML file for each page, and scripts, style and icon with the
- * hash of their content in their names. The files are the same on every machine and in every directory.
- * `manifest.json` names the release and lists the hashes, so that anybody can compare a server's files with
- * them.
+ * Builds the web pages into `dist/pages/`: one HTML file for each page, and the scripts, styles and icon,
+ * whose names contain a hash of their content. The output is the same on every machine and in every
+ * directory. `manifest.json` names the release and lists the files' hashes, so that anybody can check the
+ * files that a server delivers.
  */
 import { createHash } from 'node:crypto'
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises'
@@ -17,7 +17,7 @@ const TARGET = join(ROOT, 'dist/pages')
 
 /**
  * Leaves out the SIMD WebAssembly of `@chainsafe/as-sha256`, which then uses its smaller build without SIMD.
- * Only a page that recounts an election computes enough hashes to repay loading and compiling the SIMD build.
+ * The SIMD build is worth its loading time only on a page that recounts an election.
  */
 const WITHOUT_VECTORS: Plugin = {
   name: 'without-vectors',
@@ -29,8 +29,8 @@ const WITHOUT_VECTORS: Plugin = {
 }
 
 /**
- * The web pages. Each has the name of its HTML file, its first script and the script loaded next, its styles,
- * and the title shown until the first script runs.
+ * The web pages. `scripts` names the script that runs first and the script that is loaded next. `title` is
+ * shown until the first script runs.
  */
 const PAGES = [
   {
@@ -50,7 +50,7 @@ const PAGES = [
 ]
 const ICON = { icon: 'apps/pages/icon.svg' }
 
-/** Builds `dist/pages/`; returns the paths of all files in the bundles. */
+/** Builds `dist/pages/`, and returns the paths of the bundled source files. */
 export async function buildPages(): Promise<readonly string[]> {
   await mkdir(TARGET, { recursive: true })
   const built = await Promise.all(PAGES.map(buildPage))
@@ -81,12 +81,12 @@ async function buildPage({
     minify: true,
     format: 'esm',
     platform: 'browser',
-    // Safari 16.4 and Chrome 110.
+    // The oldest supported browsers.
     target: ['es2022', 'safari16.4', 'chrome110'],
     // Paths affect the hashes in the file names. Without this option, the hashes would differ if
     // `node_modules` is a symbolic link.
     preserveSymlinks: true,
-    // One dependency brings an older copy of SHA-256; use the newer copy for it, too.
+    // One dependency imports SHA-256 from an older `@noble/hashes`. Give it our newer version instead.
     alias: { '@noble/hashes/sha256': '@noble/hashes/sha2.js' },
     plugins,
     metafile: true,
@@ -115,7 +115,7 @@ async function buildPage({
   return bundledIn(metafile)
 }
 
-/** Returns the name of the file that was made for an entry. */
+/** Returns the name of the output file for the entry point `name`. */
 function outputOf({ outputs }: Metafile, name: string): string {
   const found = Object.keys(outputs)
     .map((path) => basename(path))

@@ -1,7 +1,7 @@
 /**
  * Bundles the command `psephos` and the programs of its threads into ES modules in `dist/program/`. Without
  * the bundle, a daemon would load a thousand files at its start. All modules are in one directory, because
- * they find threads, the wide kernel and the pages relative to their own `import.meta.url`.
+ * they use their own `import.meta.url` to find the threads' programs, the AVX-512 addon and the web pages.
  */
 import { chmod, mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -44,7 +44,7 @@ export async function buildProgram(): Promise<readonly string[]> {
     logLevel: 'warning',
     external: EXTERNAL,
   })
-  // Declare ES modules here, because the package.json in the archives of the clerk's desk does not.
+  // Mark the files as ES modules here, because the top package.json in the desk's zip files has no `type`.
   await writeFile(join(outdir, 'package.json'), '{ "type": "module" }\n')
   await chmod(join(outdir, 'main.js'), 0o755)
   await wideKernel

@@ -10,7 +10,7 @@ export const NODE_TARGET = 'node20.19'
 /** Packages that are not bundled, because they contain a native binary for each platform. */
 export const EXTERNAL: string[] = ['classic-level', '@chainsafe/hashtree']
 
-/** Returns the files that have code in a bundle. */
+/** Returns the paths of the source files that contribute code to a bundle. */
 export function bundledIn({ outputs }: Metafile): readonly string[] {
   const inputs = Object.values(outputs).flatMap((output) => Object.entries(output.inputs))
   return inputs.flatMap(([path, { bytesInOutput }]) => (bytesInOutput > 0 ? [path] : []))

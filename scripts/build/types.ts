@@ -1,6 +1,6 @@
 /**
- * Writes the types of the modules that programs import into `dist/library/types/`, together with the types of
- * the packages that they mention, because installing psephos does not install these packages.
+ * Writes the library's type declarations into `dist/library/types/`. Also copies the declarations that they
+ * import from other packages, because installing psephos does not install those packages.
  */
 import { execFile } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
@@ -25,7 +25,9 @@ const TARGET = join(ROOT, 'dist/library/types')
  */
 const PACKAGES = join(TARGET, 'packages')
 
-/** Compiles the types; returns the paths of all files with types that are copied. */
+/**
+ * Compiles the type declarations, and returns the paths of the files that were copied from other packages.
+ */
 export async function buildTypes(): Promise<readonly string[]> {
   const compiled = await mkdtemp(join(tmpdir(), 'psephos-types-'))
   try {

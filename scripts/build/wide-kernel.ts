@@ -1,6 +1,6 @@
 /**
- * Compiles the wide kernel (`core/crypto/kernel/wide`) with the system's C compiler: GCC from version 12 on.
- * psephos also works without it.
+ * Compiles the wide kernel, an optional addon with AVX-512 arithmetic (`core/crypto/kernel/wide`). It needs
+ * the system's C compiler to be GCC 12 or newer.
  */
 import { execFile } from 'node:child_process'
 import { mkdtemp, readdir, rm } from 'node:fs/promises'
@@ -24,7 +24,8 @@ const OPTIONS = [
   '-fPIC',
   '-fvisibility=hidden',
   '-fstack-protector-strong',
-  // Vectors are passed only to functions of the same file, so their calling convention does not matter.
+  // Silence the warning about the calling convention of vectors (`psabi`), because vectors are passed only to
+  // functions of the same file.
   '-Wall',
   '-Wextra',
   '-Wno-psabi',

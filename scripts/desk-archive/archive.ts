@@ -1,7 +1,7 @@
 /**
  * Makes the zip file with which people open the clerk's desk without Node.js or a terminal. It contains a
- * starter, a read-me file, psephos from `dist/`, and Node.js. The same files give the same bytes on every
- * machine: names are sorted, all times are equal, and `fflate` compresses the same everywhere.
+ * start script, a read-me file, psephos from `dist/`, and Node.js. The zip file is reproducible on every
+ * machine, because names are sorted, all times are equal, and `fflate` is deterministic.
  *
  * The desk uses no package with a native binary (`classic-level`, `@chainsafe/hashtree`), which
  * `test/e2e/desk-archive.test.ts` checks.
@@ -12,7 +12,7 @@ import { type Zippable, zipSync } from 'fflate'
 import { ROOT } from '../build/settings.ts'
 import type { System } from './systems.ts'
 
-/** Node.js for the system, and its licence. */
+/** The Node.js executable for one operating system, and its licence. */
 export interface Runtime {
   readonly node: Uint8Array
   readonly licence: Uint8Array
@@ -21,9 +21,7 @@ export interface Runtime {
 /** The compression level: 0 for tests, otherwise 6. */
 type Level = 0 | 6
 
-/**
- * The top folder in the archive. Its name differs from the name of the folder that holds the clerk's work.
- */
+/** The top folder in the zip file. Its name must differ from that of the folder with the clerk's work. */
 export const FOLDER = 'psephos-program'
 
 const READ_ME = 'Read me first.txt'
@@ -35,12 +33,12 @@ const REGULAR_FILE = 0o100000
 /** Zip's code for attributes that are Unix file modes. */
 const UNIX = 3
 /**
- * The time of every file in the archive. It is a local time because zip stores no zone, so the bytes are the
- * same in every time zone.
+ * The modification time of every file in the zip file. Zip stores local times without a zone, so a fixed
+ * local time gives the same bytes in every time zone.
  */
 const TIME = new Date(2026, 0, 1)
 
-/** Makes the archive for a system. */
+/** Makes the zip file of the clerk's desk for one operating system. */
 export function deskArchive(system: System, { node, licence }: Runtime, level: Level = 6): Uint8Array {
   const { name, version } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')) as Manifest
   const dist = join(ROOT, 'dist')
@@ -79,7 +77,7 @@ function filesIn(directory: string): readonly (readonly [string, Uint8Array])[] 
   })
 }
 
-/** Appends the other languages to the English text. A byte order mark tells editors the encoding. */
+/** Appends the translations to the English read-me text. A byte order mark tells editors the encoding. */
 function inAllLanguages(english: Uint8Array): Uint8Array {
   return Buffer.concat([
     Buffer.from('\ufeff'),

@@ -1,6 +1,6 @@
 /**
- * Downloads Node.js for a system, and keeps the download so that the next run needs no network. A person can
- * also put the file into the downloads folder by hand, because its hash is checked in each run.
+ * Downloads Node.js for an operating system, and keeps the file so that the next run needs no network. The
+ * file may also be put into the downloads folder by hand. Its hash is checked in each run.
  */
 import { strict as assert } from 'node:assert'
 import { execFileSync } from 'node:child_process'
@@ -13,13 +13,13 @@ import type { System } from './systems.ts'
 
 /** Where to download from, and where to keep the files. */
 export interface Source {
-  /** The address of the release's folder, without a slash at its end. */
+  /** The URL of the folder with the Node.js release, without a slash at its end. */
   readonly release: string
   /** The folder for the downloaded files. */
   readonly downloads: string
-  /** Gets a line of progress at the start and after each 10 MB. */
+  /** Called with a line about the progress, at the start and after each 10 MB. */
   readonly report: (line: string) => void
-  /** How long the server may send nothing. */
+  /** How long the server may stay silent before the download fails. */
   readonly silenceMs?: number
   /** Maximum bytes of a download. The files of Node.js 24 have up to 60 MB. */
   readonly bytesMax?: number
@@ -28,8 +28,8 @@ export interface Source {
 const REPORT_BYTES = 10_000_000
 
 /**
- * Returns Node.js for a system. Throws an error that says what to do if its file cannot be downloaded or has
- * another hash.
+ * Returns the Node.js executable and its licence. If the download fails or has the wrong hash, throws an
+ * error that says what to do.
  */
 export async function fetchRuntime(
   { file, sha256, node }: Pick<System, 'file' | 'sha256' | 'node'>,

@@ -5,7 +5,7 @@
  */
 
 export interface System {
-  /** The folder with this system's starter and read-me file. */
+  /** The folder with this system's start script and read-me file. */
   readonly template: 'linux' | 'windows' | 'mac'
   /** The folder of the program in the archive. */
   readonly program: string
@@ -20,13 +20,13 @@ export interface System {
 
 const VERSION = 'v24.22.2'
 
-/** The address of the release's folder. */
+/** The URL of the folder with the official downloads of this Node.js release. */
 export const RELEASE: string = `https://nodejs.org/dist/${VERSION}`
 
 const UNIX = { path: 'bin/node', name: 'node' }
 const IN_APP = 'Open the desk.app/Contents/Resources/program'
 
-/** The systems, by the name of their archive. */
+/** The supported operating systems, by the name that appears in the zip file's name. */
 export const SYSTEMS: Readonly<Record<string, System>> = {
   linux: {
     template: 'linux',

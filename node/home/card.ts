@@ -1,7 +1,7 @@
 /**
- * The card of a party that founds a network: an institution with its validator and trustee, an administrator,
- * or a registrar. It is public and holds what the other founders need to know. The genesis file is made from
- * all cards (`founding.ts`).
+ * A card is the public, signed description of a party that founds a network: an institution with its
+ * validator and trustee, an administrator, or a registrar. The genesis file is made from the cards of all
+ * founders (`apps/office/founding/founding.ts`).
  *
  *     {"office":"validator","name":TEXT,"publicKey":HEX,"trustee":HEX,"addresses":[MULTIADDR],"made":TIME,"signatures":[HEX,HEX]}
  *     {"office":"administrator" or "registrar","name":TEXT,"publicKey":HEX,"made":TIME,"signatures":[HEX]}
@@ -39,8 +39,8 @@ import { trusteePublicKey } from '../keys/trustee-secrets.ts'
 import { MAX_ADDRESS_LENGTH, MAX_CARD_BYTES, MAX_LISTEN_ADDRESSES, MAX_NAME_LENGTH } from './limits.ts'
 
 /**
- * The fields that all cards have: the party's name, the public key of its office in hexadecimal, and when the
- * card was made (ISO 8601 in UTC, with milliseconds).
+ * The fields that all cards have. `publicKey` is the party's key as validator, administrator or registrar, in
+ * hexadecimal. `made` is when the card was made (ISO 8601 in UTC, with milliseconds).
  */
 interface CardFields {
   readonly name: string
@@ -68,7 +68,7 @@ export type ValidatorCard = ValidatorFields & Signed
 export type OfficeCard = OfficeFields & Signed
 export type Card = ValidatorCard | OfficeCard
 
-/** The card of a trustee, and an entry of a draft's `trustees`. The key is in hexadecimal. */
+/** A trustee's name and public key (hexadecimal). A draft's list `trustees` has entries of the same form. */
 export interface TrusteeCard {
   readonly name: string
   readonly publicKey: string
@@ -185,8 +185,8 @@ export function decodeTrusteeCard(file: Uint8Array): TrusteeCard | undefined {
 }
 
 /**
- * Returns the signed bytes: a domain tag and a JSON array of the fields in a fixed order. They do not depend
- * on the file's formatting.
+ * Returns the bytes that a card's keys sign: a domain tag and a JSON array of the fields in a fixed order. So
+ * the signatures do not depend on the formatting of the card's file.
  */
 function signedBytes(card: ValidatorFields | OfficeFields): Uint8Array {
   const { office, name, made } = card

@@ -10,8 +10,8 @@
  *     keys/trustee.seed     all secrets of the trustee follow from it and the finalised chain (missing: not a trustee)
  *     data/                 database, journal and last-signed record; created by the daemon, and locked by the process that uses the home
  *
- * The three keys are either plain or encrypted with one passphrase. Each key file opens only for its own
- * purpose (`../keys/keystore.ts`).
+ * The three keys are either plain or encrypted with one passphrase. An encrypted key is bound to its purpose,
+ * so that it cannot be used in place of another key (`../keys/keystore.ts`).
  */
 
 import { mkdir, readFile, stat } from 'node:fs/promises'
@@ -85,7 +85,10 @@ export function dataPaths(directory: string): DataPaths {
 export interface HomeContent {
   readonly settings: NodeSettings
   readonly keys: NodeKeys
-  /** The bytes of `card.json`. By default, a home with a trustee gets the trustee's card for drafts. */
+  /**
+   * The bytes of `card.json`. By default, a home with a trustee gets a short card with the trustee's name and
+   * public key.
+   */
   readonly card?: Uint8Array
 }
 

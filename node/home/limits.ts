@@ -2,16 +2,17 @@
 import { KIB } from '../limits.ts'
 
 /**
- * Maximum length of a name, so that it fits a line of `psephos status`. The genesis file has the same limit.
+ * Maximum length of a node's or party's name, so that it fits on a line of `psephos status`. The genesis file
+ * has the same limit.
  */
 export const MAX_NAME_LENGTH = 64
 /** Maximum number of addresses to listen on. A host needs only TCP and WebSockets, for IPv4 and IPv6. */
 export const MAX_LISTEN_ADDRESSES = 16
-/** Maximum length of an address. The genesis file has the same limit. */
+/** Maximum length of a network address. The genesis file has the same limit. */
 export const MAX_ADDRESS_LENGTH = 256
 /**
- * Maximum number of peers, besides the validators, that a node stays connected with. libp2p's own limit on
- * connections is higher.
+ * Maximum number of peers, besides the validators, that a node stays connected with. The number is below
+ * libp2p's limit on connections.
  */
 export const MAX_PEER_ADDRESSES = 64
 /**
@@ -23,7 +24,7 @@ export const MAX_SETTINGS_CHARACTERS: number = 64 * KIB
 /** Maximum bytes of a card: enough for the signatures and a full list of the longest addresses. */
 export const MAX_CARD_BYTES: number = 8 * KIB
 /**
- * How long a card is valid. Founding a network takes weeks at most, so an older card is from an abandoned
- * attempt, and its keys may be lost.
+ * How long a founder's card is valid. Founding a network takes weeks at most, so an older card comes from an
+ * abandoned attempt, and the card's private keys may be lost.
  */
 export const CARD_LIFETIME_MS: number = 90 * 24 * 3_600_000

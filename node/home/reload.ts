@@ -1,8 +1,8 @@
 /**
- * Applies a changed `node.yaml` while the process runs (SIGHUP): the log level and, in a daemon, the peers.
- * Changes to other settings need a restart, and the log names these settings. A file with errors changes
- * nothing. A value from the command line (`--log-level`, `--peer`) stays in force until the same setting
- * changes in the file.
+ * Applies a changed `node.yaml` while the process runs (SIGHUP). The log level changes at once, and so do a
+ * daemon's peers. For any other changed setting, the log says that it needs a restart. A file with errors
+ * changes nothing. A value from the command line (`--log-level`, `--peer`) stays in force until the same
+ * setting changes in the file.
  */
 import { isDeepStrictEqual } from 'node:util'
 import { reasonOf, Turns } from '../../core/base/index.ts'
@@ -17,8 +17,8 @@ export interface Reloadable {
 }
 
 /**
- * Returns a function that reloads a home's settings. Its calls run one at a time and never reject: the result
- * goes to the log.
+ * Returns a function that reloads a home's settings and logs the outcome. Calls of the function run one at a
+ * time, and never reject.
  */
 export function createReload(
   { directory, settings }: Pick<Home, 'directory' | 'settings'>,

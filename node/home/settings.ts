@@ -29,7 +29,7 @@ import {
 } from './limits.ts'
 import { type Fault, parseYaml } from './yaml-file.ts'
 
-/** The settings. The schema below describes each one and its default. */
+/** A node's settings. The schema `SETTINGS` describes each setting and its default. */
 export interface NodeSettings {
   readonly name: string
   readonly listen: readonly string[]
@@ -109,7 +109,7 @@ const SETTINGS = z.strictObject({
 
 /**
  * Fills in the defaults for `logFormat` and `verifierThreads`. Other optional settings stay absent, because
- * their absence switches a feature off.
+ * an absent setting means that its feature is off.
  */
 export function inForce(
   settings: NodeSettings,
@@ -134,7 +134,7 @@ export interface SettingFault extends Fault {
 export interface CheckedSettings {
   readonly settings?: NodeSettings
   readonly faults: readonly SettingFault[]
-  /** Returns the line of a setting, or undefined if the file does not contain it. */
+  /** Returns the line number of a setting, or undefined if the file does not contain the setting. */
   readonly lineOf: YamlFile['lineOf']
 }
 
@@ -236,7 +236,10 @@ export function settingsFile(settings: NodeSettings): string {
 interface YamlFile {
   readonly value: unknown
   readonly fault?: Fault
-  /** Returns the line of a value, or of its key in a mapping. Undefined if the path does not exist. */
+  /**
+   * Returns the line number of the value at `path`, or of its key in a mapping. Undefined if the path does
+   * not exist.
+   */
   lineOf(path: readonly PropertyKey[]): number | undefined
 }
 

@@ -14,8 +14,9 @@
  *     waiting.json     decryptions that wait for the operator. `psephos trustee allow` reads them here, because another process holds the database's lock.
  *     allowed.json     decryptions that the operator has allowed
  *
- * A home that was restored from a backup does not know what was decrypted after the backup. So the record has
- * the time of the restoration, and elections that had closed by then wait for the operator.
+ * A home that was restored from a backup does not know what was decrypted after the backup. So
+ * `decrypted.json` notes the time of the restoration. The trustee decrypts an election that closed before
+ * that time only if the operator allows it.
  */
 import { join } from 'node:path'
 import * as z from 'zod'
@@ -41,11 +42,14 @@ export interface DecryptionOf {
 }
 
 /**
- * A recorded decryption. `hash` identifies the decrypted data, in hexadecimal. For a tally, it is the tally's
- * hash in the election's archive or, if ballots are mixed, the SHA-256 of the sums and the shuffled
- * ciphertexts. For tickets, it is the SHA-256 of the batch's shuffled ciphertexts. A `WaitingDecryption` of
- * tickets has the SHA-256 of the exchange's uuid instead, because one permission covers all batches. For a
- * ceremony, it is the hash of the step's data (`../trustee/views.ts`).
+ * A recorded decryption. `hash` identifies the decrypted data, in hexadecimal.
+ *
+ * For a tally, `hash` is the tally's hash in the election's archive or, if ballots are mixed, the SHA-256 of
+ * the sums and the shuffled ciphertexts. For a key ceremony, it is the hash of the step's data
+ * (`../trustee/views.ts`).
+ *
+ * For tickets, `hash` is the SHA-256 of the batch's shuffled ciphertexts. But in a `WaitingDecryption` it is
+ * the SHA-256 of the exchange's uuid, because the operator allows all batches of an exchange at once.
  */
 export interface Decryption extends DecryptionOf {
   readonly hash: string
@@ -55,8 +59,8 @@ export interface Decryption extends DecryptionOf {
 }
 
 /**
- * The decryption of a batch of tickets. A trustee may decrypt many batches for an election, but each ticket
- * in only one batch.
+ * The decryption of a batch of voters' tickets (docs/glossary.md). A trustee may decrypt many batches for an
+ * election, but each ticket in only one batch.
  */
 export interface TicketDecryption extends Decryption {
   readonly kind: 'tickets'
@@ -69,9 +73,9 @@ export interface WaitingDecryption extends Omit<Decryption, 'at'> {
   /** When the election or, for tickets, the exchange closed, in ISO 8601. Empty for a ceremony. */
   readonly closedAt: string
   /**
-   * Why the decryption waits. `few-voters`: the tally has fewer voters than the settings require. `restored`:
-   * this home was restored from a backup after the closing. `earlier-release`: an earlier release began the
-   * ceremony.
+   * Why the decryption waits for the operator. `few-voters`: the tally has fewer voters than
+   * `trusteeMinVoters`. `restored`: this home was restored from a backup after the election closed.
+   * `earlier-release`: an older release of psephos began the key ceremony.
    */
   readonly reason: 'few-voters' | 'restored' | 'earlier-release'
 }
@@ -80,11 +84,11 @@ type ElectionOf = Omit<DecryptionOf, 'kind'>
 
 /** The record of a trustee's answers in the key ceremony of an election. Hashes are in hexadecimal. */
 export interface CeremonyAnswers extends ElectionOf {
-  /** The hash of the draft and its administrator. */
+  /** The hash of the election's draft and of its administrator's key. */
   readonly draft: string
-  /** The newest attempt that the trustee has answered; 0 for none. */
+  /** The latest attempt at the ceremony in which the trustee has answered a step; 0 if there is none. */
   readonly attempt: number
-  /** For each step of that attempt, the hash of the data that the trustee answered. */
+  /** For each answered step of the attempt `attempt`, the hash of the data to which the trustee replied. */
   readonly steps: Readonly<Record<string, string>>
   readonly isEnded?: boolean | undefined
 }
@@ -167,13 +171,13 @@ export class Decryptions {
     await this.#add(batch)
   }
 
-  /** Reads the record of an election's ceremony from the file with this number. */
+  /** Reads the record of an election's key ceremony from the file `CEREMONY_PATHS[file]`. */
   async answers(file: number, of: ElectionOf): Promise<CeremonyAnswers | undefined> {
     const content = await this.#read(CEREMONY_PATHS[file]!, CEREMONIES)
     return content?.elections.find((one) => isSameElection(one, of))
   }
 
-  /** Replaces the record of an election's ceremony. Resolves when it is durable. */
+  /** Replaces the record of an election's key ceremony. Resolves when the new record is durable. */
   async recordAnswers(file: number, answers: CeremonyAnswers): Promise<void> {
     const path = CEREMONY_PATHS[file]!
     const content = (await this.#read(path, CEREMONIES)) ?? { version: 1, elections: [] }

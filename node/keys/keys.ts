@@ -1,7 +1,8 @@
 /**
  * The keys of a node and their files. A key file is either plain (64 hexadecimal digits and a newline,
- * unencrypted) or a keystore (`keystore.ts`). Both have mode 0600, and a file that the group or others may
- * access is refused. Files are written completely or not at all, and new keys never overwrite old ones.
+ * unencrypted) or a keystore (`keystore.ts`). Both kinds are written with mode 0600, and a key file that
+ * other users may access is refused. Files are written completely or not at all, and new keys never overwrite
+ * old ones.
  */
 import { type FileHandle, open } from 'node:fs/promises'
 import { resolve } from 'node:path'
@@ -31,7 +32,7 @@ export interface NodeKeys {
   readonly trusteeSeed?: Uint8Array
 }
 
-/** Returns the (normalised) passphrase of encrypted keys. */
+/** Returns the passphrase of the encrypted keys, in the form that `normalisePassphrase` gives. */
 export type AskPassphrase = () => Promise<string>
 
 export function createKeys(random: Random): Required<NodeKeys> {
@@ -62,7 +63,7 @@ export async function saveKey(
   await createFile(path, await keyFile(key, purpose, protection), 0o600)
 }
 
-/** Reads a key of 32 bytes. Calls `ask` if the file is a keystore. No error message quotes the content. */
+/** Reads a key of 32 bytes. Calls `ask` if the key is encrypted. Errors never quote the file's content. */
 export async function loadKey(path: string, purpose: KeyPurpose, ask?: AskPassphrase): Promise<Uint8Array> {
   return openKey(path, await readKeyFile(path), purpose, ask)
 }

@@ -6,13 +6,13 @@
  *     {"version":1,"kdf":{"name":"scrypt","n":131072,"r":8,"p":1,"salt":HEX},
  *      "cipher":{"name":"aes-256-gcm","iv":HEX,"tag":HEX},"secret":HEX}
  *
- * All fields are authenticated, together with the purpose of the key, which is not in the file. So a
- * validator's key does not open in place of the network key. Each file has a new salt and nonce, so no AES
+ * All fields are authenticated, together with the key's purpose, which is not stored in the file. So an
+ * encrypted validator key cannot be decrypted as a network key. Each file has a new salt and nonce, so no AES
  * key is used twice. scrypt's cost parameter n has limits, so a malicious file can demand only limited memory
  * and time.
  *
- * Each content has exactly one valid JSON form: a reader encodes what it has decoded and compares the bytes.
- * So a change of any byte is refused.
+ * A keystore has exactly one valid JSON text: the reader encodes the decoded value again, and compares the
+ * result with the file. So any change to the text is refused.
  */
 import { createCipheriv, createDecipheriv, type ScryptOptions, scrypt } from 'node:crypto'
 import { promisify } from 'node:util'
@@ -72,7 +72,7 @@ export interface Sealed {
 
 const hex = (bytes: number): z.ZodType<string> => z.string().regex(new RegExp(`^[0-9a-f]{${2 * bytes}}$`))
 
-/** The schemas of an encrypted secret's fields, in their order in a file. File formats add more fields. */
+/** The schemas of an encrypted secret's fields, in file order. Keystores and backups add their own fields. */
 export const SEALED_FIELDS: { readonly [K in keyof Sealed]: z.ZodType<Sealed[K]> } = {
   kdf: z.strictObject({
     name: z.literal('scrypt'),
@@ -132,8 +132,8 @@ export function encodeFile(content: object): Uint8Array {
 }
 
 /**
- * Decodes a file that {@link encodeFile} wrote, also after an editor has saved it in another encoding or
- * without the last newline. Undefined for anything else.
+ * Decodes a file that {@link encodeFile} wrote, even if an editor has changed its encoding or removed its
+ * last newline. Returns undefined after any other change.
  */
 export function decodeFile<T extends object>(file: Uint8Array, schema: z.ZodType<T>): T | undefined {
   if (file.length > MAX_KEY_FILE_BYTES) return undefined
@@ -205,7 +205,7 @@ function isScryptN(n: number): boolean {
 }
 
 function keyOf(passphrase: string, { n, r, p, salt }: Sealed['kdf']): Promise<Uint8Array> {
-  // scrypt needs slightly more than 128 r (n + p) bytes. Node.js refuses to use `maxmem` or more.
+  // Set Node.js's memory limit just above the 128 · r · (n + p) bytes that scrypt needs.
   const maxmem = 128 * r * (n + p + 2)
   return derive(utf8(passphrase), bytes(salt), KEY_BYTES, { N: n, r, p, maxmem })
 }

@@ -2,9 +2,12 @@
 import { assert } from '../../core/base/index.ts'
 import { KIB } from '../limits.ts'
 
-/** Maximum bytes of a key file. A keystore or a trustee's backup has about 500, a plain key 65. */
+/** Maximum bytes of a key file. A keystore or a trustee's backup has about 500 bytes, and a plain key 65. */
 export const MAX_KEY_FILE_BYTES: number = 4 * KIB
-/** scrypt's parameter n for new files: each guess costs 128 MiB and some tenths of a second. */
+/**
+ * scrypt's cost parameter n for new files. Each guess of the passphrase needs 128 MiB and some tenths of a
+ * second.
+ */
 export const SCRYPT_N: number = 2 ** 17
 /**
  * Minimum and maximum of scrypt's parameter n in a file. A smaller n would not protect the key, and a larger

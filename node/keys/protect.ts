@@ -1,7 +1,7 @@
 /**
- * Encrypts keys with a passphrase, changes the passphrase, or removes the encryption. All keys are opened
- * before the first file is written. If the process is killed, running it again finishes the work. Copies of
- * the old key files may remain on the disk or in backups.
+ * Encrypts keys with a passphrase, changes the passphrase, or removes the encryption. All keys are decrypted
+ * before the first file is written. If the process is killed, running the command again finishes the work.
+ * Copies of the old key files may remain on the disk or in backups.
  */
 
 import { readdir, unlink } from 'node:fs/promises'
@@ -40,7 +40,7 @@ export async function protectHome(
   return writeAll(opened, protection)
 }
 
-/** Like {@link protectHome}, for a single key file outside a home. */
+/** Encrypts or decrypts a single key file outside a home, as {@link protectHome} does for a home's keys. */
 export async function protectKey(
   path: string,
   purpose: KeyPurpose,

@@ -23,7 +23,9 @@ import {
 
 const NETWORK_ID_BYTES = 32
 
-/** The content of a backup, with the seed still encrypted. The ids are in hexadecimal. */
+/**
+ * The content of a trustee's backup. The seed is still encrypted. `network` and `publicKey` are hexadecimal.
+ */
 export interface TrusteeBackup extends Sealed {
   readonly version: 1
   readonly backup: 'trustee'
@@ -41,7 +43,7 @@ const BACKUP: z.ZodType<TrusteeBackup> = z.strictObject({
   ...SEALED_FIELDS,
 })
 
-/** Encrypts a backup with its own (normalised) passphrase and returns the bytes of its file. */
+/** Returns the bytes of a trustee's backup file. The passphrase in `protection` must be normalised. */
 export async function encodeBackup(
   trustee: { readonly name: string; readonly networkId: Uint8Array; readonly seed: Uint8Array },
   protection: Protection,

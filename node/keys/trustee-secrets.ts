@@ -1,12 +1,12 @@
 /**
- * Derives all secrets of a trustee from one seed of 32 bytes. A secret of a key ceremony is derived from
+ * Derives all secrets of a trustee from one seed of 32 bytes. A secret of a key ceremony depends on
  * everything that the trustee is shown before it uses the secret: the network, the whole draft, its
- * administrator, the attempt and its members, and for the polynomial also the members' keys. So a forged
- * ceremony gets different secrets from every real one. A trustee that has only its seed left can continue,
- * because everything else follows from the seed and the finalised chain (T23).
+ * administrator, the attempt and its members. The secret polynomial also depends on the members' keys. So a
+ * forged ceremony never gets the secrets of a real one. A trustee that has lost everything but its seed can
+ * continue, because all else follows from the seed and the finalised chain (T23).
  *
- * Earlier releases derived secrets from only the seed, the network, the uuid and the attempt. Their
- * derivation (version 1) stays for the elections whose keys were made with it.
+ * Older releases derived secrets from only the seed, the network, the uuid and the attempt. That derivation
+ * (version 1) is still used for the elections whose keys were made with it.
  */
 import { concat, toHex } from '../../core/base/index.ts'
 import { deriveBytes, deriveScalar, PRIVATE_KEY_BYTES, publicKeyOf, sha256 } from '../../core/crypto/index.ts'
@@ -22,7 +22,7 @@ export function trusteePublicKey(seed: Uint8Array): Uint8Array {
   return publicKeyOf(trusteeSigningKey(seed))
 }
 
-/** The inputs from which earlier releases derived secrets. */
+/** The inputs from which older releases derived a trustee's secrets (derivation version 1). */
 export interface ElectionPlace {
   readonly networkId: Uint8Array
   readonly uuid: string
@@ -36,7 +36,7 @@ export interface CeremonyPlace {
   readonly members: readonly number[]
 }
 
-/** The inputs from which a polynomial is derived. */
+/** The inputs from which a trustee's secret polynomial for a key ceremony is derived. */
 export interface DealingPlace extends CeremonyPlace {
   /** The two public keys in each member's certificate, 64 bytes. */
   readonly memberKeys: readonly Uint8Array[]
@@ -48,7 +48,7 @@ function placeText(place: ElectionPlace | CeremonyPlace | DealingPlace): string 
   return 'memberKeys' in place ? `${text}|${toHex(sha256(concat(...place.memberKeys)))}` : text
 }
 
-/** Derives the private key of a mandatory trustee (a Belenios `Single` key) for one attempt. */
+/** Derives the private key of a mandatory trustee (Belenios' `Single`) for one attempt at a key ceremony. */
 export function mandatoryPrivateKey(
   seed: Uint8Array,
   place: CeremonyPlace | ElectionPlace,
@@ -78,8 +78,8 @@ export function ceremonyPolynomial(
 }
 
 /**
- * Derives the number (0 to 255) of the file that records an election's ceremony. The number is secret, so
- * that an administrator cannot choose drafts that all fill one file.
+ * Derives which of the 256 record files (0 to 255) holds an election's key ceremony. The number is secret, so
+ * that an administrator cannot fill one file by choosing the uuids of drafts.
  */
 export function recordNumber(seed: Uint8Array, uuid: string): number {
   return deriveBytes(seed, `psephos/trustee/record/1|${uuid}`, 1)[0]!

@@ -28,7 +28,10 @@ export interface ArchiveSource extends AnswerSource {
   readonly clock: Pick<Clock, 'pause' | 'monotonic'>
 }
 
-/** Answers a request for an archive: first the proof that certifies it, then its bytes. */
+/**
+ * Answers a request for an election's archive: first with a certified proof of the election's state, then
+ * with the archive's bytes.
+ */
 export type ArchiveAnswers = (
   request: Uint8Array,
   signal: AbortSignal,
@@ -36,8 +39,8 @@ export type ArchiveAnswers = (
 ) => AsyncGenerator<Uint8Array>
 
 /**
- * Creates the handler for archive requests. It serves at most `MAX_ARCHIVES_AT_ONCE` readers at once, and
- * shares these places among the readers' hosts. A reader that gets no place is refused as `busy`.
+ * Creates the handler for archive requests. It serves at most `MAX_ARCHIVES_AT_ONCE` clients at once, and
+ * divides these places fairly among the clients' hosts. A client that gets no place is refused as `busy`.
  */
 export function createArchiveAnswers(source: ArchiveSource): ArchiveAnswers {
   const { clock } = source
@@ -78,8 +81,8 @@ export function createArchiveAnswers(source: ArchiveSource): ArchiveAnswers {
 }
 
 /**
- * Yields an election's proof, then its archive, both from the current state. Blocks that become final later
- * are not included.
+ * Yields the certified proof of an election, then the election's archive. Both come from the state at the
+ * time of the request, so blocks that become final during the download are not included.
  */
 async function* openArchive(
   { chain, ballots, clock }: ArchiveSource,

@@ -37,8 +37,8 @@ export function receiveGossip(options: AgreementOptions, dependencies: GossipDep
 }
 
 /**
- * Whether this peer is a validator's node. A validator is never penalised for gossip: it may only have
- * forwarded the bad message, and the network may lack a quorum without it.
+ * Whether this peer is a validator's node. A validator is never penalised for gossip, because it may only
+ * have forwarded a bad message, and disconnecting it could cost the network its quorum.
  */
 function isValidator(peer: PeerName, { validatorSets }: AgreementOptions): boolean {
   const { validators } = validatorSets.genesis()
@@ -52,20 +52,20 @@ async function receiveTransactions(
 ): Promise<Verdict> {
   const batch = decodeTransactionBatch(payload)
   if (!batch.ok) return 'reject'
-  // Until the verifier has space, messages stay in the topic's queue, which has a limit for each peer. So a
-  // node reads no faster than it can verify.
+  // Wait until the verifier has space. Meanwhile further messages stay in the gossip queue, which has a limit
+  // for each peer. So a node reads transactions no faster than it can verify them.
   await pool.room()
   await transport.takeTurn?.(from, 'transactions')
   const outcomes = await pool.addMany(batch.value, from, false)
   const bad = outcomes.filter(
     ({ code, hasWrongAccelerator }) => isNeverValid(code) || hasWrongAccelerator === true,
   )
-  // Blame the sender only if the whole batch is bad; a known transaction counts as good. An honest node
-  // forwards a batch if one transaction is good, and may not have verified the rest. With a stricter rule, a
-  // stranger could make honest nodes penalise each other.
+  // Blame the sender only if every transaction of the batch is invalid; a known transaction counts as valid.
+  // An honest node forwards a batch that has one valid transaction, and may not have verified the rest. With
+  // a stricter rule, an attacker could make honest nodes penalise each other.
   if (bad.length > 0) return bad.length === outcomes.length ? 'reject' : 'ignore'
-  // Do not forward a batch with an oversized accelerator. Do not blame the sender either, because older
-  // releases forward these batches.
+  // Do not forward a batch in which a ballot's accelerator (extra data that speeds up verification) is too
+  // large. Do not blame the sender either, because older releases forward such batches.
   const isPadded = batch.value.some(
     ({ bytes, accelerator }) => (accelerator?.length ?? 0) > MAX_ACCELERATOR_RATIO * bytes.length,
   )
@@ -83,7 +83,7 @@ async function receiveBlock(
   const header = decodeHeaderOf(certified.value.block)
   if (!header.ok) return 'reject'
   const { height } = header.value
-  // If the block cannot be completed here, sync fetches it like any block that gossip lost.
+  // Tell `sync` about the height, so that it downloads the block if the import below fails.
   if (height > chain.height()) sync.noteHeight(from, height)
   try {
     const complete = (block: ReferringBlock): ReturnType<Agreement['complete']> =>
@@ -101,8 +101,8 @@ async function receiveBlock(
 }
 
 /**
- * Announces a final block to the nodes that take no part in agreement. Only one validator announces it: the
- * proposer of the round in which the block became final.
+ * Announces a final block, for the nodes that take no part in consensus. Only one validator announces each
+ * block: the proposer of the round in which the block became final.
  */
 export function announceBlock(
   { height, round, block, certificate }: Committed,

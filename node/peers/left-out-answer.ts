@@ -19,8 +19,8 @@ export interface LeftOutSource {
 const BALLOTS_AT_ONCE = 2048
 
 /**
- * Yields the left-out ballots from the requested position on, each with its position. Pauses during a long
- * search, so that other work can run.
+ * Yields the ballots of struck-off voters, each with its position among the election's ballots, from the
+ * requested position on. Pauses during a long search, so that other work can run.
  */
 export async function* leftOutAnswer(
   request: Uint8Array,

@@ -22,12 +22,14 @@ import type { Publish } from './publish.ts'
 
 export interface OwnTransactionsDependencies {
   readonly clock: Clock
-  /** A transaction that has left the pool is final or was removed. */
+  /** The pool of waiting transactions. A transaction that is no longer in the pool is not sent again. */
   readonly pool: Pick<Pool, 'get' | 'onAdded' | 'onAdopted'>
   readonly publish: Publish
 }
 
-/** When a transaction was first and last sent, and how long after the last time it is sent again. */
+/**
+ * When a transaction was first sent (`firstAt`) and last sent (`at`), and the pause until it is sent again.
+ */
 interface Offered {
   readonly firstAt: number
   readonly at: number
@@ -35,8 +37,8 @@ interface Offered {
 }
 
 /**
- * Number of variants of a repeated batch (see `withCopies`). When the first variant is used again, gossip has
- * already forgotten it.
+ * Number of different encodings through which a repeated batch cycles (see `withCopies`). By the time an
+ * encoding is used again, the gossip layer has forgotten it.
  */
 const REPEAT_CYCLE = 4
 
@@ -45,7 +47,7 @@ export class OwnTransactions {
   #batch: OfferedTransaction[] = []
   #batchBytes = 0
   #batchTimer: Timer | undefined
-  /** The earliest time for the next batch that is not full. */
+  /** The earliest time at which the next batch may be sent, unless the batch is full. */
   #nextAt = Number.NEGATIVE_INFINITY
   /** Whether the batch has transactions that were sent before. `#repeats` counts the calls of `#repeat`. */
   #isRepeated = false
@@ -60,8 +62,8 @@ export class OwnTransactions {
     dependencies.pool.onAdded((entry) => {
       if (entry.isOurs && !this.#isStopped) this.#gather(entry, false)
     })
-    // An adopted transaction first came by gossip and then from a client. Another node has usually just
-    // gossiped it, so treat it as already sent.
+    // The pool "adopts" a transaction if a client submits it after it has arrived by gossip. Treat it as
+    // already sent, because another node has usually just gossiped it.
     dependencies.pool.onAdopted(({ id }) => {
       if (this.#offered.has(id)) return
       const now = dependencies.clock.monotonic()
@@ -120,11 +122,12 @@ export class OwnTransactions {
   }
 
   /**
-   * Resends transactions that are not final after a while, because gossip may have lost them. Under overload
-   * they are only queued, and resending would add load. So as long as some transactions become final, a
-   * transaction is resent only if one that was sent after it is already final. The number of resent
-   * transactions is limited, and the least recently sent go first. A transaction's pause doubles with each
-   * resend.
+   * Resends transactions that are not final after a while, because gossip may have lost them.
+   *
+   * Under overload, late transactions are only queued, and resending them would add load. So as long as some
+   * transactions become final, a transaction is resent only if a later-sent one has overtaken it. The number
+   * of resent transactions is limited, and the least recently sent go first. A transaction's pause doubles
+   * with each resend.
    */
   #repeat(): void {
     const { clock, pool } = this.#dependencies
@@ -150,8 +153,8 @@ export class OwnTransactions {
 }
 
 /**
- * Adds copies of the smallest transaction to a repeated batch, to change its bytes. Otherwise gossip would
- * drop the batch as a message that it has already seen.
+ * Adds copies of the smallest transaction to a repeated batch, so that the batch's bytes differ from the last
+ * time. Otherwise gossip would drop the batch as a message that it has already seen.
  */
 function withCopies(batch: readonly OfferedTransaction[], copies: number): readonly OfferedTransaction[] {
   const smallest = batch.reduce((least, one) => (one.bytes.length < least.bytes.length ? one : least))

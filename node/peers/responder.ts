@@ -105,7 +105,9 @@ function serveChain(dependencies: ResponderDependencies): void {
   })
 }
 
-/** Returns the heights of the blocks with acts about a subject, for the protocol `acts`. */
+/**
+ * Returns the heights of the blocks with transactions about a subject, such as an election (protocol `acts`).
+ */
 async function actHeights(store: ChainStore, subject: string, from: number): Promise<readonly number[]> {
   const beginning = idInSubject(subject)
   if (beginning === undefined) return store.heightsOf(subjectOf(subject), from, MAX_ACT_HEIGHTS)
@@ -114,8 +116,8 @@ async function actHeights(store: ChainStore, subject: string, from: number): Pro
 }
 
 /**
- * Yields the ids of a request until the request is cancelled. A cancelled request no longer counts towards
- * the limit on running requests, so it must cause no further reads.
+ * Yields the transaction ids in a request, and stops when the request is cancelled. A cancelled request no
+ * longer counts towards the limit on running requests, so it must cause no further database reads.
  */
 function* wantedIds(request: Uint8Array, signal: AbortSignal): Generator<Uint8Array> {
   for (const id of accepted(decodeIds(request))) {
@@ -136,7 +138,8 @@ function serveNode(dependencies: ResponderDependencies): void {
     if (signed !== undefined) yield encodeSigned(signed)
   })
   // A restored validator sends this request to learn our height (`repair/recovery.ts`). Answer only if this
-  // node is a validator, and its chain has caught up with its peers and with its own last signature.
+  // node is a validator, has caught up with its peers, and has signed nothing above the height of its next
+  // block.
   transport.handle('reached', async function* (_from, request) {
     const { nonce } = accepted(decodeReachedRequest(request))
     const { networkId, head } = chain.state()

@@ -1,7 +1,7 @@
 /**
  * Checks whether a database has a complete finalised chain of this network: all heights exist, each block
  * names its parent, a quorum signed the last block, and the stored state has that block's state root. Blocks
- * are not executed again, because the signed last block determines the ids of all others.
+ * are not executed again, because the chain of parent hashes ties every block to the signed last block.
  */
 
 import type { Trust } from '../../client/index.ts'
@@ -32,16 +32,14 @@ import { NodeError } from '../error.ts'
 import { MAX_REPORTED_FAULTS } from './limits.ts'
 
 /**
- * Pass this option to check every certificate and every index entry as well. `onHeight` is called after each
- * height.
+ * Requests a thorough check, which also covers every block's certificate and every index entry. `onHeight` is
+ * called after each checked block.
  */
 export interface Thorough {
   readonly onHeight: (height: number, total: number) => void
 }
 
-/**
- * The errors found in a database: their number, and one sentence for each of the first `MAX_REPORTED_FAULTS`.
- */
+/** The errors found in a database. `faults` describes the first `MAX_REPORTED_FAULTS`; `count` counts all. */
 export interface ChainFaults {
   readonly height: number
   readonly faults: readonly string[]
@@ -49,8 +47,8 @@ export interface ChainFaults {
 }
 
 /**
- * Like {@link checkChain}, but continues after an error. Rejects if the database cannot be opened or the disk
- * fails.
+ * Checks the chain like {@link checkChain}, but collects all faults instead of stopping at the first. Rejects
+ * if the database cannot be opened or the disk fails.
  */
 export async function faultsOfChain(
   database: Database,
@@ -139,7 +137,7 @@ async function checkEntries(
 ): Promise<void> {
   const stored = await store.block(height)
   await look(async () => {
-    // If the validator sets could not be loaded, skip the signatures. That fault was already reported once.
+    // Skip the signatures if the validator sets could not be loaded. `checkChain` has reported that fault.
     if (stored === undefined || (rules !== undefined && !proveBlock(stored, rules).ok)) throw unsigned(height)
   })
   const block = stored && decodeWholeBlock(stored.block)
@@ -204,8 +202,8 @@ async function checkState(
 }
 
 /**
- * The prefix of the messages about damage, the same as in the chain store's errors. `faultsOfChain` removes
- * it from its list.
+ * The prefix of the messages about damage. The chain store's errors have the same prefix. `faultsOfChain`
+ * removes it from the messages that it returns.
  */
 const PREFIX = 'the database does not add up: '
 

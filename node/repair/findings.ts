@@ -16,15 +16,15 @@ import { checkChain, damageOf, type Thorough } from './check-chain.ts'
 import { type Signatory, signedAccordingTo, slotText } from './signed-slots.ts'
 
 export type DatabaseFinding =
-  /** Height 0: there is no chain yet. */
+  /** `height` is 0 if the database has no block yet. */
   { readonly is: 'sound'; readonly height: number } | { readonly is: 'damaged'; readonly what: string }
 
 export type JournalFinding =
-  /** `implies` is the last-signed record that follows from this journal. */
+  /** `implies` is the last-signed record that can be derived from this journal. */
   | { readonly is: 'sound'; readonly height: number; readonly implies: SignedSlot | undefined }
   | { readonly is: 'full'; readonly height: number }
   | { readonly is: 'missing' }
-  /** `height` comes from the journal's header, if that is sound. */
+  /** `height` is the height in the journal's header, or undefined if the header is damaged, too. */
   | { readonly is: 'damaged'; readonly what: string; readonly height: number | undefined }
 
 export type LastSignedFinding =
@@ -53,7 +53,7 @@ export async function lookAtDatabase(
   trust: Trust,
   thorough?: Thorough,
 ): Promise<{ readonly finding: DatabaseFinding; readonly database: Database | undefined }> {
-  // Opening would create a database if there is none.
+  // Return early if there is no database, because opening one would create it.
   if (await isEmptyDirectory(path)) return { finding: { is: 'sound', height: 0 }, database: undefined }
   let database: Database | undefined
   try {

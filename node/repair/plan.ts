@@ -31,7 +31,7 @@ import { barrierAt, slotText } from './signed-slots.ts'
 
 export interface PlanOptions {
   readonly canOthersGoOn: boolean
-  /** Whether the operator confirms that no node has a block above this database's height. */
+  /** Whether the operator confirms that no other node has a later block than this home's database. */
   readonly isAlone: boolean
   /** The highest height at which this validator may have signed, if the operator states one. */
   readonly signedUpTo: number | undefined
@@ -40,8 +40,8 @@ export interface PlanOptions {
 export type RepairStep =
   | { readonly act: 'write-record'; readonly recorded: SignedSlot }
   /**
-   * Writes a new journal and last-signed record, so that the validator signs nothing up to this height. If
-   * the existing record is higher, it stays.
+   * Writes a new journal and last-signed record, so that the validator signs nothing up to `height`. Keeps
+   * the existing last-signed record if that record is for a later statement.
    */
   | {
       readonly act: 'bar'
@@ -54,8 +54,8 @@ export type RepairStep =
   | { readonly act: 'go-first' }
 
 /**
- * The steps of a repair, or the reason why the home cannot be repaired as requested. After a crash between
- * two steps, either the home is safe to run or the daemon refuses to start in it.
+ * The steps of a repair, or the reason why the home cannot be repaired as requested. If a crash interrupts
+ * the steps, the daemon can either run safely in the home or refuses to start.
  */
 export type Plan =
   | { readonly ok: true; readonly steps: readonly RepairStep[] }
@@ -70,7 +70,8 @@ export function planRepair(
   options: PlanOptions,
 ): Plan {
   const mend: readonly RepairStep[] = database.is === 'damaged' ? [{ act: 'mend-database' }] : []
-  // There is no validator key to guard, or the home was restored and its node will ask the other validators.
+  // Repair only the database if the journal and the record were not checked. Either the home has no validator
+  // key, or it was restored and its node will ask the other validators for their heights.
   if (journal === undefined || lastSigned === undefined) return { ok: true, steps: mend }
   const findings = { database, journal, lastSigned }
   const isJournalSound = journal.is === 'sound' && !isOutOfDate(findings)
@@ -132,7 +133,9 @@ function heightOf({ database }: Findings): number | undefined {
   return database.is === 'sound' ? database.height : undefined
 }
 
-/** Whether no node has ever run in this home: see `openGuards`. */
+/**
+ * Whether no node has ever run in this home. `openGuards` also lets such a home start without its journal.
+ */
 function isNewHome({ database, journal, lastSigned }: Findings): boolean {
   const isJournalNew = journal.is === 'missing' || (journal.is === 'sound' && journal.height === 0)
   const isRecordNew =
@@ -141,11 +144,14 @@ function isNewHome({ database, journal, lastSigned }: Findings): boolean {
 }
 
 /**
- * Whether a sound journal is outdated, because it comes from an older backup. The journal always reaches a
- * height before the validator signs there, so it is outdated if the last-signed record is higher. If the
- * record is lost, a journal below the chain's height counts as outdated, too, although the node may only have
- * observed those heights. If the record is sound, a journal below the chain's height is no problem, because
- * the node begins a new journal.
+ * Whether an undamaged journal is outdated, for example because it comes from an older backup.
+ *
+ * The journal always reaches a height before the validator signs there. So the journal is outdated if the
+ * last-signed record has a higher height.
+ *
+ * A journal below the chain's height counts as outdated only if the record is lost, although the node may
+ * merely have observed the later heights. With a sound record, such a journal is harmless, because the node
+ * begins a new journal.
  */
 function isOutOfDate({ database, journal, lastSigned }: Findings): boolean {
   if (journal.is !== 'sound') return false

@@ -18,14 +18,14 @@
  *   s, and its own height counts like an answer. An answer from a height whose validators this node does not
  *   know yet is ignored.
  *
- * A mark in the journal keeps the validator silent for one further height, which the last-signed record does
- * not cover. A statement with this key at that height can only come from the original home, if that home
- * still runs. Hearing the statement stops this node (`../agreement/own-key.ts`) before the node signs
+ * A mark in the journal keeps the validator silent at height H + 3, which the last-signed record does not
+ * cover. So a statement with this key at that height can only come from the original home, which must still
+ * be running. If this node hears such a statement, it stops (`../agreement/own-key.ts`) before it has signed
  * anything.
  *
- * Many validators may be restored at once. If the validators that still vote are then one short of a quorum,
- * those silent heights would never be finalised. Then one restored validator *goes first*, if its operator
- * says so:
+ * Many validators may be restored at once. If the validators that still vote are one short of a quorum, they
+ * can never finalise the heights at which the restored validators are silent. Then one restored validator
+ * *goes first*, if its operator says so:
  *
  * - All other validators that were not restored must have answered. Together with this validator they are
  *   exactly a quorum, so every decision needs all of them. If a block became final that no node has any more,
@@ -61,16 +61,17 @@ import { afterSilence, type LockedGuards, type VotingStart } from './restored-ho
 import { barrierAt } from './signed-slots.ts'
 
 /**
- * Whether a validator may tell others its height: its last-signed record is at most one height above its last
- * block.
+ * Whether a validator may report its height to a restored validator. It may if its last signature is at most
+ * one height above its last block.
  */
 export function mayTellHeight(last: SigningSlot | undefined, height: number): boolean {
   return (last?.height ?? 0) <= height + 1
 }
 
 /**
- * Whether a restored validator may go first in a network of n validators. It asks only quorum - 1 other
- * validators, so every earlier quorum must include at least one of them.
+ * Whether a restored validator may vote before other restored validators in a network of n validators. It
+ * then asks only quorum - 1 other validators, so every possible quorum must include one of the validators
+ * asked.
  */
 export function canGoFirst(n: number): boolean {
   return 2 * quorum(n) >= n + 2
@@ -96,10 +97,10 @@ interface Dependencies {
 export class Recovery {
   readonly #options: { readonly networkId: Uint8Array; readonly validatorSets: ValidatorSets }
   readonly #dependencies: Dependencies
-  /** The highest answer of each validator, by its key in hexadecimal. */
+  /** The highest height that each validator has reported, by the validator's public key in hexadecimal. */
   readonly #heights = new Map<string, number>()
   #opening: Promise<void> | undefined
-  /** Whether another node has heard this validator at a height that no other validator has reached. */
+  /** Whether a peer knows a vote of this validator at a height that no other validator has reached. */
   #isAhead = false
   #hasToldOfOthers = false
 
@@ -123,8 +124,8 @@ export class Recovery {
   }
 
   /**
-   * Whether this validator votes before the other restored validators. In a network of two it always does,
-   * because it can ask only one other validator.
+   * Whether this validator votes before the other restored validators. In a network of two validators it
+   * always does, because the one other validator is less than a quorum.
    */
   get #goesFirst(): boolean {
     const n = this.#validators.length
@@ -158,8 +159,8 @@ export class Recovery {
   }
 
   /**
-   * Whether exactly one more answer is needed. That answer may never come, if the missing validator was also
-   * restored.
+   * Whether exactly one more validator must report its height. That report may never come, if the missing
+   * validator was also restored from a backup.
    */
   get #mayWaitForRestored(): boolean {
     return !this.#goesFirst && canGoFirst(this.#validators.length) && this.#answered === this.#needed - 1
@@ -203,7 +204,8 @@ export class Recovery {
     const key = toHex(validators.keys[validator]!)
     const before = this.#heights.get(key)
     this.#heights.set(key, Math.max(height, before ?? 0))
-    // Warn once if a validator has answered a second time while one answer is still missing.
+    // Warn once if one answer is still missing when another validator already answers for the second time.
+    // The missing validator may have been restored, too.
     if (before !== undefined && this.#mayWaitForRestored && !this.#hasToldOfOthers) {
       this.#hasToldOfOthers = true
       const advice = OTHERS_RESTORED
@@ -230,8 +232,9 @@ export class Recovery {
   }
 
   /**
-   * Returns where a validator that goes first starts to vote: at the height after `highest`, above the last
-   * round in which it was heard. Returns undefined if it was heard at an even later height.
+   * Returns the point from which this validator votes if it is the first restored validator to resume. The
+   * point is at the height after `highest`, above the last round in which peers heard this validator. Returns
+   * undefined if peers heard it at an even later height.
    */
   #first(highest: number): VotingStart | undefined {
     const height = highest + 1
@@ -240,8 +243,8 @@ export class Recovery {
       return { recorded: barrierAt(highest), height, isSilent: false }
     if (heard.height > height) return undefined
     // Start in the round after the one in which the validator was last heard, because it may have signed
-    // further statements in that round that were lost. The record gets the new round's first slot, with an
-    // empty hash.
+    // further statements in that round that no peer received. So the last-signed record is set to the first
+    // step of the new round, with an empty hash.
     const slot = { height, round: heard.round + 1, step: 0 }
     return { recorded: { slot, hash: new Uint8Array(32) }, height, isSilent: false }
   }

@@ -1,8 +1,8 @@
 /**
  * `psephos repair`: checks a home's database, journal and last-signed record, plans their repair, and carries
- * out the plan. It deletes nothing and never forgets what was signed. It works only while no daemon runs in
- * the home. The database's lock ensures this. A database that cannot be opened has no lock, but a daemon
- * cannot start with it either.
+ * out the plan. It deletes nothing and never forgets what was signed. The database's lock ensures that no
+ * daemon runs in the home meanwhile. If the database cannot be opened, there is no lock, but then no daemon
+ * can start either.
  */
 
 import { quorum } from '../../consensus/index.ts'
@@ -37,7 +37,7 @@ export interface RepairOptions {
   readonly now: number
 }
 
-/** The findings and the plan of a repair. The caller must close it. */
+/** The findings and the plan of a repair. The caller must call `close`, which unlocks the database. */
 export interface Repair {
   readonly findings: HomeFindings
   readonly plan: Plan
@@ -66,8 +66,8 @@ async function look(options: RepairOptions): Promise<Repair> {
     const guards = signatory && (await lookAtGuards(paths, signatory))
     const n = (sets?.genesisAt((store?.height() ?? 0) + 1) ?? home.genesis).validators.length
     const canOthersGoOn = n - 1 >= quorum(n)
-    // Force a signing barrier for a restored home, even if the home looks sound or new. Only the step that
-    // writes a barrier removes the mark `data/restored`.
+    // If the home was restored, force the step that forbids signing up to a height, even if the home looks
+    // sound or new. No other step removes the mark `data/restored`.
     const choices = { canOthersGoOn, isAlone, signedUpTo: signedUpTo ?? (isMarked ? 0 : undefined) }
     const plan =
       isFirst === true
@@ -150,6 +150,6 @@ async function isMended(path: string, home: Home, thorough: Thorough | undefined
   }
   const { finding, database } = await lookAtDatabase(path, home, thorough)
   await database?.close()
-  // An empty chain does not count as recovered. The old files are then set aside, not overwritten.
+  // Treat an empty chain as a failed recovery, so that the caller keeps the old files under another name.
   return finding.is === 'sound' && finding.height > 0
 }

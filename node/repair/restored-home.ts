@@ -1,8 +1,8 @@
 /**
- * Keeps a restored home from signing. While the mark `data/restored` exists, it is unknown what the validator
- * signed last, and its guards (the journal and the last-signed record) are locked until `recovery.ts` has
- * determined it. The mark is removed only when both guards are on disk. So after a crash before that point,
- * the node asks the other validators again.
+ * Keeps a restored home from signing. While the file `data/restored` exists, it is unknown what the validator
+ * signed last. So the journal and the last-signed record (the "guards") stay locked until `recovery.ts` has
+ * found a safe height. The file is removed only when both guards are on disk, so after an earlier crash the
+ * node asks the other validators again.
  */
 import { rm } from 'node:fs/promises'
 import { MAX_HEIGHT, MAX_ROUND } from '../../consensus/index.ts'
@@ -28,13 +28,13 @@ interface Guards {
 }
 
 export interface VotingStart {
-  /** The new last-signed record: the validator signs nothing up to this slot. */
+  /** The new last-signed record. The validator signs nothing up to the record's height, round and step. */
   readonly recorded: SignedSlot
   readonly height: number
   readonly isSilent: boolean
 }
 
-/** Returns a start of voting at which the validator also stays silent for the height after the record. */
+/** Returns a `VotingStart` with which the validator also skips the first height after `recorded`. */
 export function afterSilence(recorded: SignedSlot): VotingStart {
   return { recorded, height: recorded.slot.height + 1, isSilent: true }
 }
@@ -79,14 +79,14 @@ export function lockGuards(make: (start: VotingStart) => Promise<Guards>, goesFi
 }
 
 /**
- * Creates the locked journal and last-signed record of a restored home. When they unlock, the new record
- * covers everything that may have been signed, and the journal begins after the record.
+ * Creates the locked journal and last-signed record of a restored home. Unlocking writes a record that lies
+ * above everything that the validator may have signed, and a journal for the height at which it resumes.
  */
 export async function restoredGuards(paths: DataPaths): Promise<LockedGuards> {
   return lockGuards(
     async (start) => {
-      // An unlock that a crash interrupted may have left a higher record. Keep it, because the record must
-      // never go back.
+      // If a crash interrupted an earlier unlock, a higher record may be on disk. Keep that record, because
+      // the last-signed record must never go back.
       const known = (await readLastSigned(paths.lastSigned))?.recorded
       const isHigher = known !== undefined && compareSlots(known.slot, start.recorded.slot) > 0
       const { recorded, height, isSilent } = isHigher ? afterSilence(known) : start

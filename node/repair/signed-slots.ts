@@ -1,6 +1,6 @@
 /**
- * Determines the last statement that a validator may have signed. It is either derived from the journal, or
- * replaced by a barrier that lies above all possible statements.
+ * Determines the last statement that a validator may have signed. The statement is derived from the journal
+ * if possible. Otherwise a "barrier" takes its place: a record that forbids all signatures up to a height.
  */
 
 import {
@@ -25,15 +25,15 @@ export interface Signatory {
   /** Returns the genesis file with the amendments that apply at a height. */
   readonly genesisAt: (height: number) => Genesis
   /**
-   * Whether `genesisAt` is reliable. If the database is lost, the validators may have changed since the
-   * genesis file was made.
+   * Whether the validators that `genesisAt` returns are reliable. False if the database is lost, because the
+   * validators may have changed since the genesis file was made.
    */
   readonly isCertain: boolean
 }
 
 /**
- * Returns a last-signed record that forbids all signatures up to and including a height. The record has the
- * height's last slot and an empty hash.
+ * Returns a last-signed record that forbids all signatures up to and including a height. The record names the
+ * last possible round and step of that height, and has an empty hash.
  */
 export function barrierAt(height: number): SignedSlot {
   assert(Number.isSafeInteger(height) && height >= 0, 'a barrier is at a height')
@@ -41,13 +41,14 @@ export function barrierAt(height: number): SignedSlot {
 }
 
 /**
- * Derives the last-signed record from a sound journal. The result is exact, because all inputs that led to a
- * statement were durable before it was signed. So replaying the journal yields every statement that was
- * signed, and otherwise only statements that were about to be signed. The validator signs nothing more below
- * the journal's height.
+ * Derives the last-signed record from a sound journal. All inputs that lead to a statement are durable before
+ * the statement is signed. So replaying the journal yields every statement that was signed, and at most adds
+ * statements that were about to be signed. The resulting record also forbids signatures below the journal's
+ * height.
  *
- * Returns undefined if a journal record cannot be decoded. If the validators of the journal's height are only
- * assumed, and a signature shows that the assumption is wrong, everything at that height counts as signed.
+ * Returns undefined if a journal record cannot be decoded. If the validators are only assumed (`isCertain` is
+ * false) and a signature in the journal disproves the assumption, the record forbids all signatures at the
+ * journal's height.
  */
 export function signedAccordingTo(
   journal: { readonly height: number; readonly records: readonly Uint8Array[] },

@@ -1,7 +1,8 @@
 /**
- * Creates the transactions with which a trustee fulfils its duties, from its seed and the finalised state.
- * After a restart, a transaction that is created again has the same keys, coefficients and shares (T23). Only
- * the randomness of its proofs is new. `answers.ts` and `gate.ts` decide whether a transaction may be sent.
+ * Creates the transactions with which a trustee fulfils its duties, from the trustee's seed and the finalised
+ * state. A transaction that is created again after a restart has the same keys, coefficients and shares
+ * (T23); only the randomness of its proofs is new. `answers.ts` and `gate.ts` decide whether a transaction
+ * may be sent.
  */
 
 import type { ElectionWithCeremony } from '../../client/index.ts'
@@ -57,8 +58,9 @@ export interface Actor {
 }
 
 /**
- * The result of creating a transaction. Refusals: `later` means try again, `other-seed` means that an
- * operator must act, and `refused` means that the trustee must not create the transaction.
+ * A created transaction, or the reason why there is none. `later`: try again. `other-seed`: the trustee's
+ * published keys do not match its seed, so an operator must act. `refused`: the trustee must not create the
+ * transaction.
  */
 export type Act = Result<Transaction, ActRefusal>
 export type ActRefusal = Refusal<'later' | 'other-seed' | 'refused'>
@@ -99,14 +101,17 @@ export async function decryptionKey(
   return secrets === undefined ? OTHER_SEED : await new Part(actor, duty, election, secrets).decryptionKey()
 }
 
-/** A share that a member dealt to this trustee, and that fails to decrypt or verify. */
+/**
+ * A key share that the ceremony member `dealer` sent to this trustee, and that fails to decrypt or verify.
+ */
 interface BadShare {
   readonly dealer: number
   readonly dealt: TransactionOf<'ceremonyDealing'>
 }
 
 /**
- * Creates one trustee's transactions for an attempt at an election's key ceremony, and for its decryption.
+ * Creates one trustee's transactions for an election: the steps of one attempt at the key ceremony, and the
+ * partial decryption.
  */
 class Part {
   readonly #actor: Actor
@@ -115,9 +120,9 @@ class Part {
   readonly #ceremony: ElectionWithCeremony['ceremony']
   readonly #step: { readonly uuid: string; readonly trustee: Uint8Array; readonly attempt: number }
   readonly #keys: CeremonyKeys
-  /** The private key of a mandatory trustee. Undefined for a member of the ceremony. */
+  /** The private key, if this is a mandatory trustee. Undefined if the trustee holds a share of the key. */
   readonly #single: bigint | undefined
-  /** The secret whose public points the trustee commits to: its private key, or a member's polynomial. */
+  /** A mandatory trustee's private key, or the coefficients of a ceremony member's secret polynomial. */
   readonly #secret: readonly bigint[]
 
   constructor(
@@ -218,9 +223,9 @@ class Part {
   }
 
   /**
-   * Returns this trustee's share of the key, which is the sum of the shares that all members dealt to it. If
-   * one of the dealt shares is bad, returns the first bad one instead. Returns undefined if a dealing is not
-   * available.
+   * Returns this trustee's share of the election's key: the sum of the shares that all members sent to it. If
+   * one of those shares is bad, returns the first bad share instead. Returns undefined if a member's
+   * transaction with the shares cannot be read.
    */
   async #ownShare(): Promise<bigint | BadShare | undefined> {
     const { members } = this.#ceremony
@@ -231,8 +236,8 @@ class Part {
       const { dealing } = member
       assert(dealing !== undefined, 'every member has dealt')
       const dealt = await this.#actor.transaction(dealing.transaction)
-      // The dealing may come from an untrusted peer, so check its shares against their Merkle root in the
-      // state.
+      // The transaction may come from an untrusted peer, so check its shares against their Merkle root in the
+      // certified state.
       if (dealt?.kind !== 'ceremonyDealing' || !equalBytes(sharesRoot(dealt.shares), dealing.sharesRoot))
         return undefined
       const { coefficients } = polynomialOf(member)
@@ -252,8 +257,9 @@ class Part {
   }
 
   /**
-   * Whether the dealer itself signed this dealing for these members. A complaint reveals a share, so the
-   * trustee does not rely on a quorum's certificate alone.
+   * Whether the member that is named as the sender of a bad share really signed it, for this attempt and
+   * these members. The trustee checks this itself instead of trusting a quorum's certificate, because a
+   * complaint reveals a secret share.
    */
   #isDealers({ dealer, dealt }: BadShare): boolean {
     const { draft } = this.#record

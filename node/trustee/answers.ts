@@ -1,16 +1,16 @@
 /**
- * Lets a trustee act only under one draft for each election, and answer each step of a ceremony only once
+ * Lets a trustee act under only one draft for each election, and answer each step of a key ceremony only once
  * (T24). Each answer is recorded on disk before it is sent.
  *
- * The secrets themselves are bound to the draft and the members (`trustee-secrets.ts`), and that protection
- * needs no record. But a complaint reveals a share of the real attempt, so complaints do need the record. A
- * trustee either complains or publishes its key share, never both. It never complains after the election has
- * opened according to this machine's clock.
+ * A forged ceremony gets other secrets than the real one, because the secrets depend on the draft and the
+ * members (`trustee-secrets.ts`). That protection needs no record. But a complaint reveals a share of the
+ * real attempt, so complaints do need the record. A trustee either complains or publishes its key share,
+ * never both. It never complains after the election has opened according to this machine's clock.
  *
- * Secrets of earlier releases are not bound to the draft. For an election with these older secrets, the
- * trustee keeps to the first draft that this release sees. A dealing or complaint reveals these secrets, and
- * the earlier release did not record its answers. So the trustee sends a dealing or complaint only if its own
- * daemon has executed the chain, or if its operator allows it.
+ * Secrets that older releases made do not depend on the draft. For an election with such secrets, the trustee
+ * keeps to the first draft that this release sees. Sending shares (a "dealing") or a complaint could reveal
+ * these secrets, and the older release did not record its answers. So the trustee sends a dealing or
+ * complaint only if its own daemon has executed the chain, or if its operator allows it.
  */
 
 import type { ElectionWithCeremony } from '../../client/index.ts'
@@ -43,9 +43,9 @@ export class Answers {
   readonly #publicKey: Uint8Array
   /** The hashes of the drafts whose ceremony is recorded as finished. */
   readonly #ended = new RecentMap<true>(MAX_SETTLED_ELECTIONS)
-  /** The finished ceremonies in which this trustee's published keys were found to match its seed. */
+  /** The hashes of the finished ceremonies in which this trustee's published keys match its seed. */
   readonly #own = new RecentMap<true>(MAX_SETTLED_ELECTIONS)
-  /** Serialises the access to each file, so that reading and rewriting a record is atomic. */
+  /** Serialises the access to each record file, so that reading and rewriting a file is atomic. */
   readonly #files = new Lanes()
 
   constructor(actor: Actor, dependencies: Dependencies) {
@@ -67,7 +67,7 @@ export class Answers {
     return noted
   }
 
-  /** Refuses a shuffle or decryption unless the trustee made its key for the election's present draft. */
+  /** Refuses a shuffle or decryption unless the trustee's key was made for the draft that it is now shown. */
   async admit(place: number, election: ElectionWithCeremony): Promise<Admitted> {
     const view = stepView(this.#actor.networkId, 'decryption', election)
     if (!this.#own.has(view) && attemptSecrets(this.#actor, place, election) === undefined) return OTHER_SEED
@@ -76,8 +76,8 @@ export class Answers {
   }
 
   /**
-   * Records an answer to a step of a ceremony, and returns the answer if it may be sent. Returns undefined if
-   * the answer needs the operator's permission first.
+   * Records the trustee's transaction for a step of a key ceremony, and returns the transaction if it may be
+   * sent. Returns undefined if the operator must allow it first.
    */
   async release(duty: Duty, election: ElectionWithCeremony, answer: Transaction): Promise<Act | undefined> {
     const { record, ceremony } = election

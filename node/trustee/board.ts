@@ -1,6 +1,6 @@
 /**
- * The port through which a trustee reads finalised data and submits transactions: from its daemon's chain, or
- * from peers.
+ * The port through which a trustee reads finalised data and submits transactions. Inside a daemon it uses the
+ * daemon's chain; otherwise it asks peers.
  */
 
 import type { CheckOptions, ElectionWithCeremony, TallyCheck } from '../../client/index.ts'
@@ -31,8 +31,8 @@ export interface OpenBatch {
   readonly batch: TicketBatch
   readonly exchange: ElectionWithCeremony
   /**
-   * Whether the batch's exchange is one that counts for the election. Before protocol version 4, the ledger
-   * also accepts tickets of exchanges that do not count.
+   * Whether the election accepts credentials from the batch's exchange (docs/exchange.md). Before protocol
+   * version 4, the ledger also lets tickets of other exchanges into a batch.
    */
   readonly isCounting: boolean
 }
@@ -41,18 +41,17 @@ export interface TrusteeBoard {
   /** Returns the finalised elections in which this trustee may have a duty. */
   elections(): Promise<readonly ElectionWithCeremony[]>
   /**
-   * Returns the trustee's elections whose ceremony is over, as known after the last call of `elections`, so
-   * that the trustee can record their drafts. A board with `isExecuted` does not need this method.
+   * Returns the trustee's elections whose key ceremony was over at the last call of `elections`, so that the
+   * trustee can record their drafts. Not needed if `isExecuted` is true.
    */
   resting?(): readonly ElectionRecord[]
   /**
-   * Returns all elections that are being decrypted. Needed only if `elections` can omit them for a while. The
-   * trustee keeps its background work for these elections, but acts only on the result of `elections`.
+   * Returns all elections that are being decrypted. Needed only if `elections` sometimes omits such
+   * elections. The trustee continues its background work for them, but sends transactions only for the
+   * elections that `elections` returns.
    */
   decrypting?(): readonly ElectionWithCeremony[]
-  /**
-   * Whether this machine has executed the chain itself. If so, a faulty quorum cannot show it a forged state.
-   */
+  /** Whether this machine has executed the chain itself, so that a faulty quorum cannot forge the state. */
   readonly isExecuted?: boolean
   /** Returns the batches of tickets in which this trustee may have a duty. */
   batches(): Promise<readonly OpenBatch[]>
@@ -69,8 +68,8 @@ export interface TrusteeBoard {
 }
 
 /**
- * Creates the trustee's board inside a daemon. The daemon executes the chain itself, so a tally is known to
- * be correct as soon as the proofs of all ballots are verified.
+ * Creates the `TrusteeBoard` of a trustee inside a daemon. The daemon computes each tally itself, so the
+ * tally is known to be correct as soon as the proofs of all ballots are verified.
  */
 export function createChainBoard({
   chain,

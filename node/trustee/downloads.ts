@@ -1,6 +1,6 @@
 /**
- * Keeps the transactions that an interrupted attempt at a duty has read, so that the next attempt reads only
- * the rest. A duty can need a thousand transactions, and each request to a peer can fail.
+ * Caches the transactions that a trustee has downloaded for a duty, so that a retry downloads only the
+ * missing ones. A duty can need a thousand transactions, and each request to a peer can fail.
  */
 import { toHex } from '../../core/base/index.ts'
 import type { Transaction } from '../../core/ledger/index.ts'
@@ -8,7 +8,10 @@ import type { Actor } from './acts.ts'
 
 export class Downloads {
   readonly #actor: Actor
-  /** The transactions of interrupted attempts, by duty and id. */
+  /**
+   * The downloaded transactions of each duty that must be retried, by the duty's key and the transaction's
+   * id.
+   */
   readonly #interrupted = new Map<string, Map<string, Transaction>>()
 
   constructor(actor: Actor) {
@@ -16,8 +19,8 @@ export class Downloads {
   }
 
   /**
-   * Makes an attempt at a duty. Keeps the transactions that it has read only if a transaction was
-   * unavailable.
+   * Runs `work` for a duty. If a transaction is unavailable, keeps the transactions that `work` has
+   * downloaded, for the next try.
    */
   attempt<T>(key: string, work: (actor: Actor) => Promise<T>): Promise<T> {
     const known = this.#interrupted.get(key) ?? new Map<string, Transaction>()

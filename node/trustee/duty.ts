@@ -14,11 +14,11 @@ import {
 
 export interface Duty {
   readonly kind: 'key' | 'certificate' | 'commitment' | 'dealing' | 'share' | 'shuffle' | 'decryption'
-  /** The trustee's index in the draft. */
+  /** The trustee's index among the trustees of the election's draft. */
   readonly place: number
   /**
-   * Present if the ballots are mixed: the number of shuffles so far, and the parts of this trustee's shuffle
-   * or decryption that are already final.
+   * Present if the election's ballots are shuffled before decryption. `shuffles` is the number of shuffles so
+   * far. `before` describes the parts of this trustee's shuffle or decryption that are already final.
    */
   readonly mixing?: { readonly shuffles: number; readonly before: Publication | undefined }
 }
@@ -27,7 +27,9 @@ const DUTY_OF: Readonly<Record<Exclude<CeremonyStep, 'done'>, Duty['kind']>> = {
   certificates: 'certificate',
   commitments: 'commitment',
   dealings: 'dealing',
-  /** In the step `keys`, a member checks the dealt shares, then publishes a key share or a complaint. */
+  /**
+   * In the step `keys`, a member checks the shares that it received, then publishes its key or a complaint.
+   */
   keys: 'share',
 }
 
@@ -39,7 +41,7 @@ export function dutyOf(election: ElectionWithCeremony, publicKey: Uint8Array): D
   return record.mixing?.turn === ownerOf(record.draft, ceremony, duty.place) ? duty : undefined
 }
 
-/** Like {@link dutyOf}, but also returns the duty to shuffle if the trustee's turn may still come. */
+/** Returns the trustee's duty like {@link dutyOf}, but includes a shuffle whose turn has not come yet. */
 export function owedDutyOf(
   { record, ceremony }: ElectionWithCeremony,
   publicKey: Uint8Array,

@@ -1,19 +1,4 @@
-/**
- * Decides whether a trustee decrypts a tally. All of these conditions must hold (T22):
- *
- * 1. The election is closed according to this machine's own clock.
- * 2. This home has never decrypted another tally of the election. The decryption is recorded on disk before a
- *    partial decryption is created.
- * 3. The tally matches the valid ballots on the board: its sum, and the ciphertexts to mix, come from exactly
- *    the ballots that count. If trustees shuffle the ballots, each shuffle follows from the previous shuffle.
- *    The {@link TrusteeBoard} checks this on this machine.
- * 4. At least as many voters voted as the operator's settings require, or the operator has allowed this
- *    tally. The operator must also allow the tally if the election closed before this home was restored from
- *    a backup, because decryptions after the backup are not on record. The operator is asked only about a
- *    checked tally, so that the number of voters in the question is true.
- *
- * A trustee that waits logs the reason once.
- */
+/** While the trustee waits for one of these conditions, it logs the reason once. */
 
 import type { ElectionWithCeremony } from '../../client/index.ts'
 import { assert, concat, concatAll, reasonOf, toHex } from '../../core/base/index.ts'
@@ -44,7 +29,7 @@ interface Dependencies {
   readonly board: Pick<TrusteeBoard, 'checkTally'>
   readonly decryptions: Decryptions
   readonly logger: Logger
-  /** Called when the gate may now allow a decryption although no new block has arrived. */
+  /** Called when a decryption may have become possible for another reason than a new block. */
   readonly onChange: () => void
 }
 
@@ -54,16 +39,16 @@ export class DecryptionGate {
   readonly #checks: TallyChecks
   readonly #told = new Map<string, string>()
   /**
-   * The decryptions that wait for the operator, by administrator. `#found` collects them during the running
-   * pass over an administrator's duties, and `#waiting` has the result of the last complete pass.
+   * The decryptions that wait for the operator, by administrator. `#found` collects them while the trustee
+   * goes through an administrator's duties (one "pass"). `#waiting` has the result of the last complete pass.
    */
   readonly #found = new Map<string, WaitingDecryption[]>()
   readonly #waiting = new Map<string, readonly WaitingDecryption[]>()
-  /** Serialises the access to each file, so that reading and rewriting a record is atomic. */
+  /** Serialises the access to each record file, so that reading and rewriting a file is atomic. */
   readonly #files = new Lanes()
   #shown: string | undefined
   #isStopped = false
-  /** Fires when an election may have closed by this machine's clock. */
+  /** A timer that fires when the closing time of an election may have passed on this machine's clock. */
   #closing: Timer | undefined
 
   constructor(options: Options, dependencies: Dependencies) {
@@ -78,7 +63,7 @@ export class DecryptionGate {
     await this.#checks.stop()
   }
 
-  /** Begins a pass over the duties in this administrator's elections. */
+  /** Starts a new list of the decryptions that wait for the operator in this administrator's elections. */
   begin(administrator: string): void {
     this.#found.set(administrator, [])
   }
@@ -123,14 +108,15 @@ export class DecryptionGate {
     this.#found.get(toHex(administrator))?.push(waiting)
   }
 
-  /** Records a batch of tickets. Rejects if a ticket was opened in another batch, or if the disk fails. */
+  /** Records a batch of tickets. Rejects if a ticket was decrypted in another batch, or if the disk fails. */
   recordTickets(batch: TicketDecryption): Promise<void> {
     return this.#files.run('decrypted', () => this.#dependencies.decryptions.recordTickets(batch))
   }
 
   /**
-   * Records that the trustee decrypts this tally, and returns the shuffled ballots to decrypt with it. The
-   * list is empty if no ballots are mixed. Returns undefined if the trustee may not decrypt now.
+   * Records that the trustee decrypts this election's tally, and returns the shuffled ballots that it must
+   * also decrypt. The list is empty if the election shuffles no ballots. Returns undefined if the trustee may
+   * not decrypt now.
    */
   async rowsToDecrypt(election: ElectionWithCeremony): Promise<MixedRows | undefined> {
     if (this.#isStopped) return undefined
@@ -174,8 +160,8 @@ export class DecryptionGate {
   }
 
   /**
-   * Whether this home may open tickets of the batch's exchange. If the home was restored from a backup after
-   * the exchange closed, it needs the operator's permission.
+   * Whether the trustee may decrypt tickets of the batch's exchange. It needs the operator's permission if
+   * its home was restored from a backup after the exchange closed.
    */
   async allowsTickets({ election, batch, exchange }: OpenBatch): Promise<boolean> {
     const { draft } = election
@@ -198,8 +184,8 @@ export class DecryptionGate {
   }
 
   /**
-   * Whether the operator allows the trustee to answer a ceremony step with secrets that an earlier release
-   * made. `hash` is the hash of the step's data (`views.ts`).
+   * Whether the operator allows the trustee to answer a step of a key ceremony with secrets that an older
+   * release made. `hash` is the hash of the step's data (`views.ts`).
    */
   async allowsEarlierSecrets(record: ElectionRecord, hash: string): Promise<boolean> {
     const { draft } = record
@@ -254,8 +240,7 @@ export class DecryptionGate {
     const isRestored = restoredAt !== undefined && draft.closesAt <= restoredAt
     if (voters >= minVoters && !isRestored) return true
     if (await decryptions.isAllowed(decryption, hash)) return true
-    // If the home was restored and the tally also has few voters, report the restore, because the operator
-    // sees the number of voters anyway.
+    // If both reasons apply, report `restored`, because the message shows the number of voters anyway.
     const reason = isRestored ? 'restored' : 'few-voters'
     const closedAt = new Date(draft.closesAt).toISOString()
     this.#wait(record, { ...rest, name: draft.name, closedAt, reason })
@@ -268,8 +253,8 @@ export class DecryptionGate {
   }
 
   /**
-   * Returns the mixnet's current ciphertexts if the tally and the shuffles are verified. Otherwise starts to
-   * verify them and returns undefined.
+   * Returns the ciphertexts after the latest shuffle, if the tally and all shuffles are verified. Otherwise
+   * starts the verification in the background, and returns undefined.
    */
   checkedRows(election: ElectionWithCeremony): MixedRows | undefined {
     return this.#checks.rows(election)

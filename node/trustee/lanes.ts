@@ -1,14 +1,14 @@
 /**
- * Shares a trustee's time between administrators. Each administrator has a lane, whose jobs run one after the
- * other. The lanes run in parallel, so one administrator's slow job does not delay another's. If too many
- * lanes have work, they take turns, one job each.
+ * Shares a trustee's time between the administrators of elections. Each administrator has a "lane": a queue
+ * whose jobs run one after the other. The lanes run in parallel, so a slow job does not delay the jobs of
+ * other administrators. If too many lanes have work, they take turns, one job each.
  */
 import { MAX_TRUSTEE_LANES } from './limits.ts'
 
 export class Lanes {
   /** For each busy lane, a promise that resolves when its last job ends. */
   readonly #ends = new Map<string, Promise<void>>()
-  /** The callbacks that resume the lanes that wait for their turn. */
+  /** One callback for each lane that waits for its turn. Calling it starts the lane's next job. */
   readonly #waiting: (() => void)[] = []
   #running = 0
 

@@ -1,6 +1,6 @@
 /**
  * Shuffles and decrypts on worker threads, so that the main thread can keep processing blocks. Each thread
- * does one job and ends. That frees the memory that held the job's secrets: the order of the ballots, all
+ * ends after one job, which frees the memory that held the job's secrets: the order of the ballots, all
  * randomness and the key.
  */
 import type { CheckShuffle } from '../../client/index.ts'

@@ -1,7 +1,8 @@
 /**
- * Makes the shuffles and decryptions that a trustee publishes in parts. They are made in the background, in
- * the lane of their administrator, and kept only in memory. After a restart the trustee makes the shuffle or
- * decryption again and publishes it from its first part. The ledger allows that.
+ * Computes the shuffles and decryptions that are so large that a trustee publishes them in several
+ * transactions ("parts"). They are computed in the background, one at a time for each administrator, and kept
+ * only in memory. After a restart the trustee computes the shuffle or decryption again, and publishes it from
+ * the first part. The ledger allows such a new start.
  */
 
 import type { ElectionWithCeremony } from '../../client/index.ts'
@@ -56,8 +57,8 @@ export class Publications {
   }
 
   /**
-   * Whether the shuffle or decryption with this key needs no new job: it is running, done, or waiting for a
-   * retry.
+   * Whether the shuffle or decryption with this key is running, is done, or has failed and must wait before a
+   * retry. In all three cases the caller must not start it again.
    */
   has(key: string): boolean {
     const work = this.#works.get(key)
@@ -91,7 +92,7 @@ export class Publications {
     })
   }
 
-  /** Returns the first part that is not final yet, or undefined while the parts are being made. */
+  /** Returns the next part of a shuffle or decryption to publish, or undefined while it is being computed. */
   next(key: string, before: Publication | undefined): Part | undefined {
     const parts = this.#works.get(key)?.parts
     const isContinued =

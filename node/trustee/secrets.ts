@@ -25,14 +25,11 @@ import { draftHash } from './views.ts'
 
 export interface AttemptSecrets {
   readonly keys: CeremonyKeys
-  /**
-   * The secret whose public points the trustee commits to: a mandatory trustee's private key, or a member's
-   * polynomial.
-   */
+  /** A mandatory trustee's private key, or the coefficients of a ceremony member's secret polynomial. */
   readonly secret: readonly bigint[]
   /**
-   * Whether an earlier release made `keys` and `secret`. Secrets of earlier releases are not bound to the
-   * draft (`answers.ts`).
+   * For `keys` and for `secret`, whether an older release made the value. Such values do not depend on the
+   * election's draft, and need extra care (`answers.ts`).
    */
   readonly isEarlier: { readonly keys: boolean; readonly secret: boolean }
 }
@@ -57,10 +54,11 @@ export function dealingPlace(networkId: Uint8Array, election: ElectionWithCeremo
 }
 
 /**
- * Returns the secrets of the trustee with the index `place` in the draft. Returns undefined if its finalised
- * keys or commitment do not follow from its seed and this draft. A secret is derived as in earlier releases
- * only if its public part is already finalised. Only an earlier release can have published that part, so new
- * elections never use the old derivation.
+ * Returns the secrets of the trustee with the index `place` in the draft. Returns undefined if the trustee's
+ * keys or commitment on the chain do not match its seed and this draft.
+ *
+ * The derivation of older releases is used only if it matches a public value that is already final. Only an
+ * older release can have published such a value, so new elections never use the old derivation.
  */
 export function attemptSecrets(
   holder: Holder,
@@ -102,7 +100,9 @@ export function attemptSecrets(
   }
 }
 
-/** Returns the hash by which a trustee commits to the public points of a secret. */
+/**
+ * Returns the hash with which a trustee commits to its public key or public polynomial before revealing it.
+ */
 export function commitmentOf(
   { networkId, seed }: Holder,
   { record, ceremony: { attempt } }: ElectionWithCeremony,
@@ -113,8 +113,8 @@ export function commitmentOf(
 }
 
 /**
- * Derives a secret as this release does or, if `fits` rejects it, as earlier releases did. Returns undefined
- * if `fits` rejects both.
+ * Derives a secret in the current way. If `fits` rejects that secret, derives it as older releases did.
+ * Returns undefined if `fits` rejects both secrets.
  */
 function fitting<T>(
   derive: (isEarlier: boolean) => T,

@@ -32,7 +32,7 @@ export class TallyChecks {
   readonly #dependencies: Dependencies
   /** The checks by election. */
   readonly #checks = new Map<string, Check>()
-  /** One administrator's tallies are checked one at a time, because a tally may have 100,000 ballots. */
+  /** Runs each administrator's checks one at a time, because a check may have to verify 100,000 ballots. */
   readonly #lanes = new Lanes()
   #isStopped = false
 
@@ -58,8 +58,8 @@ export class TallyChecks {
   }
 
   /**
-   * Returns the mixnet's current ciphertexts if the tally and the shuffles are verified. Otherwise starts to
-   * verify them and returns undefined.
+   * Returns the ciphertexts after the latest shuffle, if the tally and all shuffles are verified. Otherwise
+   * starts the verification in the background, and returns undefined.
    */
   rows(election: ElectionWithCeremony): MixedRows | undefined {
     if (this.#isStopped) return undefined

@@ -16,7 +16,7 @@ import { hashOf, workView } from './views.ts'
 
 /** A duty for which the trustee submits one transaction. */
 export interface Task {
-  /** Identifies the transaction: a hash of everything that it depends on. */
+  /** Identifies the task: a hash of all data that its transaction depends on. */
   readonly key: string
   readonly administrator: string
   /** Fields for the log. */
@@ -51,7 +51,7 @@ export class Tasks {
     this.#tickets = dependencies.tickets
   }
 
-  /** Reads the present duties from the board. */
+  /** Reads the elections and batches of tickets, and returns a task for each current duty. */
   async read(): Promise<Task[]> {
     const board = this.#board
     const elections = await board.elections()
@@ -65,8 +65,9 @@ export class Tasks {
   }
 
   /**
-   * Keeps the recounts, shuffles and decryptions that these elections may still need, even while it is not
-   * this trustee's turn to shuffle. Otherwise work that takes longer than one turn would never finish.
+   * Cancels all recounts, shuffles and decryptions except those that these elections may still need. A
+   * shuffle continues even while it is not this trustee's turn, because a shuffle that takes longer than one
+   * turn would otherwise never finish.
    */
   #keepWork(elections: readonly ElectionWithCeremony[]): void {
     const owed = elections.flatMap((election) => {
@@ -84,8 +85,8 @@ export class Tasks {
     const { kind, mixing } = duty
     const isCeremony = record.phase === 'draft'
     const work = workView(this.#actor.networkId, duty, election)
-    // Each part of a shuffle or decryption is a separate transaction, and is signed for the trustee's current
-    // step. So the key includes the parts that are final and the step.
+    // Each part of a shuffle or decryption is a separate transaction, whose signature covers the trustee's
+    // step counter. So the key includes that counter, and the digest of the parts that are already final.
     const key = hashOf(
       work,
       mixing?.before?.digest,
@@ -111,7 +112,7 @@ export class Tasks {
     }
   }
 
-  /** Creates the answer to a step of a ceremony. Returns undefined if the trustee has to wait. */
+  /** Creates the transaction for a step of a key ceremony. Returns undefined if the trustee has to wait. */
   async #answer(actor: Actor, duty: Duty, election: ElectionWithCeremony): Promise<Act | undefined> {
     const made = await act(actor, duty, election)
     return made.ok ? await this.#answers.release(duty, election, made.value) : made

@@ -1,7 +1,8 @@
 /**
- * Opens the tickets of voters who voted on paper (`core/ledger/tickets/ticket-batches.ts`). The trustee acts
- * only under the drafts that it knows (`answers.ts`). It shuffles any batch of tickets, but decrypts a batch
- * only if all of these conditions hold (T22):
+ * Shuffles and decrypts ("opens") the tickets of voters who voted on paper, so that their credentials can be
+ * struck off (`core/ledger/tickets/ticket-batches.ts`). The trustee acts only under the drafts that it has
+ * recorded (`answers.ts`). It shuffles any batch of tickets, but decrypts a batch only if all of these
+ * conditions hold (T22):
  *
  * 1. Each ticket is signed by as many registrars as must sign the election's roll, the ciphertexts come from
  *    the tickets' own ballots, and each shuffle follows from the previous shuffle. The trustee checks this
@@ -58,7 +59,7 @@ interface Dependencies {
 /** A trustee's current duty for a batch. */
 export interface TicketDuty {
   readonly kind: 'ticket-shuffle' | 'ticket-decryption'
-  /** Identifies this step of this batch: a hash of everything that the transaction or refusal depends on. */
+  /** Identifies this step of this batch: a hash of all data that the trustee's decision depends on. */
   readonly key: string
   readonly place: number
   readonly owner: number
@@ -106,8 +107,8 @@ export class TicketOpener {
       const { answers } = this.#dependencies
       const admitted = await answers.admit(duty.place, open.exchange)
       if (!admitted.ok) return admitted
-      // Check the election's draft against the record, too, because it names the registrars whose signatures
-      // count.
+      // Also compare the election's draft with the recorded draft, because the draft names the registrars who
+      // must sign the tickets.
       const known = await answers.note(open.election)
       if (!known.ok) return known
       if (duty.kind === 'ticket-shuffle') return ok(await this.#shuffle(open))
@@ -165,7 +166,7 @@ export class TicketOpener {
     return ok(undefined)
   }
 
-  /** Records a batch of tickets. Rejects if a ticket was opened in another batch, or if the disk fails. */
+  /** Records a batch of tickets. Rejects if a ticket was decrypted in another batch, or if the disk fails. */
   async #record({ election, batch }: OpenBatch): Promise<void> {
     const { gate, clock } = this.#dependencies
     await gate.recordTickets({

@@ -1,11 +1,14 @@
 /**
- * Runs a trustee, in a validator's daemon or alone (`psephos trustee run`). For each election whose draft
- * names its key, it takes part in the key ceremony that a quorum certified (T24). After the closing it
- * shuffles rankings and grades in its turn, and publishes its partial decryption if `gate.ts` allows it
- * (T22). It also opens the tickets of voters who voted on paper (`tickets.ts`). After a restart it repeats
- * everything that is not final yet (T23). It answers each step only once, and under one draft (`answers.ts`).
- * Each administrator's elections have their own queue of work (`lanes.ts`), and the trustee keeps reading its
- * duties while that work runs.
+ * Runs a trustee, in a validator's daemon or alone (`psephos trustee run`).
+ *
+ * For each election whose draft names its key, the trustee takes part in the key ceremony that a quorum
+ * certified (T24). After the election closes, it shuffles ranked and graded ballots in its turn, and
+ * publishes its partial decryption if `gate.ts` allows that (T22). It also decrypts the tickets of voters who
+ * voted on paper (`tickets.ts`).
+ *
+ * After a restart the trustee repeats all work that is not final yet (T23). It answers each step only once,
+ * and under only one draft (`answers.ts`). Each administrator's elections have their own queue of work
+ * (`lanes.ts`), and the trustee keeps reading its duties while that work runs.
  */
 import { AssertionFailure, refuse, Turns, toHex } from '../../core/base/index.ts'
 import type { Random } from '../../core/crypto/index.ts'
@@ -39,7 +42,7 @@ export interface TrusteeDependencies {
   readonly board: TrusteeBoard
   readonly decryptions: Decryptions
   readonly logger: Logger
-  /** Shuffles and decrypts ballots. Default: on a thread. */
+  /** Shuffles and decrypts ballots. By default, a worker thread does this work. */
   readonly mixer?: Mixer
   /** Called once for a fatal error, such as a damaged disk or a fork. */
   readonly onFailure: (error: unknown) => void
@@ -59,13 +62,16 @@ export class Trustee {
   readonly #publications: Publications
   readonly #tickets: TicketOpener
   readonly #downloads: Downloads
-  /** Transactions that are not final yet, by duty. They are submitted again unchanged. */
+  /** The submitted transactions that are not final yet, by task key. A retry submits the same bytes. */
   readonly #offered = new Map<string, Offered>()
   readonly #refused = new Map<string, number>()
   readonly #lanes = new Lanes()
   /** The keys of all tasks that were found when the duties were last read. */
   #present: ReadonlySet<string> = new Set()
-  /** For each administrator, `#due` has the tasks for the next pass, and `#passes` has the running pass. */
+  /**
+   * The work by administrator. `#due` has the tasks that were found last and have not been started. `#passes`
+   * has the promise of the running pass through the administrator's tasks.
+   */
   #due = new Map<string, Task[]>()
   readonly #passes = new Map<string, Promise<void>>()
   #timer: Timer | undefined
@@ -111,8 +117,8 @@ export class Trustee {
   }
 
   /**
-   * Allows or forbids the trustee to act. It is allowed by default. A node forbids it while the node's state
-   * may be outdated.
+   * Allows or forbids the trustee to act. Acting is allowed by default. A node forbids it while the node's
+   * chain may be outdated.
    */
   allow(isAllowed: boolean): void {
     this.#isAllowed = isAllowed
@@ -120,8 +126,8 @@ export class Trustee {
   }
 
   /**
-   * Reads the duties again, because something may have been finalised. Any number of calls during a read
-   * cause one further read.
+   * Reads the duties again, because a new block may have changed them. Any number of calls during one read
+   * cause only one further read.
    */
   look(): void {
     if (this.#isLooking || !this.#isActive()) return
@@ -148,8 +154,8 @@ export class Trustee {
   }
 
   /**
-   * Reads the duties, forgets the finished duties, and starts a pass for each administrator without waiting
-   * for it.
+   * Reads the duties, forgets the finished ones, and starts a pass through each administrator's tasks. Does
+   * not wait for these passes.
    */
   async #assign(): Promise<void> {
     if (!this.#isActive()) return

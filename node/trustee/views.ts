@@ -1,7 +1,7 @@
 /**
- * Hashes the data that a trustee is shown. Each hash is called a view. A faulty quorum can certify different
- * contents for the same election. So a trustee stores each answer, cached value and result of a check under
- * the view of the data that it depends on.
+ * Hashes the data that a trustee is shown; such a hash is called a "view". A faulty quorum can certify
+ * different contents for the same election. So a trustee stores each answer, cached value and result of a
+ * check under the hash of the data that it was computed from.
  */
 
 import type { ElectionWithCeremony } from '../../client/index.ts'
@@ -17,14 +17,14 @@ import {
 import type { Duty } from './duty.ts'
 
 /**
- * Caches the hashes of a draft by network and administrator, because drafts are large and hashed at each
- * block.
+ * Caches each draft's hash by network and administrator, because drafts are large and their hashes are needed
+ * after every block.
  */
 const hashesOf = remembered((_: ElectionDraft) => new Map<string, Uint8Array>())
 
 /**
- * Returns the SHA-256 of the network's id and the draft's transaction. The transaction's signature is
- * replaced by zeros, because an election's record does not contain it.
+ * Returns the SHA-256 of the network id and of the transaction that submitted the draft. The transaction's
+ * signature is replaced by zeros, because an election's record does not contain the signature.
  */
 export function draftHash(
   networkId: Uint8Array,
@@ -53,8 +53,9 @@ function plain(value: Value): unknown {
 }
 
 /**
- * Returns, for each duty, the hash of the ceremony's data from all earlier steps. The data of the duty's own
- * step is left out, because it is still arriving while the trustee acts.
+ * Returns, for each kind of duty, the hash of the data that the ceremony's preceding steps have published.
+ * The data of the duty's own step is left out, because other trustees still add to it while this trustee
+ * acts.
  */
 const stepsOf = remembered(({ attempt, members, mandatory }: Ceremony): Record<Duty['kind'], string> => {
   const certificate = hashOf(
@@ -88,8 +89,8 @@ export function stepView(
 }
 
 /**
- * Hashes everything that the check of a tally depends on. Omits the head of the bulletin board, because each
- * partial decryption changes it.
+ * Hashes everything that the check of a tally depends on. Omits the hash of the bulletin board's last entry,
+ * because each partial decryption adds an entry.
  */
 export function tallyView(networkId: Uint8Array, election: ElectionWithCeremony): string {
   const { safeguards } = election.record
@@ -99,8 +100,8 @@ export function tallyView(networkId: Uint8Array, election: ElectionWithCeremony)
     stepView(networkId, 'decryption', election),
     [electionKey, electionHash, roll?.hash],
     [ballots, ballotsRoot, voted, votedWeight, tally && tallyHash(tally)],
-    // The upgrade to protocol version 4 assigns step 0 to existing shuffles. Omit these steps, so that the
-    // upgrade does not change the hash.
+    // Omit step numbers that are 0. The upgrade to protocol version 4 gives existing shuffles the step 0, and
+    // must not change this hash.
     safeguards?.shuffleSteps.flatMap(({ owner, step }) => (step === 0 ? [] : [owner, step])) ?? [],
     mixing && [
       mixing.turn === 0,
@@ -110,8 +111,8 @@ export function tallyView(networkId: Uint8Array, election: ElectionWithCeremony)
 }
 
 /**
- * Hashes the inputs of a duty's work. Omits the mixnet's turn and step numbers, so that finished work stays
- * usable when these numbers change.
+ * Hashes the inputs of a duty's work. Omits whose turn it is to shuffle and the trustee's step counter, so
+ * that finished work stays usable when these values change.
  */
 export function workView(
   networkId: Uint8Array,
@@ -121,11 +122,11 @@ export function workView(
   const { record, ceremony } = election
   if (record.phase === 'draft') return hashOf(kind, stepView(networkId, kind, election))
   const view = tallyView(networkId, election)
-  // Include `safeguards`, so that a decryption that is under way during the upgrade to protocol version 4 is
-  // made again, with the proof of its factors.
+  // Include whether the election has `safeguards`. If the upgrade to protocol version 4 adds them, an
+  // unfinished decryption must be made again, with the factor proof that version 4 requires.
   if (kind === 'decryption') return hashOf(kind, view, record.safeguards !== undefined)
-  // Include the number of false shuffles, so that the trustee makes a new shuffle after the ledger has found
-  // one false.
+  // Include how often the ledger has rejected this trustee's shuffle as false, so that the trustee makes a
+  // new shuffle after each rejection.
   const owner = ownerOf(record.draft, ceremony, place)
   const fault = record.mixing?.faults.find((one) => one.owner === owner && one.kind === 'false-shuffle')
   return hashOf(kind, view, fault?.times)

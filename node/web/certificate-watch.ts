@@ -12,7 +12,7 @@ import { WebError } from './error.ts'
 import { CERTIFICATE_LOOK_MS, CERTIFICATE_WARNING_MS } from './limits.ts'
 import type { Level } from './messages.ts'
 
-/** The certificate in use. */
+/** A TLS certificate that is reloaded when its files change. */
 export interface KeptCertificate {
   readonly current: Certificate
   /** Calls back with each new certificate. */
@@ -21,13 +21,13 @@ export interface KeptCertificate {
   stop(): void
 }
 
-/** Tells a server's log about its certificate. */
+/** The functions with which a server logs events of its TLS certificate. */
 export interface CertificateLog {
   /** Called once a day while the certificate is about to expire. */
   expiring(expires: Date): void
   /**
-   * Called once for each change of the certificate's files that leaves them unusable. The old certificate
-   * stays in use.
+   * Called once if the certificate's files have changed and are now unusable. The old certificate stays in
+   * use.
    */
   refused(fault: CertificateFault): void
   renewed(expires: Date): void
@@ -93,7 +93,7 @@ export async function watchCertificate(
   })
 }
 
-/** Watches the certificate of the pages. Throws a `WebError` if it cannot be used at the start. */
+/** Watches the TLS certificate of the web pages. Throws a `WebError` if it is unusable at the start. */
 export async function keepCertificate(
   directory: string,
   settings: CertificateSettings,

@@ -12,13 +12,13 @@ export type CertificateSettings = Pick<PagesSettings, 'certificate' | 'key' | 'a
 export interface Certificate {
   readonly cert: Buffer
   readonly key: Buffer
-  /** When it expires, in milliseconds since 1970. */
+  /** When the certificate expires, in milliseconds since 1970. */
   readonly expiresAt: number
 }
 
 /**
- * A fault of the certificate's files. The code is the setting that names the file; the detail says what to
- * do.
+ * Why a TLS certificate or its key is unusable. `code` is the name of the setting with the faulty file, and
+ * `detail` says what to do.
  */
 export type CertificateFault = Refusal<'certificate' | 'key'>
 

@@ -1,7 +1,7 @@
 /**
- * Collects all files of a site: the built pages (`scripts/build/pages.ts`), which are the same everywhere,
- * the settings of the site, and the genesis file of its network. A node serves them; `psephos pages export`
- * writes them, and `psephos pages check` compares them with what a server sends.
+ * Collects all files of a site: the built pages (`scripts/build/pages.ts`), the site's settings, and the
+ * network's genesis file. A node serves these files. `psephos pages export` writes them to a directory, and
+ * `psephos pages check` compares them with the files on a server.
  */
 import { createHash } from 'node:crypto'
 import { existsSync } from 'node:fs'
@@ -15,7 +15,7 @@ import { cachingOf, type Headers, siteHeaders } from './headers.ts'
 /** The name under which the site serves the genesis file. */
 export const GENESIS_FILE = 'genesis.json'
 
-/** The inputs of a site's files. */
+/** The data from which a site's files are made. */
 export interface SiteOptions {
   readonly site: Site
   /** The bytes of the genesis file. */
@@ -30,11 +30,13 @@ export interface SiteFile {
   /** The path below the site's address. `index.html` is also served at the address itself. */
   readonly name: string
   readonly content: Uint8Array
-  /** The headers that a server must send with the file, except those that describe the transfer. */
+  /** The headers that a server must send with the file, apart from transfer headers such as its length. */
   readonly headers: Headers
   /** A weak entity tag (RFC 9110, 8.8.3). It is weak because compressed and uncompressed content share it. */
   readonly etag: string
-  /** The content compressed by the build (RFC 7932). Missing if compression gained too little. */
+  /**
+   * The content as the build compressed it with Brotli (RFC 7932). Absent if the build made no smaller copy.
+   */
   readonly brotli?: Uint8Array | undefined
 }
 

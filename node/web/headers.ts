@@ -59,8 +59,9 @@ export function cachingOf(name: string): string {
 }
 
 /**
- * Returns the content security policy. It allows only this site's scripts, styles and workers, and
- * connections only to the site, its hosts and enrolment desks. It forbids `eval`, frames and forms.
+ * Returns the content security policy. It allows only this site's scripts, styles and workers. It allows
+ * connections only to this site and to `hosts` (other nodes and enrolment desks). It forbids `eval`, frames
+ * and forms.
  */
 function contentPolicy(hosts: readonly string[], trustedTypes: readonly string[]): string {
   const others = hosts.filter((host) => URL.canParse(host)).map((host) => new URL(host).origin)
@@ -87,7 +88,7 @@ function hasOwnHost(address: string | undefined): boolean {
   return address !== undefined && /^https:\/\/[^/]+\/?$/i.test(address)
 }
 
-/** The headers of answers to programs, as opposed to pages. Scripts on any site may read these answers. */
+/** The headers of data responses, as opposed to the pages' files. Scripts on any site may read the data. */
 export const ANSWER_HEADERS: Headers = {
   'access-control-allow-origin': '*',
   'content-security-policy': "default-src 'none'; frame-ancestors 'none'",

@@ -1,4 +1,4 @@
-/** Serves the web pages, and answers the questions of browsers and other software. */
+/** Serves the web pages, and answers the queries of browsers and other software. */
 
 export { parseSite, SITE_FILE, type Site } from '../../client/site.ts'
 export { guardHttp, hostOfIp } from '../../network/index.ts'

@@ -1,11 +1,11 @@
 /** The limits of the web server, each with its reason. */
 
 // ---- settings -------------------------------------------------------------------------------------------------------
-/** Maximum number of other nodes that a page asks: one for each institution of a large network. */
+/** Maximum number of other nodes that a web page may query: one for each institution of a large network. */
 export const MAX_HOSTS = 32
-/** Maximum number of enrolment desks: one for each registrar of several elections. */
+/** Maximum number of enrolment desks in the settings: enough for the registrars of several elections. */
 export const MAX_DESKS = 32
-/** Maximum length of a web address, a path, or a contact detail of the office. */
+/** Maximum length of a web address, a path, or a contact detail of the election office in the settings. */
 export const MAX_TEXT_LENGTH = 256
 
 // ---- connections ----------------------------------------------------------------------------------------------------
@@ -17,72 +17,77 @@ export const MAX_CONNECTIONS = 8192
 /** Number of open connections at which the server starts to close idle connections. */
 export const CROWDED_CONNECTIONS: number = MAX_CONNECTIONS / 2
 /**
- * Maximum number of connections from one host. It is high because all voters in a school or a mobile network
- * may share one IP address.
+ * Maximum number of connections from one client host (IP address). The limit is high because all voters in a
+ * school or a mobile network may share one IP address.
  */
 export const MAX_HOST_CONNECTIONS: number = MAX_CONNECTIONS / 2
 /** How long a connection waits for the browser's next request. */
 export const KEEP_ALIVE_MS = 10_000
 /** Maximum bytes of a request's headers. Browsers send about 1 KiB, and the pages set no cookies. */
 export const MAX_HEADER_BYTES: number = 8 * 1024
-/** How long the headers may take to arrive. They fit into one packet. */
+/** How long a request's headers may take to arrive. The headers fit into one packet. */
 export const HEADERS_TIMEOUT_MS = 10_000
 /**
  * How long a whole request may take to arrive: enough for the largest batch of ballots on a slow mobile
  * connection.
  */
 export const REQUEST_TIMEOUT_MS = 60_000
-/** How long a connection may be silent. This is longer than the node needs for any answer. */
+/** How long a connection may be silent before it is closed. The node needs less time for any answer. */
 export const SILENCE_MS = 90_000
 /**
- * How long a browser may take to read an answer that is not an archive: enough for a megabyte on the slowest
- * connection.
+ * How long a browser may take to read an answer other than an election's archive: enough for a megabyte on
+ * the slowest connection.
  */
 export const READING_MS = 300_000
 /** Maximum bytes of large answers that clients have not read yet. */
 export const MAX_UNREAD_BYTES: number = 256 * 1024 * 1024
-/** Maximum unread bytes of one host: about four of the longest lists of elections. */
+/**
+ * Maximum bytes of large answers that the clients at one IP address have not read yet: about four times the
+ * longest list of elections.
+ */
 export const MAX_UNREAD_HOST_BYTES: number = MAX_UNREAD_BYTES / 4
 /**
- * Answers up to this size do not count towards the limits on unread bytes, so they are never refused. Their
- * memory is bounded because a connection holds only one answer at a time.
+ * Answers up to this size do not count towards the limits on unread bytes, so they are never refused. The
+ * memory that they use is still bounded, because a connection holds only one answer at a time.
  */
 export const SMALL_ANSWER_BYTES: number = 64 * 1024
 
-// ---- questions to the node ------------------------------------------------------------------------------------------
+// ---- queries to the node --------------------------------------------------------------------------------------------
 /** Maximum bytes of requests that the node has not answered yet. */
 export const MAX_HELD_BYTES: number = 64 * 1024 * 1024
 /**
- * Each received piece of a request's body counts as at least this many bytes, because even a piece of one
- * byte needs that much memory.
+ * Each received piece of a request's body counts as at least this many bytes, because holding even a one-byte
+ * piece costs this much memory.
  */
 export const MIN_HELD_PART_BYTES = 256
-/** Maximum bytes of one host's unanswered requests: enough for thousands of ballots. */
+/** Maximum bytes of unanswered requests from one IP address: enough for thousands of ballots. */
 export const MAX_HELD_HOST_BYTES: number = MAX_HELD_BYTES / 4
 /**
- * The limits of each queue of questions, chosen so that a question gets its turn within `PATIENCE_MS`.
- * `short` questions are answered from the node's memory, and one host gets at most half of the places.
- * `ballots` has many places, because ballots wait to be verified together. A `long` answer lasts as long as
- * the client reads. The node itself serves sixteen archives at once and displaces slow readers, so `long`
- * must admit more than sixteen for that to work.
+ * The limits of the queues in which queries wait for the node, chosen so that a query gets its turn within
+ * `PATIENCE_MS`.
+ *
+ * `short` is for queries that the node answers from memory; one client host gets at most half of the places.
+ * `ballots` has many places, because ballots wait to be verified together. `long` is for answers that last as
+ * long as the client reads. The node serves sixteen archives at once and drops slow readers when others ask.
+ * So `long` must admit more than sixteen queries, or the node would never see the others.
  */
 export const QUESTION_LINES = {
   short: { atOnce: 8, atOncePerHost: 4, waiting: 4096, waitingPerHost: 2048 },
   /**
-   * The queue for the questions that the server itself asks to answer `api/`. If they used the `short` queue,
-   * a visitor could occupy a second host's share of it through `api/`.
+   * The queue for the queries that the server itself makes to answer `api/`. If they used the `short` queue,
+   * a visitor could fill both its own share of that queue and, through `api/`, the server's share.
    */
   own: { atOnce: 4, atOncePerHost: 4, waiting: 2048, waitingPerHost: 2048 },
   ballots: { atOnce: 512, atOncePerHost: 256, waiting: 4096, waitingPerHost: 2048 },
   long: { atOnce: 64, atOncePerHost: 8, waiting: 256, waitingPerHost: 64 },
 } as const
-/** How long a question waits in its queue. After that, the browser should ask another node. */
+/** How long a query waits in its queue. After that, the browser should ask another node. */
 export const PATIENCE_MS = 5000
 /** How long a refused browser should wait before it asks again. */
 export const RETRY_AFTER_S = 5
 /**
  * How long an answer that is the same for all clients is reused. The delay hardly matters, because a block is
- * already about this old when it arrives.
+ * already about this old when it reaches the node.
  */
 export const SHARED_MS = 1000
 /** Maximum bytes of shared answers in memory. */
@@ -97,15 +102,15 @@ export const API_SECONDS = 5
 export const MAX_API_BYTES: number = 32 * 1024 * 1024
 
 // ---- the thread -----------------------------------------------------------------------------------------------------
-/** How much the server's thread lowers its priority, so that agreement gets a core first. */
+/** How much the web server's thread lowers its priority, so that consensus gets the processor first. */
 export const THREAD_NICENESS = 5
 /**
- * How long to wait before a dead thread is replaced. The wait doubles after each failed attempt, up to
- * `RESTART_MAX_MS`.
+ * How long to wait before restarting the web server's thread after it has died. The wait doubles after each
+ * failed restart, up to `RESTART_MAX_MS`.
  */
 export const RESTART_MS = 1000
 export const RESTART_MAX_MS = 60_000
-/** How often the thread reports figures for metrics. */
+/** How often the web server's thread reports its figures for the metrics. */
 export const FIGURES_MS = 1000
 /** How often the certificate's files are checked for changes. */
 export const CERTIFICATE_LOOK_MS = 60_000

@@ -3,7 +3,7 @@ import { isIP } from 'node:net'
 import type { Socket } from '../../network/multiaddrs.ts'
 
 export interface HttpAddress extends Socket {
-  /** 0 picks any free port. */
+  /** The port number. With 0, the system picks a free port. */
   readonly port: number
   readonly isLoopback: boolean
 }

@@ -23,7 +23,7 @@ export interface Listener {
   readonly port: number
   /** Counts the open connections. */
   readonly connections: () => number
-  /** Uses another certificate for new connections. */
+  /** Switches to another TLS certificate for new connections. */
   readonly renew: (certificate: Certificate) => void
   /** Closes all connections. */
   readonly close: () => Promise<void>
@@ -86,8 +86,8 @@ function pemOf({ cert, key }: Certificate): { readonly cert: Buffer; readonly ke
 }
 
 /**
- * Counts connections. Refuses a new connection if its host has too many, and closes idle connections when the
- * server has many.
+ * Counts the open connections. Refuses a new connection if its client host already has too many. Closes idle
+ * connections when the total reaches `CROWDED_CONNECTIONS`.
  */
 function countConnections(server: Server): () => number {
   const hosts = new Map<string, number>()
@@ -96,7 +96,7 @@ function countConnections(server: Server): () => number {
   server.on('connection', (socket: Socket) => {
     const host = hostOfIp(socket.remoteAddress ?? '')
     const ofHost = (hosts.get(host) ?? 0) + 1
-    // This machine is exempt from the limit, because all connections through a local proxy come from it.
+    // Exempt the local address from the limit, because all clients behind a local proxy appear to have it.
     if (ofHost > MAX_HOST_CONNECTIONS && !isLocal(host)) return void socket.destroy()
     hosts.set(host, ofHost)
     all++
@@ -113,7 +113,7 @@ function countConnections(server: Server): () => number {
   return () => all
 }
 
-/** Whether a host is this machine, on which a proxy may run. */
+/** Whether a client's address is this machine's loopback address, as it is behind a local proxy. */
 export function isLocal(host: string): boolean {
   return /^(?:::ffff:)?127\./.test(host) || host === '::1' || host === '0:0:0:0'
 }

@@ -1,10 +1,10 @@
-/** The messages between the node and the web server's thread, apart from questions and answers. */
+/** The messages between the node and the web server's thread, apart from queries and answers. */
 
 import type { WebErrorCode } from './error.ts'
 import type { PagesSettings } from './settings.ts'
 import type { Question } from './thread-bridge.ts'
 
-/** The options that the thread gets at its start. */
+/** The options with which the web server's thread is started. */
 export interface ThreadOptions {
   /** The node's home. Relative paths in the settings start there. */
   readonly directory: string
@@ -16,18 +16,18 @@ export interface ThreadOptions {
   readonly pages?: string | undefined
 }
 
-/** Figures for metrics. */
+/** The figures that the web server's thread reports for the metrics. */
 export interface Figures {
   /** The number of requests since the last report, under keys of the form "KIND OUTCOME". */
   readonly requests: readonly (readonly [string, number])[]
-  /** Number of questions that wait for the node. */
+  /** Number of queries that wait for the node. */
   readonly waiting: number
   readonly connections: number
   /** When the certificate expires, in milliseconds since 1970. */
   readonly expiresAt: number | undefined
 }
 
-/** Levels of log lines from the thread. */
+/** The levels at which the web server's thread may log. */
 export type Level = 'error' | 'warn' | 'info'
 
 /** Messages from the thread to the node. In the other direction, the node sends only pieces of answers. */

@@ -1,7 +1,7 @@
 /**
- * Answers the questions that clients ask over HTTP (`network/http/`). If many clients ask the same question
- * at once, the node is asked only once. Short questions, ballots and long answers wait in separate queues, so
- * that no kind delays another.
+ * Answers the queries (`Question`) that clients send over HTTP (`network/http/`). If many clients send the
+ * same query at once, the node is asked only once. Short queries, ballots and queries with long answers wait
+ * in separate queues, so that no kind delays another.
  */
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { Readable } from 'node:stream'
@@ -36,20 +36,20 @@ export type Outcome = 'done' | 'busy' | 'invalid' | 'failed'
 type LineName = keyof typeof QUESTION_LINES
 
 /**
- * The protocols whose answers are shared by all clients for a moment. `acts` is not shared, because its
- * answer does not say at which height it was made. An outdated answer would look as if this node had left out
- * an act.
+ * The protocols whose answers are cached for a moment and shared by all clients. `acts`, which lists the
+ * blocks with an election's transactions, is not shared, because its answer does not say at which height it
+ * was made. An outdated answer would look as if this node had hidden a transaction.
  */
 const SHARED: ReadonlySet<Protocol> = new Set<Protocol>([
   ...(['elections', 'election', 'summary', 'growth', 'validators', 'governance', 'light'] as const),
 ])
 const LONG: ReadonlySet<Protocol> = new Set<Protocol>(['archive', 'blocks', 'left-out', 'transactions'])
 const HEADERS = { ...ANSWER_HEADERS, 'content-type': 'application/octet-stream', 'cache-control': 'no-store' }
-/** The host name that the server gives to the node when it requests a shared answer. */
+/** The client name under which the server asks the node for an answer that all clients will share. */
 const EVERYBODY = 'everybody'
 
 export class Questions {
-  /** The limit on unread answers. Files and answers of `api/` count towards the same limit. */
+  /** Limits the bytes of responses that clients have not read yet, including files and `api/` responses. */
   readonly unread: UnreadAnswers = new UnreadAnswers()
   readonly #ask: Answerer
   readonly #lines: Readonly<Record<LineName, RequestQueue>> = {
@@ -65,7 +65,7 @@ export class Questions {
     this.#ask = ask
   }
 
-  /** Number of questions that wait. */
+  /** Number of queries that wait. */
   get waiting(): number {
     return Object.values(this.#lines).reduce((sum, line) => sum + line.length, 0)
   }
@@ -108,9 +108,7 @@ export class Questions {
     }
   }
 
-  /**
-   * Asks the node a question on the server's own behalf, for `api/`. These questions have their own queue.
-   */
+  /** Sends a query to the node on the server's own behalf, for `api/`. These queries have their own queue. */
   readonly ask: Answerer = (...question) => this.#askAlone(...question)
 
   async *#askAlone(...question: Parameters<Answerer>): AsyncGenerator<Uint8Array> {
@@ -129,8 +127,8 @@ export class Questions {
     const key = SHARED.has(protocol) ? `${protocol} ${toHex(body)}` : undefined
     const known = key === undefined ? undefined : this.#shared.known(key)
     if (known !== undefined) return known
-    // The sender controls how long a submission takes, so pass `end` to let another host displace the
-    // submission.
+    // The sender controls how long a submission takes. So pass `end`, which lets the queue cancel the
+    // submission in favour of another client host.
     const leave = await (protocol === 'submit'
       ? this.#lines.ballots.enter(host, signal, end)
       : this.#lines.short.enter(host, signal))
@@ -139,8 +137,8 @@ export class Questions {
       if (key === undefined) return await collected(this.#body(question))
       // Other clients share the answer, so it is not cancelled if this browser leaves.
       const common = { ...question, host: EVERYBODY, signal: new AbortController().signal }
-      // A refusal is not shared. Otherwise an attacker could ask for a block just before it is final, and
-      // make all other clients get the refusal.
+      // Do not share a refusal. Otherwise an attacker could ask for a block just before it is final, and all
+      // other clients would get the cached refusal.
       const shared = await this.#shared.get(key, () => this.#unlessRefused(common))
       return shared ?? (await collected(this.#body(question)))
     } finally {
@@ -154,7 +152,9 @@ export class Questions {
     return endsAnswer(frames.at(-1)!) ? concatAll(frames) : undefined
   }
 
-  /** Sends the answer. Returns false if the queue is too long or too many bytes are unread. */
+  /**
+   * Sends the answer. Returns false if the queue is too long, or if clients have left too many bytes unread.
+   */
   async #answer(question: Question, response: ServerResponse): Promise<boolean> {
     const { protocol, host, signal } = question
     if (LONG.has(protocol)) {
@@ -198,7 +198,7 @@ async function collected(answer: AsyncIterable<Uint8Array>): Promise<Uint8Array>
   return concatAll(parts)
 }
 
-/** Tells a client to try again later. Our client asks another node instead. */
+/** Tells a client to try again later. The client library of psephos then asks another node. */
 export function refuseBusy(response: ServerResponse): void {
   response.writeHead(503, { ...HEADERS, 'retry-after': String(RETRY_AFTER_S) }).end()
 }

@@ -1,37 +1,37 @@
 /**
- * The queue in which questions wait for the node. Hosts take turns, so that a host with many questions mostly
- * delays itself. A question that cannot be answered soon is refused, because the browser can ask another
- * node.
+ * The queue in which queries wait for the node. Client hosts (IP addresses) take turns, so that a host with
+ * many queries mostly delays itself. A query that cannot be answered soon is refused, because the browser can
+ * ask another node.
  */
 import { assert } from '../../core/base/index.ts'
 import { displace, type Holder } from '../../network/index.ts'
 import { PATIENCE_MS } from './limits.ts'
 
 export interface QueueLimits {
-  /** Maximum number of questions that are answered at the same time. */
+  /** Maximum number of queries that are answered at the same time. */
   readonly atOnce: number
-  /** Maximum number of one host's questions that are answered at the same time. */
+  /** Maximum number of one host's queries that are answered at the same time. */
   readonly atOncePerHost: number
   readonly waiting: number
   readonly waitingPerHost: number
 }
 
-/** Frees a question's place for the next question. */
+/** Frees a query's place for the next query. */
 export type Leave = () => void
 
 type Turn = (hasPlace: boolean) => void
 
-/** A queue that admits a limited number of questions at once. */
+/** A queue that admits a limited number of queries at once. */
 export class RequestQueue {
   readonly #limits: QueueLimits
   readonly #patienceMs: number
-  /** The waiting questions of each host. The most recently served host is at the end of the map. */
+  /** The waiting queries of each host. The most recently served host is at the end of the map. */
   readonly #hosts = new Map<string, Set<Turn>>()
-  /** The number of each host's questions that are being answered. */
+  /** The number of each host's queries that are being answered. */
   readonly #served = new Map<string, number>()
-  /** All waiting questions, the newest last. */
+  /** All waiting queries, the newest last. */
   readonly #waiting = new Set<Holder>()
-  /** The questions that are being answered and that another host's question may displace. */
+  /** The running queries that may be cancelled in favour of another host's query. */
   readonly #endable = new Set<Holder>()
   #answered = 0
 
@@ -41,16 +41,18 @@ export class RequestQueue {
     this.#patienceMs = patienceMs
   }
 
-  /** Number of questions that wait. */
+  /** Number of queries that wait. */
   get length(): number {
     return this.#waiting.size
   }
 
   /**
-   * Resolves when it is this question's turn. Resolves to undefined if the wait is too long, the signal is
-   * aborted, or the queue is full and no other host has clearly more waiting questions than this host. Pass
-   * `end` if the client controls how long the answer takes. Then another host may displace the question, and
-   * `end` is called.
+   * Waits for a query's turn, and resolves to a function that frees its place. Resolves to undefined if the
+   * wait is too long or the signal is aborted. If the queue is full, the query is also refused, unless
+   * another host has clearly more waiting queries than this host.
+   *
+   * Pass `end` if the client controls how long the answer takes. The queue may then call `end` to cancel the
+   * query in favour of another host.
    */
   enter(host: string, signal?: AbortSignal, end?: () => void): Promise<Leave | undefined> {
     const { atOncePerHost, waiting, waitingPerHost } = this.#limits
@@ -124,20 +126,20 @@ export class RequestQueue {
   }
 }
 
-/** The requests of one host with their bytes, the newest last. */
+/** One client host's requests in memory, with the bytes of each, the newest last. */
 interface Share {
   readonly requests: Map<Held, number>
   bytes: number
 }
 
-/** A request in memory. */
+/** A request or response whose bytes count towards a `Room`. */
 export interface Held {
   readonly host: string
-  /** Ends the request, because another host needs its memory. */
+  /** Cancels the request. Called when another client host needs the memory. */
   readonly end: () => void
 }
 
-/** Counts the bytes of requests in memory, in total and for each host. */
+/** Limits the bytes of requests in memory, in total and for each client host. */
 export class Room {
   readonly #most: number
   readonly #mostPerHost: number
@@ -150,9 +152,9 @@ export class Room {
   }
 
   /**
-   * Reserves more bytes for a request. If too few bytes are free, ends the newest request of the host that
-   * uses the most bytes. Returns false if the requesting host would itself use the most bytes, or exceed its
-   * limit.
+   * Reserves more bytes for a request. If too few bytes are free, cancels the newest request of the host that
+   * uses the most bytes. Returns false if the requesting host would exceed its limit, or if too few bytes are
+   * free and no other host uses more than it would.
    */
   take(request: Held, bytes: number): boolean {
     const share = this.#hosts.get(request.host) ?? { requests: new Map<Held, number>(), bytes: 0 }

@@ -1,4 +1,4 @@
-/** Routes each request to a file of the pages, a question to the node, or `api/`. */
+/** Routes each request to a file of the pages, a query to the node, or `api/`. */
 import { createHmac } from 'node:crypto'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { isIP } from 'node:net'
@@ -19,16 +19,16 @@ const API = 'api/'
 export interface Site {
   readonly networkId: Uint8Array
   readonly files: ReadonlyMap<string, ReadyFile>
-  /** The headers of answers other than files. */
+  /** The HTTP headers of responses that are not files of the site, such as errors. */
   readonly headers: Headers
   /** The public address of the pages. */
   readonly address?: string | undefined
   /** Whether a proxy is in front of the server and reports the client's address. */
   readonly isProxied: boolean
   readonly questions: Questions
-  /** The node's home, which has the translations of elections. */
+  /** The node's home directory, which has the translations of elections' texts. */
   readonly home: string
-  /** Answers the addresses below `api/`. */
+  /** Answers requests for URLs below `api/`. */
   readonly api: Api
   /**
    * The secret key from which the pseudonyms of hosts are derived, so that a pseudonym does not reveal an IP
@@ -81,7 +81,7 @@ async function serveFile(
     ? await api(path.slice(API.length), isRead)
     : file && { status: 200, file }
   if (found !== undefined && (isRead || found.status !== 200)) {
-    // The files of the pages count as 0 unread bytes, because they are in memory anyway.
+    // Count the site's own files as 0 unread bytes, because they stay in memory anyway.
     const bytes = found.file === files.get(path || 'index.html') ? 0 : found.file.content.length
     if (!questions.unread.admit(nameOf(site, request), bytes, response)) {
       refuseBusy(response)
@@ -96,7 +96,7 @@ async function serveFile(
   return 'invalid'
 }
 
-/** Returns a pseudonym for the client's host, which does not reveal its address. */
+/** Returns a pseudonym for the client's IP address. The pseudonym does not reveal the address. */
 function nameOf({ secret, isProxied }: Site, request: IncomingMessage): string {
   const name = createHmac('sha256', secret).update(hostOf(request, isProxied)).digest('hex').slice(0, 16)
   return `web-${name}`

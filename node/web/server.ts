@@ -1,5 +1,5 @@
 /**
- * Serves the web pages on a thread of its own (`web-worker.ts`), and answers the thread's questions about the
+ * Serves the web pages on a thread of its own (`web-worker.ts`), and answers the thread's queries about the
  * chain. If the thread dies, the node keeps running and starts a new thread.
  */
 import { setTimeout as wait } from 'node:timers/promises'
@@ -12,7 +12,7 @@ import type { Figures, Level, ThreadOptions, ToNode } from './messages.ts'
 import { answerThread } from './thread-bridge.ts'
 
 export interface WebOptions extends ThreadOptions {
-  /** Answers questions about the chain. */
+  /** Answers queries about the chain. */
   readonly answer: Answerer
   readonly logger: Readonly<
     Record<Level, (message: string, fields?: Readonly<Record<string, unknown>>) => void>
@@ -33,11 +33,10 @@ export interface RunningWeb {
 /** Starts the server. Rejects with a `WebError` if it cannot serve the pages. */
 export async function startWeb(options: WebOptions): Promise<RunningWeb> {
   const { settings, logger, registry } = options
-  // Loaded on demand, because commands also import this module to read the settings of the pages, and need no
-  // metrics.
+  // Load the metrics on demand, because commands import this module only to read the pages' settings.
   const figures = registry && (await import('./metrics.ts')).createFigures(registry)
   const first = await serve(options, settings.listen, figures)
-  // A replacement thread gets the same port, even if the settings allow any (port 0).
+  // Fix the port, so that a restarted thread listens on the same one even if the settings say 0 (any port).
   const listen = settings.listen.replace(/\d+$/, String(first.port))
   const url = settings.address ?? `http://${listen}/`
   logger.info('serving pages', { url })

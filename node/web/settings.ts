@@ -13,7 +13,7 @@ export interface PagesSettings {
   /** Files with the certificate and its private key, in PEM. Without them, a proxy has to provide TLS. */
   readonly certificate?: string | undefined
   readonly key?: string | undefined
-  /** Web addresses of other institutions' nodes, which the page also asks. */
+  /** Web addresses of other institutions' nodes. The page sends its queries to these nodes, too. */
   readonly hosts?: readonly string[] | undefined
   /** Web addresses of enrolment desks, at which voters log in to get on a roll. */
   readonly enrolment?: readonly string[] | undefined

@@ -1,6 +1,6 @@
 /**
- * Gives the same answer to all clients that ask the same question within a moment, so that a thousand
- * browsers cost as much as one.
+ * Gives the same answer to all clients that send the same query within a moment, so that a thousand browsers
+ * cause no more work than one.
  */
 
 interface Shared<T> {
@@ -10,7 +10,7 @@ interface Shared<T> {
   bytes: number
 }
 
-/** Recent answers, by question. */
+/** Recent answers, by query. */
 export class SharedAnswers<T> {
   readonly #answers = new Map<string, Shared<T>>()
   readonly #ms: number
@@ -19,8 +19,8 @@ export class SharedAnswers<T> {
   #bytes = 0
 
   /**
-   * If `bytesOf` returns infinity for an answer, the answer goes to the clients that already wait for it, but
-   * is not cached.
+   * Caches answers for `ms` milliseconds, up to `maxBytes` in total. If `bytesOf` returns infinity for an
+   * answer, the clients that already wait get the answer, but it is not cached.
    */
   constructor(ms: number, maxBytes: number, bytesOf: (answer: T) => number) {
     this.#ms = ms
@@ -28,7 +28,7 @@ export class SharedAnswers<T> {
     this.#bytesOf = bytesOf
   }
 
-  /** Returns the recent answer if it has already arrived. */
+  /** Returns the cached answer to a query, or undefined if there is none or it is still being loaded. */
   known(question: string): T | undefined {
     return this.#answers.get(question)?.found
   }

@@ -1,14 +1,14 @@
 /**
- * Passes questions about the chain from the server's thread to the node, and answers back. The thread
- * requests the next piece of an answer only when the client is ready for it, so that a slow reader costs the
- * node nothing. Bytes are copied into buffers of their own, because sending a view to another thread would
- * send its whole underlying buffer.
+ * Passes queries about the chain from the web server's thread to the node, and passes the answers back. The
+ * thread requests the next piece of an answer only when the client is ready for it, so that a slow reader
+ * costs the node nothing. Bytes are copied into buffers of their own, because sending a view to another
+ * thread would send its whole underlying buffer.
  */
 import { assert, concatAll } from '../../core/base/index.ts'
 import { type Answerer, NetworkError, type Protocol } from '../../network/index.ts'
 import { CROSSING_BYTES } from './limits.ts'
 
-/** A message from the thread: a question, a request for the answer's next piece, or a cancellation. */
+/** A message from the thread: a query, a request for the answer's next piece, or a cancellation. */
 export type Question =
   | {
       readonly kind: 'ask'
@@ -45,9 +45,9 @@ interface Running {
 
 /** The node's end of the bridge to one web thread. */
 export interface Answering {
-  /** Takes a question that came from the thread. */
+  /** Takes a query that came from the thread. */
   readonly take: (question: Question) => void
-  /** Ends all answers, because the thread has ended. */
+  /** Cancels all running answers. Call it when the web thread has ended. */
   readonly stop: () => void
 }
 
@@ -103,7 +103,7 @@ export function answerThread(
   }
 }
 
-/** Wraps an answerer in a generator, so that an immediate throw becomes a rejection. */
+/** Calls `answer` inside a generator, so that a synchronous exception becomes a rejected promise. */
 async function* answered(answer: Answerer, ...question: Parameters<Answerer>): AsyncGenerator<Uint8Array> {
   yield* answer(...question)
 }
@@ -166,7 +166,7 @@ export function createAsker(send: Send<Question>): Asker {
     ask,
     take: (piece) => {
       const coming = waiting.get(piece.id)
-      // The question may have been cancelled in the meantime.
+      // The query may have been cancelled in the meantime.
       if (coming === undefined) return
       assert(
         piece.lengths.reduce((sum, length) => sum + length, 0) === piece.bytes.length,

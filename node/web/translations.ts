@@ -12,8 +12,8 @@ import type { ReadyFile } from './static.ts'
 export const TRANSLATIONS = 'translations'
 
 /**
- * The contents of the files whose hashes were checked, so that a visitor cannot make the server hash a file
- * again and again.
+ * Caches the contents of the files whose hashes were checked, so that a visitor cannot make the server hash a
+ * file again and again.
  */
 const verified = new Map<string, Uint8Array>()
 

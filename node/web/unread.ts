@@ -7,8 +7,8 @@ export class UnreadAnswers {
   readonly #room = new Room(MAX_UNREAD_BYTES, MAX_UNREAD_HOST_BYTES)
 
   /**
-   * Counts an answer until its response closes, and ends the response if it is read too slowly. Returns false
-   * if the answer must not be sent, because there is no room for it or its client has left.
+   * Counts an answer's bytes until its response closes, and ends the response if the client reads too slowly.
+   * Returns false if the answer must not be sent, because it would exceed the limits or its client has left.
    */
   admit(host: string, bytes: number, response: ServerResponse): boolean {
     // A destroyed response emits no further `close`, so its bytes would never be freed.

@@ -31,7 +31,7 @@ export interface ApiAnswer {
 /** The rows of a CSV table. */
 type Table = readonly (readonly string[])[]
 
-/** Makes the content for a URL. `id` is the part of the URL that names an election or a poll. */
+/** Creates the content for a URL. `id` is the part of the URL that names an election or a poll. */
 type Make = (read: Reading, id: string) => Promise<object | Table>
 
 const ADDRESSES: readonly (readonly [pattern: RegExp, make: Make])[] = [
@@ -73,7 +73,7 @@ const ADDRESSES: readonly (readonly [pattern: RegExp, make: Make])[] = [
   ],
 ]
 
-/** The message for every error that is caused by this node or its network, not by the requested election. */
+/** The message for all errors that this node or its network causes, as opposed to errors in the request. */
 const UNAVAILABLE =
   'this node cannot answer now; try again in a minute, or ask the node of another institution'
 /** Error codes that are answered with 404: the URL, the election, or its result or proofs do not exist. */

@@ -1,7 +1,7 @@
 /**
- * Reads the chain for `api/` through the project's own client library, so that elections are read in only one
- * way. The client asks only this node, and verifies the answers as it would for any other node. The node's
- * raw answers are kept, because they let others verify what the client has read.
+ * Reads the chain for `api/` through the project's own client library, so that only one piece of code reads
+ * elections. The client asks only this node, and verifies the answers as it would for any other node. The
+ * node's raw answers are kept, because the API passes them on as proofs.
  */
 import { AsyncLocalStorage } from 'node:async_hooks'
 import { type Client, type ClientError, clientOf, connect } from '../../../client/index.ts'
@@ -9,7 +9,7 @@ import { type Result, toHex, unwrap } from '../../../core/base/index.ts'
 import { parseGenesis } from '../../../core/ledger/index.ts'
 import { type Answerer, NetworkError, type Protocol, type Transport } from '../../../network/index.ts'
 
-/** A value that the client read, with the answers that prove it. */
+/** A value that the client library read, with the node's raw answers that prove the value. */
 export interface Read<T> {
   readonly value: T
   /** Returns the chunks of the node's answer to a request. Empty if the client did not send that request. */
@@ -29,7 +29,7 @@ export class ApiError extends Error {
   }
 }
 
-/** Chunks of answers, by request. */
+/** The chunks of the node's raw answers, by protocol and request. */
 type Kept = Map<string, Uint8Array[]>
 
 /** Opens a client whose only peer is this node. */

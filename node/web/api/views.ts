@@ -39,7 +39,7 @@ interface Certificate {
   readonly proof: string
 }
 
-/** Lists all elections, in the order of their drafts. */
+/** Lists all elections, in the order in which their drafts were submitted. */
 export function electionsView(
   read: Read<{
     readonly elections: readonly ElectionSummary[]
@@ -54,15 +54,15 @@ export function electionsView(
     elections: summaryViews(elections, administrators),
     height,
     time: isoTime(time),
-    // A list that omits elections has no certificate. Each election's own URL still has a certificate.
+    // If the list omits elections, it has no certificates. Each election's own URL still has a certificate.
     certificates: omitted > 0 ? [] : listCertificates(read, elections.length),
     ...(omitted > 0 && { omitted }),
   }
 }
 
 /**
- * Summarises each election. An exchange of credentials has `exchangeFor`, the id of the election that it
- * serves.
+ * Summarises each election. An entry that is really an exchange of credentials (docs/exchange.md) has the
+ * field `exchangeFor`, with the uuid of the election that the exchange belongs to.
  */
 function summaryViews(
   elections: readonly ElectionSummary[],
@@ -150,7 +150,10 @@ export function resultView(read: Read<CertifiedElection & { readonly result: Cou
   }
 }
 
-/** Returns the file of factor proofs, which `psephos audit` reads together with the election's archive. */
+/**
+ * Returns the proofs that the trustees' decryption factors are correct, as the file that `psephos audit`
+ * reads together with the election's archive.
+ */
 export function proofsView(record: ElectionRecord): object {
   const proofs = factorProofsOf(record)
   if (proofs === undefined)
@@ -161,7 +164,7 @@ export function proofsView(record: ElectionRecord): object {
   return proofsJson(proofs)
 }
 
-/** Describes a poll with its electorates and the sum of their results. */
+/** Describes a poll (elections that are counted together): each electorate, and the sum of their results. */
 export function pollView(read: Read<CertifiedPoll>): object {
   const { id, name, electorates, isComplete, otherDescriptions } = read.value
   const figures = publishedPollFigures(read.value)
@@ -185,8 +188,9 @@ export function pollView(read: Read<CertifiedPoll>): object {
         certificate: electionCertificate(read, uuid),
       }
     }),
-    // Proves that the list of electorates is complete: the next electorate's uuid has no election, or has an
-    // election that is not part of the poll. The poll's id determines which elections are part of it.
+    // `end` proves that the list of electorates is complete. It certifies that the next electorate's uuid has
+    // no election, or an election that does not belong to the poll. The poll's id determines which elections
+    // belong to the poll.
     end: electionCertificate(read, electorateUuid(id, electorates.length)),
   }
 }

@@ -7,9 +7,9 @@ export const MINUTE_MS = 60_000
 const TAKEN: PoolOutcome = { code: 'accepted', detail: 'waiting for a block' }
 
 /**
- * The outcome for a ballot whose voter has reached the limit of ballots for this minute. The ballot waits in
- * the pool for the next minute. If it were refused instead, two devices of a voter could resend their ballots
- * in any order, and the earlier ballot could replace the later one.
+ * The outcome for a ballot whose voter has already cast the maximum number of ballots in this minute. The
+ * ballot waits in the pool for the next minute. If it were refused instead, a voter's two devices could
+ * resend their ballots in any order, and the older ballot could replace the newer one.
  */
 export const EARLY: PoolOutcome = {
   code: 'accepted',
@@ -17,8 +17,8 @@ export const EARLY: PoolOutcome = {
 }
 
 /**
- * The outcome instead of `EARLY` if too many ballots already wait for the next minute. Clients of all
- * releases try again after `busy`.
+ * The outcome for a ballot that would have to wait for the next minute (`EARLY`), if too many such ballots
+ * already wait. Its code is `busy`, because clients of all releases then try again.
  */
 export const COME_LATER: PoolOutcome = {
   code: 'busy',
@@ -26,7 +26,9 @@ export const COME_LATER: PoolOutcome = {
     'this credential has cast many ballots in this minute; the network takes this one in the next minute',
 }
 
-/** The outcome instead of `EARLY` if the election closes in this minute. */
+/**
+ * The outcome for a ballot that would have to wait for the next minute, if the election is closed by then.
+ */
 const TOO_MANY: PoolOutcome = {
   code: 'busy',
   detail:
@@ -34,8 +36,8 @@ const TOO_MANY: PoolOutcome = {
 }
 
 /**
- * Returns TAKEN, EARLY or the reason to refuse a transaction. A ballot that is already on the board is
- * `known`.
+ * Runs the ledger's cheap checks on a transaction. Returns `TAKEN`, `EARLY`, or the reason to refuse the
+ * transaction. A ballot that is already on the bulletin board gets the code `known`.
  */
 export function admissionOf({ transaction, hash }: Decoded, state: State, now: number): PoolOutcome {
   const time = Math.max(now, state.head.time + 1)

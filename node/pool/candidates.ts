@@ -1,7 +1,7 @@
 /**
- * Chooses the pool's transactions for the next block. The shares (`shares.ts`) divide the block's bytes
- * equally, and bytes that one share leaves unused go to the other shares. A transaction counts against its
- * share even if the ledger then rejects it.
+ * Chooses the pool's transactions for the next block. The block's bytes are divided equally among the
+ * elections and other parties (the "shares" of `shares.ts`). Bytes that one share leaves unused go to the
+ * other shares. A transaction counts against its share even if the ledger then rejects it.
  */
 import { blockRoom, type State } from '../../core/ledger/index.ts'
 import type { PoolEntry } from './entry.ts'
@@ -10,8 +10,8 @@ import type { PoolSpace } from './space.ts'
 const NO_BYTES: Uint8Array = new Uint8Array(0)
 
 /**
- * Returns the transactions for a block, up to `maxTransactions` and `maxBytes`. Spare transactions follow at
- * the end, which the block can take if the ledger rejects others.
+ * Returns the transactions for a block, up to `maxTransactions` and `maxBytes`. The list ends with spare
+ * transactions, which the block can take if the ledger rejects some of the chosen ones.
  */
 export function candidatesOf(
   space: PoolSpace,
@@ -21,12 +21,12 @@ export function candidatesOf(
 ): readonly PoolEntry[] {
   const { shares } = space
   const { withPoints, spares } = dividePoints(space, state)
-  // Charge each transaction a minimum number of bytes, because a block also limits the number of
-  // transactions.
+  // Charge each transaction at least this many bytes. Otherwise one party's tiny transactions could use up
+  // the block's limit on the number of transactions.
   const leastCost = Math.floor(maxBytes / maxTransactions)
   const chosen: PoolEntry[] = []
-  // Put this transaction first in the block, because the other nodes' pools read from the first transaction
-  // which share has had its turn.
+  // `lead` must come first in the block. The other nodes look at a block's first transaction to learn which
+  // party has had its turn (`holdings.ts`).
   const [lead] = withPoints
   let left = maxBytes
   const inTurn = shares.inTurn({
@@ -45,8 +45,9 @@ export function candidatesOf(
 }
 
 /**
- * Divides the block's budget of curve points among the shares, one transaction at a time. Ballots do not use
- * this budget.
+ * Chooses the transactions other than ballots that fit into a block's limit on curve points, which bounds the
+ * time to verify the block. The parties (`shares.ts`) take turns, one transaction at a time. Ballots do not
+ * count towards this limit.
  */
 function dividePoints(
   { shares, waiting }: PoolSpace,

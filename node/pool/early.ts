@@ -1,13 +1,13 @@
 /**
- * Tracks the ballots that wait for the next minute because their voters cast too often (`EARLY`). Each group
- * of shares has its own limit of these ballots (`space.ts`).
+ * Tracks the ballots that wait for the next minute because their voters cast too often (`EARLY`). The limit
+ * on such ballots applies to each administrator's elections separately (`MAX_POOL_EARLY`).
  */
 import type { PoolEntry } from './entry.ts'
 import type { PoolShares } from './shares.ts'
 import { Usage } from './usage.ts'
 
 export class EarlyBallots {
-  /** The names of each ballot's group and share, by id. */
+  /** For each ballot's id, the names of the group and the share (`shares.ts`) that it counts towards. */
   readonly #names = new Map<string, readonly string[]>()
   readonly #usage = new Usage<string>()
 
@@ -15,7 +15,7 @@ export class EarlyBallots {
     return this.#names.size > 0 && this.#names.has(id)
   }
 
-  /** Counts the early ballots of a group or a share. */
+  /** Counts the ballots of a group or share (`shares.ts`) that wait for the next minute. */
   countOf(name: string): number {
     return this.#usage.of(name)?.count ?? 0
   }

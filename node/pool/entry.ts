@@ -1,4 +1,7 @@
-/** The pool's entries, the outcomes of offered transactions, and which transactions share a limit. */
+/**
+ * The pool's entries, the outcomes of offering a transaction, and the slots that limit competing
+ * transactions.
+ */
 import { toHex, unwrap } from '../../core/base/index.ts'
 import { EncodedBallot } from '../../core/election/index.ts'
 import {
@@ -16,18 +19,19 @@ export interface PoolOutcome {
   readonly code: 'accepted' | 'known' | 'busy' | RejectionCode
   readonly detail: string
   /**
-   * Whether the transaction came with a wrong accelerator. Honest nodes never forward a wrong accelerator.
+   * Whether a ballot came with a wrong accelerator (extra data that speeds up verification). Honest nodes
+   * never forward a wrong accelerator.
    */
   readonly hasWrongAccelerator?: true
 }
 
-/** The group (`shares.ts`) that an unverified transaction claims. For a ballot, also its share. */
+/** The group and, for a ballot, the share (`shares.ts`) that a transaction belongs to if it proves valid. */
 export interface Claim {
   readonly group: string
   readonly share: string | undefined
 }
 
-/** See {@link slotOf}. */
+/** A key for transactions that compete with each other, such as one voter's ballots. See {@link slotOf}. */
 export type Slot = string | number
 
 export interface PoolEntry extends Decoded {
@@ -39,9 +43,9 @@ export interface PoolEntry extends Decoded {
 }
 
 /**
- * Returns the accelerator if the ballot has the form of a known election and the accelerator's length fits
- * the ballot. Does not check the accelerator's content. A fitting accelerator is at most twice as long as its
- * ballot, so each limit on the bytes of transactions also bounds the accelerators.
+ * Returns the accelerator if its length fits the ballot, and the ballot has the form of a known election.
+ * Does not check the accelerator's content. A fitting accelerator is at most twice as long as its ballot, so
+ * the limits on the bytes of transactions also bound the memory for accelerators.
  */
 export function fitting(
   transaction: Transaction,
@@ -53,9 +57,10 @@ export function fitting(
 }
 
 /**
- * Whether these entries may keep pointing into the buffer of their message instead of being copied. The whole
- * buffer then stays in memory. So the entries must fill at least half of it, and must be ballots of different
- * voters in one election, which leave the pool at about the same time.
+ * Whether these entries may keep pointing into the buffer of the network message that brought them, instead
+ * of being copied. The whole buffer then stays in memory. So the entries must fill at least half of the
+ * buffer. They must also be ballots of different voters in one election, because such ballots leave the pool
+ * at about the same time.
  */
 export function mayShareMessage(entries: readonly PoolEntry[]): boolean {
   const first = entries[0]?.transaction
@@ -70,8 +75,8 @@ export function mayShareMessage(entries: readonly PoolEntry[]): boolean {
 }
 
 /**
- * Returns the entry of a ballot that is not a repeat, with `beside` as its accelerator. Copies the
- * accelerator unless it arrived with the ballot.
+ * Returns the entry with `beside` as its accelerator, which is copied unless the entry already has it. The
+ * entry must not have `isRepeat`, because that field is dropped.
  */
 export function withAccelerator(entry: PoolEntry, beside: Uint8Array | undefined): PoolEntry {
   if (beside === entry.accelerator) return entry
@@ -80,8 +85,8 @@ export function withAccelerator(entry: PoolEntry, beside: Uint8Array | undefined
 }
 
 /**
- * Returns an entry with its own copy of the bytes. A view into the message would keep the whole message in
- * memory, and the pool does not count that memory.
+ * Returns an entry with its own copy of the bytes. A view into the network message would keep the whole
+ * message in memory, and the pool's limits do not count that memory.
  */
 export function detached(
   entry: PoolEntry,
@@ -90,8 +95,8 @@ export function detached(
 ): PoolEntry {
   const { hash, id, isOurs, slot } = entry
   const bytes = new Uint8Array(entry.bytes)
-  // Decode a ballot again from the copy, because a decoded ballot points into its bytes. Other transactions
-  // do not.
+  // Decode a ballot again from the copy, because a decoded ballot points into its bytes. Other decoded
+  // transactions keep no such pointers.
   const transaction =
     entry.transaction.kind === 'ballot' ? unwrap(decodeSparing(bytes, electionBy)) : entry.transaction
   const accelerator = beside && new Uint8Array(beside)
@@ -108,8 +113,8 @@ const NEVER_VALID: ReadonlySet<PoolOutcome['code']> = new Set<PoolOutcome['code'
   'bad-signature',
   'ballot-invalid',
   'key-invalid',
-  // A ceremony message is checked against the attempt that it names, and that attempt's data no longer
-  // changes.
+  // A key ceremony's message is checked against the data of the attempt that it names. That data never
+  // changes, so the result of the check never changes either.
   'ceremony-invalid',
 ])
 
@@ -133,18 +138,21 @@ export function isNeverValid(code: PoolOutcome['code']): boolean {
 }
 
 /**
- * Whether a transaction governs the network or convicts a validator. The pool reserves space for these
- * transactions.
+ * Whether a transaction is a validator's governance transaction, or evidence against a validator. The pool
+ * reserves space for these transactions.
  */
 export function isAboutValidators(transaction: Transaction): boolean {
   return 'validator' in transaction
 }
 
 /**
- * Returns the key of a transaction's slot. A slot groups transactions of which only one will count, so only a
- * few may wait in it. Slots exist for a voter's ballots, a trustee's transactions for one duty, evidence
- * against one validator, and one validator's motions, approvals and acceptances. Rolls and strikes have no
- * slot because they have many chunks, and drafts have none because only an administrator can send them.
+ * Returns the key of a transaction's slot. A slot groups competing transactions, of which only one will
+ * count, so the pool holds only a few in each slot.
+ *
+ * There are slots for a voter's ballots, a trustee's transactions for one duty, evidence against one
+ * validator, and one validator's motions, approvals and acceptances. Rolls and lists of struck-off voters
+ * have no slot, because they consist of many transactions. Drafts have none, because only an administrator
+ * can send them.
  */
 export function slotOf(transaction: Transaction, state: State): Slot | undefined {
   switch (transaction.kind) {

@@ -7,8 +7,8 @@
 export interface Fairness<T> {
   costOf(value: T): number
   /**
-   * A value that goes first regardless of its cost, if it is at the front of its line. Otherwise a large
-   * value might never get a turn.
+   * A value that goes first regardless of its cost, if it is at the front of its queue. Without this
+   * exception, a costly value might never get a turn.
    */
   readonly lead: T | undefined
 }
@@ -16,14 +16,14 @@ export interface Fairness<T> {
 interface Turn<T> {
   readonly line: Iterator<T>
   readonly value: T
-  /** The cost of the line's values up to and including this one. */
+  /** The total cost of this value and all values before it in its queue. */
   readonly used: number
   readonly rank: number
 }
 
 /**
- * Merges the values of all lines in fair order. If costs are equal, the earlier line goes first. Reads one
- * value ahead in each line.
+ * Merges the values of all queues in fair order. If costs are equal, the queue that comes first in `lines`
+ * goes first. Reads one value ahead in each queue.
  */
 export function inFairOrder<T>(lines: readonly Generator<T>[], fairness: Fairness<T>): Generator<T> {
   return lines.length === 1 ? lines[0]! : merged(lines, fairness)

@@ -3,7 +3,9 @@ import { assert } from '../../core/base/index.ts'
 import type { PoolEntry, PoolOutcome } from './entry.ts'
 import type { Link } from './line.ts'
 
-/** A transaction that is being verified or waits for a block. For a moment, both can be true. */
+/**
+ * The pool's record of a transaction that is being verified, waits for a block, or for a moment does both.
+ */
 export interface Held {
   entry: PoolEntry
   /**
@@ -15,22 +17,24 @@ export interface Held {
   readonly height: number
   /** The outcome of the cheap checks. */
   readonly admission: PoolOutcome
-  /** The transaction's group, if it uses a guaranteed minimum (`space.ts`). */
+  /**
+   * The name of the transaction's group, if the transaction uses that group's guaranteed space (`space.ts`).
+   */
   readonly minimumOf: string | undefined
   isArriving: boolean
   /** Whether the transaction came by gossip first, and then also from a client or from this node. */
   isAdopted: boolean
-  /** The transaction's place in the queue of its share, while it waits for a block. */
+  /** The transaction's place in its queue (`shares.ts`). Defined only while it waits for a block. */
   link: Link<PoolEntry> | undefined
   /** Set when the verification begins; resolves when it is over. */
   settled: Promise<void> | undefined
-  /** Set when the verification is over. */
+  /** The outcome for the transaction's sender. Undefined until the verification is over. */
   outcome: PoolOutcome | undefined
 }
 
 /**
- * The pool's first reaction to an offered transaction: a final outcome, a new transaction that is being
- * verified, or a duplicate of one that is being verified.
+ * The result of the cheap checks on an offered transaction: a final outcome, the record of a new transaction
+ * that is now being verified, or (`repeats`) the record of an identical transaction that came first.
  */
 export type Received = PoolOutcome | Held | { readonly repeats: Held }
 
@@ -42,8 +46,8 @@ export const BUSY: PoolOutcome = {
 export const SLOT_FULL: PoolOutcome = { code: 'busy', detail: 'others for the same purpose wait for a block' }
 /**
  * The outcome for the unread rest of a batch with many malformed transactions. The code is `busy`, not
- * `malformed`, so that the sender is not blamed. An honest relay that is over its budget may forward the
- * batch if it contains one good transaction.
+ * `malformed`, so that the sender is not blamed. The sender may be an honest node that could not check the
+ * whole batch, and forwarded it because of one good transaction.
  */
 export const UNREAD: PoolOutcome = { code: 'busy', detail: 'not read, because many before it were malformed' }
 export const OVER_BUDGET: PoolOutcome = { code: 'busy', detail: 'too many transactions from this peer' }

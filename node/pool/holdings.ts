@@ -52,7 +52,7 @@ export class Holdings {
     return [...this.#held.values()].flatMap(({ link }) => link?.value ?? [])
   }
 
-  /** Counts a share's ballots that wait for the next minute (`EARLY`). */
+  /** Counts the ballots of a share (`shares.ts`) that wait for the next minute (`EARLY`). */
   earlyIn(share: string): number {
     return this.#early.countOf(share)
   }
@@ -68,7 +68,7 @@ export class Holdings {
     this.space.arrivals.note(from, one.minimumOf, one.entry.bytes.length, 1)
   }
 
-  /** Ends the verification of these transactions, and forgets the ones that do not wait for a block. */
+  /** Ends the verification of these transactions, and forgets those that were not admitted to the pool. */
   leave(entries: readonly Held[], from: Sender): void {
     for (const one of entries) {
       one.isArriving = false
@@ -79,8 +79,8 @@ export class Holdings {
 
   /**
    * Makes this node responsible for gossiping a transaction that came from a peer first and then from a
-   * client. Other nodes may lack the transaction, because gossip does not forward a batch that also has an
-   * invalid one.
+   * client. Other nodes may lack the transaction, because nodes do not forward a batch that also contains an
+   * invalid transaction.
    */
   adopt(one: Held): void {
     if (one.isAdopted || one.entry.isOurs) return
@@ -93,9 +93,9 @@ export class Holdings {
   }
 
   /**
-   * Whether a ballot must stay out of the next block: it waits for the next minute, or its voter has an older
-   * waiting ballot. Only a voter's oldest ballot is proposed, because a block sorts ballots by id, so the
-   * ledger could refuse the newest ballot as exceeding the voter's limit.
+   * Whether a ballot must stay out of the next block, because it waits for the next minute or its voter has
+   * an older waiting ballot. Only a voter's oldest ballot is proposed. A block sorts its ballots by id, so
+   * with several ballots of one voter, the ledger might refuse the newest as exceeding the voter's limit.
    */
   #isDeferred(entry: PoolEntry): boolean {
     if (entry.isRepeat && this.space.slots.of(entry.slot)[0] !== entry) return true
@@ -103,8 +103,9 @@ export class Holdings {
   }
 
   /**
-   * Returns the refusal for a transaction whose slot is full, or for an early ballot if too many wait.
-   * Otherwise returns undefined. Called before and after the verification.
+   * Returns a refusal if too many competing transactions wait (`slotOf`), or if the ballot must wait for the
+   * next minute and too many ballots already do. Otherwise returns undefined. Called before and after the
+   * verification.
    */
   crowding(entry: PoolEntry, admission: PoolOutcome): PoolOutcome | undefined {
     const isFull = this.space.slots.isFull(entry)
@@ -117,8 +118,8 @@ export class Holdings {
   }
 
   /**
-   * Returns the outcome for a transaction that has passed verification. Checks the space again, because its
-   * slot or share may have filled up meanwhile.
+   * Returns the outcome for a transaction that has passed verification. Checks again that there is space for
+   * it, because other transactions may have taken the space during the verification.
    */
   placed(entry: PoolEntry, admission: PoolOutcome): PoolOutcome {
     if (!this.space.mayWait(entry)) return BUSY
@@ -136,8 +137,8 @@ export class Holdings {
   }
 
   drop(rejected: ReadonlyMap<string, Rejection>): void {
-    // A rejected transaction uses up its share's turn. Otherwise a party could stay first in line by sending
-    // invalid transactions.
+    // Count a rejected transaction as its party's turn (`shares.ts`). Otherwise the party could stay first in
+    // the queue by sending invalid transactions.
     this.space.shares.served(new Set(rejected.keys()))
     for (const [id, { code }] of rejected) if (!MAY_BECOME_VALID.has(code)) this.#remove(id)
   }
@@ -172,9 +173,9 @@ export class Holdings {
     const { transactions } = committed.block
     const { shares, slots } = this.space
     const voters: Slot[] = []
-    // Find the shares that had a turn in this block: the share of its first transaction (`candidates.ts`),
-    // and the shares of all its ballots. All ballots count because they are sorted by id, so their order does
-    // not show the turns.
+    // Find the shares (`shares.ts`) that had a turn in this block: the share of the block's first transaction
+    // (`candidates.ts`), and the shares of all its ballots. Every ballot counts, because a block sorts
+    // ballots by id, which hides the order in which the proposer chose them.
     const named = new Map<string, Transaction>()
     for (const [i, { id, transaction }] of transactions.entries()) {
       if (i > 0 && transaction.kind !== 'ballot') continue

@@ -1,21 +1,23 @@
 /** Limits and delays of the pool. */
 import { MIB } from '../limits.ts'
 
-/** Maximum number of transactions in the pool: one minute of load at the rate that the design requires. */
+/** Maximum number of transactions in the pool: one minute of ballots at the target rate of 500 a second. */
 export const MAX_POOL_TRANSACTIONS = 30_000
 /**
- * Maximum bytes of the pool: a full pool of ordinary ballots (2 kB), or a few hundred of the largest ones.
+ * Maximum bytes of the pool: enough for `MAX_POOL_TRANSACTIONS` ordinary ballots of 2 kB, or for a few
+ * hundred of the largest ballots.
  */
 export const MAX_POOL_BYTES: number = 64 * MIB
 /**
- * Maximum number of ballots that wait for a block before clients are held back, as a multiple of the largest
- * recent block. A multiple above 1 lets blocks grow. A small multiple keeps only a few seconds of work in an
- * overloaded pool, so that all validators have verified a ballot before a proposal names it.
+ * Maximum number of ballots that wait for a block before clients are held back, as a multiple of the number
+ * of transactions in the largest recent block. The multiple is above 1, so that blocks can grow. It is small,
+ * so that an overloaded pool holds only a few seconds of work, and all validators have verified a ballot
+ * before a proposal names it.
  */
 export const WAITING_BLOCKS = 3
-/** Number of recent blocks that `WAITING_BLOCKS` considers. */
+/** Number of recent blocks among which the largest one is sought for `WAITING_BLOCKS`. */
 export const WAITING_BLOCKS_MEMORY = 4
-/** This many ballots may always wait for a block, even after small blocks: about a second of load. */
+/** Number of ballots that may always wait for a block, even after small blocks: about a second of load. */
 export const MIN_WAITING_TRANSACTIONS = 1024
 /**
  * How long a client's transactions wait for a place in the pool. The wait is long because clients resend
@@ -25,8 +27,8 @@ export const SUBMISSION_PATIENCE_MS = 20_000
 /** How often a node checks for free places in the pool while clients wait: several times a block. */
 export const SUBMISSION_LOOK_MS = 50
 /**
- * Maximum number of transactions that are taken from one request while other requests wait. Verifying them
- * takes a millisecond or two.
+ * Maximum number of transactions that are taken from one client's request while other requests wait.
+ * Verifying this many takes a millisecond or two.
  */
 export const SUBMISSION_TURN = 32
 /**
@@ -40,8 +42,8 @@ export const ROOM_SHARE = 8
  */
 export const VALIDATORS_RESERVE: number = 1 / 64
 /**
- * Maximum number of waiting ballots of one credential: a voter can change their mind twice within a block
- * (T10). The limit also applies to a trustee's transactions of one kind.
+ * Maximum number of waiting ballots of one credential, so that a voter can change their mind twice between
+ * two blocks (T10). The limit also applies to a trustee's transactions of one kind.
  */
 export const MAX_POOL_PER_SLOT = 3
 /**
@@ -50,7 +52,7 @@ export const MAX_POOL_PER_SLOT = 3
  * Further ballots get `busy`, and their clients resend them.
  */
 export const MAX_POOL_EARLY = 64
-/** Maximum number of waiting evidence transactions against one validator. One is enough to convict. */
+/** Maximum number of waiting evidence transactions against one validator. One is enough to convict it. */
 export const MAX_POOL_EVIDENCE = 1
 /**
  * Maximum number of remembered ids of invalid transactions. A remembered transaction is not verified again if
@@ -65,26 +67,27 @@ export const PEER_TRANSACTIONS_PER_SECOND = 4000
 /** Maximum burst of transactions from one peer, for example after a delay: a few seconds at the full rate. */
 export const PEER_TRANSACTIONS_BURST = 16_384
 /**
- * A wrong accelerator costs its sender as much budget as this many transactions, because the extra
- * verification takes about as long as verifying that many.
+ * A ballot with a wrong accelerator is charged to its sender's rate limit as this many extra transactions.
+ * Verifying the ballot without the accelerator takes about as long as this many accelerated verifications.
  */
 export const WRONG_ACCELERATOR_TRANSACTIONS = 8
 
 /**
- * The space that is guaranteed to each group (`shares.ts`), as a fraction of the pool: 58 transactions or 128
- * KiB. These minimums come on top of the pool's limits. An administrator has three groups (its own
- * transactions, its elections' ballots, and their trustees), and a registrar or validator has one.
+ * The pool space that is guaranteed to each party (a "group" in `shares.ts`), as a fraction of the pool: 58
+ * transactions or 128 KiB. This space comes on top of the pool's limits. An administrator has three groups:
+ * its own transactions, its elections' ballots, and the transactions of those elections' trustees. A
+ * registrar or validator has one group.
  */
 export const GROUP_MINIMUM: number = 1 / 512
 /**
- * Maximum bytes of peers' transactions that are being verified, not counting guaranteed minimums. The limit
- * is low because a new ballot must wait behind all of them.
+ * Maximum bytes of peers' transactions that are being verified, not counting guaranteed space
+ * (`GROUP_MINIMUM`). The limit is low because a new ballot must wait behind all these transactions.
  */
 export const MAX_VERIFYING_BYTES: number = 8 * 2 ** 20
 
 /**
- * Maximum number of waiting transactions that are checked again after one block, for each kind whose check is
- * costly (`rechecks.ts`).
+ * For each kind of transaction whose check is costly, the maximum number of waiting transactions that are
+ * checked again after one block (`rechecks.ts`).
  */
 export const MAX_RECHECKS: ReadonlyMap<string, number> = new Map([
   ['draft', 32],

@@ -1,9 +1,9 @@
 /**
- * A doubly linked queue. A value can be removed from its middle without a lookup. In a `Map`, that lookup
- * would cost a cache miss.
+ * A doubly linked queue, from whose middle a value can be removed without a lookup. A `Map` would need a hash
+ * lookup for each removal, which usually misses the processor's cache.
  */
 
-/** The place of a value in a line. */
+/** The place of a value in a `Line`. */
 export interface Link<T> {
   readonly value: T
   before: Link<T> | undefined

@@ -1,8 +1,8 @@
 /**
- * Transactions that wait for a block. Any of them may come from an attacker. So the pool runs the cheap
- * checks first: size, form, duplicates, free space, the peer's budget, and the ledger's cheap rules. Then it
- * verifies proofs through a bounded queue (T10). The chain knows which transactions are verified, so that a
- * ballot is verified only once, not again when it is proposed or executed.
+ * The pool of transactions that wait for a block. Any transaction may come from an attacker. So the pool runs
+ * the cheap checks first: size, form, duplicates, free space, the peer's rate limit, and the ledger's cheap
+ * rules. Then it verifies proofs through a bounded queue (T10). The chain knows which transactions are
+ * verified, so a ballot is not verified again when it is proposed or executed.
  */
 import { assert, RecentMap } from '../../core/base/index.ts'
 import type { Decoded, FindBelenios, Rejection, Transaction } from '../../core/ledger/index.ts'
@@ -38,19 +38,19 @@ import { Rates } from './rates.ts'
 import type { PoolLimits, PoolSpace } from './space.ts'
 import { type Verification, type VerificationDependencies, verifyEntries } from './verification.ts'
 
-/** Tests can lower the limits. */
+/** Overrides of the pool's limits, for tests. */
 export type PoolOptions = Partial<PoolLimits>
 const LIMITS: PoolLimits = {
   maxTransactions: MAX_POOL_TRANSACTIONS,
   maxBytes: MAX_POOL_BYTES,
   maxEarly: MAX_POOL_EARLY,
-  /** When so many ballots wait for verification, clients get the answer `busy`. */
+  /** If this many ballots wait for verification, clients get the answer `busy`. */
   maxSubmitted: MAX_SUBMITTED_JOBS,
 }
 
 /**
- * After this many malformed transactions, the rest of a batch is not read, because decoding each malformed
- * one throws a slow exception.
+ * Maximum number of malformed transactions in a batch before the pool stops reading the batch. Decoding a
+ * malformed transaction throws an exception, which is slow.
  */
 const MAX_MALFORMED = 16
 
@@ -80,7 +80,7 @@ export class Pool {
     return this.#space.waiting.count
   }
 
-  /** How many of the waiting transactions are ballots. */
+  /** The number of waiting transactions that are ballots. */
   get ballots(): number {
     return this.#space.waiting.ballots
   }
@@ -93,7 +93,9 @@ export class Pool {
     return this.#space.arrivals.count
   }
 
-  /** Returns the group and share whose places a transaction would use, or undefined if it is malformed. */
+  /**
+   * Returns the group and share (`shares.ts`) that a transaction would count towards; undefined if malformed.
+   */
   claimOf(bytes: Uint8Array): Claim | undefined {
     const form = decodeSparing(bytes, this.#electionBy)
     if (!form.ok) return undefined
@@ -105,8 +107,9 @@ export class Pool {
   }
 
   /**
-   * Returns how many more ballots of a share may wait, if `most` ballots may wait in the whole pool. Ballots
-   * that wait for the next minute are not counted. Returns infinity for a transaction that is not a ballot.
+   * Returns how many more ballots of a share (`shares.ts`) may wait, if `most` ballots may wait in the whole
+   * pool. Ballots that wait for the next minute are not counted. Returns infinity for a transaction that is
+   * not a ballot.
    */
   placesOf({ group, share }: Claim, most: number): number {
     if (share === undefined) return Number.POSITIVE_INFINITY
@@ -143,7 +146,7 @@ export class Pool {
     return this.#holdings.find(id)?.link?.value
   }
 
-  /** Finds a transaction that waits or is being verified. It may be invalid. */
+  /** Finds a transaction that waits or is being verified. In the second case it may be invalid. */
   find(id: string): Decoded | undefined {
     const one = this.#holdings.find(id)
     if (one === undefined || one.link !== undefined) return one?.entry
@@ -154,7 +157,7 @@ export class Pool {
     return one.copy
   }
 
-  /** The transactions that wait, in the order of their arrival. */
+  /** Returns the transactions that wait for a block, in the order of their arrival. */
   entries(): Iterable<PoolEntry> {
     return this.#holdings.entries()
   }
@@ -179,8 +182,8 @@ export class Pool {
   }
 
   /**
-   * Offers encoded transactions to the pool, and returns their outcomes in order. The transactions are
-   * charged to the budget of the peer `from`, which is undefined for this node's own transactions.
+   * Offers encoded transactions to the pool, and returns their outcomes in order. The transactions count
+   * towards the rate limit of the peer `from`. `from` is undefined for this node's own transactions.
    */
   addMany(
     all: readonly OfferedTransaction[],
@@ -205,7 +208,7 @@ export class Pool {
     const isPaid = this.#rates.take(from, all.length)
     const arriving: Held[] = []
     // Use a loop instead of `map`. V8 discards a callback's optimised code at each full garbage collection,
-    // and this callback would have all checks inlined.
+    // and recompiling this callback would be slow, because all checks are inlined into it.
     const received: Received[] = []
     let malformed = 0
     try {
@@ -222,8 +225,8 @@ export class Pool {
       this.#holdings.leave(arriving, from)
       return Promise.reject(error)
     }
-    // Use one promise for each batch, because a promise for each ballot would cost more than settling the
-    // ballot.
+    // Use one promise for each batch, because a promise for each ballot would cost more time than processing
+    // the ballot's result.
     for (const { entries, done } of verifyEntries(arriving, from, this.#dependencies)) {
       const settled = done
         .then((results) => this.#settleAll(entries, results, from))
@@ -242,8 +245,8 @@ export class Pool {
   }
 
   /**
-   * Runs the cheap checks on a transaction, and returns its outcome if they decide it. Otherwise returns the
-   * pool's record of the transaction, and adds that record to `arriving` if it is new.
+   * Runs the cheap checks on a transaction. If they settle the matter, returns the outcome. Otherwise returns
+   * the pool's record of the transaction, and adds a new record to `arriving` for verification.
    */
   #receive(
     transaction: Transaction,

@@ -1,7 +1,7 @@
 /**
  * Limits how many transactions a peer may send. An honest peer forwards the transactions of all parties, so
- * one party could use up the peer's budget. Therefore a peer also has a small extra budget for each group of
- * the pool (`space.ts`).
+ * one party could use up the peer's budget. Therefore a peer also has a small extra budget for each party (a
+ * "group" in `shares.ts`).
  */
 import { Budget } from '../../core/base/index.ts'
 import type { Clock } from '../clock.ts'
@@ -29,7 +29,10 @@ export class Rates {
     return from === undefined || this.#ofPeers.take(from, count, this.#clock.monotonic())
   }
 
-  /** Charges one transaction to the sender's budget for a group. */
+  /**
+   * Charges one transaction to the sender's extra budget for a group. Returns false if that budget is used
+   * up.
+   */
   takeMinimum(from: Sender, group: string): boolean {
     return this.#ofGroups.take(`${from}${group}`, 1, this.#clock.monotonic())
   }

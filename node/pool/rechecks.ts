@@ -1,14 +1,14 @@
 /**
- * Limits how many waiting transactions are checked again after a block. Checking a draft reads all live
- * elections, and checking a list of tickets reads all exchanges of its election, so transactions of these
- * kinds take turns. An invalid transaction may therefore stay in the pool some blocks longer, but the ledger
- * rejects it if it is picked for a block.
+ * Limits how many waiting transactions are checked again after a block. Two kinds are costly: checking a
+ * draft reads all live elections, and checking a list of tickets reads all exchanges of its election. So only
+ * a few transactions of these kinds are checked after each block, in turns. An invalid transaction may
+ * therefore stay in the pool for some more blocks, but the ledger rejects it if it is picked for a block.
  */
 import type { PoolEntry } from './entry.ts'
 import { MAX_RECHECKS } from './limits.ts'
 
 export class Rechecks {
-  /** The value of `#turn` when each entry was last checked or, before any check, first seen. */
+  /** For each entry, the value of the counter `#turn` at its last check, or when it was first seen. */
   readonly #turns = new WeakMap<PoolEntry, number>()
   #turn = 0
 

@@ -5,15 +5,16 @@
  * until then its author may be forged (`arrivals.ts`).
  *
  * An election has a second share for repeats: ballots whose voter has a waiting ballot or a recent final one
- * (`slots.ts`). So voters who vote again and again delay only each other, not another voter's first ballot.
+ * (`slots.ts`). So voters who vote again and again delay only each other, and never another voter's first
+ * ballot.
  *
  * An administrator can create any number of elections and trustees. So the shares of its elections form one
  * group, and the shares of those elections' trustees form a second group. Every other share is a group of its
  * own.
  *
- * Space: a share may use up to ROOM_SHARE times as much space as is still free (Choudhury and Hahne, "Dynamic
- * queue length thresholds for shared-memory packet switches", 1998), and a group three times as much as a
- * share. So a share leaves space for other shares of its group, and a group for other groups.
+ * Space: a share may use up to `ROOM_SHARE` times as much space as is still free (Choudhury and Hahne,
+ * "Dynamic queue length thresholds for shared-memory packet switches", 1998). A group's factor is three times
+ * as high. So a share leaves space for other shares of its group, and a group leaves space for other groups.
  *
  * Blocks: the groups get equal parts of a block, and the shares inside a group get equal parts of the group's
  * part. In a share, the oldest transaction goes first. A block begins with one transaction of any size from
@@ -34,18 +35,18 @@ export type AdministratorOf = (uuid: string) => Uint8Array | undefined
 /** Whether a ballot must wait for the next minute, or for an older ballot of its voter. */
 export type IsDeferred = (entry: PoolEntry) => boolean
 
-/** How the shares take turns. By default every transaction has the same cost and gets a turn. */
+/** Rules for merging the shares' queues. By default, all transactions cost the same and none is left out. */
 export interface TurnRules {
   readonly costOf?: (entry: PoolEntry) => number
   /** Whether to leave out this transaction and all later transactions of its share. */
   readonly ends?: (entry: PoolEntry) => boolean
-  /** Whether a transaction gets a turn. A skipped transaction costs its share nothing. */
+  /** Whether to include this transaction. A skipped transaction is not charged to its share. */
   readonly wants?: (entry: PoolEntry) => boolean
 }
 
 /**
- * Whether a transaction of this size fits into the free space and into its party's quota. The quota is
- * `times` the free space, and the party already uses `own` of it.
+ * Whether a transaction of this size fits into the free space and into its party's quota. The quota is the
+ * free space multiplied by `times`. `own` is the space that the party already uses.
  */
 export function fits(
   own: Space | undefined,
@@ -65,7 +66,7 @@ interface Group {
   readonly name: string
   count: number
   bytes: number
-  /** The group's shares in the order of their turns. */
+  /** The group's shares. The share whose turn is next comes first. */
   readonly shares: Set<Share>
 }
 
@@ -76,14 +77,17 @@ interface Share {
   bytes: number
   /** Transactions that wait for a block, the oldest first. */
   readonly waiting: Line<PoolEntry>
-  /** The shares that have used up one of the group's turns while this share was first in the group. */
+  /**
+   * While this share is first in its group: the names of the shares that blocks have served meanwhile. Each
+   * of them may move the group to the end of the order only once (see `served`).
+   */
   readonly passedBy: Set<string>
 }
 
 export class PoolShares {
   /** The shares with transactions in the pool, by name. */
   readonly #shares = new Map<string, Share>()
-  /** The groups of these shares, in the order of their turns. */
+  /** The groups with transactions in the pool, by name. The group whose turn is next comes first. */
   readonly #groups = new Map<string, Group>()
   /** The number of groups with waiting ballots. */
   #ballotGroups = 0
@@ -95,7 +99,7 @@ export class PoolShares {
     this.#administratorOf = administratorOf
   }
 
-  /** Whether the share and the group of a transaction of this size have space for it. */
+  /** Whether a transaction of this size fits into the quotas of its share and its group. */
   hasRoom(transaction: Transaction, size: number, left: Space, isRepeat = false): boolean {
     const share = this.#shares.get(this.shareOf(transaction, isRepeat))
     const group = share?.group ?? this.#groups.get(this.#groupName(transaction))
@@ -113,8 +117,8 @@ export class PoolShares {
   }
 
   /**
-   * Returns how many more ballots a share may have. `places` is divided equally among the groups that have
-   * ballots, and then among the shares of the group.
+   * Returns how many more ballots of the share `name` may wait. The total, `places`, is divided equally among
+   * the groups that have ballots, and a group's part is divided equally among its shares.
    */
   placesOf(name: string, groupName: string, places: number): number {
     const [share, group] = [this.#shares.get(name), this.#groups.get(groupName)]
@@ -123,7 +127,7 @@ export class PoolShares {
     return places / groups / shares - (share?.count ?? 0)
   }
 
-  /** Lets a verified transaction wait for a block. Returns its place, for `remove`. */
+  /** Adds a verified transaction to its share's queue. Returns the link that `remove` needs. */
   add(entry: PoolEntry): Link<PoolEntry> {
     const name = this.shareOf(entry.transaction, entry.isRepeat)
     const share = this.#shares.get(name) ?? this.#newShare(name, this.#groupName(entry.transaction))
@@ -161,17 +165,17 @@ export class PoolShares {
   }
 
   /**
-   * Moves the shares and groups that have had their turn to the end of the order. Call it before the
-   * transactions are removed. A share has had its turn if its oldest transaction is among `ids`, and a group
-   * has had its turn if its first share has. So small transactions that only filled up a block do not push
-   * back a large one that did not fit. Deferred ballots are skipped when the oldest transaction is
-   * determined. Otherwise their share could stay first forever.
+   * Moves the shares and groups that have had their turn in a block to the end of the order. Call this method
+   * before the block's transactions are removed. A share has had its turn if its oldest transaction is among
+   * `ids`. A group has had its turn if its first share has. So a large transaction that did not fit keeps its
+   * place, even if smaller ones filled up the block. A ballot that must wait (`IsDeferred`) never counts as
+   * the oldest transaction, because its share could otherwise stay first forever.
    *
-   * A party can send different transactions to each node, so that the pools disagree about the oldest
-   * transaction and the first share. So the shares in `named`, which the block has served, count as having
-   * had their turn whatever this pool holds, and so do their groups. But each named share moves its group to
-   * the end only once, until the group's first share has had its own turn. Otherwise a cheating proposer
-   * could keep the first share waiting forever.
+   * A party can send different transactions to each node, so that the nodes' pools disagree about a share's
+   * oldest transaction and a group's first share. So `named` lists the shares that the block has served. They
+   * and their groups count as having had their turn, whatever this pool holds. But each such share moves its
+   * group to the end only once, until the group's first share has had its own turn. Otherwise a cheating
+   * proposer could keep the first share waiting forever.
    */
   served(ids: ReadonlySet<string>, named: ReadonlyMap<string, Transaction> = new Map()): void {
     const moved = new Set<Group>()
@@ -194,7 +198,7 @@ export class PoolShares {
     }
   }
 
-  /** Yields the waiting transactions, without deferred ballots. Groups and their shares take turns. */
+  /** Yields the waiting transactions in fair order. Skips ballots that must stay out of the next block. */
   inTurn(rules: TurnRules = {}): Generator<PoolEntry> {
     const groups = [...this.#groups.values()].map(({ shares }) => [...shares])
     const first = groups[0]?.[0]
@@ -214,7 +218,7 @@ export class PoolShares {
     }
   }
 
-  /** Returns the oldest transaction of a share that is not a deferred ballot. */
+  /** Returns a share's oldest transaction, skipping ballots that must stay out of the next block. */
   #oldestOf({ waiting }: Share): PoolEntry | undefined {
     let link = waiting.first
     while (link !== undefined && this.#isDeferred(link.value)) link = link.after
@@ -230,7 +234,9 @@ export class PoolShares {
     return share
   }
 
-  /** Returns the name of a transaction's share. A share never has the same name as a group of ballots. */
+  /**
+   * Returns the name of a transaction's share. For ballots, the name always differs from every group's name.
+   */
   shareOf(transaction: Transaction, isRepeat = false): string {
     if (transaction.kind === 'ballot')
       return isRepeat ? `${transaction.ballot.uuid}/repeats` : transaction.ballot.uuid
@@ -239,7 +245,7 @@ export class PoolShares {
   }
 
   #groupName(transaction: Transaction): string {
-    // The validator in evidence is the accused, not the author.
+    // All evidence forms one group, because its field `validator` names the accused, not the author.
     if (transaction.kind === 'evidence') return '/evidence'
     if ('validator' in transaction) return `/validator/${toHex(transaction.validator)}`
     if ('administrator' in transaction) return `/administrator/${toHex(transaction.administrator)}`

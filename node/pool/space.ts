@@ -1,17 +1,18 @@
 /**
  * Counts the space that the pool's transactions use, and decides whether another one fits.
  *
- * Each group (`shares.ts`) has a guaranteed minimum. While a group uses less than its minimum, its next valid
- * transaction gets through the queue of clients, into the pool, and into one of the next blocks, whatever
- * other groups send.
+ * Each party (a "group" in `shares.ts`) has some guaranteed space, called its minimum. While a group uses
+ * less than its minimum, other groups cannot keep its next valid transaction out of the queue of clients, the
+ * pool, or one of the next blocks.
  *
  * Other groups can use up every limit that the groups have in common. So the minimum comes on top of each
- * common limit: in the queue of clients (`submissions.ts`), in a peer's budget (`rates.ts`), in the
- * verification (`arrivals.ts`, `verification.ts`) and in the pool. Slots and early ballots need no minimum
- * because they have no common limit, and blocks give each group a turn (`candidates.ts`).
+ * common limit: in the queue of clients (`submissions.ts`), in a peer's rate limit (`rates.ts`), in the
+ * verification (`arrivals.ts`, `verification.ts`) and in the pool. The limits in `slots.ts` and `early.ts`
+ * need no minimum, because groups do not share them. Blocks need none, because they give each group a turn
+ * (`candidates.ts`).
  *
- * Memory stays limited, because only the network's office holders have groups. A group exceeds its minimum by
- * at most one transaction, which may have any size.
+ * Memory stays limited, because only the network's administrators, registrars and validators give rise to
+ * groups. A group exceeds its minimum by at most one transaction, which may have any size.
  */
 import { assert } from '../../core/base/index.ts'
 import type { Transaction } from '../../core/ledger/index.ts'
@@ -52,14 +53,14 @@ export class PoolSpace {
     return this.#waiting
   }
 
-  /** Whether one more transaction of this sender can be verified without using a guaranteed minimum. */
+  /** Whether the space that all parties share has room to verify one more transaction of this sender. */
   mayArrive(transaction: Transaction, size: number, from: Sender, isOurs: boolean): boolean {
     const left = this.#left(transaction)
     let { count, bytes } = left
     if (from !== undefined) {
-      // Ballots from other nodes have a higher limit than ballots from clients (`isOurs`). Otherwise
-      // proposals would name many transactions that other nodes do not have yet. Neither limit applies to the
-      // transactions that this node makes itself.
+      // Ballots from other nodes have a higher limit than ballots from clients (`isOurs`). Otherwise this
+      // node would refuse ballots that other nodes have accepted, and lack them when a proposal names them.
+      // Neither limit applies to the transactions that this node makes itself.
       count = Math.min(count, isOurs ? this.limits.maxSubmitted : MAX_VERIFIER_JOBS)
       bytes = Math.min(bytes, MAX_VERIFYING_BYTES)
     }
@@ -67,7 +68,9 @@ export class PoolSpace {
     return this.arrivals.hasRoom(from, size, free) && this.shares.hasRoom(transaction, size, left)
   }
 
-  /** Whether a transaction may be verified on its group's guaranteed minimum, without common space. */
+  /**
+   * Whether a transaction may be verified in its group's guaranteed space, even if the common space is full.
+   */
   mayArriveOnMinimum(group: string, from: Sender): boolean {
     return this.#hasLittle(group) && this.arrivals.hasMinimum(from, group, this.minimum)
   }
@@ -100,7 +103,7 @@ export class PoolSpace {
     }
   }
 
-  /** Lets a verified transaction wait for a block. Returns its place, for `remove`. */
+  /** Adds a verified transaction to those that wait for a block. Returns the link that `remove` needs. */
   add(entry: PoolEntry): Link<PoolEntry> {
     this.#count(entry, 1)
     this.slots.add(entry)

@@ -7,11 +7,11 @@
  * Requests take turns with a few transactions each, so that a voter does not wait behind thousands of ballots
  * of one client.
  *
- * Gossip bypasses this queue, and can use up the pool's places for ballots. The queue then still admits a
- * ballot if its share (`shares.ts`) has less than an equal part of these places. While the verifier is busy,
- * the queue admits only transactions within a guaranteed minimum (`space.ts`). The transactions of one
- * request keep their order. They go to the pool only when it is the client's turn to use the main thread
- * (`network/thread.ts`).
+ * Gossiped ballots bypass this queue, and can use up the pool's places for ballots. The queue then still
+ * admits a ballot if its election's share (`shares.ts`) has less than an equal part of these places. While
+ * the verifier is busy, the queue admits a transaction only into guaranteed space (`space.ts`). The
+ * transactions of one request keep their order. They go to the pool only when it is the client's turn to use
+ * the main thread (`network/thread.ts`).
  */
 import type { OfferedTransaction, PeerName, Transport } from '../../network/index.ts'
 import type { Chain } from '../chain/chain.ts'
@@ -45,15 +45,15 @@ interface Waiting {
   /** How many of the request's transactions were given to the pool so far. `parts` has their outcomes. */
   taken: number
   readonly parts: Promise<readonly PoolOutcome[]>[]
-  /** The group and share that the request's next transaction claims. Undefined until the queue needs them. */
+  /** The group and share (`shares.ts`) of the request's next transaction. Computed only when needed. */
   claim: Claim | undefined
 }
 
 const BUSY: PoolOutcome = { code: 'busy', detail: 'the network gets more than it can process; try again' }
 
 /**
- * Maximum number of ballots that are verified at once. Equal to the number that the pool takes from one
- * sender (`arrivals.ts`).
+ * Maximum number of transactions in verification before clients must wait. Equal to the most that the pool
+ * verifies at once for one sender (`arrivals.ts`).
  */
 const MAX_VERIFYING = Math.floor((MAX_SUBMITTED_JOBS * ROOM_SHARE) / (ROOM_SHARE + 1))
 
@@ -61,7 +61,7 @@ export class Submissions {
   readonly #dependencies: SubmissionsDependencies
   /** Number of requests in the queue. */
   #length = 0
-  /** The requests that wait for a place, each with the function that wakes it. */
+  /** The requests that wait for space in the pool, each with the function that wakes it. */
   readonly #sleeping = new Map<Waiting, () => void>()
   /** Number of transactions in each of the last blocks. */
   #blocks: readonly number[] = []
@@ -78,8 +78,8 @@ export class Submissions {
   }
 
   /**
-   * Gives a client's transactions to the pool as soon as the pool has places. Returns their outcomes in
-   * order. A transaction that found no place in time gets `busy`.
+   * Gives a client's transactions to the pool as soon as the pool has space. Returns their outcomes in order.
+   * A transaction gets `busy` if no space becomes free within `SUBMISSION_PATIENCE_MS`.
    */
   async take(
     batch: readonly OfferedTransaction[],
@@ -113,15 +113,17 @@ export class Submissions {
   }
 
   /**
-   * Counts the pool's free places for clients' transactions. Waiting drafts and rolls are not counted as
-   * occupying a place, because they could otherwise keep voters out.
+   * Returns how many more transactions from clients the pool can take. Of the waiting transactions, only
+   * ballots count, so that drafts and rolls cannot keep voters out.
    */
   #places(): number {
     const { pool } = this.#dependencies
     return Math.min(this.#most - pool.ballots, MAX_VERIFYING) - pool.verifying
   }
 
-  /** Whether a request's next transaction may enter the pool although the common places are used up. */
+  /**
+   * Whether a request's next transaction may enter a crowded pool, because its party has less than its part.
+   */
   #mayPass({ claim, from }: Waiting): boolean {
     const { pool } = this.#dependencies
     // An empty request or a malformed transaction needs no place.
@@ -139,8 +141,8 @@ export class Submissions {
       one.claim ??= next && pool.claimOf(next.bytes)
       if (!this.#mayPass(one)) return false
     }
-    // A large batch is cheaper to verify per ballot, so a request is split into turns only if other requests
-    // wait.
+    // Split a request into small parts only if other requests wait, because a large batch is cheaper to
+    // verify per ballot.
     const turn = this.#length === 1 ? one.batch.length : SUBMISSION_TURN
     const part = one.batch.slice(one.taken, one.taken + Math.max(1, Math.min(turn, places)))
     one.taken += part.length
@@ -152,7 +154,7 @@ export class Submissions {
     return true
   }
 
-  /** Resolves when a request may have a place, has waited too long, or is cancelled. */
+  /** Resolves when the pool may have space for the request, or the request has timed out or is cancelled. */
   #sleep(one: Waiting, signal: AbortSignal | undefined): Promise<void> {
     return new Promise((resolve) => {
       if (signal?.aborted) return resolve()
@@ -168,8 +170,8 @@ export class Submissions {
   }
 
   /**
-   * Schedules a check for free places. The timer only wakes the requests and does not serve them, because
-   * serving must happen in a client's turn on the main thread.
+   * Schedules a check for free space in the pool. The timer only wakes the requests. They are served later,
+   * in their client's turn to use the main thread.
    */
   #lookSoon(): void {
     const { clock } = this.#dependencies

@@ -39,7 +39,7 @@ export class Usage<Party> {
   }
 }
 
-/** Whether a party that uses `own` is below a limit in number and in bytes. */
+/** Whether the usage `own` is below `limit`, both in the number of transactions and in bytes. */
 export function isBelow(own: Space | undefined, limit: Space): boolean {
   return (own?.count ?? 0) < limit.count && (own?.bytes ?? 0) < limit.bytes
 }

@@ -22,7 +22,9 @@ export interface VerificationDependencies extends Pick<CommonParts, 'clock' | 'c
   readonly transport?: Pick<Transport, 'takeTurn'>
 }
 
-/** The result for a transaction, and for the accelerator of a ballot. */
+/**
+ * The result of verifying a transaction and, for a ballot, its accelerator. `fault` is absent if it is valid.
+ */
 export interface Verification extends Pick<BallotOutcome, 'accelerator' | 'made'> {
   readonly fault?: PoolOutcome | undefined
 }
@@ -30,8 +32,8 @@ export interface Verification extends Pick<BallotOutcome, 'accelerator' | 'made'
 const VALID: Verification = { accelerator: 'none' }
 
 /**
- * Before this protocol version, the ledger can discard the effect of a `REPEATABLE` transaction and then
- * accept the same transaction a second time.
+ * The first protocol version that prevents replays of `REPEATABLE` transactions. In older versions, the
+ * ledger can discard such a transaction's effect and then accept the same transaction again.
  */
 const STEPS_VERSION = 4
 const REPEATABLE: ReadonlySet<TransactionKind> = new Set([
@@ -57,8 +59,8 @@ export interface Verifying<T> {
 
 /**
  * Verifies the transactions that are not known to be valid: ballots in batches, and other transactions one at
- * a time. The chain remembers the valid transactions that are not ballots. It asks the pool which ballots are
- * valid.
+ * a time. Only the other transactions are reported to the chain as verified, because the chain looks up
+ * verified ballots in the pool.
  */
 export function verifyEntries<T extends Pick<Held, 'entry' | 'minimumOf'>>(
   all: readonly T[],
@@ -105,7 +107,8 @@ async function verifyOther(
   const { transaction, id } = entry
   if (!chain.isVerified(id)) {
     if (from !== undefined && transport !== undefined) await transport.takeTurn?.(from, 'transactions')
-    // Repeat the cheap checks: the verification relies on them, and a block may have come meanwhile.
+    // Repeat the cheap checks, because the verification relies on them and a new block may have changed the
+    // state.
     const state = chain.state()
     const checked = checkTransaction(state, transaction, Math.max(clock.now(), state.head.time + 1))
     const verified = checked.ok ? verifyTransaction(state, transaction) : checked
@@ -127,8 +130,9 @@ async function isRepeated(
 ): Promise<boolean> {
   if (!REPEATABLE.has(kind) || protocolVersionAt(chain.state(), chain.height() + 1) >= STEPS_VERSION)
     return false
-  // Let this node's own trustee resend its mixing parts. It must do so if a stranger's replay through an
-  // older node has made the ledger discard them.
+  // Let this node's own trustee resend the parts of its shuffle or decryption. That is necessary if an
+  // attacker has replayed an old part through a node of an older release, and the ledger has discarded the
+  // trustee's parts as a result.
   if (kind === 'mixingPart' && from === undefined) return false
   return chain.isFinal(hash)
 }
@@ -144,7 +148,8 @@ async function verifyBallots(
     assert(entry.transaction.kind === 'ballot', 'these are ballots')
     const election = beleniosElection(state, entry.transaction.ballot.uuid)
     assert(election !== undefined, 'the pool has checked that the election is open')
-    // The first node to gossip a ballot adds an accelerator, so that the others can verify it faster.
+    // Ask for an accelerator if this node is the first to gossip the ballot, so that other nodes can verify
+    // the ballot faster.
     jobs.push(ballotJob(election, entry, entry.accelerator, entry.isOurs))
   }
   let outcomes = await verifier.verify(jobs, 'normal')

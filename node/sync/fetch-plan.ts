@@ -4,8 +4,8 @@
  * come first. Each range goes to one peer, and each peer has one range at a time.
  *
  * The next block to import is exempt from the limits on requests, so that neither slow peers nor a full
- * buffer can hold it up. If that block does not arrive in time, a second peer is asked for the same range.
- * The wait is shorter if this node has nearly caught up, because the other validators may need its vote.
+ * buffer can hold it up. If that block does not arrive in time, a second peer is asked for the same range. A
+ * node that has nearly caught up asks the second peer sooner, because the other validators may need its vote.
  */
 import {
   SYNC_BATCH_BLOCKS,
@@ -27,14 +27,14 @@ export interface FetchRange {
 
 export interface FetchView {
   readonly head: number
-  /** The first height that cannot be requested yet. */
+  /** The first height that cannot be requested yet, because this node does not know its validators. */
   readonly end: number
   readonly nowMs: number
   /** Peers without a current request, in order of preference, each with the height that it claims. */
   readonly free: readonly { readonly peer: string; readonly height: number }[]
   /** Requests in progress. `from` is the next height that the peer must send. */
   readonly underWay: readonly (FetchRange & { readonly sinceMs: number })[]
-  /** Whether the block of a height above the head has arrived and waits for the blocks below it. */
+  /** Whether the block of this height has been downloaded and waits for lower blocks to be imported. */
   readonly hasArrived: (height: number) => boolean
   readonly heldBytes: number
 }
@@ -68,20 +68,23 @@ export function planFetches(view: FetchView): readonly FetchRange[] {
     let to = from + 1
     while (to < from + SYNC_BATCH_BLOCKS && to <= last && isWanted(to)) to++
     const end = give(from, to)
-    // No free peer has this height, so no free peer has a higher one either.
+    // Stop if no idle peer has this height, because then no idle peer has a higher one either.
     if (end === undefined) break
     from = end
   }
   return ranges
 }
 
-/** Returns the range with the next height to import, if it is late and only one peer was asked for it. */
+/**
+ * Returns the requested range with the next block to import, if that request is overdue and no second peer
+ * has been asked yet.
+ */
 function lateRange({ head, nowMs, free, underWay, hasArrived }: FetchView): FetchRange | undefined {
   if (hasArrived(head + 1)) return undefined
   const awaited = underWay.filter(({ from, to }) => from <= head + 1 && head + 1 < to)
   const [only] = awaited
-  // The node counts as nearly caught up if any one peer claims a height near ours. So a faulty peer cannot
-  // lengthen the wait by claiming a far higher height.
+  // The node counts as nearly caught up if at least one peer claims a height just above ours. Using the
+  // highest claim instead would let a faulty peer lengthen the wait.
   const isNear = free.some(({ height }) => head < height && height <= head + SYNC_NEAR_BLOCKS)
   const waitMs = isNear ? SYNC_GRACE_MS : SYNC_HEDGE_MS
   return awaited.length === 1 && only !== undefined && nowMs - only.sinceMs >= waitMs ? only : undefined

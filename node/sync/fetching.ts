@@ -1,13 +1,13 @@
 /**
  * Fetches missing blocks: requests ranges from several peers at once (`fetch-plan.ts` decides which),
  * verifies certificates as blocks arrive, and imports the blocks in order. The buffer holds only blocks that
- * a quorum has signed. The proofs of their ballots are accepted on the strength of the certificates for now
- * and verified later (`recheck.ts`).
+ * a quorum has signed. The proofs of their ballots are not verified during the import, but later
+ * (`../chain/recheck.ts`).
  *
  * A peer that sends a wrong block is disconnected. If a peer sends nothing, or fewer blocks than it claims to
- * have, the node lowers the height that it assumes for the peer. If another peer delivers a peer's range
- * first, the slow peer is not asked for a while. In all cases another peer gets the range. The node stops
- * reading an answer after BLOCKS_TIMEOUT_MS, so that a slow peer cannot keep its range.
+ * have, the node lowers the height that it assumes for the peer. If a peer is so slow that another peer
+ * delivers its range first, the slow peer is not asked for a while. In all cases another peer gets the range.
+ * The node stops reading an answer after `BLOCKS_TIMEOUT_MS`, so that a slow peer cannot keep its range.
  */
 import { type Refusal, type Result, refuse } from '../../core/base/index.ts'
 import type { PeerName } from '../../network/index.ts'
@@ -55,14 +55,14 @@ export class Fetching {
   #heldBytes = 0
   #highestProven = 0
   /**
-   * When the node started, or when a fetched block last showed that the node is behind. Peers' claims of
-   * heights never change this time.
+   * When the node started, or when a fetched block last showed that the node is behind. A peer's mere claim
+   * to have higher blocks never changes this time.
    */
   #behindAt = 0
   #isBehind = false
   /**
-   * The first height whose validators are not known yet. Blocks from here on cannot be checked, so they are
-   * not requested.
+   * The first height whose validators are not known yet. The certificates of blocks from this height on
+   * cannot be checked, so these blocks are not requested.
    */
   #unknownFrom = Number.POSITIVE_INFINITY
   /** Aborted to wake the loop in `run`. */
@@ -84,8 +84,9 @@ export class Fetching {
   }
 
   /**
-   * Whether a peer's claim of higher blocks is enough for this node to count as catching up. That holds for
-   * `BLOCKS_TIMEOUT_MS` after the start, or after a fetched block last showed that the node is behind.
+   * Whether the node believes a peer's unproved claim to have higher blocks, and counts as catching up. It
+   * does so for `BLOCKS_TIMEOUT_MS` after its start, and for as long after a fetched block has shown that it
+   * is behind.
    */
   get mayBeBehind(): boolean {
     return this.#dependencies.clock.monotonic() - this.#behindAt < BLOCKS_TIMEOUT_MS
@@ -93,8 +94,8 @@ export class Fetching {
 
   /**
    * Whether certificates have proved that this node lacks blocks. Stays true until the node has imported all
-   * blocks whose certificates it has verified. Claimed heights and block times never keep it true, because a
-   * faulty validator can choose those freely.
+   * blocks whose certificates it has verified. Peers' claimed heights and the blocks' times play no part,
+   * because a faulty validator can choose both freely.
    */
   get isBehind(): boolean {
     if (this.#hasAllProven()) this.#isBehind = false
@@ -135,8 +136,8 @@ export class Fetching {
       for (const { done } of this.#underWay.values()) done.abort()
       await Promise.all(tasks)
       this.#arrived.clear()
-      // Forget the height of the discarded blocks. The node must not wait for them, because a faulty
-      // validator may be the only peer with their certificates.
+      // Reset `#highestProven`, because the buffered blocks are discarded. The node must not wait for those
+      // blocks, because a faulty validator may be the only peer with their certificates.
       this.#highestProven = 0
       this.#heldBytes = 0
     }
@@ -153,8 +154,9 @@ export class Fetching {
   }
 
   /**
-   * Records whether an imported block shows that this node is behind. Lacking only one recent block does not
-   * count. Otherwise a peer could keep the node from voting by relaying each new block to it.
+   * Records whether an imported block shows that this node is behind. A node that lacks only one recent block
+   * does not count as behind. Otherwise a peer could keep the node from voting by relaying each new block to
+   * it.
    */
   #noteProgress(): void {
     const { chain, clock } = this.#dependencies
@@ -182,7 +184,8 @@ export class Fetching {
     if (this.#options.validatorSets.isCertain(this.#unknownFrom)) this.#unknownFrom = Number.POSITIVE_INFINITY
     const free = standings.above(head).filter(({ peer }) => !this.#underWay.has(peer))
     const isKept = ({ peer }: { readonly peer: PeerName }): boolean => transport.isKept?.(peer) === true
-    // If a kept peer has the next block, ask that peer even if strangers were already asked for the block.
+    // If a validator or configured peer has the next block, ask it even if other peers were already asked for
+    // that block.
     const counts = (range: UnderWay): boolean => range.from > head + 1 || isKept(range) || !free.some(isKept)
     return planFetches({
       head,
@@ -224,8 +227,8 @@ export class Fetching {
         timer.cancel()
         timer = startTimer()
         const proven = this.#prove(chunk, range.from)
-        // `unknown-set` is excused only if this node does not know the validators of the requested height
-        // yet. Otherwise it means that the peer has sent a block of another height.
+        // Excuse the error `unknown-set` only if this node does not know the validators of the requested
+        // height yet. Otherwise the error means that the peer has sent a block of another height.
         const isEarly = !this.#options.validatorSets.isCertain(range.from)
         if (!proven.ok && proven.error.code === 'unknown-set' && isEarly) {
           this.#unknownFrom = Math.min(range.from, this.#unknownFrom)
@@ -253,8 +256,8 @@ export class Fetching {
     if (range.from === to && clock.monotonic() - range.sinceMs < SYNC_HEDGE_MS) standings.served(peer)
     if (range.from === to || done.signal.aborted || signal?.aborted === true) return
     if (range.from === first) standings.avoid(peer, SYNC_PATIENCE_MS)
-    // A peer also ends its answer at the size limit. So only an answer well below that limit shows that the
-    // peer has no more blocks.
+    // Lower the peer's assumed height only if its answer is well below the size limit. A longer answer may
+    // have ended because of that limit, and not because the peer has no more blocks.
     if (bytes <= SYNC_RANGE_BYTES - MAX_BLOCK_BYTES) standings.showed(peer, range.from - 1)
   }
 
@@ -278,8 +281,8 @@ export class Fetching {
   }
 
   /**
-   * Removes buffered blocks at heights that the chain already has. Stops the node if one of them differs from
-   * the chain's last block at the same height.
+   * Removes buffered blocks at heights that the chain already has. Stops the node if a buffered block has the
+   * height of the chain's last block but differs from it, because that is a fork.
    */
   async #dropOld(): Promise<void> {
     const { chain } = this.#dependencies

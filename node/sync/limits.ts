@@ -3,35 +3,35 @@ import { assert } from '../../core/base/index.ts'
 import { MIB } from '../limits.ts'
 import { MAX_BLOCKS_ANSWER_BYTES } from '../peers/limits.ts'
 
-/** How often peers are asked for their height. A block that gossip lost is noticed after this time. */
+/** How often peers are asked for their height. If gossip loses a block, the node notices within this time. */
 export const STATUS_INTERVAL_MS = 2000
 /**
- * Maximum number of kept peers that are asked for their height in each round of requests. The same maximum
- * applies separately to all other peers.
+ * Maximum number of validators and configured peers that are asked for their height at once. Up to as many
+ * other peers are asked as well.
  */
 export const MAX_STATUS_PEERS = 16
 /**
- * How long a starting validator waits for a quorum to report its heights. After that, it continues with the
- * peers that it can reach.
+ * How long a starting validator waits for a quorum of validators to report their heights. After that, it
+ * continues with the peers that it can reach.
  */
 export const START_WAIT_MS = 3000
-/** How often a starting validator asks for heights. */
+/** How often a starting validator asks its peers for their heights. */
 export const START_STATUS_INTERVAL_MS = 200
 /**
- * How long the node waits before it again asks a peer that has never reported its height. Most of these peers
- * are clients.
+ * How long the node waits before it asks a peer for its height again, if that peer has never answered. Most
+ * such peers are clients.
  */
 export const STATUS_SILENCE_MS = 30_000
 /** How long the node waits for a peer's answer about its height. */
 export const STATUS_TIMEOUT_MS = 2000
-/** How long the node waits for the next block of an answer. */
+/** How long the node waits for each further block that it has requested from a peer. */
 export const BLOCKS_TIMEOUT_MS = 10_000
 /** How long the node waits for a missing block to arrive by gossip before it requests the block. */
 export const SYNC_GRACE_MS = 300
 /** Maximum number of blocks in one request. It must not exceed the limit of the `blocks` protocol. */
 export const SYNC_BATCH_BLOCKS = 64
 /**
- * Maximum bytes accepted in one answer. Equal to the most that an honest peer sends
+ * Maximum bytes of blocks that the node accepts in one answer. Equal to the most that an honest peer sends
  * (`MAX_BLOCKS_ANSWER_BYTES`). The node requests the rest of the range again, from any peer.
  */
 export const SYNC_RANGE_BYTES: number = 16 * MIB
@@ -40,11 +40,11 @@ export const SYNC_RANGE_BYTES: number = 16 * MIB
  * allowed if it has the next block to import, because all later blocks wait for that block.
  */
 export const SYNC_RANGES = 4
-/** Maximum bytes of blocks that wait for earlier blocks: room for all requested ranges. */
+/** Maximum bytes of downloaded blocks that wait for lower blocks: enough for all requested ranges. */
 export const SYNC_BUFFER_BYTES: number = SYNC_RANGES * SYNC_RANGE_BYTES
 /**
- * How many blocks above the chain's height may be requested: two batches for each of the `SYNC_RANGES` peers.
- * This limits the number of buffered blocks when blocks are small.
+ * How many blocks above the chain's height may be requested: two full requests for each of the `SYNC_RANGES`
+ * peers. The window limits the number of buffered blocks when blocks are small.
  */
 export const SYNC_WINDOW_BLOCKS: number = 2 * SYNC_RANGES * SYNC_BATCH_BLOCKS
 /**
@@ -54,21 +54,24 @@ export const SYNC_WINDOW_BLOCKS: number = 2 * SYNC_RANGES * SYNC_BATCH_BLOCKS
 export const SYNC_HEDGE_MS = 3000
 /**
  * If a node lacks at most this many blocks, it asks a second peer after `SYNC_GRACE_MS` instead of
- * `SYNC_HEDGE_MS`, because the current round may need its vote.
+ * `SYNC_HEDGE_MS`, because the other validators may need its vote soon.
  */
 export const SYNC_NEAR_BLOCKS = 4
-/** How often a validator asks peers for their heights between the first commit vote and the final block. */
+/**
+ * How often a validator asks peers for their heights after it has seen a commit vote, until it has the final
+ * block. The peers may have finalised the block without this validator.
+ */
 export const OVERDUE_STATUS_INTERVAL_MS = 500
 /**
- * Maximum number of kept peers that are asked in each `OVERDUE_STATUS_INTERVAL_MS`. The same maximum applies
- * separately to all other peers.
+ * Maximum number of validators and configured peers that are asked for their height in each
+ * `OVERDUE_STATUS_INTERVAL_MS`. Up to as many other peers are asked as well.
  */
 export const OVERDUE_STATUS_PEERS = 4
-/** How often sync logs its progress. */
+/** How often a node that is catching up logs its progress. */
 export const SYNC_PROGRESS_MS = 5000
 /**
- * How long a peer is not asked for blocks after it has sent a wrong block, or after another peer has
- * delivered its overdue range.
+ * How long a peer is not asked for blocks after it has sent a wrong block, or has been so slow that another
+ * peer delivered the requested blocks first.
  */
 export const SYNC_AVOID_MS = 30_000
 /** How long a peer is not asked for blocks after it has answered a request without any block. */

@@ -20,13 +20,13 @@ interface Standing {
   /** Whether the peer delivered all blocks of its last request in time. Such peers are preferred. */
   readonly hasServed: boolean
   /**
-   * How far the peer's clock was ahead of ours at its last status, at least. Negative if the peer's clock was
-   * behind. 0 if the duration of the request explains the difference.
+   * By how many milliseconds, at least, the peer's clock was ahead of ours when it last reported its status.
+   * Negative if the peer's clock was behind. 0 if the time that the request took can explain the difference.
    */
   readonly clockLeadMs?: number
   /**
-   * When the peer's current unbroken series of status answers began, and when its last answer came. Absent
-   * after a missed answer.
+   * Since when the peer has answered every status request, and when its last answer came. Absent if the peer
+   * did not answer the last request.
    */
   readonly answers?: { readonly since: number; readonly last: number } | undefined
   /**
@@ -52,7 +52,7 @@ export class Standings {
     return this.#peers.get(peer)?.height
   }
 
-  /** Whether a peer has sent a status, which only nodes do. */
+  /** Whether a peer has ever answered a status request. Nodes answer such requests, and clients do not. */
   hasAnswered(peer: PeerName): boolean {
     return this.#of(peer).clockLeadMs !== undefined
   }
@@ -82,8 +82,8 @@ export class Standings {
     const clockLeadMs = time > now ? time - now : Math.min(0, time - askedAt)
     const last = this.#clock.monotonic()
     const before = this.#of(peer).answers
-    // After a long gap, begin a new series of answers. The peer was probably disconnected, and so was not
-    // asked and could not miss an answer.
+    // After a long gap, restart the time `since`. The peer was probably disconnected during the gap, and
+    // missed no request only because it was not asked.
     const isAgain = before !== undefined && last - before.last <= STATUS_SILENCE_MS
     this.#change(peer, { height, clockLeadMs, answers: { since: isAgain ? before.since : last, last } })
   }
@@ -127,9 +127,9 @@ export class Standings {
   }
 
   /**
-   * Lists the connected peers that claim more than `height` and may be asked for blocks. Kept peers come
-   * first, because a stranger can claim a height under any number of peer ids. Next are the peers that served
-   * their last request in full, then the peers that have waited longest.
+   * Lists the connected peers that claim more than `height` and may be asked for blocks. Validators and
+   * configured peers come first, because an attacker can claim a height under any number of peer ids. Next
+   * are the peers that answered their last request in full, then the peers that were asked longest ago.
    */
   above(height: number): readonly { readonly peer: PeerName; readonly height: number }[] {
     const now = this.#clock.monotonic()
@@ -153,7 +153,7 @@ export class Standings {
   }
 
   #change(peer: PeerName, change: Partial<Standing>): void {
-    // A new peer counts as just asked, so that it goes behind the peers that have waited longer.
+    // Treat a new peer as just asked, so that the known peers are asked for blocks before it.
     const before = this.#peers.get(peer) ?? { ...UNKNOWN, askedAt: this.#clock.monotonic() }
     this.#peers.set(peer, { ...before, ...change })
   }

@@ -19,17 +19,17 @@ export const MAX_TRUSTEE_LANES = 4
  */
 export const TRUSTEE_READ_WAIT_MS = 500
 /**
- * If the list of elections is long, a trustee without a validator reads all of it only once in this many
- * polls, or about every ten minutes. In the other polls it reads only the end of the list.
+ * If the list of elections is long, a trustee without a validator reads the whole list only once in this many
+ * searches for duties, or about every ten minutes. Otherwise it reads only the end of the list.
  */
 export const WHOLE_LIST_PASSES = 600
 /**
- * Maximum number of its own elections that a trustee without a validator reads each time it polls its peers.
+ * Maximum number of its own elections that a trustee without a validator reads each time it looks for duties.
  * This many requests take about a second.
  */
 export const MAX_OWN_READS = 32
 /**
- * Maximum number of unknown elections that a trustee without a validator reads each time it polls its peers.
+ * Maximum number of unknown elections that a trustee without a validator reads each time it looks for duties.
  * The limit bounds the delay that a peer can cause by listing invented elections.
  */
 export const MAX_NEW_READS = 32
@@ -44,8 +44,8 @@ export const MAX_TRANSACTION_QUESTIONS = 4
  */
 export const MAX_KNOWN_EXCHANGES = 64
 /**
- * Maximum number of elections that a trustee remembers as finished or as none of its business. If the trustee
- * forgets such an election, it only has to read the election again.
+ * Maximum number of elections that a trustee remembers as finished or as belonging to other trustees. If the
+ * trustee forgets such an election, it only has to read the election again.
  */
 export const MAX_SETTLED_ELECTIONS = 65_536
 /** How often a trustee without a validator stores the newest block header. */

@@ -1,14 +1,15 @@
 /**
- * A cache of the elections that a verifier thread has parsed, with the plans for verifying their ballots. The
- * thread and the main thread each keep one cache and make the same calls in the same order. So both caches
- * evict the same elections, and the main thread knows when it must send an election's JSON again.
+ * A cache of the elections that a verifier thread has parsed, with the data precomputed for verifying their
+ * ballots. The verifier thread and the main thread each keep such a cache, and make the same calls in the
+ * same order. So both caches evict the same elections, and the main thread knows when it must send an
+ * election's JSON again.
  */
 import { type AnyElection, isHomomorphic } from '../../core/election/index.ts'
 import { MAX_WORKER_ELECTIONS_BYTES } from './limits.ts'
 
 /**
- * Estimated memory of a parsed election: a fixed part, plus a part for each answer of a homomorphic question,
- * because the verification plans of these answers are large. Measured with 1 and 50 answers.
+ * Estimated bytes of memory for a parsed election: a fixed part, plus a part for each answer of a homomorphic
+ * question, for which much data is precomputed. Measured with 1 and with 50 answers.
  */
 const ELECTION_BYTES = 16 * 1024
 const ANSWER_BYTES = 8 * 1024
@@ -22,7 +23,7 @@ export class KnownElections<V> {
     this.#capacity = capacity
   }
 
-  /** Returns the value and marks the election as recently used. */
+  /** Returns the value for an election's hash, and marks the election as recently used. */
   get(hash: string): V | undefined {
     const entry = this.#entries.get(hash)
     if (entry === undefined) return undefined

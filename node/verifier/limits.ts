@@ -6,20 +6,21 @@ import { KIB, MIB } from '../limits.ts'
 export const MAX_VERIFIER_JOBS = 2048
 /**
  * Maximum number of ballots in verification before clients get the answer `busy`. One sender may use eight
- * ninths of this number. Ballots from other nodes are still accepted beyond it.
+ * ninths of this number. Ballots that other nodes gossip have the higher limit `MAX_VERIFIER_JOBS`.
  */
 export const MAX_SUBMITTED_JOBS = 512
 /** Maximum number of threads that verify ballots. No validator's machine has more cores to spare. */
 export const MAX_VERIFIER_THREADS = 64
 /**
- * How long a thread should need for one batch. The time is short, so that an urgent ballot does not wait
- * long.
+ * How long a thread should need for one batch. The time is short, because an urgent ballot must wait for the
+ * running batch.
  */
 export const VERIFIER_BATCH_MS = 20
 /**
- * A batch of accelerated ballots may always have this many bytes, even if it takes longer than
- * `VERIFIER_BATCH_MS`, because smaller batches would cost more per ballot. An idle core needs about 10 ms for
- * this size. It is also the maximum size of any batch's ballots, not counting accelerators.
+ * Maximum bytes of the ballots in one batch. If the ballots have accelerators (extra data that speeds up
+ * verification), ballots and accelerators together may always fill this size, even if the batch then takes
+ * longer than `VERIFIER_BATCH_MS`. Smaller batches would cost more per ballot. An idle core verifies such a
+ * batch in about 10 ms.
  */
 export const ACCELERATED_BATCH_BYTES: number = 320 * KIB
 /** Maximum number of ballots in one batch. Larger batches are no faster per ballot. */
@@ -30,8 +31,8 @@ export const MAX_VERIFIER_BATCH = 256
  */
 export const WORKER_BATCHES = 2
 /**
- * Maximum number of consecutive batches that may go ahead of waiting background ballots. The trustee waits
- * for the background ballots, so a flood of new ballots must not starve them.
+ * Maximum number of consecutive batches that may overtake waiting ballots of the urgency `background`. The
+ * trustee cannot decrypt until those ballots are verified, so a flood of new ballots must not starve them.
  */
 export const MAX_OVERTAKING_BATCHES = 8
 /**
@@ -41,11 +42,12 @@ export const MAX_OVERTAKING_BATCHES = 8
 export const MAX_WORKER_ELECTIONS_BYTES: number = 64 * MIB
 /** Maximum number of attempts to verify a ballot if its thread dies: once in a batch, then twice alone. */
 export const MAX_BALLOT_TRIES = 3
-/** The node gives up after this many threads have died in a row without a result. */
+/** The node stops if this many verifier threads die in a row without returning any result. */
 export const MAX_THREAD_DEATHS = 8
 /**
- * How much the verifying threads lower their priority, so that agreement gets a core. Beside two busy
- * programs, one verification took 1.2 s with a niceness of 4, but 5 s with 10.
+ * How much the verifier threads lower their priority, so that consensus gets the processor first. A higher
+ * value would starve them: beside two busy programs, one verification took 1.2 s with a niceness of 4, but 5
+ * s with 10.
  */
 export const WORKER_NICENESS = 4
 

@@ -1,14 +1,14 @@
 /**
  * Verifies ballots on worker threads. Ballots wait in queues by urgency and go to the threads in batches, as
- * bytes. A batch may have ballots of different elections. The event loop only passes on batches and results.
+ * bytes. A batch may have ballots of different elections. The main thread only passes on batches and results.
  * The size of a batch is calculated from the time that the last batches took, so that a thread is busy for
- * only a moment and urgent ballots never wait long. Ballots with accelerators are cheap only in large
- * batches, so their batches may be larger.
+ * only a moment and urgent ballots never wait long. Ballots with accelerators (extra data that speeds up
+ * verification) are cheap only in large batches, so their batches may be larger.
  *
  * If a waiting ballot is requested again, it is verified once, with the highest urgency requested. A thread
- * that dies is replaced, and its ballots are verified again, each alone at first, because one of them may be
- * the cause. A ballot whose verification repeatedly kills its thread gets the answer `busy`. If threads die
- * one after the other without a single result, the machine is faulty and the node stops.
+ * that dies is replaced. Its ballots are verified again, each in a batch of its own, because one of them may
+ * have killed the thread. A ballot whose verification repeatedly kills its thread gets the answer `busy`. If
+ * threads die one after the other without a single result, the machine is faulty and the node stops.
  */
 import type { Worker } from 'node:worker_threads'
 import { assert, concatAll, equalBytes, ok, toHex } from '../../core/base/index.ts'
@@ -51,14 +51,16 @@ interface Call {
   readonly resolve: (outcomes: readonly BallotOutcome[] | 'busy') => void
 }
 
-/** A ballot's position in a call. `earlier` links to the previous call that asked for the same ballot. */
+/**
+ * Where a call of `verify` wants a ballot's result. `earlier` links to the previous call for the same ballot.
+ */
 interface Asker {
   readonly call: Call
   readonly index: number
   readonly earlier: Asker | undefined
   /**
-   * Whether this call's accelerator is the one that the thread checks. Two calls can bring different
-   * accelerators for one ballot.
+   * Whether the accelerator that this call passed is the one that the thread checks. Two calls can pass
+   * different accelerators for the same ballot.
    */
   readonly isChecked: boolean
 }
@@ -76,7 +78,7 @@ interface Item {
 
 interface Thread {
   readonly worker: Worker
-  /** The elections that the thread remembers. */
+  /** The elections that the thread has cached, so that their JSON need not be sent again. */
   readonly known: KnownElections<true>
   /** The thread's batches by number, in the order in which it processes them. */
   readonly batches: Map<number, readonly Item[]>
@@ -102,11 +104,11 @@ class VerifierPool implements BallotVerifier {
   readonly #items = new Map<string, Item>()
   #waiting: (() => void)[] = []
   #numbers = 0
-  /** Average time for a ballot in milliseconds. The initial value is a guess. */
+  /** Average milliseconds that verifying one ballot takes. The initial value is a guess. */
   #ballotMs = 1
   /** Number of threads that have died since the last result arrived. */
   #deaths = 0
-  /** Number of batches that have overtaken the waiting background ballots. */
+  /** Number of consecutive batches that have overtaken the waiting ballots of the urgency `background`. */
   #overtaken = 0
   #isStopped = false
 
@@ -200,8 +202,8 @@ class VerifierPool implements BallotVerifier {
   }
 
   /**
-   * Takes the next batch of the most urgent ballots. A busy thread gets only a full or urgent batch, because
-   * more ballots may arrive before the thread is free.
+   * Takes the next batch of the most urgent ballots. A busy thread gets a batch only if the batch is full or
+   * urgent, because a smaller batch can still grow until the thread is free.
    */
   #nextItems(isBusy: boolean): readonly Item[] {
     const first = URGENCIES.find((one) => this.#queues[one].length > 0)
@@ -259,7 +261,7 @@ class VerifierPool implements BallotVerifier {
     thread.batches.delete(number)
     this.#deaths = 0
     const now = performance.now()
-    // The newest batch has a weight of one half in the average.
+    // Average this batch's time per ballot with the previous estimate.
     this.#ballotMs = Math.max(0.01, (this.#ballotMs + (now - thread.since) / items.length) / 2)
     const { urgency, since } = items[0]!
     const [waitedMs, tookMs] = [thread.since - since, now - thread.since]
@@ -317,10 +319,10 @@ function answer(item: Item, verdict: Verdict): void {
 }
 
 /**
- * Returns the size of a queue's next batch. `inTime` is the number of ballots that fit into
- * `VERIFIER_BATCH_MS`; ballots with accelerators may exceed it. The bytes are limited too, because `inTime`
- * may have been measured with much smaller ballots. A ballot whose thread has died before gets a batch of its
- * own.
+ * Returns how many ballots of a queue go into the next batch. `inTime` is the number of ballots that a thread
+ * can verify in `VERIFIER_BATCH_MS`; a batch of ballots with accelerators may have more. The bytes are
+ * limited, too, because `inTime` may have been measured with much smaller ballots. A ballot whose thread has
+ * died before gets a batch of its own.
  */
 function batchOf(
   queue: readonly Item[],

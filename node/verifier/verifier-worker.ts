@@ -20,7 +20,7 @@ import { systemRandom } from '../random.ts'
 import { KnownElections } from './known-elections.ts'
 import { WORKER_NICENESS } from './limits.ts'
 
-/** An election of a batch, and how many of the batch's ballots are for it. */
+/** An election that occurs in a batch, and the number of the batch's ballots that belong to it. */
 export interface BatchElection {
   /** The election's hash in hexadecimal. */
   readonly hash: string
@@ -33,15 +33,20 @@ export interface Batch {
   readonly number: number
   /** The elections in the order of their ballots. */
   readonly elections: readonly BatchElection[]
-  /** The ballots in compact form, each followed by its accelerator. */
+  /**
+   * The encoded ballots, each followed by its accelerator (extra data that speeds up verification), if any.
+   */
   readonly bytes: Uint8Array
   /** Two entries for each ballot: the ballot's length, then its accelerator's length (0 if absent). */
   readonly lengths: readonly number[]
-  /** For each ballot, whether the thread should make an accelerator. */
+  /**
+   * For each ballot, whether the thread should compute an accelerator, so that other nodes can verify it
+   * faster.
+   */
   readonly wanted: readonly boolean[]
 }
 
-/** The results in the order of the batch. `faults` has null for a valid ballot. */
+/** The results for a batch, one list entry for each ballot. `faults` has null for a valid ballot. */
 export interface Verdicts {
   readonly number: number
   readonly faults: readonly (BallotRefusal | null)[]

@@ -1,7 +1,7 @@
 /**
- * The BallotVerifier port. All costly checks of ballots go through it, so that they can run in worker threads
- * without a change for the callers. A job has only the public values of the election and the ballot, nothing
- * from the state.
+ * The BallotVerifier port. All costly checks of ballots go through it, so that callers need not know whether
+ * the checks run on worker threads. A job has only the election and the ballot, and needs no access to the
+ * ledger's state.
  */
 import { assert } from '../../core/base/index.ts'
 import type { AnyBallot, AnyElection, BallotOutcome } from '../../core/election/index.ts'
@@ -15,7 +15,10 @@ export interface BallotJob {
   /** The ballot's id in hexadecimal. */
   readonly id: string
   readonly accelerator?: Uint8Array | undefined
-  /** Whether the verifier should make an accelerator if none came with the ballot. */
+  /**
+   * Whether the verifier should compute an accelerator (extra data that speeds up verification on other
+   * nodes) if the ballot came without one.
+   */
   readonly wantsAccelerator?: boolean
 }
 
@@ -31,20 +34,21 @@ export function ballotJob(
 }
 
 /**
- * `urgent` jobs hold up the check of a block, so they go first and are never refused. `background` jobs go
- * last, but still get a small share of the threads while `normal` jobs keep coming.
+ * The priority of a verification. A proposed block waits for `urgent` jobs, so they go first and are never
+ * refused. `background` jobs go last, but still get a small share of the threads while `normal` jobs keep
+ * coming.
  */
 export type Urgency = 'urgent' | 'normal' | 'background'
 
 export interface BallotVerifier {
   /**
-   * Returns the outcomes in the order of the jobs, or `busy` without verifying anything if the queue has no
-   * space for all of them.
+   * Verifies ballots, and returns the outcomes in the order of the jobs. Returns `busy` without verifying
+   * anything if the queue has no space for all jobs.
    */
   verify(jobs: readonly BallotJob[], urgency: Urgency): Promise<readonly BallotOutcome[] | 'busy'>
   /** Number of ballots that wait or are being verified, not counting `background` jobs. */
   pending(): number
-  /** Resolves when less than half of the `normal` queue is full. Callers with many ballots await it. */
+  /** Resolves when the `normal` queue is less than half full. Await it before submitting many ballots. */
   room(): Promise<void>
   stop(): Promise<void>
 }

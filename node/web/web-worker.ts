@@ -1,6 +1,6 @@
 /**
  * The thread that serves the web pages. It handles TLS, HTTP, compression and files, so that browsers do not
- * slow down agreement. It has none of the node's keys, and asks the node only queries about the chain
+ * slow down agreement. It has none of the node's keys, and sends the node only queries about the chain
  * (`thread-bridge.ts`).
  */
 import { randomBytes } from 'node:crypto'

@@ -164,7 +164,7 @@ export function proofsView(record: ElectionRecord): object {
   return proofsJson(proofs)
 }
 
-/** Describes a poll (elections that are counted together): each electorate, and the sum of their results. */
+/** Describes a poll (elections with the same questions): each electorate, and the sum of their results. */
 export function pollView(read: Read<CertifiedPoll>): object {
   const { id, name, electorates, isComplete, otherDescriptions } = read.value
   const figures = publishedPollFigures(read.value)

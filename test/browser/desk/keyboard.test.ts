@@ -24,6 +24,8 @@ describe('a clerk without a mouse', () => {
       const browser = await startChromium()
       try {
         const page = await browser.newPage({ locale: 'en-GB' })
+        // Playwright intercepts file dialogs only some time after the first listener was added.
+        page.on('filechooser', () => {})
         await opened(page, other)
         const type = async (label: string, text: string): Promise<void> => {
           await tabTo(page, label)

@@ -1,7 +1,8 @@
 /**
- * Limits the cost of a peer's yamux frames. The library collects a frame of up to 4 GiB before it checks the
- * window, handles all frames without yielding to the event loop, and queues replies for a peer that does not
- * read them. The frames are specified in https://github.com/hashicorp/yamux/blob/master/spec.md.
+ * Limits the cost of a peer's yamux frames. The library has three weaknesses. It buffers a frame of up to 4
+ * GiB before it checks the stream's window. It handles all frames without yielding to the event loop. And it
+ * queues any number of replies for a peer that does not read them. The frames are specified in
+ * https://github.com/hashicorp/yamux/blob/master/spec.md.
  */
 import { type MessageStream, type Stream, StreamMessageEvent, type StreamMuxer } from '@libp2p/interface'
 import { Uint8ArrayList } from 'uint8arraylist'
@@ -35,8 +36,8 @@ export function withFrameLimits(
   const wire = wireOf(internalsOf<{ stream: object }>(connection, 'noise', { stream: 'object' }).stream)
   const readOn = (): void => void connection.dispatchEvent(new StreamMessageEvent(new Uint8Array()))
   let lastWork = 0
-  // When the connection closes normally, read one last turn's worth of buffered frames at once. This listener
-  // must be added before the muxer adds its own.
+  // When the connection closes normally, read its buffered frames at once, up to `TURN_WORK` units of work.
+  // This listener must be added before the muxer adds its own.
   connection.addEventListener('close', ({ error }) => {
     if (error !== undefined || !wire.isWaiting()) return
     lastWork = limits.TURN_WORK
@@ -91,8 +92,8 @@ function watchUnsent(muxer: Muxer, connection: MessageStream, wire: Wire): () =>
   const send = muxer.send.bind(muxer)
   let total = 0
   /**
-   * The offset in `total` at which the marked frame ends. `behindMark` counts the frames queued after that
-   * frame. Once the marked frame has been sent, the next frame is marked.
+   * The value of `total` at the end of one marked unsent frame. `behindMark` counts the frames queued after
+   * the marked frame. Once that frame has been sent, the next frame to be queued is marked.
    */
   let mark = 0
   let behindMark = 0
@@ -107,8 +108,8 @@ function watchUnsent(muxer: Muxer, connection: MessageStream, wire: Wire): () =>
 }
 
 /**
- * Limits how much libp2p's own protocol negotiation and ping handler process on a stream that the peer has
- * opened.
+ * Limits the work that a peer can cause on a stream that it opens, in libp2p's protocol negotiation and ping
+ * handler.
  */
 function limited(stream: Stream): Stream {
   limitReplies(stream, limits.MAX_STREAM_REPLIES, () => stream.protocol !== '')

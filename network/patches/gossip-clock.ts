@@ -1,7 +1,7 @@
 /**
  * Clears gossipsub's timed tables when the wall clock is set back, because gossipsub expires their entries by
- * that clock. Otherwise, after the clock was set back by an hour, no vote could be sent a second time during
- * that hour.
+ * that clock. Otherwise, setting the clock back by an hour would make gossipsub drop every repeated vote as a
+ * duplicate for that hour.
  */
 import { internalsOf } from './internals.ts'
 
@@ -22,7 +22,10 @@ interface Tables {
  */
 const CHECK_MS = 1000
 
-/** Returns a watch that checks the clock between `start` and `stop`. */
+/**
+ * Returns a watch that clears gossipsub's tables when the wall clock is set back. It runs from `start` to
+ * `stop`.
+ */
 export function forgetOnClockStep(service: object): { start(): void; stop(): void } {
   const table = { clear: 'function' } as const
   const pubsub = internalsOf<Tables>(service, 'gossipsub', {

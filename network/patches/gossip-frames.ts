@@ -29,8 +29,9 @@ export interface Reading {
 const MAX_WAITING_STREAMS = 4
 
 /**
- * Applies the patch. `onBroken` is called with a peer whose stream was cut for a bad frame. A high rate of
- * frames is not penalised, because other peers can make an honest node send many frames, such as IDONTWANT.
+ * Patches gossipsub to check each frame and to wait for the peer's turn. `onBroken` is called if a peer's
+ * stream is aborted for a bad frame. A high rate of frames is not penalised, because other peers can make an
+ * honest node send many frames, such as IDONTWANT.
  */
 export function meterFrames(
   service: object,
@@ -131,7 +132,7 @@ async function* withoutLateErrors(frames: Frames, isCurrent: () => boolean): Fra
   }
 }
 
-/** Returns the size of the varint in front of a frame. */
+/** Returns the size of a frame's length prefix, which is a varint. */
 function prefixBytes(length: number): number {
   return Math.ceil((32 - Math.clz32(length | 1)) / 7)
 }

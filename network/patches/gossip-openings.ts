@@ -12,13 +12,13 @@ import { internalsOf } from './internals.ts'
 type Opener = Pick<Connection, 'newStream'>
 
 interface Opening {
-  /** Does nothing if the peer has a stream or has left. Never rejects. */
+  /** Opens the gossip stream to a peer, unless the peer already has one or has left. Never rejects. */
   createOutboundStream(peer: object, connection: Opener): Promise<void>
 }
 
 /**
- * Applies the patch. If a peer has several connections, they are tried one after the other, because gossipsub
- * keeps only one stream to a peer.
+ * Patches gossipsub to open its streams to different peers in parallel. A peer's connections are tried one
+ * after the other, because gossipsub keeps only one stream to each peer.
  */
 export function separateOpenings(service: object): void {
   const pubsub = internalsOf<Opening>(service, 'gossipsub', { createOutboundStream: 'function' })

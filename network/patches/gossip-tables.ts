@@ -1,5 +1,5 @@
 /**
- * Keeps gossipsub's tables from growing with each peer and each message that it has met.
+ * Keeps gossipsub's tables of peers and messages from growing without limit.
  *
  * Gossipsub clears a peer's entries only once, when it removes the peer. It limits its tables of messages
  * only by age.
@@ -93,8 +93,8 @@ function capMessageTables({ seenCache, score: { deliveryRecords } }: Tables): vo
   const put = seenCache.put.bind(seenCache)
   seenCache.put = (id) => {
     if (entries.size < MAX_SEEN_IDS) return put(id)
-    // Drop a tenth of the entries at once, because each search for a map's oldest key has to skip the keys
-    // deleted before.
+    // Drop a tenth of the entries at once. Dropping them one by one would be slow, because each search for a
+    // map's oldest key has to skip all keys deleted before.
     for (const oldest of entries.keys()) {
       if (entries.size <= 0.9 * MAX_SEEN_IDS) break
       entries.delete(oldest)

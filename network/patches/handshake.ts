@@ -1,6 +1,7 @@
 /**
  * The Noise handshake, for Ed25519 keys only. libp2p decodes a peer's key before it checks the signature, and
- * a malformed RSA key of 25 bytes makes its decoder fill gigabytes. So the key's form is checked first.
+ * a malformed RSA key of 25 bytes makes libp2p's decoder allocate gigabytes. So the key's form is checked
+ * first.
  */
 import { noise } from '@chainsafe/libp2p-noise'
 import { NetworkError } from '../types.ts'
@@ -15,8 +16,8 @@ const TAGS = { key: 0x0a, signature: 0x12, extensions: 0x22 }
 /** Protobuf encodes a length below this value in one byte. */
 const ONE_BYTE_LENGTH = 128
 /**
- * The number of the decryption that yields the payload. In Noise's XX pattern, each side first decrypts the
- * other side's static key, and then its payload.
+ * The handshake's payload comes from the second decryption: in Noise's XX pattern, each side first decrypts
+ * the other side's static key, and then the payload.
  */
 const PAYLOAD_DECRYPTION = 2
 
@@ -66,7 +67,10 @@ function isPlainPayload(payload: Uint8Array): boolean {
   return fieldAt(payload, extensionsAt, TAGS.extensions)?.length === payload.length - extensionsAt - 2
 }
 
-/** Returns the content of a short field, or undefined if the tag differs or the field is cut off. */
+/**
+ * Returns the content of the protobuf field at `at`. Undefined if the field has another tag, is cut off, or
+ * is too long for a one-byte length.
+ */
 function fieldAt(payload: Uint8Array, at: number, tag: number): Uint8Array | undefined {
   const length = payload[at + 1] ?? ONE_BYTE_LENGTH
   const end = at + 2 + length

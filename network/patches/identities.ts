@@ -8,7 +8,7 @@ import { MAX_REPORTED_ADDRESS_BYTES } from '../wire-limits.ts'
 import { isEd25519Key } from './handshake.ts'
 import { internalsOf } from './internals.ts'
 
-/** The fields of an identity that hosts use. */
+/** The fields of a peer's identify message that this host uses. */
 interface Identity {
   readonly publicKey?: Uint8Array | undefined
   readonly listenAddrs: readonly Uint8Array[]

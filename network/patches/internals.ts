@@ -1,11 +1,11 @@
 /**
  * The one way in which the patches in this folder reach private members of libp2p and its packages. A patch
- * declares an interface of the members that it uses, and the compiler demands a check for each of them. So if
- * an upgrade of libp2p renames a member, the check fails with the member's name, and no limit is silently
- * switched off.
+ * declares an interface of the members that it uses, and the compiler requires a run-time check for each
+ * member. So if an upgrade of libp2p renames a member, the check fails with the member's name, and no limit
+ * is silently switched off.
  *
  * Members of services are checked when a host is created. Members of listeners, connections and streams are
- * checked when each is created, before the patch changes it.
+ * checked when such an object is created, before it is patched.
  */
 import { AssertionFailure } from '../../core/base/index.ts'
 

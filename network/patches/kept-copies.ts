@@ -1,8 +1,10 @@
 /**
- * Lets the node validate each kept peer's copy of a consensus message, until one copy is accepted.
+ * Lets the node validate the copy of a consensus message from each kept peer, such as a validator, until one
+ * copy is accepted.
  *
  * Gossipsub drops all later copies of a message, even if the first copy was not accepted. So a stranger or a
- * faulty validator could suppress an honest vote by delivering it first in a way that gets it ignored.
+ * faulty validator could suppress an honest vote by delivering the vote first, in a way that makes the node
+ * ignore that copy.
  */
 import { RecentMap } from '../../core/base/index.ts'
 import { MAX_KEPT_MESSAGE_IDS } from '../limits.ts'
@@ -37,8 +39,8 @@ export interface KeptCopies {
 }
 
 /**
- * Calls `onCopy` when gossipsub drops a kept peer's message on this topic as a duplicate, once for each peer
- * and message.
+ * Calls `onCopy` when gossipsub drops a message on this topic as a duplicate, if a kept peer sent it. Calls
+ * it at most once for each peer and message.
  */
 export function hearKeptCopies(
   service: object,

@@ -1,13 +1,11 @@
 /**
- * Limits libp2p's store of peers. The library keeps up to 80 KiB of what each peer id says about itself,
- * forever. It also decodes, sorts and compares that data for each new stream, and this work bypasses the
- * scheduler in `thread.ts`.
+ * Limits libp2p's store of peers. The library keeps up to 80 KiB of each peer's identify data, for ever. It
+ * also decodes, sorts and compares that data for each new stream, and this work bypasses the scheduler in
+ * `thread.ts`.
  */
 import type { Libp2p, PeerId } from '@libp2p/interface'
 
-/**
- * Applies the patch. `maxGone` is the maximum number of peers that stay in the store after they have left.
- */
+/** Patches the peer store to keep little data about each peer, and at most `maxGone` disconnected peers. */
 export function limitPeerStore(libp2p: Libp2p, maxGone: number): void {
   const { peerStore } = libp2p
   const patch = peerStore.patch.bind(peerStore)

@@ -18,8 +18,8 @@ interface List {
 const changed = new WeakSet<List>()
 
 /**
- * Makes all lists of the class of `sample` merge small pieces. It needs a sample because an installation has
- * several copies of the class.
+ * Patches the class of `sample`, so that all its lists merge small pieces. A sample is needed because
+ * `node_modules` has several copies of the class.
  */
 export function mergePiecesOfClass(sample: object): void {
   const prototype: List = Object.getPrototypeOf(sample)

@@ -1,6 +1,6 @@
 /**
  * Routes the batches of transactions that gossipsub publishes or forwards through an outbox for each peer
- * (`gossip/outbox.ts`), so that votes go ahead of them.
+ * (`gossip/outbox.ts`), so that votes can overtake the batches.
  */
 import { remembered } from '../../core/base/index.ts'
 import { Outbox, type Parcel } from '../gossip/outbox.ts'
@@ -23,7 +23,7 @@ interface Rpc {
 
 interface Sending {
   readonly streamsOutbound: ReadonlyMap<PeerName, object>
-  /** The ids of the messages that each peer says it has. */
+  /** For each peer, the ids of the messages that the peer has reported as received (IDONTWANT). */
   readonly idontwants: ReadonlyMap<PeerName, ReadonlyMap<string, unknown>>
   readonly components: { readonly connectionManager: { getConnections(): readonly Connection[] } }
   msgIdFn(message: Message): Uint8Array
@@ -70,7 +70,8 @@ export function sendVotesFirst(service: object, topic: string): void {
     control === undefined && messages.length === 1 && messages[0]!.topic === topic ? messages[0] : undefined
   const parcelOf = (peer: PeerName, rpc: Rpc, batch: Message): Parcel => ({
     bytes: batch.data.length,
-    // Send a copy of the frame, because gossipsub adds control messages for this one peer to it.
+    // Pass a copy of the frame, because gossipsub adds this peer's control messages to the frame that it
+    // sends.
     send: () => pubsub.idontwants.get(peer)?.has(idOf(batch)) !== true && send(peer, { ...rpc }),
   })
 

@@ -1,7 +1,7 @@
 /**
- * Dials WebSockets in Node.js with the package ws, and with the limits of the listener. libp2p would use
- * Node's own client, which inflates and keeps messages of any size, cannot be terminated, and throws on a
- * wrong header.
+ * Dials WebSockets in Node.js with the package ws, and with the same limits as the listener. By default
+ * libp2p uses Node's own client. That client decompresses and buffers messages of any size, cannot be
+ * terminated, and throws on a wrong header.
  */
 import { once } from 'node:events'
 import type { ClientRequest } from 'node:http'

@@ -1,10 +1,12 @@
 /**
- * Makes small messages on an encrypted connection cheaper. Neither change alters the bytes on the wire.
+ * Makes small messages on an encrypted connection cheaper, with two changes that do not alter the bytes on
+ * the wire.
  *
- * - The TCP transport writes each piece of a frame by itself. So the two bytes of a frame's length cost a
- *   system call and a packet, and wake the peer for nothing. Here all pieces leave in one write.
- * - The decoder of frames finds the end of its input by an exception, whose stack trace costs more than
- *   decrypting a vote. Here the decoder stops without an exception.
+ * The TCP transport writes each piece of a frame separately, so even the two bytes of a frame's length cost a
+ * system call and a packet. With this patch, all pieces leave in one write.
+ *
+ * The frame decoder detects the end of its input by an exception, whose stack trace takes longer than
+ * decrypting a vote. With this patch, the decoder stops without an exception.
  */
 import type { MessageStream } from '@libp2p/interface'
 import type { Uint8ArrayList } from 'uint8arraylist'

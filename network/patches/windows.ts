@@ -10,7 +10,7 @@ interface Windowed {
   readonly state: number
   /** Bytes that the peer may still send. */
   readonly recvWindowCapacity: number
-  /** Bytes that the peer may send after an update. */
+  /** The size of the stream's window: the bytes that the peer may send right after a window update. */
   readonly recvWindow: number
   sendWindowUpdate(): void
 }

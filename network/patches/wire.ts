@@ -1,8 +1,9 @@
 /**
  * Shares the thread between connections. Node.js delivers up to 2 MiB from a socket at once, which may be
  * 170,000 frames. So once a connection has caused TURN_WORK units of work, it stops reading and waits for its
- * next turn, which slows its sender down. Turns go to hosts rather than connections, because one host may
- * have hundreds of connections. A browser's WebSocket cannot pause, so connections in a page never wait.
+ * next turn, which slows its sender down. Turns are shared among remote hosts (IP addresses) rather than
+ * connections, because one host may have hundreds of connections. A browser's WebSocket cannot pause, so
+ * connections in a page never wait.
  */
 import type { MessageStream } from '@libp2p/interface'
 import type { Multiaddr } from '@multiformats/multiaddr'
@@ -36,7 +37,7 @@ interface Socket {
   close?(): void
 }
 
-/** The controls with which the multiplexer paces a transport's connection. */
+/** The functions with which the multiplexer limits the work that a connection causes. */
 export interface Wire {
   isWaiting(): boolean
   spend(work: number): void
@@ -94,7 +95,8 @@ export function paced<C extends MessageStream>(connection: C): C {
   const take = inside.onData.bind(inside)
   inside.onData = (data) => {
     take(data)
-    // During the handshake the multiplexer does not count frames yet, so count every two bytes as one frame.
+    // During the handshake the multiplexer does not count frames yet. So assume the worst case, and count one
+    // unit of work for every two bytes.
     spend(onTurn === undefined ? 1 + data.byteLength / 2 : 1)
   }
   if (web !== undefined) {
@@ -148,8 +150,8 @@ function nextTurn(): void {
 }
 
 /**
- * Ends a protocol negotiation that needs more than `max` replies. Multistream-select would answer any number
- * of proposals.
+ * Ends a protocol negotiation that needs more than `max` replies. Without this limit, multistream-select
+ * would answer any number of proposed protocols.
  */
 export function limitReplies(stream: MessageStream, max: number, isAgreed: () => boolean): void {
   const send = stream.send.bind(stream)

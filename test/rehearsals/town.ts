@@ -202,7 +202,7 @@ async function announce({ clerk, paper }: Scene): Promise<void> {
   await toTasks(clerk, NAME)
   await clerk.click(/^See and announce the result/)
   await clerk.click(/^Recount all/)
-  await clerk.sees(/result is right/)
+  await clerk.sees(/result of these ballots is right/)
   const record = await saved(clerk, 'Save the public record, for anybody who wants to recount')
   const notice = await clerk.page.getByLabel('Text for the notice board and newspapers').inputValue()
   say(`the public record has ${(readFileSync(record).length / 1000).toFixed(0)} kB`)

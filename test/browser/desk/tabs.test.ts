@@ -118,7 +118,7 @@ describe('a clerk who has the desk open twice', () => {
         await press(other!, /^Make 2 codes/)
         await sees(other!, 'You made the voting codes at another desk with the same key.')
         await other!.getByRole('link', { name: 'All tasks of this election' }).click()
-        await sees(other!, 'Continue at that desk, because only it has the codes.')
+        await sees(other!, 'Only that desk has the codes, so continue there.')
         assert.equal(recordOf(chain, election).rolls.length, 1)
       } finally {
         await chromium.close()

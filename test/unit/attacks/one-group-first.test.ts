@@ -325,7 +325,7 @@ describe('an outvoted file with a later end of enrolment', () => {
       const ada = await entry('ada')
       const extended = file(1, [ada], CLOSES_AT + 90_000_000, CLOSES_AT + 86_400_000)
       const page = await bring(extended, file(2, [ada]), file(3, [ada]))
-      assert.match(page, /before the end of enrolment: [^<]*, /)
+      assert.match(page, /before enrolment ended: [^<]*, /)
       await sign()
       assert.equal(coSign(1), undefined)
       await sign({ complete: 'yes' })

@@ -82,7 +82,7 @@ describe('a registrar that has the roll of an outdated list accepted', () => {
         assert.equal(mails.join(' '), 'a@new.org b@old.org c@new.org 1@a.org 2@a.org d@d.org 1@b.org 2@b.org')
         const warns = async (page: string, query = ''): Promise<void> => {
           const { text } = await browser.open(`${page}?election=${election}${query}`)
-          assert.match(text, /An earlier list of voters was accepted.*See who is affected/s, page)
+          assert.match(text, /accepted an earlier list of voters.*See who is affected/s, page)
         }
         for (const page of ['election', 'letters', 'mail']) await warns(page)
         await browser.send('mailing', { election, mailing: 'codes', does: 'agree' })
@@ -147,7 +147,7 @@ describe('a registrar that has the roll of an outdated list accepted', () => {
 
         assert.match(
           (await later.open(`election?election=${election}`)).text,
-          /An earlier list of voters was accepted/,
+          /accepted an earlier list of voters/,
         )
         assert.match((await later.open(`voters?election=${election}`)).text, /Ben/)
 

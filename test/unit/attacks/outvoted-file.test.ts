@@ -123,7 +123,7 @@ describe("the clerk's desk, with the file of a cheating enrolment desk", () => {
   it('takes the word of the clerk, not of a file, that the election has one desk @long', () =>
     withClerk(async ({ evidence, bring, signs }) => {
       const page = await bring(fileOf(3, await evidence(['ada']), { terms: { audiences: ['desk'] } }))
-      assert.match(page, /the end of enrolment: registrar 1, registrar 2/)
+      assert.match(page, /before enrolment ended: registrar 1, registrar 2/)
       assert.deepEqual([await signs(), await signs({ complete: 'yes' })], [false, true])
     }))
 
@@ -131,7 +131,10 @@ describe("the clerk's desk, with the file of a cheating enrolment desk", () => {
     withClerk(async ({ evidence, bring, signs }) => {
       const honest = await evidence(['ada'])
       await bring(fileOf(1, honest))
-      assert.match(await bring(fileOf(3, honest, { providerKeys: [] })), /the end of enrolment: registrar 2/)
+      assert.match(
+        await bring(fileOf(3, honest, { providerKeys: [] })),
+        /before enrolment ended: registrar 2/,
+      )
       assert.match(await bring(fileOf(2, honest)), /1 of 3 voters/)
       assert.equal(await signs(), true)
     }))
@@ -150,7 +153,7 @@ describe("the clerk's desk, with the file of a cheating enrolment desk", () => {
       for (const number of [1, 2]) await bring(fileOf(number, honest))
       const brought = Object.fromEntries([1, 2].map((number) => [toHex(keyOf(`registrar ${number}`)), 1]))
       await changeCount(path, (stored) => ({ ...stored, at: 1, brought }))
-      assert.match(await bring(fileOf(3, honest)), /could still enrol after these files were made/)
+      assert.match(await bring(fileOf(3, honest)), /these files were made too early/)
       assert.equal(await signs({ complete: 'yes' }), false)
       await bring(fileOf(1, honest))
       assert.deepEqual([await signs(), await signs({ complete: 'yes' })], [false, true])
@@ -180,7 +183,7 @@ describe("the clerk's desk, with the file of a cheating enrolment desk", () => {
       for (const number of [1, 3]) await bring(fileOf(number, honest))
       for (const terms of [{}, { opensAt: 1 }]) {
         const page = await bring(fileOf(2, honest, { exportedAt, terms }))
-        assert.match(page, /the end of enrolment: registrar 2/)
+        assert.match(page, /before enrolment ended: registrar 2/)
         assert.equal(await signs(), false)
       }
       await bring(fileOf(2, honest, { exportedAt: exportedAt + 1 }))

@@ -95,7 +95,7 @@ describe('paper totals that only one registrar has stated', () => {
   })
 
   for (const [struck, notice] of [
-    [[], /not enough others have signed the same ones.*href="totals/],
+    [[], /too few other registrars have signed the same totals.*href="totals/],
     [[1], /The votes on paper are not in this result yet.*href="totals/],
   ] as const)
     it(`are ${struck.length > 0 ? '' : 'not '}called missing votes with ${struck.length} struck off`, () =>

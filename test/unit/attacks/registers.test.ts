@@ -112,7 +112,7 @@ describe('the desk of a second registrar', () => {
       const refused = await takeOver(browser, `Ada,11,${BEN}`)
       await strike(browser, { trust: 'yes' })
       assert.equal(namedIn(scene), 0)
-      assert.match(refused, /does not match the register on this desk, for example for: Ada/)
+      assert.match(refused, /does not match the register on this desk.*these entries differ: Ada/)
       assert.match(await takeOver(browser, `Voter 1,Room 3,${BEN},forged`), /does not match the register/)
       assert.doesNotMatch(await takeOver(browser, `Ada,Another street,${ADA}`), /Another street|not checked/)
       assert.match(await strike(browser), /You have struck off 1 voter/)
@@ -132,7 +132,7 @@ describe('the desk of a second registrar', () => {
       await takeOver(browser, `Ada,11,${BEN}`)
       const asked = await strike(browser)
       assert.equal(namedIn(scene), 0)
-      assert.match(asked, /Ada.*\(not checked\).*could belong to other people/s)
+      assert.match(asked, /Ada.*\(not checked\).*could link a name to another voter/s)
       assert.match(await strike(browser, { trust: 'no' }), /Nobody is ticked off now/)
       await takeOver(browser, `Ada,11,${ADA}`)
       assert.match(await strike(browser, { trust: 'yes' }), /You have struck off 1 voter/)
@@ -158,7 +158,7 @@ describe('the desk of a second registrar', () => {
       const questions = [{ question: 'Who?', answers: ['A', 'B', 'C'], type: 'NonHomomorphic' } as const]
       const registrars = [b.keyOf('registrar 1'), b.keyOf('registrar 2')]
       b.anOpenElection(chain, { draft: { registrars, questions, closesAt: Date.now() + 300_000 } })
-      const warning = /includes only electronic rankings and grades, not those on paper/
+      const warning = /includes electronic rankings and grades, but not those on paper/
       assert.match(await takeOver(browser, `Ada,11,${ADA}`), warning)
       assert.match((await browser.open(`strike?election=${election}`)).text, warning)
     }, SECOND))

@@ -57,7 +57,7 @@ describe('an exchange with silent trustees', () => {
     assert.deepEqual(plan.first, { opensAt: NOW + 60 * MINUTE, closesAt: NOW + 105 * MINUTE })
     assertSafeAsAdvised(fields, warning)
     const facts = accessFacts(TEXTS, { ...DRAFT, exchange: true }, election, plan)
-    assert.match(JSON.stringify(facts), /if one trustee does not respond.*start of voting to .*2027/)
+    assert.match(JSON.stringify(facts), /If one trustee does not respond.*start of voting to .*2027/)
   })
 
   it('is not moved so early that its key ceremony cannot be repeated', () => {

@@ -163,12 +163,12 @@ describe('a final file that stops the count', () => {
       await appendFile(join(path, 'enrolment', name!), 'x\n')
       assert.match(
         await bring(honest[1]!),
-        /could not be counted.*\w{40} of registrar 3.*Remove a registrar/s,
+        /could not combine the files.*\w{40} of registrar 3.*Remove a registrar/s,
       )
       await remove('registrar 3')
       assert.match(
         await bring(honest[1]!),
-        /1 of 3 voters.*the end of enrolment: registrar 3.*imported all the files/s,
+        /1 of 3 voters.*before enrolment ended: registrar 3.*imported all the files/s,
       )
       await bring(third([CY]))
       await othersSign([...honest, third([CY])], 'registrar 2')
@@ -232,7 +232,10 @@ describe('two different files of one enrolment desk', () => {
       const links = [...page.matchAll(/href="(evidence\?[^"]+)"/g)].map(([, to]) => to!.replace('&amp;', '&'))
       const saved = await Promise.all(links.map(async (link) => toHex((await open(link)).bytes)))
       assert.deepEqual(saved.sort(), [...honest, own].map(toHex).sort())
-      assert.match(await bring(other), /1 of 3 voters.*do not count: registrar 3/s)
+      assert.match(
+        await bring(other),
+        /1 of 3 voters.*after enrolment ended: registrar 3.*Their files do not count/s,
+      )
       await sign()
       assert.equal(accepted(), 1)
       const kept = Object.create(ElectionFolder.prototype, { path: { value: path } }) as ElectionFolder

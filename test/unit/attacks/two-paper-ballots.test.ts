@@ -70,7 +70,7 @@ describe('a voter who wants two paper ballots', () => {
       assert.doesNotMatch(refused, TAKEN)
       assert.match(refused, /Do not accept codes/)
       const { text } = await browser.open(`paper-codes?election=${election}`)
-      assert.match(text, /could get a ballot at each/)
+      assert.match(text, /could get several ballots/)
       assert.doesNotMatch(text, / checked/)
       assert.match(await showCode(browser), /Ticked off: .*name="only" value="yes" checked/s)
     }))

@@ -137,7 +137,7 @@ describe('the paper ballots at the desk', () => {
       assert.match(page.text, /the second person/)
       assert.ok(!/value="2"/.test(page.text), 'the second person does not see the numbers of the first')
       page = await type(browser, page.text, election, ['2', '0', '1', '1'])
-      assert.match(page.text, /different numbers here.*=Yes.*No/s)
+      assert.match(page.text, /different numbers for the items below.*=Yes.*No/s)
       assert.doesNotMatch(page.text, /id="ballots"/)
       page = await type(browser, page.text, election, ['1', '0'])
       page = await type(browser, page.text, election, ['1', '0'])
@@ -205,7 +205,10 @@ describe('the result at the desk', () => {
       assert.equal(table.headers['content-disposition'], 'attachment; filename="result.xlsx"')
 
       const recounted = await browser.send('result', { election, does: 'recount' })
-      assert.match(recounted.text, /recounted all electronic ballots \(1\)\. Their result is right/)
+      assert.match(
+        recounted.text,
+        /recounted all electronic ballots \(1\)\. The result of these ballots is right/,
+      )
       const report = await browser.open(`kept?election=${election}&file=report&open=yes`)
       assert.match(report.text, /Report of an election.*On paper/s)
       await browser.send('language', { language: 'de', place })
@@ -277,9 +280,12 @@ describe('an election at the desk', () => {
       const election = await aClosedElection(scene, [])
       const own = join(folder, 'elections', election)
       const place = `put-away?election=${election}`
-      assert.match((await scene.browser.open(place)).text, /may need letters and codes/)
+      assert.match((await scene.browser.open(place)).text, /may still need their letters and codes/)
       const codes = { election, what: 'codes' }
-      assert.match((await scene.browser.send('destroy', codes)).text, /may need letters and codes/)
+      assert.match(
+        (await scene.browser.send('destroy', codes)).text,
+        /may still need their letters and codes/,
+      )
       assert.ok(existsSync(join(own, 'credentials/credentials.csv')), 'people still vote')
 
       close(scene, election)

@@ -42,10 +42,10 @@ describe('an election whose voters log in, at the desk', () => {
       const schedule = await browser.open(`publish?election=${hidden}`)
       assert.match(schedule.text, /voters log in and the registrars sign.*The codes are exchanged from/s)
       assert.match(schedule.text, /If the exchange fails, it is repeated/)
-      assert.doesNotMatch(schedule.text, /others can guess/)
+      assert.doesNotMatch(schedule.text, /people could guess/)
       await bringVoters(browser, hidden)
       const few = await browser.open(`publish?election=${hidden}`)
-      assert.match(few.text, /others can guess who has voted\. Sizes of these groups: 3\./)
+      assert.match(few.text, /people could guess who has voted\. Voters in each small group: 3\./)
     }))
 
   it('says in German why its draft would be refused', () =>
@@ -90,7 +90,10 @@ describe('an election whose voters log in, at the desk', () => {
         assert.doesNotMatch(list, /exchange of credentials/)
         const weighted = Buffer.from('Name;Votes\nAda;1\nBen;5\n')
         const brought = await browser.send('voters', { election: links[0]!, does: 'bring', list: weighted })
-        assert.match(brought.text, /cannot log in: 5\. The election has no exchange for them/)
+        assert.match(
+          brought.text,
+          /cannot log in: 5\. The election has no exchange of codes for these people/,
+        )
         for (const uuid of links) {
           const tasks = await browser.open(`election?election=${uuid}`)
           assert.match(tasks.text, /See who has enrolled, and sign the list.*The codes are exchanged/s)

@@ -97,7 +97,7 @@ describe('the desk of a polling station', () => {
       const browser = await scene.restart()
       const code = paperCodeText(createPaperCode(election, 'Room 3', ada, seededRandom('a code')))
       const { text } = await browser.send('paper-codes', { election, station: 'Room 3', code, only: 'yes' })
-      assert.match(text, /Number of votes for this code: 2\. Hand out a paper ballot for this number only/)
+      assert.match(text, /Number of votes for this code: 2\. Hand out a paper ballot for exactly this number/)
     }))
 
   it('passes a code on to the other registrars, whose desks verify it but cannot tell who made it @long', () =>

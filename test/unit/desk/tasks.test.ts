@@ -113,7 +113,7 @@ describe('the tasks of an election', () => {
     const awaited = { names: ['Ada', 'Ben', 'Cy'], needed: 2, mandatory: 1, until: 0 }
     const task: Task = { id: 'result', part: 'after', state: 'awaited', awaited }
     const page = awaitedHtml({ texts: TEXTS } as never, { uuid: '', name: '', situation } as never, task)
-    assert.match(JSON.stringify(page), /Waiting for \W*Ada\W*\..*Waiting for 1 of these: \W*Ben.*Cy/s)
+    assert.match(JSON.stringify(page), /Waiting for \W*Ada\W*\..*Waiting for 1 of the following: \W*Ben.*Cy/s)
   })
 
   it('let a second registrar compare and sign, instead of making other codes', () => {

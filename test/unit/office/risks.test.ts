@@ -44,7 +44,7 @@ describe('the risks of an older protocol version', () => {
       atADesk(
         async ({ browser }) => {
           for (const page of ['network', `publish?election=${await aDraftAtTheDesk(browser)}`]) {
-            const isShown = /old rules.*can falsify the decryption.*upgrade the network/s.test(
+            const isShown = /old rules.*can cheat when ballots are decrypted.*upgrade the network/s.test(
               (await browser.open(page)).text,
             )
             assert.equal(isShown, protocolVersion === 3, page)

@@ -55,6 +55,17 @@ describe('the documents', () => {
     assert.deepEqual(checkWidth(DOCUMENTS), [])
   })
 
+  it('never start psephos with npx, which would fetch that name from the public registry', () => {
+    const wrong = DOCUMENTS.filter(({ text }) => /npx\s+psephos/.test(text)).map(({ path }) => path)
+    assert.deepEqual(wrong, [])
+  })
+
+  it('link to the installation if they show commands', () => {
+    const withCommands = DOCUMENTS.filter(({ text }) => /^ {4}psephos /m.test(text))
+    const wrong = withCommands.filter(({ text }) => !text.includes('#installing)')).map(({ path }) => path)
+    assert.deepEqual(wrong, [])
+  })
+
   it('give the commands of the first screen, one of which CI runs', () => {
     const firstScreen = readFileSync(join(ROOT, 'README.md'), 'utf8').split('\n').slice(0, 25).join('\n')
     assert.match(firstScreen, /^ {4}npm ci && npm run demo\b/m)

@@ -28,7 +28,7 @@ describe('a voter who follows the document @long', () => {
     const peers = [first, second]
     const words = line.split(/\s+/).map((word) => word.replace(/^'|'$/g, ''))
     const args = words
-      .slice(2)
+      .slice(1)
       .map((word) => (word === 'PEER' ? (peers.shift() ?? '') : (values[word] ?? word)))
     return psephos(args, { cwd: directory })
   }
@@ -59,7 +59,7 @@ describe('a voter who follows the document @long', () => {
   const followDocument = async (skipTo: SkipTo): Promise<void> => {
     const lines = readFileSync(join(ROOT, 'docs/voting.md'), 'utf8')
       .split('\n')
-      .filter((line) => line.startsWith('    npx psephos ') && !OTHER_WAYS.test(line))
+      .filter((line) => line.startsWith('    psephos ') && !OTHER_WAYS.test(line))
       .map((line) => line.trim())
     assert.ok(lines.length >= 10)
     const [first = '', ...others] = lines
@@ -68,7 +68,7 @@ describe('a voter who follows the document @long', () => {
     copyFileSync(join(directory, 'credential.txt'), join(directory, 'letter.txt'))
     await enrol(made.stdout.trim().split('\n').at(-1) ?? '', skipTo)
     const early = await run(
-      'npx psephos export UUID --out yesterday.bel --genesis genesis.json --peer PEER',
+      'psephos export UUID --out yesterday.bel --genesis genesis.json --peer PEER',
       '',
     )
     assert.equal(early.exitCode, 0, early.stderr)

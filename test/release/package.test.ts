@@ -91,7 +91,7 @@ describe('the package @long', () => {
     await run(project, process.execPath, compiler, ...options, ...types, 'program.ts').catch((error) =>
       assert.fail(`${error.stdout}`),
     )
-    await run(project, 'npx', 'psephos', 'testnet', 'town', '--validators', '1')
+    await run(project, join(project, 'node_modules/.bin/psephos'), 'testnet', 'town', '--validators', '1')
     for (const condition of ['node', 'browser'])
       assert.equal(
         await run(

@@ -67,10 +67,7 @@ describe('a voter who follows the document @long', () => {
     assert.equal(made.exitCode, 0, made.stderr)
     copyFileSync(join(directory, 'credential.txt'), join(directory, 'letter.txt'))
     await enrol(made.stdout.trim().split('\n').at(-1) ?? '', skipTo)
-    const early = await run(
-      'psephos export UUID --out yesterday.bel --genesis genesis.json --peer PEER',
-      '',
-    )
+    const early = await run('psephos export UUID --out yesterday.bel --genesis genesis.json --peer PEER', '')
     assert.equal(early.exitCode, 0, early.stderr)
     const said: string[] = []
     let commitment = ''

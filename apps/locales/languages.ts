@@ -3,7 +3,7 @@
  * `en/`.
  */
 
-/** Maps each language tag (BCP 47) to the language's own name and its direction of writing. */
+/** Maps each language tag (BCP 47, without a region) to the language's own name and direction of writing. */
 export const LANGUAGES = {
   ar: { name: 'العربية', direction: 'rtl' },
   de: { name: 'Deutsch', direction: 'ltr' },

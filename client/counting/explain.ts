@@ -27,14 +27,16 @@ export function explainCount(original: Counted, words: CountWords): readonly Cou
   const { method, outcome, answers, grades } = original
   const counted = { ...original, answers: answers.map(name), grades: grades.map(name) }
   const { valid, blank, invalid, seats, ties } = outcome
+  const count = valid + blank + invalid.length
   const ballots = texts.ballots({
-    all: number(valid + blank + invalid.length),
+    count,
+    all: number(count),
     valid: number(valid),
     blank: number(blank),
     invalid: number(invalid.length),
   })
   return [
-    ...textPart(texts.method({ method: texts.methods[method], seats: number(seats) }), ballots),
+    ...textPart(texts.method({ method: texts.methods[method], count: seats, seats: number(seats) }), ballots),
     winnersPart(counted, words),
     ...tableParts(counted, words),
     ...textPart(...ties.map((tie) => tieText(tie, counted, words))),
@@ -48,10 +50,9 @@ export function explainCount(original: Counted, words: CountWords): readonly Cou
 export function methodText(question: NumbersQuestion, { texts, number }: CountWords): string | undefined {
   if (exchangeIn([question]) !== undefined) return texts.exchange
   const stated = statedMethod(question)
-  return (
-    stated &&
-    texts.method({ method: texts.methods[stated.method], seats: number(stated.settings.seats ?? 1) })
-  )
+  if (stated === undefined) return undefined
+  const count = stated.settings.seats ?? 1
+  return texts.method({ method: texts.methods[stated.method], count, seats: number(count) })
 }
 
 /** Says how ties will be decided. Empty if the question is not counted by a method that is known here. */
@@ -84,7 +85,7 @@ export function explainNumbers(
       { kind: 'text', lines: [texts.exchanged({ count: number(ballots.length) })], isResult: true },
       ...textPart(texts.exchange),
     ]
-  const all = texts.ballotsWithNumbers({ all: number(ballots.length), blank: number(blankIn(ballots)) })
+  const all = texts.ballotsWithNumbers({ count: ballots.length, all: number(ballots.length), blank: number(blankIn(ballots)) })
   if (hasPaper)
     return [
       { kind: 'text', lines: [texts.onPaper], isResult: true },

@@ -24,7 +24,7 @@ export function roundsParts(
   ]
   const head = [texts.answer, texts.result, ...rounds.map((_, i) => number(i + 1))]
   return [
-    ...textPart(texts.quota({ votes: number(quota) })),
+    ...textPart(texts.quota({ count: quota, votes: number(quota) })),
     { kind: 'table', caption: texts.rounds, head, rows, texts: 2 },
     ...textPart(
       ...rounds.map((round, i) =>

@@ -22,6 +22,9 @@ export interface Compiled {
 type Use = 'shown' | 'number' | 'boolean' | 'choice'
 type Uses = Map<string, Set<Use>>
 
+/** The names of the cases in a message's selects, by placeholder. */
+type Cases = Map<string, Set<string>>
+
 /** The value that one language's file has for one key. */
 interface Entry {
   readonly language: string
@@ -121,6 +124,7 @@ function compileMembers(entries: readonly Entry[], parent: string, complain: Com
 function compileMessage(entries: readonly Entry[], key: string, complain: Complain): Compiled {
   const code: Record<string, string> = {}
   let english: Uses | undefined
+  let englishCases: Cases | undefined
   /**
    * The placeholders that at least one language treats as numbers. For example, English may only print a
    * count, while Russian also chooses a plural form by that count.
@@ -130,9 +134,12 @@ function compileMessage(entries: readonly Entry[], key: string, complain: Compla
     try {
       const source = sourceOf(entry.value)!
       if (source.trim() === '') throw new Error('the message is empty')
-      const uses = usesIn(parse(source))
+      const tokens = parse(source)
+      const uses = usesIn(tokens)
       english ??= uses
+      englishCases ??= casesIn(tokens)
       checkUses(uses, english)
+      checkCases(casesIn(tokens), englishCases)
       for (const [name, ways] of uses) if (ways.has('number')) numbers.add(name)
       const message = formatOf(entry.language).compile(source)
       code[entry.language] =
@@ -159,6 +166,33 @@ function checkUses(uses: Uses, english: Uses): void {
   for (const [name, ways] of english)
     if (ways.has('shown') && !uses.get(name)?.has('shown'))
       throw new Error(`the placeholder {${name}} is missing`)
+}
+
+/**
+ * Throws if the selects of a translation have other cases than the English ones. The page would silently show
+ * the case `other` instead of a case that is missing or misnamed.
+ */
+function checkCases(cases: Cases, english: Cases): void {
+  for (const [name, keys] of cases)
+    for (const key of keys)
+      if (!english.get(name)?.has(key)) throw new Error(`English does not have the case "${key}" of {${name}}`)
+  for (const [name, keys] of english) {
+    const own = cases.get(name)
+    if (own === undefined) throw new Error(`the select of {${name}} is missing`)
+    for (const key of keys) if (!own.has(key)) throw new Error(`the case "${key}" of {${name}} is missing`)
+  }
+}
+
+/** Collects the cases of all selects, also of nested ones. Plural forms differ by language and are left out. */
+function casesIn(tokens: readonly Token[], cases: Cases = new Map()): Cases {
+  for (const token of tokens) {
+    if (token.type !== 'select' && token.type !== 'plural') continue
+    for (const one of token.cases) {
+      if (token.type === 'select') cases.set(token.arg, (cases.get(token.arg) ?? new Set<string>()).add(one.key))
+      casesIn(one.tokens, cases)
+    }
+  }
+  return cases
 }
 
 /** Collects how a message uses each placeholder. `count` names the placeholder that `#` stands for. */

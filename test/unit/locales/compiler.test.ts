@@ -54,13 +54,14 @@ describe('a compiled message', () => {
   it('has the values of the English one in its type, with its note', () => {
     const { type } = compile(
       { '@a': 'A note.', a: '{name} {n} {isOn, select, true {on} other {off}}' },
-      { a: '{name} {n, plural, other {#}}' },
+      { a: '{name} {n, plural, other {#}} {isOn, select, true {1} other {0}}' },
     )
     assert.match(type, /A note.*name: string \| number; readonly n: number; readonly isOn: boolean/s)
   })
 })
 
 describe('the compiler of messages', () => {
+  const SELECT = '{r, select, exact {x} other {y}}'
   const REFUSED: readonly (readonly [english: unknown, russian: unknown, complaint: string])[] = [
     [{ b: 'x' }, {}, 'ru.json: a.b: the key is missing'],
     [{ b: 'x' }, { b: 'x', c: 'x' }, 'ru.json: a.c: English does not have this key'],
@@ -74,6 +75,12 @@ describe('the compiler of messages', () => {
     ['{name}', "l'{name}' x", 'ru.json: a: the placeholder {name} is missing'],
     ['{n}', '{n, plural, one {#}}', 'ru.json: a: {n} has no case "other"'],
     ['{n}', '{n, date}', 'ru.json: a: {n} may only be a plural, a select or a plain number'],
+    [SELECT, '{r, select, esatto {x} other {y}}', 'ru.json: a: English does not have the case "esatto" of {r}'],
+    [SELECT, '{r, select, other {y}}', 'ru.json: a: the case "exact" of {r} is missing'],
+    [SELECT, 'y', 'ru.json: a: the select of {r} is missing'],
+    [SELECT, '{r, plural, other {y}}', 'ru.json: a: the select of {r} is missing'],
+    [`{n, plural, other {${SELECT}}}`, '{n, plural, other {y}}', 'ru.json: a: the select of {r} is missing'],
+    ['{r}', '{r} {r, select, exact {x} other {y}}', 'ru.json: a: English does not have the case "exact" of {r}'],
     ['{0}', '{0}', 'en.json: a: {0} is not a valid name for a placeholder'],
     [{ '@c': 'x', b: 'x' }, { b: 'x' }, 'en.json: a.@c: the note belongs to no key'],
   ]
@@ -107,6 +114,15 @@ describe('the build of translations', () => {
       inTemporaryDirectory(async (root) => {
         await writeLocales(root, { ...GOOD, ...files })
         await assert.rejects(buildLocales(root, ['de', 'en']), { message })
+      }))
+
+  for (const tag of ['pt-BR', 'pt_br', 'IT', 'i', 'ital'])
+    it(`refuses the tag ${tag}`, () =>
+      inTemporaryDirectory(async (root) => {
+        await writeLocales(root, { ...GOOD, [`${tag}/a.json`]: '{"x": "Z"}' })
+        await assert.rejects(buildLocales(root, ['de', 'en', tag]), {
+          message: `apps/locales/languages.ts: the tag "${tag}" must be two or three small letters, such as "pt"`,
+        })
       }))
 
   it('follows added and removed languages', () =>

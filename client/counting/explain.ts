@@ -85,7 +85,11 @@ export function explainNumbers(
       { kind: 'text', lines: [texts.exchanged({ count: number(ballots.length) })], isResult: true },
       ...textPart(texts.exchange),
     ]
-  const all = texts.ballotsWithNumbers({ count: ballots.length, all: number(ballots.length), blank: number(blankIn(ballots)) })
+  const all = texts.ballotsWithNumbers({
+    count: ballots.length,
+    all: number(ballots.length),
+    blank: number(blankIn(ballots)),
+  })
   if (hasPaper)
     return [
       { kind: 'text', lines: [texts.onPaper], isResult: true },

@@ -50,7 +50,9 @@ export async function buildLocales(
   // Tags become identifiers in the compiled code, and `bestLanguage` ignores the reader's region.
   for (const tag of languages)
     if (!/^[a-z]{2,3}$/.test(tag))
-      throw new Error(`${SOURCE}/languages.ts: the tag "${tag}" must be two or three small letters, such as "pt"`)
+      throw new Error(
+        `${SOURCE}/languages.ts: the tag "${tag}" must be two or three small letters, such as "pt"`,
+      )
   const names = fileNames(root, languages)
   const paths = languages.flatMap((language) => names.map((name) => `${SOURCE}/${language}/${name}`))
   const texts = new Map(paths.map((path) => [path, readFileSync(join(root, path), 'utf8')]))

@@ -175,7 +175,8 @@ function checkUses(uses: Uses, english: Uses): void {
 function checkCases(cases: Cases, english: Cases): void {
   for (const [name, keys] of cases)
     for (const key of keys)
-      if (!english.get(name)?.has(key)) throw new Error(`English does not have the case "${key}" of {${name}}`)
+      if (!english.get(name)?.has(key))
+        throw new Error(`English does not have the case "${key}" of {${name}}`)
   for (const [name, keys] of english) {
     const own = cases.get(name)
     if (own === undefined) throw new Error(`the select of {${name}} is missing`)
@@ -183,12 +184,15 @@ function checkCases(cases: Cases, english: Cases): void {
   }
 }
 
-/** Collects the cases of all selects, also of nested ones. Plural forms differ by language and are left out. */
+/**
+ * Collects the cases of all selects, also of nested ones. Plural forms differ by language and are left out.
+ */
 function casesIn(tokens: readonly Token[], cases: Cases = new Map()): Cases {
   for (const token of tokens) {
     if (token.type !== 'select' && token.type !== 'plural') continue
     for (const one of token.cases) {
-      if (token.type === 'select') cases.set(token.arg, (cases.get(token.arg) ?? new Set<string>()).add(one.key))
+      if (token.type === 'select')
+        cases.set(token.arg, (cases.get(token.arg) ?? new Set<string>()).add(one.key))
       casesIn(one.tokens, cases)
     }
   }

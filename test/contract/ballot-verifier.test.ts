@@ -62,7 +62,7 @@ describe('threads that verify ballots', () => {
     await pool.stop()
   })
 
-  it('get ballots with accelerators in large batches however slow they seem, and those that come singly together', async () => {
+  it('get ballots with accelerators in large batches however slow they seem, and those that come singly together @long', async () => {
     const sizes: number[] = []
     const meter: Meter = { ...NO_METER, verified: ({ ballots }) => void sizes.push(ballots) }
     const pool = createVerifierPool({ threads: 1, logger, onFailure, program, meter })
@@ -96,7 +96,7 @@ describe('threads that verify ballots', () => {
     await pool.stop()
   })
 
-  it('share the work, whatever the election', async () => {
+  it('share the work, whatever the election @long', async () => {
     const pool = createVerifierPool({ threads: 2, logger, onFailure, program })
     const some = ['one', 'another', 'a third'].map((name) => {
       const election = anElectionNamed(name)
@@ -149,7 +149,7 @@ describe('threads that verify ballots', () => {
     return createVerifierPool({ threads: 2, logger, onFailure, program: mortalProgram })
   }
 
-  it('make an accelerator of a ballot that came without one, where it is wanted', async () => {
+  it('make an accelerator of a ballot that came without one, where it is wanted @long', async () => {
     const election = anElectionNamed('The bridge')
     // The program of the product, as it is started from source.
     const pool = createVerifierPool({ threads: 1, logger, onFailure })
@@ -185,7 +185,7 @@ describe('threads that verify ballots', () => {
     await pool.stop()
   })
 
-  it('are replaced when they die, and what they were at is done again', async () => {
+  it('are replaced when they die, and what they were at is done again @long', async () => {
     const election = anElectionNamed(DEATHS.company)
     const pool = mortal(election)
     const [a, b, c, d] = ballotsOf(election, 4)
@@ -199,7 +199,7 @@ describe('threads that verify ballots', () => {
     await pool.stop()
   })
 
-  it('give no verdict on a ballot that kills them, and go on with the others', async () => {
+  it('give no verdict on a ballot that kills them, and go on with the others @long', async () => {
     const election = anElectionNamed(DEATHS.poison)
     const pool = mortal(election)
     const [a, b, c] = ballotsOf(election, 3)
@@ -211,7 +211,7 @@ describe('threads that verify ballots', () => {
     await pool.stop()
   })
 
-  it('stop the node when none of them lives', async () => {
+  it('stop the node when none of them lives @long', async () => {
     const election = anElectionNamed(DEATHS.always)
     const failed = new Promise<unknown>((resolve) => {
       const pool = createVerifierPool({ threads: 1, logger, onFailure: resolve, program: mortalProgram })

@@ -112,7 +112,7 @@ for (const [name, kernel] of await wideKernels())
       }
     })
 
-    it('fails the self-test if one of the functions that it replaces does nothing', () => {
+    it('fails the self-test if one of the functions that it replaces does nothing @long', () => {
       assert.ok(isSound(own))
       for (const run of [...FITTING.map(([name]) => name), 'normalise', 'sha256']) {
         const broken = createKernel({ ...kernel, functions: { ...wide, [run]: () => undefined } })
@@ -120,7 +120,7 @@ for (const [name, kernel] of await wideKernels())
       }
     })
 
-    it('combines with the largest and smallest digits, whether or not the multiples of P are shared', () => {
+    it('combines with the largest and smallest digits, whether or not the multiples of P are shared @long', () => {
       const repeated = (byte: number): bigint => bigEndian(new Uint8Array(31).fill(byte))
       const scalars = [0n, 1n, ORDER - 1n, repeated(0x7f), repeated(0x80), repeated(0xff), repeated(0x88)]
       for (const count of [15, 16, 19]) {

@@ -124,7 +124,7 @@ describe('ballots and the official tool', () => {
     })
   })
 
-  it('both refuse a ballot with one number of one proof changed', () => {
+  it('both refuse a ballot with one number of one proof changed @long', () => {
     inToolDirectory((directory) => {
       const { election, voters } = prepare(directory, questionsJson(QUESTIONS))
       const ballot = aBallot(election, voters[0], ANSWERS[0])

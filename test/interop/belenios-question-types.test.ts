@@ -187,7 +187,7 @@ describe('elections of other types than the ledger’s', () => {
     assert.deepEqual(refusedByTool(archive), [])
   })
 
-  it('are accepted by the tool from us, with voters who agreed on the same randomness', () => {
+  it('are accepted by the tool from us, with voters who agreed on the same randomness @long', () => {
     const archive = anArchiveOfAnyType({
       questions: [{ type: 'NonHomomorphic', question: 'In which order?', answers: ['X', 'Y'] }],
       voters: 4,
@@ -201,7 +201,7 @@ describe('elections of other types than the ledger’s', () => {
     assert.deepEqual(refusedByTool(archive), [])
   })
 
-  it('are accepted by the tool from us, with a voter who voted twice', () => {
+  it('are accepted by the tool from us, with a voter who voted twice @long', () => {
     const numbers = { type: 'NonHomomorphic', answers: ['x', 'y', 'z'], question: 'Rank' } as const
     const archive = anArchiveOfAnyType({
       questions: [

@@ -82,7 +82,7 @@ describe('archives of the official tool', () => {
       return result
     })
 
-  it('pass the audit after every step: three trustees, revotes, blank votes', () => {
+  it('pass the audit after every step: three trustees, revotes, blank votes @long', () => {
     const result = run({
       questions: QUESTIONS,
       weights: [undefined, undefined, undefined],
@@ -109,7 +109,7 @@ describe('archives of the official tool', () => {
     })
   })
 
-  it('pass the audit without any ballot', () => {
+  it('pass the audit without any ballot @long', () => {
     const result = run({ questions: QUESTIONS, weights: [1n, 2n], votes: [], singles: 2 })
     assert.equal(result, '{"result":[[0,0],[0,0,0,0]]}')
   })
@@ -158,7 +158,7 @@ describe('our archives', () => {
     assert.deepEqual(refusedByTool(archive), [])
   })
 
-  it('T25 are continuations of their earlier copies for the tool too', () => {
+  it('T25 are continuations of their earlier copies for the tool too @long', () => {
     const votes = [
       ...VOTES,
       {
@@ -250,7 +250,7 @@ describe('our archives', () => {
     assert.deepEqual(refusedByTool(archive), [])
   })
 
-  it('that the tool refuses, we refuse too: trustees, tally, decryptions, result', () => {
+  it('that the tool refuses, we refuse too: trustees, tally, decryptions, result @long', () => {
     const archive = withCeremony({})
     const files = unpack(archive)
     const edit = (start: string, from: RegExp, to: string): Uint8Array => {

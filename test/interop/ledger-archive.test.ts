@@ -152,7 +152,7 @@ describe('an election that the ledger ran, before the official tool', () => {
       })
     })
 
-  it('is accepted as an electorate of a poll like any other, each by itself', async () => {
+  it('is accepted as an electorate of a poll like any other, each by itself @long', async () => {
     const chain = aChain()
     const { uuids } = aTalliedPoll(chain)
     const archives = await Promise.all(uuids.map((uuid) => archiveOf(chain, uuid)))
@@ -162,7 +162,7 @@ describe('an election that the ledger ran, before the official tool', () => {
     })
   })
 
-  it('is accepted when voters were struck off who had voted, some of them twice', async () => {
+  it('is accepted when voters were struck off who had voted, some of them twice @long', async () => {
     const chain = aChain()
     const uuid = anOpenElection(chain, { voters: 4, weights: [1n, 20n, 300n, 4000n] })
     const election = beleniosOf(chain, uuid)
@@ -263,7 +263,7 @@ describe('an election whose key came out of a ceremony on the ledger', () => {
     [4, 3],
     [7, 5],
   ] as const)
-    it(`T16 T20 is sound with a threshold of ${threshold} of ${count}, also for the official tool`, async () => {
+    it(`T16 T20 is sound with a threshold of ${threshold} of ${count}, also for the official tool @long`, async () => {
       // The last ones decrypt, in reverse order: numbers and order are not those of the list.
       const decrypting = trusteesFrom(count - threshold + 1, count).toReversed()
       const archive = await thresholdArchive(thresholdTrustees(count, threshold), decrypting)
@@ -272,7 +272,7 @@ describe('an election whose key came out of a ceremony on the ledger', () => {
       assert.deepEqual(refusedByTool(archive), [])
     })
 
-  it('T16 is sound with a mandatory trustee before the threshold, whoever decrypts first', async () => {
+  it('T16 is sound with a mandatory trustee before the threshold, whoever decrypts first @long', async () => {
     const trustees = thresholdTrustees(3, 2, ['validator 1'])
     for (const decrypting of [
       ['validator 1', 'trustee 1', 'trustee 3'],
@@ -285,7 +285,7 @@ describe('an election whose key came out of a ceremony on the ledger', () => {
     }
   })
 
-  it('T20 is sound without a trustee that was left out of its ceremony', async () => {
+  it('T20 is sound without a trustee that was left out of its ceremony @long', async () => {
     const archive = await thresholdArchive(thresholdTrustees(4, 2), ['trustee 4', 'trustee 1'], ['trustee 2'])
     assert.ok(auditArchive(archive).ok)
     assert.deepEqual(refusedByTool(archive), [])

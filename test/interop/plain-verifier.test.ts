@@ -264,8 +264,8 @@ const OF_RANKED: readonly Falsification[] = [
 ]
 
 function itRefuses(falsifications: readonly Falsification[], held: () => Held): void {
-  for (const [what, falsify, refusal] of falsifications)
-    it(`refuses ${what}`, () => {
+  for (const [index, [what, falsify, refusal]] of falsifications.entries())
+    it(`refuses ${what}${index === 0 ? '' : ' @long'}`, () => {
       const evidence = falsify(held())
       assert.throws(
         () => verify(evidence),
@@ -333,7 +333,7 @@ describe('the plain verifier', () => {
       assert.deepEqual(rankings!.toSorted(), [answersOf(0)[2], answersOf(1)[2]].sort())
     })
 
-    it('reaches the result of an election without ballots', async () => {
+    it('reaches the result of an election without ballots @long', async () => {
       const { evidence } = await anEmptyElection()
       assert.deepEqual(verify(evidence).result.flat(2), [0, 0, 0, 0, 0])
     })

@@ -81,7 +81,7 @@ describe('an election with rankings and grades that the ledger ran, before the o
     ['with a single ballot', [2], []],
     ['without ballots', [], []],
   ] as const)
-    it(`is accepted at every step ${what}`, async () => {
+    it(`is accepted at every step ${what} @long`, async () => {
       // From the last ballot on, because each step verifies all ballots again.
       const steps = (await archives(voters, onPaper)).slice(voters.length)
       for (const [i, archive] of steps.entries())

@@ -63,7 +63,7 @@ const seeds = (count: number): readonly number[] => Array.from({ length: count }
 describe('agreement and progress of the whole network', () => {
   for (const n of [1, 4, 5, 6, 7, 10]) {
     const count = n > 6 ? 8 : 16
-    it(`n = ${n}: loss, delay, duplicates, splits and crashes`, () => {
+    it(`n = ${n}: loss, delay, duplicates, splits and crashes @long`, () => {
       for (const seed of seeds(count)) agreesAndProceeds({ n, seed })
     })
     if (n === 1) continue
@@ -87,7 +87,7 @@ describe('agreement and progress of the whole network', () => {
         agreesAndProceeds({ n, seed, adversaries: adversaries(n, maxFaulty(n), seed, usurper) })
       }
     })
-    it(`n = ${n}: T30 with f babbling validators besides`, () => {
+    it(`n = ${n}: T30 with f babbling validators besides @long`, () => {
       for (const seed of seeds(count)) {
         agreesAndProceeds({ n, seed, adversaries: adversaries(n, maxFaulty(n), seed, () => babbler(0.3)) })
       }
@@ -115,7 +115,7 @@ describe('agreement and progress of the whole network', () => {
 describe('T29 too few validators', () => {
   for (const n of [4, 7]) {
     const missing = maxFaulty(n) + 1
-    it(`n = ${n}: with ${missing} gone nothing is finalised, and when one returns it goes on`, () => {
+    it(`n = ${n}: with ${missing} gone nothing is finalised, and when one returns it goes on @long`, () => {
       for (const seed of seeds(10)) {
         const network = createNetwork({ n, seed })
         const validators = [...network.validators.values()]

@@ -72,7 +72,7 @@ describe('a ballot that stays in its compact form', () => {
     )
   })
 
-  it("adds the same to a tally with its accelerator, with another ballot's, and without one", () => {
+  it("adds the same to a tally with its accelerator, with another ballot's, and without one @long", () => {
     fc.assert(
       fc.property(aCase, ({ questions }) => {
         const election = anElection({ questions })

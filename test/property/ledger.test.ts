@@ -185,7 +185,7 @@ describe('any history of an election', () => {
     assert.ok(tallied > 0, 'some histories reach a result')
   })
 
-  it('is not changed by blocks that were executed beside it and dropped', () => {
+  it('is not changed by blocks that were executed beside it and dropped @long', () => {
     fc.assert(
       fc.property(fc.array(fc.nat(BALLOTS.length - 1), { minLength: 1, maxLength: 6 }), (picks) => {
         const chain = aChain()

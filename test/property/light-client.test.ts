@@ -55,7 +55,7 @@ function oracle(chain: LightChain, from: number, to: number, signers: readonly s
 }
 
 describe('a light client, whatever happens', () => {
-  it('takes exactly the steps that its rules allow', () => {
+  it('takes exactly the steps that its rules allow @long', () => {
     fc.assert(
       fc.property(
         chains,

@@ -32,7 +32,7 @@ describe('absent validators', () => {
     await network.stopAll()
   })
 
-  it('T30 are named by the others, who go on: by how long they are silent, and after a slow height in the log', async () => {
+  it('T30 are named by the others, who go on: by how long they are silent, and after a slow height in the log @long', async () => {
     const log = aCollectedLog()
     const network = await aRunningNetwork(4, log.logger)
     const situations = (): readonly string[] =>
@@ -57,7 +57,7 @@ describe('absent validators', () => {
     await network.stopAll()
   })
 
-  it('finalises nothing with two of four gone, and goes on when one returns', async () => {
+  it('finalises nothing with two of four gone, and goes on when one returns @long', async () => {
     const network = await aRunningNetwork(4)
     await network.stop(2)
     await network.stop(3)
@@ -117,7 +117,7 @@ describe('absent validators', () => {
     await network.stopAll()
   })
 
-  it('goes on while a third of all gossip is lost', async () => {
+  it('goes on while a third of all gossip is lost @long', async () => {
     const network = aNodeNetwork(4)
     for (let index = 0; index < 4; index++) {
       const random = seededRandom(`losses of ${index}`)

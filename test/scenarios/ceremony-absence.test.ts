@@ -60,7 +60,7 @@ describe('T24 a trustee whose daemon was away', () => {
     await network.stopAll()
   })
 
-  it('T24 says nothing about steps that are past: the others have left it out', async () => {
+  it('T24 says nothing about steps that are past: the others have left it out @long', async () => {
     const network = await aRunningNetwork(4)
     const draft = await draftIn(network, 36_000, MIXED)
     const hasCertified = (): boolean => ceremonyIn(network, draft.uuid)?.step === 'commitments'

@@ -75,7 +75,7 @@ const CAUGHT: readonly (readonly [string, Adversary, string, string])[] = [
 
 describe('a dishonest trustee in the key ceremony', () => {
   for (const [what, adversary, fault, reason] of CAUGHT) {
-    it(`${what}, is left out by name, and the others go on if they are enough`, async () => {
+    it(`${what}, is left out by name, and the others go on if they are enough @long`, async () => {
       const network = await aScene(adversary)
       const [enough, tooFew] = [await anElection(network, 2), await anElection(network, 3)]
       await untilPhase(network, tooFew, 'abandoned', LIMIT_MS)
@@ -108,7 +108,7 @@ describe('a dishonest trustee in the key ceremony', () => {
     await network.stopAll()
   })
 
-  it('T18 cannot push another out by certifying its encryption key first, and is left out by name itself', async () => {
+  it('T18 cannot push another out by certifying its encryption key first, and is left out by name itself @long', async () => {
     const { copier, victim } = keyCopier()
     const network = await aRunningNetwork(1)
     attachTrustee(network, 0, 'bob', { adversary: victim })
@@ -143,7 +143,7 @@ describe('a dishonest trustee in the key ceremony', () => {
       await network.stopAll()
     })
 
-  it('T18 finds each of two culprits, one after the other', async () => {
+  it('T18 finds each of two culprits, one after the other @long', async () => {
     const network = await aRunningNetwork(2)
     attachTrustee(network, 0, 'mallory', { adversary: falseAccuser(0) })
     attachTrustee(network, 1, 'trudy', { adversary: badDealer(1) })
@@ -161,7 +161,7 @@ describe('a dishonest trustee in the key ceremony', () => {
 })
 
 describe('a dishonest trustee at the tally', () => {
-  it('T19 decrypts wrongly, is refused by name, and the tally goes on with any threshold of right ones', async () => {
+  it('T19 decrypts wrongly, is refused by name, and the tally goes on with any threshold of right ones @long', async () => {
     const told: SubmitOutcome[] = []
     const network = await aScene(wrongDecryptor(told))
     const [enough, tooFew] = [await anElection(network, 2), await anElection(network, 3)]
@@ -180,7 +180,7 @@ describe('a dishonest trustee at the tally', () => {
     await network.stopAll()
   })
 
-  it('T20 decrypts when nobody needs it any more, and changes nothing', async () => {
+  it('T20 decrypts when nobody needs it any more, and changes nothing @long', async () => {
     const told: SubmitOutcome[] = []
     const network = await aScene(lateDecryptor(told))
     const enough = await anElection(network, 2)

@@ -57,7 +57,7 @@ describe('T20 a trustee whose daemon dies for good', () => {
 })
 
 describe('T20 a trustee whose daemon is lost after the ceremony', () => {
-  it('T20 is not needed where three of four suffice; T38 and no log has a secret', async () => {
+  it('T20 is not needed where three of four suffice; T38 and no log has a secret @long', async () => {
     const { logger, lines } = aCollectedLog()
     const network = await aRunningNetwork(4, logger)
     const closesAt = network.clock.now() + 12_000

@@ -140,7 +140,7 @@ async function firstBlockId({ database }: Disk, networkId: Uint8Array): Promise<
 }
 
 describe('a validator alone whose power is cut', () => {
-  it('finalises the block that it had proposed, and none other', async () => {
+  it('finalises the block that it had proposed, and none other @long', async () => {
     let cuts = 0
     for (let moment = 0; moment < 30; moment++) {
       const network = aNodeNetwork(1)

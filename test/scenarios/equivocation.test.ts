@@ -155,7 +155,7 @@ async function assertServed(network: NodeNetwork, { evidence, validator }: Convi
 
 describe('T30 a validator that contradicts itself', () => {
   for (const kind of ['proposal', 'prepare', 'commit'] as const)
-    it(`T30 is convicted on everybody's chain by two statements of kind ${kind}, and nobody else is`, async () => {
+    it(`T30 is convicted on everybody's chain by two statements of kind ${kind}, and nobody else is @long`, async () => {
       const network = await aNetworkWith(kind)
       const observer = await anObserver(network)
       const everybody = [...nodesOf(network), observer]

@@ -57,7 +57,7 @@ describe('T45 a voter who casts without end', () => {
     return (voter = 0) => cast(aBallot(beleniosOf(chain, uuid), voter, undefined, `ballot ${count++}`))
   }
 
-  it('gets six ballots a minute onto the board, also after a restart, and keeps no other voter out', () => {
+  it('gets six ballots a minute onto the board, also after a restart, and keeps no other voter out @long', () => {
     const chain = aNewestChain()
     const ballot = aBusyVoter(chain)
     for (let minute = 1; minute <= 3; minute++) {
@@ -128,7 +128,7 @@ describe('T45 an administrator', () => {
     }
   })
 
-  it('has fewer places for large drafts, which would slow down every block', () => {
+  it('has fewer places for large drafts, which would slow down every block @long', () => {
     const chain = aNewestChain({ administrators: 2 })
     const questions = [
       { ...QUESTIONS[0]!, answers: Array.from({ length: 120 }, (_, i) => `${i}`.padEnd(1000, 'x')) },

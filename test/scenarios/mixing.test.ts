@@ -64,7 +64,7 @@ async function outcome(network: NodeNetwork, draft: ElectionDraft): Promise<obje
 }
 
 describe('an election with rankings, in a network', () => {
-  it('goes on without a trustee that is killed while it shuffles, and names it', async () => {
+  it('goes on without a trustee that is killed while it shuffles, and names it @long', async () => {
     const network = aNetwork()
     const nodes = mortalNodes(network)
     let isKilled = false
@@ -83,7 +83,7 @@ describe('an election with rankings, in a network', () => {
     await network.stopAll()
   })
 
-  it('goes on without a trustee that submits a false shuffle, and names it', async () => {
+  it('goes on without a trustee that submits a false shuffle, and names it @long', async () => {
     const network = aNetwork()
     await network.start(0, { mixer: falseShuffler('validator 1') })
     for (const index of [1, 2, 3]) await network.start(index)

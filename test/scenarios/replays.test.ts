@@ -91,7 +91,7 @@ describe('T44 a stranger who sends a signed transaction again', () => {
     assert.equal(recordOf(chain, uuid).mixing?.turn, 0)
   })
 
-  it('cannot throw away a decryption with the first part of a shuffle', () => {
+  it('cannot throw away a decryption with the first part of a shuffle @long', () => {
     const chain = aNewestChain()
     // Above 2,560 ciphertexts, the first parts of a shuffle and of a decryption have the same length.
     const uuid = aClosedRanking(chain, { questions: 64, voters: 41, trustees: 1, threshold: 1 })
@@ -126,7 +126,7 @@ describe('T44 a stranger who sends a signed transaction again', () => {
 })
 
 describe('the upgrade to protocol version 4', () => {
-  it('lets a half-published roll go on, and ends the replays of older ones', () => {
+  it('lets a half-published roll go on, and ends the replays of older ones @long', () => {
     const chain = aChainOfVersion3()
     const uuid = anElectionWithoutRoll(chain)
     const replaced = rollChunksBy(chain, uuid, 'registrar 1', 3)

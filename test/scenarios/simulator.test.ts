@@ -74,7 +74,7 @@ describe('the simulator', () => {
     assert.equal((JSON.parse(stdout) as Report).hash, once.hash)
   })
 
-  it('ends a run at the first broken promise, and says how to replay it', async () => {
+  it('ends a run at the first broken promise, and says how to replay it @long', async () => {
     const outcome = await run({
       seed: SEED,
       adversaries: {},

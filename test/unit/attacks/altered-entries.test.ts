@@ -105,7 +105,7 @@ describe('an entry that a cheating desk has altered', () => {
     )
   }
 
-  it('does not let a helping voter remove a voter from the roll', async () => {
+  it('does not let a helping voter remove a voter from the roll @long', async () => {
     await handIn(stripped(ada))
     assert.deepEqual(await handIn(ada), [200, 200])
     await handIn(await loggedIn('eve', ada))

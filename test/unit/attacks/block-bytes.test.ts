@@ -71,7 +71,7 @@ describe("a block's bytes", () => {
     ['one uuid', () => 'same'],
     ['different uuids', (i: number) => `draft ${i}`],
   ] as const)
-    it(`are not taken from ballots by large drafts with ${what}`, async () => {
+    it(`are not taken from ballots by large drafts with ${what} @long`, async () => {
       const on = await aNodeChain()
       const { uuid } = await openElectionOn(on, VOTERS)
       await vote(on, uuid)
@@ -82,7 +82,7 @@ describe("a block's bytes", () => {
       assert.ok(block.length > VOTERS)
     })
 
-  it('are not taken from the ballots of one election by the large ballots of another', async () => {
+  it('are not taken from the ballots of one election by the large ballots of another @long', async () => {
     const on = await aNodeChain()
     const [small, large] = [aDraft(), aDraft({ uuid: uuidOf('large'), questions: questionsOf(24, 2) })]
     for (const draft of [small, large]) {

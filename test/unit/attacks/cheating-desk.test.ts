@@ -129,7 +129,7 @@ describe("the voters' page, with two honest desks and a cheating one", () => {
     return state.arrival?.kind === 'refused' ? state.arrival.code : undefined
   }
 
-  it('does not say "enrolled" for the receipt of the desk that gave it a worthless token, and needs a new key', async () => {
+  it('does not say "enrolled" for the receipt of the desk that gave it a worthless token, and needs a new key @long', async () => {
     assert.equal(await enrol(2, anOpenEntry(place), 'a.b.c'), 'token-invalid')
     assert.equal(usableKey(state), undefined)
     assert.equal(await enrol(0), 'enrolled')

@@ -52,7 +52,7 @@ describe('a key that an older log-in of another person lists', () => {
     ])
   })
 
-  it('has at most 101 notes, which name every pair, however many keys a desk has copied', () => {
+  it('has at most 101 notes, which name every pair, however many keys a desk has copied @long', () => {
     const notes = Array.from({ length: 200_000 }, (_, i) => ({
       code: 'key-shared' as const,
       detail: 'shared',

@@ -84,7 +84,7 @@ async function assertHasCodes({ chain, browser, folder }: AtADesk, voters: numbe
 }
 
 describe("a registrar that publishes a copy of another one's roll", () => {
-  it('cannot have it accepted after its author has signed another one', async () => {
+  it('cannot have it accepted after its author has signed another one @long', async () => {
     let copy: Uint8Array | undefined
     const sent = (batch: readonly Transaction[], chain: TestChain): void => {
       copy ??= cheatCopies(chain, batch)
@@ -166,7 +166,7 @@ describe("a registrar that publishes a copy of another one's roll", () => {
 })
 
 describe('a registrar that has a copy with weights of 1 accepted', () => {
-  it("leaves the author's desk with its codes and letters, also after a correction", async () => {
+  it("leaves the author's desk with its codes and letters, also after a correction @long", async () => {
     const chunks: Transaction[] = []
     const sent = (batch: readonly Transaction[]): void => void chunks.push(...batch)
     await atADesk(
@@ -214,7 +214,7 @@ describe("a registrar that has a roll accepted which is none of the desk's", () 
 })
 
 describe('a registrar that signs a roll so that its author cannot replace it', () => {
-  it("does not keep the author's desk from taking the corrected list", async () => {
+  it("does not keep the author's desk from taking the corrected list @long", async () => {
     await atADesk(
       async ({ chain, browser, folder }) => {
         // The author's signature is withdrawn first, so that the cheat's signature does not accept the roll.

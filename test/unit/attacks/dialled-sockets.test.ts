@@ -51,7 +51,7 @@ async function refusalOf(answerTo: (request: string) => Buffer): Promise<Network
 
 describe('a validator whose WebSocket address a node dials', () => {
   for (const [what, answer] of Object.entries(ANSWERS))
-    it(`T32 loses the socket if it answers with ${what}`, async () => {
+    it(`T32 loses the socket if it answers with ${what} @long`, async () => {
       await refusalOf((request) => Buffer.concat([Buffer.from(headersFor(request)), answer]))
     })
 

@@ -81,11 +81,11 @@ function upgrade(chain: TestChain, uuid: string): void {
 }
 
 describe('a further exchange', () => {
-  it('adds no votes if it has other registrars than its election', async () => {
+  it('adds no votes if it has other registrars than its election @long', async () => {
     assert.match(await rollAfter(1000n, FRIEND), /"totalWeight": ?3\b/)
   })
 
-  it('does not count if it was drafted after its election, so that it cannot hold up the roll', async () => {
+  it('does not count if it was drafted after its election, so that it cannot hold up the roll @long', async () => {
     const chain = aNewestChain()
     const uuid = withFurther(chain, 2n, {})
     await withChainCommands(chain, async ({ run, path }) => {
@@ -161,7 +161,7 @@ describe('a further exchange', () => {
     assert.ok(prepared.ok, prepared.ok ? '' : prepared.error.detail)
   })
 
-  it('gets no roll from a registrar, nor does an exchange get the tickets of another group', async () => {
+  it('gets no roll from a registrar, nor does an exchange get the tickets of another group @long', async () => {
     const drafts = [0, 0].map((group, number) => anExchangeDraft(number, { group, groups: 2 }))
     const [stray] = exchangingVoters(anExchangeDraft(2, { group: 1, groups: 2 }), 1)
     await withChainCommands(aChainWithExchanges(drafts), async ({ run, path, key }) => {
@@ -245,12 +245,12 @@ describe('a ticket of an exchange with other registrars', () => {
     return chain
   }
 
-  it('is refused by the ledger of version 4', () => {
+  it('is refused by the ledger of version 4 @long', () => {
     const chain = aChainWithFalseExchange(4)
     assertRefused(chain, tickets.aTicketStrike(chain, 'registrar 1', [2]), 'unknown-ticket', 'check')
   })
 
-  it('is looked up again after the upgrade if it was named before', () => {
+  it('is looked up again after the upgrade if it was named before @long', () => {
     const chain = aChainWithFalseExchange(3)
     extend(chain, [tickets.aTicketStrike(chain, 'registrar 1', [0, 2])])
     upgrade(chain, tickets.ELECTION)

@@ -50,7 +50,7 @@ describe('a ranking with paper ballots', () => {
     made = aRankingWithPaper()
   })
 
-  it('has no winners in commands and reports, and a turnout with the voters on paper', async () => {
+  it('has no winners in commands and reports, and a turnout with the voters on paper @long', async () => {
     const { chain, uuid } = made
     await withChainCommands(chain, async ({ run, path }) => {
       const result = (await run('election', 'result', uuid, '--save', path('result.csv'))).stdout

@@ -39,7 +39,7 @@ function withElection(ms: number, use: (commands: ChainCommands, rolls: () => nu
 }
 
 describe('an election whose times differ from those in the file of its administrator', () => {
-  it('is shown as the chain has it to registrars who publish, check or sign its roll', () =>
+  it('is shown as the chain has it to registrars who publish, check or sign its roll @long', () =>
     withElection(60_000, async ({ run, path, key }) => {
       const roll = path('codes/roll.json')
       for (const { exitCode, stderr } of [

@@ -67,7 +67,7 @@ function signed(use: (roll: Roll, folder: string, signing: CommandRun) => Promis
 }
 
 describe('a registrar who follows the documented commands', () => {
-  it('is told who is left out of a roll, and which addresses only the register has', () =>
+  it('is told who is left out of a roll, and which addresses only the register has @long', () =>
     signed(async (_roll, _folder, { stderr }) => {
       assert.match(stderr, /not on the roll: "Ada \(99\)"/)
       assert.match(stderr, /NOT COMPARED.*Ben \(12\): ada@town\.example/)

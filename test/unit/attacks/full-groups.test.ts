@@ -34,7 +34,7 @@ describe('a group of an exchange that a desk has filled', () => {
     assert.deepEqual(capGroups(all.toReversed(), town.terms).dropped, stolen.slice(-6000).reverse())
   })
 
-  it('keeps the people who logged in when a registrar fills it with letters, also for them', () =>
+  it('keeps the people who logged in when a registrar fills it with letters, also for them @long', () =>
     inTemporaryDirectory(async (directory) => {
       const entries = [await town.entry('v0', [town.ticket(0), town.ticket(2)])]
       const paths = await Promise.all(DESKS.map((desk) => town.evidence(directory, desk, { entries })))

@@ -99,7 +99,7 @@ describe('what gossip leaves behind', () => {
     await until(() => pubsub.peers.size === 0 && subscribers() === 0)
   })
 
-  it('the tables by message keep only their newest entries', async () => {
+  it('the tables by message keep only their newest entries @long', async () => {
     const { score, seenCache } = (await aPair()).pubsub
     for (let i = 0; i <= MAX_SEEN_IDS; i++) {
       score.deliveryRecords.ensureRecord(String(i))

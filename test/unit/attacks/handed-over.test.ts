@@ -72,7 +72,7 @@ describe('a file with telephone codes from another registrar', () => {
     assert.equal(checkLines(TEXTS, election, lines).contradicting.length, 8)
   })
 
-  it("cannot fill the desk's file with blanks that no page shows", () =>
+  it("cannot fill the desk's file with blanks that no page shows @long", () =>
     atADesk(async (scene) => {
       freeze(scene)
       const blanks = ' '.repeat(30_000)

@@ -66,7 +66,7 @@ async function publishCopy(chain: Parameters<typeof b.extend>[0], roll: string):
 }
 
 describe('a registrar without the codes', () => {
-  it('cannot have a desk keep an invented register of a roll that it has published first', () =>
+  it('cannot have a desk keep an invented register of a roll that it has published first @long', () =>
     atADesk(
       async ({ chain, browser, folder }) => {
         const files = await made(folder)

@@ -100,7 +100,7 @@ async function withCopiedShare({ on, views }: Stage, signer: 'C' | 'quorum') {
 }
 
 describe('a trustee that has lost its record', () => {
-  it('deals another polynomial in a second ceremony with the same id and threshold 1', async () => {
+  it('deals another polynomial in a second ceremony with the same id and threshold 1 @long', async () => {
     const constants = []
     for (const held of [heldBy(2, NAMES), heldBy(1, [...NAMES, 'quorum'])]) {
       const { dealing } = (await aCeremony(3, held)).views[3]!.ceremony.members[0]!
@@ -185,7 +185,7 @@ describe('a trustee with its record', () => {
 
 describe('an election whose ceremony an earlier release began', () => {
   for (const steps of [1, 2, 3])
-    it(`gets its result if the daemons are upgraded after step ${steps}`, async () => {
+    it(`gets its result if the daemons are upgraded after step ${steps} @long`, async () => {
       const { on, draft } = await aCeremony(steps, heldBy(2, NAMES, ['M']), steps)
       for (const name of [...NAMES, 'M']) startTrusteeOn(on, name)
       for (let step = steps; step < 4; step++) await finaliseWaiting(on)

@@ -4,7 +4,7 @@ import { faultsOf, quotedName } from '../../../apps/office/mail/text.ts'
 import { ELECTION as election, settingsOf, withMail } from '../../support/desk/mail-desk.ts'
 
 describe('the name of an election', () => {
-  it("does not put a voter's code into the administrator's web address", () =>
+  it("does not put a voter's code into the administrator's web address @long", () =>
     withMail(
       'Name;E-mail\nAda;ada@athens.example\nBen;ben@athens.example\n',
       {},

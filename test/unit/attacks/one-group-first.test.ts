@@ -205,7 +205,7 @@ function withClerk(use: (clerk: Clerk) => Promise<void>, list = LIST): Promise<v
 }
 
 describe('a person whose number of votes is corrected after the roll of the old number was accepted', () => {
-  it('does not get on the roll of the new number, although a desk has kept that ballot', () =>
+  it('does not get on the roll of the new number, although a desk has kept that ballot @long', () =>
     withClerk(async ({ entry, file, bring, sign, coSign, correct }) => {
       const both = [await entry('ada'), await entry('cy')]
       await bring(file(1, both), file(2, both), file(3, [...both, await entry('ben', 900, 'c')]))
@@ -220,7 +220,7 @@ describe('a person whose number of votes is corrected after the roll of the old 
 })
 
 describe('a reserve that is not needed', () => {
-  it('gets no roll from the desk, so that no second result can be compared with the first', () =>
+  it('gets no roll from the desk, so that no second result can be compared with the first @long', () =>
     withClerk(async ({ entry, file, bring, sign, published }) => {
       const all = [await entry('ada'), await entry('cy')]
       await bring(file(1, all), file(2, all), file(3, all))
@@ -230,7 +230,7 @@ describe('a reserve that is not needed', () => {
 })
 
 describe('an accepted roll of one group of an exchange', () => {
-  it('does not make a clerk drop an honest desk from the roll of another group', () =>
+  it('does not make a clerk drop an honest desk from the roll of another group @long', () =>
     withClerk(async ({ entry, file, accept, bring, sign, coSign }) => {
       const [ada, ben, cy] = [await entry('ada'), await entry('ben'), await entry('cy')]
       const honest = [file(1, [ada, ben, cy]), file(2, [ada, ben, cy, await entry('hal')])]
@@ -320,7 +320,7 @@ describe('an accepted roll of one group of an exchange', () => {
 })
 
 describe('an outvoted file with a later end of enrolment', () => {
-  it('makes the desk name the other desks and ask, but does not stop the roll', () =>
+  it('makes the desk name the other desks and ask, but does not stop the roll @long', () =>
     withClerk(async ({ entry, file, bring, sign, coSign }) => {
       const ada = await entry('ada')
       const extended = file(1, [ada], CLOSES_AT + 90_000_000, CLOSES_AT + 86_400_000)
@@ -334,7 +334,7 @@ describe('an outvoted file with a later end of enrolment', () => {
 })
 
 describe('a roll that the ledger refuses', () => {
-  it('does not keep the clerk from signing the next one', () =>
+  it('does not keep the clerk from signing the next one @long', () =>
     withClerk(async ({ entry, file, exhaust, bring, sign, coSign }) => {
       const all = [await entry('ada'), await entry('cy')]
       exhaust(1)
@@ -352,7 +352,7 @@ describe('a person whom a later file moves to another group', () => {
     return { honest: [file(1, both), file(2, both)], undated, later }
   }
 
-  it('is not signed onto a second roll after the first one was accepted', () =>
+  it('is not signed onto a second roll after the first one was accepted @long', () =>
     withClerk(async (clerk) => {
       const { honest, undated, later } = await filesOf(clerk, 0)
       await clerk.bring(...honest, undated)
@@ -364,7 +364,7 @@ describe('a person whom a later file moves to another group', () => {
       assert.match(page, /on the accepted roll of another group[^<]*mal/)
     }, LONG_LIST))
 
-  it('is left out alike by a clerk who did not sign the first roll', () =>
+  it('is left out alike by a clerk who did not sign the first roll @long', () =>
     withClerk(async (clerk) => {
       const { honest, undated, later } = await filesOf(clerk, 0)
       await clerk.bring(...honest, later)

@@ -24,7 +24,7 @@ describe('the parties of a draft file', () => {
     assert.deepEqual([draft.registrars, draft.trustees], [[honest.publicKey], [honest]])
   })
 
-  it('are not reported as drafted if the poll exists with others', () =>
+  it('are not reported as drafted if the poll exists with others @long', () =>
     withChainCommands(
       aNewestChain({ trustees: [aTrustee('trustee 1'), aTrustee('trustee 2')] }),
       async ({ run, write, key }) => {

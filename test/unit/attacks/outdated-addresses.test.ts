@@ -47,7 +47,7 @@ async function bringList(browser: DeskScene['browser'], election: string, list: 
 }
 
 describe('a registrar that has the roll of an outdated list accepted', () => {
-  it('makes the desk warn before it sends, and use the addresses that the clerk has corrected', () =>
+  it('makes the desk warn before it sends, and use the addresses that the clerk has corrected @long', () =>
     atADesk(
       async ({ chain, browser, folder }) => {
         const election = drafted(chain)

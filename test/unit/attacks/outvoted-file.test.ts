@@ -96,7 +96,7 @@ async function changeCount(path: string, change: (stored: Record<string, unknown
 }
 
 describe("the clerk's desk, with the file of a cheating enrolment desk", () => {
-  it('signs the list of the honest files although the false one came first', () =>
+  it('signs the list of the honest files although the false one came first @long', () =>
     withClerk(async ({ evidence, bring, signs }) => {
       const [honest, invented] = [await evidence(['ada']), await evidence(['ada', 'ben', 'cy'])]
       const lone = await bring(fileOf(3, invented, { registrar: 'All of them', terms: { opensAt: 1 } }))

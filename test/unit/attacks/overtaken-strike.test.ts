@@ -35,7 +35,7 @@ async function aDroppedList(isOvertaken: boolean): Promise<string> {
 }
 
 describe('a list of tickets that peers take, and that never becomes final', () => {
-  it('is no failure if enough other registrars have named its tickets meanwhile', async () => {
+  it('is no failure if enough other registrars have named its tickets meanwhile @long', async () => {
     assert.match(await aDroppedList(true), /Done, and final.*1 more will be/s)
   })
 

@@ -71,7 +71,7 @@ describe('a padded file of evidence', () => {
       )
     }))
 
-  it('has only a few of its keys tried for a token, if it is the only file', () =>
+  it('has only a few of its keys tried for a token, if it is the only file @long', () =>
     inTemporaryDirectory(async (directory) => {
       const entries = [await town.entry('ada', [town.ticket(0)])]
       const enrolledWith = async (kid: string): Promise<number> => {

@@ -84,7 +84,7 @@ describe('lists of a polling station', () => {
     assert.equal(await found('Jina\n13\nv3@town.example\n'), 'Jina,Soma')
   })
 
-  it('leave such lines to the clerk at the desk, whose search shows a namesake who has not enrolled', () =>
+  it('leave such lines to the clerk at the desk, whose search shows a namesake who has not enrolled @long', () =>
     atADesk(async ({ chain, folder, restart }) => {
       const registrars = [keyOf('registrar 1'), keyOf('registrar 2')]
       const draft = { registrars, closesAt: Date.now() + 3_600_000 }

@@ -35,7 +35,7 @@ async function send(browser: Browser, fields: Readonly<Record<string, string>>):
 }
 
 describe('a registrar whose paper totals were overruled', () => {
-  it('reads at the desk that other totals count, and signs again after both people have typed again', () =>
+  it('reads at the desk that other totals count, and signs again after both people have typed again @long', () =>
     atADesk(
       async (scene) => {
         const { browser, chain } = scene

@@ -127,7 +127,7 @@ describe("one party's valid transactions", () => {
     assert.equal(candidates.filter(({ transaction }) => transaction.kind === 'ballot').length, 8)
   })
 
-  it("leave a validator's motion space in the pool, if they are the ballots of several elections", async () => {
+  it("leave a validator's motion space in the pool, if they are the ballots of several elections @long", async () => {
     const on = await aNodeChain({ pool: { maxTransactions: 64 } })
     const voters = [57, 7, 1]
     for (const [i, { uuid }] of (await openElectionsOn(on, voters)).entries())

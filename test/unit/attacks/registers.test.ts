@@ -81,7 +81,7 @@ async function strike(browser: Browser, more: Readonly<Record<string, string>> =
 const namedIn = ({ chain }: DeskScene): number => b.recordOf(chain, election).paper?.named ?? 0
 
 describe('the desk of a second registrar', () => {
-  it('does not sign a roll with the right numbers but other people or weights', () =>
+  it('does not sign a roll with the right numbers but other people or weights @long', () =>
     atADesk(async (scene) => {
       const { browser, chain } = scene
       publish(scene)
@@ -101,7 +101,7 @@ describe('the desk of a second registrar', () => {
       assert.match(await compare(browser, REGISTER), /You have signed the list/)
     }, SECOND))
 
-  it('strikes off only the people whom the register named when the roll was signed', () =>
+  it('strikes off only the people whom the register named when the roll was signed @long', () =>
     atADesk(async (scene) => {
       const addKeys = publish(scene)
       await bringList(scene.browser)
@@ -211,7 +211,7 @@ async function commandsOf({ folder, peer }: DeskScene): Promise<(...args: string
 }
 
 describe('the commands of a second registrar', () => {
-  it('compare the people, and say so if they have not', () =>
+  it('compare the people, and say so if they have not @long', () =>
     atADesk(async (scene) => {
       publish(scene)
       const roll = await commandsOf(scene)
@@ -232,7 +232,7 @@ describe('the commands of a second registrar', () => {
       assert.match((await roll(...sign)).stdout, /is accepted.*NOT COMPARED: who is on the roll/s)
     }, SECOND))
 
-  it('replace a published roll, also by an earlier one', () =>
+  it('replace a published roll, also by an earlier one @long', () =>
     atADesk(async (scene) => {
       publish(scene)
       const roll = await commandsOf(scene)
@@ -244,7 +244,7 @@ describe('the commands of a second registrar', () => {
       assert.equal(b.recordOf(scene.chain, election).rolls.length, 2)
     }, NEWEST))
 
-  it('strike off only with the register with which the roll was signed', () =>
+  it('strike off only with the register with which the roll was signed @long', () =>
     atADesk(async (scene) => {
       const addKeys = publish(scene)
       const roll = await commandsOf(scene)

@@ -99,7 +99,7 @@ async function finishWithB(on: NodeChain, uuid: string): Promise<void> {
 
 describe('a slow trustee among silent ones', () => {
   for (const version of [3, 4])
-    it(`goes on with its recount and its shuffle after its turn, in protocol version ${version}`, async () => {
+    it(`goes on with its recount and its shuffle after its turn, in protocol version ${version} @long`, async () => {
       const { recount, shuffle, changes } = aSlowTrustee()
       const { on, uuid, passTurnsTo, shufflers } = await aClosedElection(changes, version)
       await passTurnsTo(2)
@@ -115,7 +115,7 @@ describe('a slow trustee among silent ones', () => {
       assert.equal(shuffle.aborted().length, 1)
     })
 
-  it('signs a shuffle again in its next turn, if no block took it in time', async () => {
+  it('signs a shuffle again in its next turn, if no block took it in time @long', async () => {
     const { recount, shuffle, changes } = aSlowTrustee()
     for (const delay of [recount, shuffle]) delay.end()
     const { on, passTurnsTo, shufflers } = await aClosedElection(changes)
@@ -124,7 +124,7 @@ describe('a slow trustee among silent ones', () => {
     assert.deepEqual([shufflers(), shuffle.aborted().length], [[1], 1])
   })
 
-  it('stops its work when another trustee has shuffled', async () => {
+  it('stops its work when another trustee has shuffled @long', async () => {
     const { recount, shuffle, changes } = aSlowTrustee()
     recount.end()
     const { on, passTurnsTo, shufflers } = await aClosedElection(changes)
@@ -134,7 +134,7 @@ describe('a slow trustee among silent ones', () => {
     assert.deepEqual([shufflers(), recount.aborted(), shuffle.aborted()], [[2], [true], [true]])
   })
 
-  it('makes a new shuffle if its last one was false', async () => {
+  it('makes a new shuffle if its last one was false @long', async () => {
     const inline = createInlineMixer('A')
     let made = 0
     const mixer: Mixer = async (job, signal) => {

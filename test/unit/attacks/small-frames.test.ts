@@ -60,7 +60,7 @@ describe('a peer that sends small or empty frames', () => {
     return { ours: node!.getConnections()[0] as Inside, theirs, streams }
   }
 
-  it('fills few pieces with a message in frames of one byte, and the message arrives', async () => {
+  it('fills few pieces with a message in frames of one byte, and the message arrives @long', async () => {
     const { theirs, streams } = await connect()
     const id = idOf(await theirs.newStream('/test'))
     await eventually('the stream', () => streams.length === 1)
@@ -117,7 +117,7 @@ describe('a peer that sends small or empty frames', () => {
       assert.equal(ours.status, 'open')
     })
 
-  it('is cut if it sends pings and takes no replies', async () => {
+  it('is cut if it sends pings and takes no replies @long', async () => {
     const { ours, theirs } = await connect()
     // To our node, a corked socket looks like one whose peer does not read.
     ours.maConn.socket.cork()

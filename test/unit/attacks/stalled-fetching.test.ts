@@ -143,7 +143,7 @@ describe('T30 a faulty validator that serves old blocks and claims more', () => 
     return { from, head, hasSignedAbove }
   }
 
-  it('does not keep a validator from voting that has all proven blocks', async () => {
+  it('does not keep a validator from voting that has all proven blocks @long', async () => {
     const others = [0, 1, FAULTY].map(nameOf)
     const cut = (): void => {
       for (const other of others) network.hub.cut(other, nameOf(2))

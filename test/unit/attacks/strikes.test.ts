@@ -120,7 +120,7 @@ describe("a desk with another registrar's file of voters on paper", () => {
       assert.match(await strike(browser), /You have struck off 1 voter/)
     }, SECOND))
 
-  it('signs the other ticks if one that it kept earlier is on no roll', () =>
+  it('signs the other ticks if one that it kept earlier is on no roll @long', () =>
     atADesk(async (scene) => {
       prepare(scene)
       const place = join(scene.folder, 'elections', election)
@@ -138,7 +138,7 @@ describe("a desk with another registrar's file of voters on paper", () => {
       assert.match(text, /1 voter is ticked off.*You have struck off 1 voter/s)
     }, SECOND))
 
-  it('does not take a telephone code in it as checked, nor its station as a name', () =>
+  it('does not take a telephone code in it as checked, nor its station as a name @long', () =>
     atADesk(async (scene) => {
       prepare(scene)
       await takeOver(scene.browser, lineOf('Ben', 'Ada 11'))
@@ -146,7 +146,7 @@ describe("a desk with another registrar's file of voters on paper", () => {
       assert.equal(namedIn(scene), 0)
     }, SECOND))
 
-  it("can keep a register after the other registrar's lone strike, and then shows the holder of a code", () =>
+  it("can keep a register after the other registrar's lone strike, and then shows the holder of a code @long", () =>
     atADesk(async (scene) => {
       const { browser, chain } = scene
       prepare(scene)

@@ -67,7 +67,7 @@ describe('an administrator whose uuid another one has taken', () => {
     )
   })
 
-  it('is told so by the desk, which does not show the other election as published', () =>
+  it('is told so by the desk, which does not show the other election as published @long', () =>
     atADesk(
       async ({ browser, restart }) => {
         const election = await aDraftAtTheDesk(browser)
@@ -88,7 +88,7 @@ describe('a poll among whose ids another administrator drafts an election', () =
   const publish = (browser: Browser, election: string): ReturnType<Browser['send']> =>
     browser.send('publish', { election, name: WRITTEN.name, passphrase: PASSPHRASE })
 
-  it('is not published if a group was taken, and the desk names the key', () =>
+  it('is not published if a group was taken, and the desk names the key @long', () =>
     atADesk(
       async ({ browser, chain, restart }) => {
         const election = await aDraftAtTheDesk(browser, groups)
@@ -111,7 +111,7 @@ describe('a poll among whose ids another administrator drafts an election', () =
       },
     ))
 
-  it('is not published if its id was taken, and the desk names the key', () =>
+  it('is not published if its id was taken, and the desk names the key @long', () =>
     atADesk(
       async ({ browser, restart }) => {
         const election = await aDraftAtTheDesk(browser, groups)
@@ -129,7 +129,7 @@ describe('a poll among whose ids another administrator drafts an election', () =
       },
     ))
 
-  it('gains no group at the desk', () => {
+  it('gains no group at the desk @long', () => {
     let seen: Transaction | undefined
     return atADesk(
       async ({ browser, chain, restart }) => {

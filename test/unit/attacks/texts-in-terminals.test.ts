@@ -94,7 +94,7 @@ describe('the rule for ties', () => {
   it('is shown before the count', () =>
     inElection(async ({ run }, uuid) => assert.match((await run('election', 'show', uuid)).stdout, ORDER)))
 
-  it('is shown to a registrar before the roll is signed', () => {
+  it('is shown to a registrar before the roll is signed @long', () => {
     const chain = aChain(aGenesis(), WITH_ALL_QUESTIONS)
     const draft = aDraft({ questions: QUESTIONS })
     extend(chain, [aPreparation(chain.networkId, draft, aRoll(3), false).draft])

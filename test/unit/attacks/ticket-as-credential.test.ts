@@ -66,7 +66,7 @@ function openWith(chain: builders.TestChain, handed: readonly Uint8Array[], atDe
 }
 
 describe('a voter whose ticket another voter has handed in as a credential', () => {
-  it('is still struck off by that ticket, and does not vote twice', async () => {
+  it('is still struck off by that ticket, and does not vote twice @long', async () => {
     const chain = tickets.aTicketChain(NEWEST_VERSION)
     openWith(chain, [tickets.ticketOf(BEN), tickets.credentialOf(BEN), tickets.credentialOf(2)])
     const ballot = builders.aBallot(builders.beleniosOf(chain, ELECTION), tickets.credentialNumber(BEN))
@@ -143,7 +143,7 @@ async function struckByCommand(files: readonly string[]): Promise<ElectionRecord
 }
 
 describe('a telephone code for a credential that is also a ticket', () => {
-  it('does not shut the polling station, and gets one paper ballot', async () => {
+  it('does not shut the polling station, and gets one paper ballot @long', async () => {
     await atADesk(
       async ({ chain, folder, restart }) => {
         openWith(chain, [tickets.credentialOf(0), tickets.ticketOf(BEN), tickets.credentialOf(2)], true)
@@ -171,7 +171,7 @@ describe('a telephone code for a credential that is also a ticket', () => {
     )
   })
 
-  it("is refused in another registrar's file without the loss of this desk's tick of the ticket", () =>
+  it("is refused in another registrar's file without the loss of this desk's tick of the ticket @long", () =>
     atADesk(
       async ({ chain, folder, restart }) => {
         openWith(chain, [tickets.credentialOf(0), tickets.ticketOf(BEN), tickets.credentialOf(2)], true)
@@ -190,7 +190,7 @@ describe('a telephone code for a credential that is also a ticket', () => {
       { protocolVersion: NEWEST_VERSION },
     ))
 
-  it("lets the clerk tick off a voter whom only another registrar's file names", () =>
+  it("lets the clerk tick off a voter whom only another registrar's file names @long", () =>
     atADesk(
       async ({ chain, folder, restart }) => {
         openWith(chain, [0, 1, 2].map(tickets.credentialOf), true)
@@ -206,12 +206,12 @@ describe('a telephone code for a credential that is also a ticket', () => {
       { protocolVersion: NEWEST_VERSION },
     ))
 
-  it('strikes off that credential, and not the owner of the ticket', async () => {
+  it('strikes off that credential, and not the owner of the ticket @long', async () => {
     const record = await struckByCommand([codeOf(BEN)])
     assert.deepEqual([record.paper?.struck, record.tickets], [1, undefined])
   })
 
-  it('does not shield the owner of the ticket, who is struck off by name', async () => {
+  it('does not shield the owner of the ticket, who is struck off by name @long', async () => {
     const codes = `${codeOf(BEN)}\n${codeOf(tickets.credentialNumber(2))}`
     assert.equal((await struckByCommand([codes, 'Ben'])).tickets?.waiting, 1)
   })

@@ -144,7 +144,7 @@ function withClerk(access: 'log-in' | 'hidden', use: (clerk: Clerk) => Promise<v
 }
 
 describe('a new count at the moment of signing', () => {
-  it('is shown first if its notes differ, also with the same number of voters', () =>
+  it('is shown first if its notes differ, also with the same number of voters @long', () =>
     withClerk('log-in', async ({ honest, third, bring, takeList, sign }) => {
       await bring(...honest, third([ADA, BEN]))
       await takeList(LIST.replace('Ben;', 'Benno;'))
@@ -154,7 +154,7 @@ describe('a new count at the moment of signing', () => {
 })
 
 describe('a final file that stops the count', () => {
-  it('is named, and can be removed and replaced', () =>
+  it('is named, and can be removed and replaced @long', () =>
     withClerk('log-in', async ({ honest, third, bring, remove, sign, accepted, othersSign, path }) => {
       await bring(third([BEN]))
       const [name] = (await readdir(join(path, 'enrolment'))).filter((one) => one.endsWith('.evidence'))

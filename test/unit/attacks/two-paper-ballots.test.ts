@@ -63,7 +63,7 @@ async function showCode(browser: Browser, only = 'yes', station = 'Room 1'): Pro
 }
 
 describe('a voter who wants two paper ballots', () => {
-  it('gets none for a code unless the clerk says that no other place hands out ballots', () =>
+  it('gets none for a code unless the clerk says that no other place hands out ballots @long', () =>
     atAStation(async (browser) => {
       assert.doesNotMatch(await showCode(browser, ''), TAKEN)
       const refused = await showCode(browser, 'no')
@@ -81,7 +81,7 @@ describe('a voter who wants two paper ballots', () => {
       assert.equal(pages.filter((page) => TAKEN.test(page)).length, 1)
     }))
 
-  it('gets none for a code after one by name', () =>
+  it('gets none for a code after one by name @long', () =>
     atAStation(async (browser) => {
       await browser.send('paper', { election, voter: toHex(ticketOf(0)) })
       assert.match(await showCode(browser), /Voters have been ticked off by name/)

@@ -65,7 +65,7 @@ describe('a poll whose electorates differ', () => {
       )
   })
 
-  it('has a warning of different descriptions beside its sum', () =>
+  it('has a warning of different descriptions beside its sum @long', () =>
     withChainCommands(chain, async ({ run, path }) => {
       for (const command of ['show', 'result']) {
         assert.match((await run('election', command, id)).stdout, WARNING)
@@ -81,7 +81,7 @@ describe('a poll whose electorates differ', () => {
       )
     }))
 
-  it('has a result that names the electorate in which one registrar decides alone', () =>
+  it('has a result that names the electorate in which one registrar decides alone @long', () =>
     withChainCommands(chain, async ({ run }) => {
       assert.match((await run('election', 'result', id)).stdout, /^South: One registrar alone can decide/m)
     }))
@@ -116,7 +116,7 @@ describe('a poll whose electorates differ', () => {
     assert.match(text, /^.?South.?: One registrar alone/m)
   })
 
-  it('is pointed out to a registrar who signs a roll', () => {
+  it('is pointed out to a registrar who signs a roll @long', () => {
     const early = aNewestChain()
     const { drafts } = anUnlikePoll(early)
     return withChainCommands(early, async ({ run, write, key }) => {
@@ -133,7 +133,7 @@ describe('a poll whose electorates differ', () => {
     })
   })
 
-  it('is the only kind of poll with these warnings', () => {
+  it('is the only kind of poll with these warnings @long', () => {
     const alike = aNewestChain()
     const poll = aTalliedPoll(alike)
     return withChainCommands(alike, async ({ run }) => {

@@ -71,7 +71,7 @@ async function signingPage(browser: Browser, chain: TestChain): Promise<string> 
 }
 
 describe('a clerk at the desk', () => {
-  it('is told of small groups, and of voters without an exchange, before signing', () =>
+  it('is told of small groups, and of voters without an exchange, before signing @long', () =>
     atADesk(async ({ browser, chain }) => {
       const text = await signingPage(browser, chain)
       assert.match(text, /no exchange for some voters.*Votes per voter: 7, 5\..*Sign and publish/s)
@@ -111,7 +111,7 @@ describe('psephos election draft', () => {
       assert.match(shown.stderr, /Council: B:.*Stranger/s)
     }))
 
-  it('keeps the times of a reserve that it drafted before an interruption', () => {
+  it('keeps the times of a reserve that it drafted before an interruption @long', () => {
     const chain = aTown()
     let isCut = true
     const refuses = (transaction: Transaction): boolean =>

@@ -150,7 +150,7 @@ describe('letters for an exchange', () => {
       assert.match(refused.stderr, /voters-invalid: .*no exchange for voters with weight 7/)
     }))
 
-  it('are exchanged by a command that stores the credential for its owner alone', () =>
+  it('are exchanged by a command that stores the credential for its owner alone @long', () =>
     inTemporaryDirectory(async (directory) => {
       const path = (name: string): string => join(directory, name)
       const [code = ''] = await generate(path)

@@ -167,7 +167,7 @@ describe('psephos credentials enrol --log-in', () => {
       assert.equal((await check()).exitCode, 0)
     }))
 
-  it('says that nobody learns who votes if there is an exchange, and finds the entry on its roll', () =>
+  it('says that nobody learns who votes if there is an exchange, and finds the entry on its roll @long', () =>
     inTown([anExchangeDraft(0)], async (town) => {
       const { enrol, check, chain } = town
       const entries: Entry[] = []
@@ -197,7 +197,7 @@ describe('psephos credentials enrol --log-in', () => {
       assert.match(stderr, /show \S+mine\.txt\.enrolment\.json to The court \(21 0555 0100\)/)
     }))
 
-  it('tells a voter whose exchange was abandoned that nothing holds any more', () =>
+  it('tells a voter whose exchange was abandoned that nothing holds any more @long', () =>
     inTown([anExchangeDraft(0)], async (town) => {
       const { enrol, check, chain } = town
       assert.equal((await withDesk(aDesk(town, []), (desk) => enrol(desk))).exitCode, 0)
@@ -362,7 +362,7 @@ describe('psephos credentials enrol --log-in', () => {
       )
     }))
 
-  it('does not hand in at each of a flood of addresses that a desk names', () =>
+  it('does not hand in at each of a flood of addresses that a desk names @long', () =>
     inTown([], async (town) => {
       const entries: Entry[] = []
       const good = aDesk(town, entries)

@@ -393,7 +393,7 @@ describe('psephos receipt check', () => {
 })
 
 describe('psephos credentials check', () => {
-  it('T11 tells voters before the opening whether their own credential is on the roll, or another in its place', () =>
+  it('T11 tells voters before the opening whether their own credential is on the roll, or another in its place @long', () =>
     inTown(async ({ network, path }) => {
       const check = ['credentials', 'check', VOTERS_UUID, '--credential', path('credential.txt'), ...network]
       const run = await runCommand(check)
@@ -430,7 +430,7 @@ describe('psephos credentials check', () => {
 })
 
 describe('psephos roll check', () => {
-  it('says who signed a roll on the chain, and that another one is accepted there', () =>
+  it('says who signed a roll on the chain, and that another one is accepted there @long', () =>
     inTown(async ({ network, path, chain }) => {
       const entries = CREDENTIALS.map((credential) => ({ credential: publicOf(credential), weight: 1n }))
       const check = async (count: number): Promise<CommandRun> => {

@@ -234,7 +234,7 @@ describe('the result at the desk', () => {
 })
 
 describe('the result of several groups at the desk', () => {
-  it('is the sum of all results, and names the groups without one', () =>
+  it('is the sum of all results, and names the groups without one @long', () =>
     atADesk(async ({ chain, browser }) => {
       const { id, uuids } = aTalliedPoll(chain, {
         unprepared: ['Marathon'],

@@ -46,7 +46,7 @@ const draftIn = ({ folder }: DeskScene, uuid = ''): DraftContent =>
   JSON.parse(readFileSync(join(folder, 'elections', uuid, 'draft.json'), 'utf8'))
 
 describe('writing a draft at the desk', () => {
-  it('saves with every button, and adds and removes answers', () =>
+  it('saves with every button, and adds and removes answers @long', () =>
     atADesk(async (scene) => {
       const { browser } = scene
       const fields = await beginDraft(browser)
@@ -60,7 +60,7 @@ describe('writing a draft at the desk', () => {
       assert.deepEqual([name, opensAt, timeZone], [WRITTEN.name, `${dayIn(20)} 08:00`, 'Europe/Athens'])
     }))
 
-  it('asks voters to rank or to grade the answers, and says what that costs in secrecy', () =>
+  it('asks voters to rank or to grade the answers, and says what that costs in secrecy @long', () =>
     atADesk(async (scene) => {
       const { browser } = scene
       const answers = { 'question-1': 'Who?', 'answer-1-1': 'Ada', 'answer-1-2': 'Bo', 'answer-1-3': 'Cy' }
@@ -90,7 +90,7 @@ describe('writing a draft at the desk', () => {
       })
     }))
 
-  it('keeps invisible characters that a text needs, such as marks of direction', () =>
+  it('keeps invisible characters that a text needs, such as marks of direction @long', () =>
     atADesk(async (scene) => {
       const { browser } = scene
       const fields = await beginDraft(browser)
@@ -100,7 +100,7 @@ describe('writing a draft at the desk', () => {
       assert.equal(draftIn(scene, fields.election).name, name)
     }))
 
-  it('does not undo what another window has saved', () =>
+  it('does not undo what another window has saved @long', () =>
     atADesk(async (scene) => {
       const { browser } = scene
       const fields = await beginDraft(browser)
@@ -114,7 +114,7 @@ describe('writing a draft at the desk', () => {
       assert.equal(draftIn(scene, fields.election).name, 'Second window')
     }))
 
-  it('keeps what a button did, in whatever order the script saves the same form', () =>
+  it('keeps what a button did, in whatever order the script saves the same form @long', () =>
     atADesk(async (scene) => {
       const { browser } = scene
       const fields: Record<string, string> = { ...(await beginDraft(browser)), name: 'The bridge' }
@@ -146,7 +146,7 @@ describe('writing a draft at the desk', () => {
       assert.equal(chain.blocks.length, length)
     }))
 
-  it('can begin again with the same questions and voters if the election was abandoned', () =>
+  it('can begin again with the same questions and voters if the election was abandoned @long', () =>
     atADesk(async (scene) => {
       const { chain } = scene
       let { browser } = scene

@@ -48,7 +48,7 @@ describe('an election whose voters log in, at the desk', () => {
       assert.match(few.text, /people could guess who has voted\. Voters in each small group: 3\./)
     }))
 
-  it('says in German why its draft would be refused', () =>
+  it('says in German why its draft would be refused @long', () =>
     atADesk(async ({ browser }) => {
       const election = await aDraftAtTheDesk(browser, { access: 'hidden' })
       const lines = Array.from({ length: 80 }, (_, i) => `Voter ${i};v${i}@x.example;${i + 1}`)
@@ -72,7 +72,7 @@ describe('an election whose voters log in, at the desk', () => {
       assert.match(page.text, /registrar 1<\/bdi>: Einige Einträge.*<details>.*one entry does not count/s)
     }))
 
-  it('can have several groups, each with its own exchange, list and desks', () =>
+  it('can have several groups, each with its own exchange, list and desks @long', () =>
     atADesk(
       async ({ browser, chain }) => {
         const groups = { access: 'hidden', lists: 'several', groups: 'North\nSouth' }

@@ -27,7 +27,7 @@ describe('several groups of voters', () => {
     assert.equal(mistakeIn(names(257)), t.manyGroups({ count: 257, max: 256 }))
   })
 
-  it('are written in the form, which keeps their order and the version of the draft', () =>
+  it('are written in the form, which keeps their order and the version of the draft @long', () =>
     atADesk(async ({ browser }) => {
       const fields = await beginDraft(browser)
       const saved = await browser.send('draft', { ...fields, ...WRITTEN, ...GROUPS, does: 'save' })
@@ -42,7 +42,7 @@ describe('several groups of voters', () => {
       )
     }))
 
-  it('are published together, and each has its own tasks', () =>
+  it('are published together, and each has its own tasks @long', () =>
     atADesk(async ({ browser, chain, restart }) => {
       const election = await aDraftAtTheDesk(browser, GROUPS)
       assert.match(

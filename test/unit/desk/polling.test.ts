@@ -202,7 +202,7 @@ describe('the desk while people vote', () => {
       )
     }))
 
-  it('lets a second registrar strike off the same voters by a file', () =>
+  it('lets a second registrar strike off the same voters by a file @long', () =>
     atADesk(
       async ({ browser, chain }) => {
         const { draft, chunks, signatures, keys } = aPreparation(chain.networkId, DRAFT, aRoll(3))
@@ -256,7 +256,7 @@ describe('the desk while people vote', () => {
 })
 
 describe('the list of who has voted', () => {
-  it('is made by a registrar with a reason and a date, and destroyed on this date', () =>
+  it('is made by a registrar with a reason and a date, and destroyed on this date @long', () =>
     atADesk(async (scene) => {
       const { chain, folder } = scene
       const vote = await anOpenVote(scene)

@@ -28,7 +28,7 @@ describe('a draft as voters will see it', () => {
     assert.equal(election.opensAt, Date.parse('2027-05-03T08:00+03:00'))
   })
 
-  it('is served at the desk, in frames of the desk alone', () =>
+  it('is served at the desk, in frames of the desk alone @long', () =>
     atADesk(async ({ browser }) => {
       const election = await aDraftAtTheDesk(browser)
       const page = await browser.open('vote/')
@@ -57,7 +57,7 @@ describe('a draft as voters will see it', () => {
 })
 
 describe('the trial run', () => {
-  it('begins with the letter of an invented voter, whose picture opens the page at this desk', () =>
+  it('begins with the letter of an invented voter, whose picture opens the page at this desk @long', () =>
     atADesk(async ({ browser }) => {
       const election = await aDraftAtTheDesk(browser)
       const link = `http://${browser.host}/${browser.place}/vote/#${election}/${TRIAL_CODE}`
@@ -68,7 +68,7 @@ describe('the trial run', () => {
       assert.ok(!letter.text.includes('PRIVATE'))
     }))
 
-  it('is done when the clerk says so, until the questions change', () =>
+  it('is done when the clerk says so, until the questions change @long', () =>
     atADesk(async ({ browser, restart }) => {
       const election = await aDraftAtTheDesk(browser)
       const stateOf = async (from: Browser): Promise<string | undefined> =>

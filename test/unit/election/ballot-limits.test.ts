@@ -84,7 +84,7 @@ describe('the limits of the roll', () => {
     assert.match(detailOf(lines(MAX_ROLL_ENTRIES + 1)), /more than 1048576 lines/)
   })
 
-  it('count its characters before they are parsed', () => {
+  it('count its characters before they are parsed @long', () => {
     assert.doesNotMatch(detailOf(' '.repeat(MAX_ROLL_JSON)), /characters/)
     assert.match(detailOf(' '.repeat(MAX_ROLL_JSON + 1)), /characters/)
   })

@@ -75,12 +75,20 @@ describe('the compiler of messages', () => {
     ['{name}', "l'{name}' x", 'ru.json: a: the placeholder {name} is missing'],
     ['{n}', '{n, plural, one {#}}', 'ru.json: a: {n} has no case "other"'],
     ['{n}', '{n, date}', 'ru.json: a: {n} may only be a plural, a select or a plain number'],
-    [SELECT, '{r, select, esatto {x} other {y}}', 'ru.json: a: English does not have the case "esatto" of {r}'],
+    [
+      SELECT,
+      '{r, select, esatto {x} other {y}}',
+      'ru.json: a: English does not have the case "esatto" of {r}',
+    ],
     [SELECT, '{r, select, other {y}}', 'ru.json: a: the case "exact" of {r} is missing'],
     [SELECT, 'y', 'ru.json: a: the select of {r} is missing'],
     [SELECT, '{r, plural, other {y}}', 'ru.json: a: the select of {r} is missing'],
     [`{n, plural, other {${SELECT}}}`, '{n, plural, other {y}}', 'ru.json: a: the select of {r} is missing'],
-    ['{r}', '{r} {r, select, exact {x} other {y}}', 'ru.json: a: English does not have the case "exact" of {r}'],
+    [
+      '{r}',
+      '{r} {r, select, exact {x} other {y}}',
+      'ru.json: a: English does not have the case "exact" of {r}',
+    ],
     ['{0}', '{0}', 'en.json: a: {0} is not a valid name for a placeholder'],
     [{ '@c': 'x', b: 'x' }, { b: 'x' }, 'en.json: a.@c: the note belongs to no key'],
   ]

@@ -239,7 +239,7 @@ describe('the addresses for software', () => {
 })
 
 describe('the address of factor proofs', () => {
-  it('gives the file that an export writes, and an error before protocol version 4', async () => {
+  it('gives the file that an export writes, and an error before protocol version 4 @long', async () => {
     for (const protocolVersion of [3, 4]) {
       const chain = aChain(aGenesis({ protocolVersion }))
       aTalliedPoll(chain)

@@ -136,7 +136,7 @@ describe('threads that make ballots', () => {
     for (const ballot of made.slice(-3)) unwrap(verifyBallot(election, ballot))
   })
 
-  it('end when nobody wants more of them', async () => {
+  it('end when nobody wants more of them @long', async () => {
     const credentials = Array.from({ length: 200 }, (_, i) => createCredential(seededRandom(`voter ${i}`)))
     for await (const batch of makeBallots(recordOf(chain, uuid), credentials, program)) {
       assert.equal(batch.length, BALLOTS_PER_ORDER)

@@ -11,11 +11,9 @@ const NONE: readonly PoolEntry[] = []
 
 export class Slots {
   readonly #waiting = new Map<Slot, PoolEntry[]>()
-  /**
-   * `#voters` has the voters with a final ballot in the last block's minute, and `#earlierVoters` those of
-   * the minute before.
-   */
+  /** The voters with a final ballot in the minute of the last block. */
   #voters = new Set<Slot>()
+  /** The voters with a final ballot in the minute before `#minute`. */
   #earlierVoters = new Set<Slot>()
   #minute = 0
 

@@ -10,10 +10,11 @@
  * prevent the validator from equivocating.
  *
  * Status requests and fetching run in separate loops, so that a slow peer in one loop does not delay the
- * other loop. A round of status requests lasts at most STATUS_TIMEOUT_MS. Peers' claims of higher blocks
- * delay a validator's start only while `Fetching.mayBeBehind` is true. A faulty validator can prolong that
- * state by supplying old blocks. So once BLOCKS_TIMEOUT_MS have passed since its start, a validator votes
- * whenever it has imported all certified blocks that it knows of, even if it still counts as catching up.
+ * other loop. A poll for the peers' status lasts at most STATUS_TIMEOUT_MS.
+ *
+ * A faulty validator could delay another's start by claiming a high block and supplying old blocks slowly
+ * (`Fetching.mayBeBehind`). This delay is limited to BLOCKS_TIMEOUT_MS. After that time, a validator votes
+ * whenever it has imported all certified blocks that it knows of.
  */
 import { setMaxListeners } from 'node:events'
 import { quorum } from '../../consensus/index.ts'
@@ -57,10 +58,10 @@ export class Sync {
   readonly #stopping = new AbortController()
   #listener: SyncListener | undefined
   #startedAt = 0
-  /** Number of rounds of status requests so far. If there are many peers, each round asks different peers. */
+  /** Number of status polls so far. If there are many peers, each poll asks different peers. */
   #turns = 0
   #isStarting = true
-  /** Whether a round of status requests has ended with enough answers, or after `START_WAIT_MS`. */
+  /** Whether a status poll has had enough answers, or has ended after `START_WAIT_MS`. */
   #hasAskedEnough = false
   #isCaughtUp = false
   #mayVote = false
@@ -169,8 +170,7 @@ export class Sync {
   /**
    * Polls a few nodes for their heights until this node has the final block of `height`. Other validators may
    * have finalised that block and stopped voting, and a faulty proposer may not announce it. A validator
-   * calls this when it sees a commit vote: no block is final before honest validators have sent such votes to
-   * all.
+   * calls this when it sees a commit vote, because the block cannot be final earlier.
    */
   expectBlock(height: number): void {
     if (height > this.#dependencies.chain.height() && this.#overdueTimer === undefined) this.#pollSoon(0)
@@ -250,8 +250,8 @@ export class Sync {
   async #askStatus(): Promise<void> {
     const { transport } = this.#dependencies
     const nodes = this.#isStarting ? transport.peers().map(({ id }) => id) : this.#standings.worthAsking()
-    // Pick kept peers and strangers separately, so that many strangers cannot delay the requests to kept
-    // peers.
+    // Pick the peers to which this node keeps a connection separately, so that strangers cannot crowd them
+    // out.
     const isKept = (peer: PeerName): boolean => transport.isKept?.(peer) === true
     const groups = [nodes.filter(isKept), nodes.filter((peer) => !isKept(peer))]
     const turn = this.#turns++

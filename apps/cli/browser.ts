@@ -1,9 +1,9 @@
-/** Opens a page in the browser of the person at this machine. */
+/** Opens a page in the user's browser. */
 import { spawn } from 'node:child_process'
 
 /**
- * Returns the program that opens addresses and files on this machine's desktop, or undefined if there is no
- * desktop, as on a server or over SSH.
+ * Returns the program that opens URLs and files on this machine's desktop. Returns undefined if there is no
+ * desktop, for example on a server or over SSH.
  */
 export function desktopOpener(
   platform: NodeJS.Platform,
@@ -17,8 +17,7 @@ export function desktopOpener(
 }
 
 /**
- * Opens a web address or an HTML file in the browser. Resolves to whether the program that opens it has
- * started.
+ * Opens a URL or an HTML file in the browser. Resolves to true if the desktop's opener program was started.
  */
 export async function openBrowser(page: string): Promise<boolean> {
   const opener = desktopOpener(process.platform, process.env)

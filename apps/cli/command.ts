@@ -1,4 +1,7 @@
-/** A command of `psephos`, with the options and texts that several commands share. */
+/**
+ * Defines the `Command` class, which extends Commander's class with the options and help texts that several
+ * `psephos` commands share.
+ */
 import { Command as Base, InvalidArgumentError, Option } from 'commander'
 import type { Answers, Context } from './context.ts'
 import { FINALITY_TIMEOUT_S, TIMEOUT_S_MAX } from './limits.ts'
@@ -44,14 +47,14 @@ export class Command extends Base {
   }
 
   network(): this {
-    // Accept the passphrase option in every command, so that scripts can always pass it. It is needed only if
-    // a node's home directory has no peer id file.
+    // Every network command accepts `--passphrase-file`, so that scripts can always pass it. The passphrase
+    // is needed only if the node's home directory has no peer id file.
     return this.#peers().addOption(passphrase('of the keys in the home').hideHelp())
   }
 
   /**
-   * Like {@link network}, for a command that signs with the key of an administrator or registrar, and waits
-   * until its transaction is final.
+   * Adds the options of {@link network}, plus `--key`. Use it for commands that sign a transaction with an
+   * administrator's or registrar's key and wait until the transaction is final.
    */
   networkWithKey(key: string): this {
     return this.#peers().requiredOption('--key <file>', key).passphrase('of the key, if it is encrypted')

@@ -1,9 +1,9 @@
 /**
- * Switches on Node's compile cache (from Node.js 22.8 on), which shortens the start of later runs.
+ * Enables Node's compile cache (Node.js 22.8 and later), which makes later runs start faster.
  *
- * Node's default cache is in the shared temporary directory, where another user could plant code for a
- * process that holds keys. So the cache is the folder `psephos` in the user's own cache directory. If that
- * directory is missing, read-only or writable by others, psephos runs without a cache.
+ * By default, Node keeps the cache in the shared temporary directory. Another user could plant code there,
+ * and a process that holds keys would run it. So psephos uses the folder `psephos` in the user's own cache
+ * directory. If that directory is missing, read-only or writable by others, psephos runs without a cache.
  */
 import { mkdirSync, statSync } from 'node:fs'
 import nodeModule from 'node:module'

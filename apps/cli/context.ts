@@ -1,12 +1,12 @@
-/** The types of the context that a command gets from its process. */
+/** Defines the types of the context that every command receives from the process. */
 import type { Prompter } from '../office/prompter.ts'
 import type { Screen } from './operating/screen.ts'
 import type { Output } from './output.ts'
 
 export interface Terminal {
   /**
-   * Asks a question and returns the line that the person types; rejects with `interrupted` if the input ends,
-   * or if the signal aborts.
+   * Asks a question and returns the line that the user types. Rejects with `interrupted` if the input ends or
+   * `signal` is aborted.
    */
   ask(question: string, typing: 'shown' | 'hidden', signal?: AbortSignal): Promise<string>
 }
@@ -21,7 +21,7 @@ export interface Surroundings extends Pick<Prompter, 'signal'> {
    * keyboard.
    */
   readonly screen?: Screen
-  /** The cost of new keystores (scrypt's n). Only tests set it, to override the default. */
+  /** The scrypt cost parameter (n) for new keystores. Only tests set it, to override the default. */
   readonly scryptN?: number
   /**
    * Calls `act` at each SIGHUP, which tells a daemon that its settings changed. Undefined on systems without

@@ -5,7 +5,7 @@ import type { Context } from './context.ts'
 import { readSecret } from './passphrase.ts'
 
 /**
- * Reads a credential from a file, or from standard input (`-`). The text can also be the link of a voter's
+ * Reads a credential from a file, or from standard input (`-`). The input can also be the link in the voter's
  * letter for this election.
  */
 export async function readCredential(

@@ -1,8 +1,11 @@
-/** Turns any error into one line, a code and an exit code. */
+/** Converts any error into a one-line message, an error code and an exit code. */
 import { reasonOf } from '../../core/base/index.ts'
 
 /**
- * 1: refused, or a check failed. 2: wrong usage. 75 (EX_TEMPFAIL): a daemon ended, and a restart may help.
+ * The exit code of a failed command:
+ * - 1: the request was refused, or a check failed.
+ * - 2: the command was used incorrectly.
+ * - 75 (EX_TEMPFAIL): a daemon stopped, and a restart may help.
  */
 export type ExitCode = 1 | 2 | 75
 
@@ -13,7 +16,7 @@ export interface Failure {
   readonly exitCode: ExitCode
 }
 
-/** The names of the error classes whose errors have a stable code and a message for people. */
+/** The names of the error classes that carry a stable code and a message meant for users. */
 const KNOWN: ReadonlySet<string> = new Set(['OfficeError', 'NodeError', 'StorageError', 'NetworkError'])
 
 /**
@@ -24,7 +27,7 @@ const TRANSIENT: ReadonlySet<string> = new Set([
   'storage-failed',
   'failed',
   'internal',
-  // The following codes come directly from the storage and the network; the daemon passes them on unchanged.
+  // The following codes come from the storage and network layers. The daemon passes them on unchanged.
   'full',
   'closed',
   'unreachable',
@@ -49,8 +52,9 @@ export function failureOf(error: unknown, isDaemon = false): Failure {
 }
 
 /**
- * Describes an uncaught error of a daemon. Includes the source location, because the error may be hard to
- * reproduce. The exit code asks for a restart; if the cause is permanent, the restarted daemon reports it.
+ * Describes an uncaught error in a daemon. The message includes the source location, because the error may be
+ * hard to reproduce. The exit code asks the supervisor for a restart. If the cause is permanent, the
+ * restarted daemon reports it.
  */
 export function crashOf(error: unknown): Failure {
   const [place = ''] = (error instanceof Error && /^ +at .*$/m.exec(error.stack ?? '')) || []

@@ -1,12 +1,18 @@
-/** Limits of the commands, each with its reason. */
+/** Defines the limits, timeouts and polling intervals of the commands. */
 
-/** Maximum size of a receipt file. It equals the client's limit in characters, because a receipt is ASCII. */
+/**
+ * Maximum size of a receipt file, in bytes. It equals the client library's limit in characters, because a
+ * receipt is ASCII.
+ */
 export const RECEIPT_BYTES_MAX: number = 16 * 1024 * 1024
-/** Maximum size of a challenge file: the client's limit in characters, times three bytes per character. */
+/**
+ * Maximum size of a challenge file, in bytes: the client library's limit in characters, times three bytes per
+ * character.
+ */
 export const CHALLENGE_BYTES_MAX: number = 60 * 1024 * 1024
 /**
- * Maximum number of challenges that one command checks. There is a limit because the command compares every
- * pair of challenges; no voter needs this many.
+ * Maximum number of challenges that one command checks. The command compares every pair of challenges, so its
+ * work grows quadratically. No voter needs this many.
  */
 export const CHALLENGES_MAX = 64
 /** Maximum number of threads for an audit. More threads than cores do not help. */
@@ -19,7 +25,8 @@ export const SECRET_BYTES_MAX = 4096
 export const TESTNET_VALIDATORS_MAX = 100
 export const TESTNET_REGISTRARS_MAX = 32
 /**
- * The newest protocol version. It is copied from the ledger, so that showing help need not load the ledger.
+ * The newest protocol version. The value is duplicated from the ledger, so that `--help` does not have to
+ * load the ledger's code.
  */
 export const PROTOCOL_VERSION_MAX = 4
 /**
@@ -42,13 +49,13 @@ export const TIMEOUT_S_MAX = 86_400
 export const DAEMON_START_TIMEOUT_MS = 300_000
 export const DAEMON_STOP_TIMEOUT_MS = 10_000
 /**
- * How long a trustee without a validator waits between two polls of the network. This interval is short
- * enough to meet a key ceremony's deadlines, and causes little work for the peers.
+ * How long a trustee that does not run a validator waits between two polls of the network. This interval is
+ * short enough to meet a key ceremony's deadlines, and puts little load on the peers.
  */
 export const POLL_S = 2
 /**
- * Maximum polling interval of a trustee: an hour. The steps of a key ceremony that is planned days ahead last
- * longer than an hour.
+ * Maximum polling interval of a trustee: an hour. That is often enough if a key ceremony is planned days
+ * ahead, because each of its steps then lasts longer than an hour.
  */
 export const POLL_S_MAX = 3600
 /** Maximum number of ballots in a load test's file: one for each voter of the largest roll. */
@@ -76,16 +83,16 @@ export const LOAD_RATE_MAX = 100_000
 /** How long a load test may last, including its warm-up: an hour. */
 export const LOAD_S_MAX = 3600
 /**
- * How long a load test may delay a ballot to send it in one request with other ballots. A request's overhead
- * costs as much as several ballots.
+ * How long a load test may hold back a ballot in order to batch it with other ballots. The overhead of one
+ * request costs as much as several ballots.
  */
 export const LOAD_GATHER_MS = 100
 /**
- * Maximum number of ballots in one request of a load test. The network would allow far more, but a peer
- * verifies this many quickly.
+ * Maximum number of ballots in one request of a load test. The network allows far more, but a batch of this
+ * size is quick for a peer to verify.
  */
 export const LOAD_BATCH_BALLOTS = 256
-/** Maximum size of one request: half of the network's limit for a batch. */
+/** Maximum size of one request in a load test: half of the network's limit for a batch. */
 export const LOAD_BATCH_BYTES: number = 512 * 1024
 /**
  * Maximum number of simultaneous requests from a load test to one peer. A peer serves at most eight requests
@@ -103,51 +110,51 @@ export const LOAD_REST_MS = 250
  */
 export const LOAD_REST_MAX_MS = 1000
 /**
- * How long a load test waits between two polls for the next block. Polling can add this much to each measured
- * time, so it is shorter than the block interval.
+ * How long a load test waits between two polls for the next block. Polling can add up to this delay to each
+ * measured time, so the delay is kept shorter than the block interval.
  */
 export const LOAD_LOOK_MS = 40
 /**
- * How long a peer may report no new block before the load test reads from another peer. A network makes a
- * block each second, even without ballots.
+ * How long a peer may go without reporting a new block before the load test switches to another peer. A
+ * network makes a block every second, even without ballots.
  */
 export const LOAD_QUIET_MS = 3000
 /** How long a peer may take to send new blocks before the load test asks another peer. */
 export const LOAD_ANSWER_MS = 10_000
 export const LOAD_PROGRESS_MS = 5000
-/** How long `light watch` waits between two polls: about the block interval of a quiet network. */
+/** How long `light watch` waits between two polls: half the default block interval of an idle network. */
 export const LIGHT_WATCH_MS = 500
 /** Maximum value of `--trusting-period`: ten years. Without that option, trust never expires. */
 export const TRUSTING_DAYS_MAX = 3650
 /**
- * The number of blocks between a decision and its effect on a test network. It is small, so that a decision
- * takes effect in seconds instead of an hour.
+ * The number of blocks after which a decision takes effect on a test network. It is small, so that this takes
+ * seconds instead of an hour.
  */
 export const TESTNET_NOTICE_BLOCKS = 10
 /**
- * How long validators have to approve a proposal that names no height, as a multiple of the network's notice
- * period (the minimum time between a decision and its effect). With a notice period of an hour, they have a
+ * How long validators have to approve a proposal that does not specify a height, counted in notice periods.
+ * The notice period is the minimum time before a decision takes effect. If it is an hour, validators have a
  * day.
  */
 export const APPROVAL_NOTICES = 24
 /**
- * Minimum number of digits of a motion's id that a person must type. Among a thousand motions, two ids are
- * unlikely to share this many digits by chance.
+ * Minimum length of the prefix by which a user can name a motion's id. Even among a thousand motions, two ids
+ * are unlikely to share this many digits by chance.
  */
 export const MOTION_DIGITS_MIN = 8
 /**
- * Minimum number of digits of a motion's id that a person must type to approve it without a confirmation
- * prompt. Making two motions whose ids share this many digits takes 2^80 hashes.
+ * Minimum length of an id prefix that approves a motion without a confirmation prompt. An attacker would need
+ * 2^80 hashes to make two motions whose ids share this many digits.
  */
 export const SAFE_ID_DIGITS = 40
 export const HEIGHT_MAX = 999_999_999
-/** How long `top` waits between two frames: the block interval of a quiet network. */
+/** How long `top` waits between two screen updates: the block interval of an idle network. */
 export const TOP_INTERVAL_MS = 1000
 /** The width of the output of `top` when there is no terminal. */
 export const TOP_COLUMNS = 120
 /**
- * The range in which commands look for free ports, excluding its end. It ends at 32,768, because Linux
- * assigns the ports from there upwards automatically.
+ * The range in which commands look for free ports. The upper bound is exclusive. It is 32,768, because Linux
+ * uses the ports from there upwards as ephemeral ports.
  */
 export const FREE_PORTS: readonly [number, number] = [20_000, 32_768]
 export const MAX_PORT_TRIES = 1000

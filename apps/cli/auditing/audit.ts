@@ -1,4 +1,7 @@
-/** `psephos audit FILE.bel`. Imports as little as possible until the audit's threads have started. */
+/**
+ * Implements `psephos audit FILE.bel`. This file imports as little as possible until the audit's threads have
+ * started.
+ */
 import { type AuditOptions, auditFile } from '../../office/audit/audit-file.ts'
 import { requireSound } from '../../office/audit/sound.ts'
 import type { Context } from '../context.ts'

@@ -1,4 +1,6 @@
-/** `psephos export` and `records`, for one election or for a poll over several electorates. */
+/**
+ * Implements `psephos export` and `psephos records`, for one election or for a poll with several electorates.
+ */
 
 import type { CertifiedPoll, ElectionRecords } from '../../../client/index.ts'
 import { type ExportOptions, exportArchives } from '../../office/audit/export.ts'
@@ -75,7 +77,8 @@ export async function runRecords(id: string, options: RecordsOptions, context: C
 }
 
 /**
- * Writes the report of an election. If its audit fails, the command still writes the report and then fails.
+ * Audits an election and writes its HTML report. If the audit fails, the report is still written, and then
+ * this function throws.
  */
 async function reportOne(
   uuid: string,

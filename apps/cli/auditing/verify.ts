@@ -1,4 +1,4 @@
-/** `psephos verify UUID` and `psephos compare A.bel B.bel`. */
+/** Implements `psephos verify UUID` and `psephos compare A.bel B.bel`. */
 
 import { hasPaperBallots, recordFigures } from '../../../client/index.ts'
 import { isoTime, toHex } from '../../../core/base/index.ts'
@@ -55,8 +55,9 @@ function verifiedText({ result, unproven }: AuditReport): string {
 }
 
 /**
- * Lists the parts of the earlier archive that the later one lacks or has changed. Fails with `board-changed`
- * if there are differences. In `belenios-tool`, this check is called verify-diff.
+ * Compares two archives, and lists everything from the earlier one that is missing or changed in the later
+ * one. Fails with `board-changed` if it finds such a difference. In `belenios-tool`, this check is called
+ * verify-diff.
  */
 export async function runCompare(
   earlier: string,

@@ -1,4 +1,4 @@
-/** `psephos count FILE --method NAME`. */
+/** Implements `psephos count FILE --method NAME`. */
 import { countView } from '../../../client/counting/index.ts'
 import { type CountOptions, countFile } from '../../office/counting/count-file.ts'
 import { countText } from '../../office/counting/count-text.ts'

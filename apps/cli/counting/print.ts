@@ -1,4 +1,4 @@
-/** `psephos print FILE.bel --out ballots.html`. */
+/** Implements `psephos print FILE.bel --out ballots.html`. */
 import { BALLOTS_IN_FILE_MAX } from '../../office/limits.ts'
 import { type PrintOptions, printBallots } from '../../office/report/print-ballots.ts'
 import { count, oneLine } from '../../office/text.ts'

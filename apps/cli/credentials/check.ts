@@ -1,7 +1,7 @@
 /**
- * `psephos credentials check`: checks that a voter's credential is on the roll that a quorum certified. A
- * voter who finds the credential missing or replaced can have the roll corrected before the election opens.
- * The private credential stays on this machine.
+ * Implements `psephos credentials check`, which checks that a voter's credential is on the roll that a quorum
+ * certified. If the credential is missing or was replaced, the voter can ask for a correction before the
+ * election opens. The private credential stays on this machine.
  */
 
 import type { Client } from '../../../client/index.ts'
@@ -79,8 +79,8 @@ function complaintText(file: string, enrolled: EnrolmentFile | undefined): strin
 }
 
 /**
- * Returns the error for an election without an accepted roll. If the election has exchanges, the message says
- * whether the voter has got onto the roll of an exchange.
+ * Returns the error for an election that has no accepted roll yet. If the election has exchanges, the message
+ * says whether the voter is on the roll of one of them.
  */
 async function withoutRoll(
   client: Client,

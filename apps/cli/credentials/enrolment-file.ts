@@ -47,20 +47,22 @@ export interface EnrolmentFile extends Pick<PreparedLogIn, 'nonce' | 'hidesWhoVo
   readonly entry: {
     readonly tickets: readonly { readonly election: string; readonly credential: string }[]
   }
-  /** The registrar of the enrolment server that the voter chose. The voter asks this registrar for help. */
+  /**
+   * The registrar who runs the enrolment server that the voter chose. The voter asks this registrar for help.
+   */
   readonly registrar: string
   /** The contact details of `registrar`. */
   readonly contact?: string
   readonly closesAt: number
   /**
-   * The enrolment server at which the log-in began. The log-in may be resumed only there, because no other
-   * server may see its nonce before the entry is sent. Missing in files of earlier releases.
+   * The enrolment server at which the log-in began. The log-in can be resumed only there, because no other
+   * server must see the nonce before the entry is sent. Files from earlier releases do not have this field.
    */
   readonly begunAt?: string
   /**
-   * The enrolment server through which the voter logged in. It is set before the entry is sent, and removed
-   * once most servers have stored the entry. If a later run of the command finds it set, that run must make a
-   * new credential.
+   * Marks the attempt as failed, and names the enrolment server through which the voter logged in. The field
+   * is set before the entry is sent, and removed once most servers have stored the entry. If a later run of
+   * the command finds the field set, that run must make a new credential.
    */
   readonly failedAt?: string
   /**
@@ -98,8 +100,9 @@ export function parseEnrolmentFile(text: string): Result<EnrolmentFile, Refusal<
 }
 
 /**
- * Finds the entry of an earlier attempt to enrol for an election, as JSON. Searches the whole directory of
- * the credential's file, because after a refusal the voter may have tried again with another file name.
+ * Finds the entry from an earlier attempt to enrol for an election, and returns it as JSON. Searches the
+ * whole directory that contains the credential's file, because after a refusal the voter may have tried again
+ * with another file name.
  */
 export async function earlierEntry(credential: string, election: string): Promise<string | undefined> {
   const directory = dirname(credential)

@@ -1,6 +1,6 @@
 /**
- * `psephos credentials exchange`: exchanges a letter's code for a new credential. Not even the office that
- * printed the letter learns who owns the new credential.
+ * Implements `psephos credentials exchange`, which exchanges the code in a voter's letter for a new
+ * credential. Not even the office that printed the letter learns who owns the new credential.
  */
 
 import { PsephosError } from '../../../client/index.ts'

@@ -28,7 +28,10 @@ export function unconfirmed({ receipts, refusals, needed }: HandedIn, help: stri
   return new OfficeError(code, `${what}. ${NEXT}${help}`)
 }
 
-/** Says in whose name the enrolment servers have stored the entry, and what to do if the name is wrong. */
+/**
+ * Tells the voter under which name the enrolment servers have stored the entry, and what to do if the name is
+ * wrong.
+ */
 export function sayEnrolledAs({ enrolledAs }: HandedIn, { say, warn }: Context): void {
   const again =
     'enrol again with another --out and another desk first after --log-in, and tell the registrars'
@@ -43,9 +46,7 @@ export function sayEnrolledAs({ enrolledAs }: HandedIn, { say, warn }: Context):
     )
 }
 
-/**
- * Returns the error for a voter whose browser came back with a log-in that was made for another credential.
- */
+/** Returns the error for a log-in that was made for a different credential than the voter's. */
 export function otherLogIn(server: string): OfficeError {
   return new OfficeError(
     'token-invalid',
@@ -69,8 +70,8 @@ export async function markAsSent(out: string, file: EnrolmentFile, server: strin
 }
 
 /**
- * Tells the voter that an earlier run has already enrolled the credential. The enrolment file does not record
- * in whose name.
+ * Tells the voter that an earlier run has already enrolled the credential. The message cannot show the name
+ * under which it was enrolled, because the enrolment file does not record that name.
  */
 export function sayHandedIn(out: string, file: EnrolmentFile, context: Context): void {
   const { election, hidesWhoVotes, closesAt, receipts } = file
@@ -97,10 +98,13 @@ export function sayHandedIn(out: string, file: EnrolmentFile, context: Context):
 }
 
 /**
- * Renames a credential's files, to make room for a new credential. The old credential must not be used again.
- * An enrolment server that has seen its entry could submit the entry under another log-in before the voter
- * does, and then replace it. A server that has seen its nonce could hold an earlier token for that nonce. The
- * old credential stays on the disk, because it may still get onto the roll.
+ * Renames a credential's files, to make room for a new credential. The old files are kept, because the old
+ * credential might still end up on the roll.
+ *
+ * The old credential must not be used again, for two reasons:
+ * - An enrolment server that has seen the entry could submit it under another person's log-in before the
+ *   voter does, and then replace it.
+ * - A server that has seen the nonce could already hold a token for that nonce, older than the voter's token.
  */
 export async function setAside(out: string, { nonce }: EnrolmentFile, { warn }: Context): Promise<void> {
   const aside = `${out}.unconfirmed-${nonce.slice(0, 8)}`

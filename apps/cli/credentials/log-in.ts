@@ -1,12 +1,14 @@
 /**
- * `psephos credentials enrol --log-in ADDRESS`: makes a credential, lets the voter log in with a browser, and
- * hands in the entry at all enrolment servers.
+ * Implements `psephos credentials enrol --log-in ADDRESS`. The command makes a credential, lets the voter log
+ * in with a browser, and sends the entry to all enrolment servers.
  *
- * The private credential is on the disk before anything leaves this machine. Repeating the command resumes an
- * interrupted log-in. A credential is handed in only once, because a server that has seen it could hand it in
- * ahead of the voter, and then replace it. If two people log in with the same nonce, the person with the
- * earlier token gets onto the roll. So at first only one server gets the nonce. The other servers learn the
- * nonce at least a second after the voter's token was issued.
+ * The private credential is saved to disk before anything leaves this machine. Repeating the command resumes
+ * an interrupted log-in. An entry is never sent a second time. A server that saw it the first time could
+ * submit it under another person's log-in before the voter does, and then replace it.
+ *
+ * If two people log in with the same nonce, the person whose token was issued first gets onto the roll. So
+ * only one server gets the nonce during the log-in. The other servers learn the nonce at least a second after
+ * the voter's token was issued.
  */
 
 import { setTimeout as wait } from 'node:timers/promises'
@@ -73,14 +75,14 @@ interface ChosenServer {
 }
 
 /**
- * How long to wait before sending the entry, so that any token issued afterwards has a later time than the
- * voter's token. Tokens state their time in whole seconds.
+ * How long to wait before sending the entry, so that any token issued afterwards has a later timestamp than
+ * the voter's token. The timestamps in tokens are whole seconds.
  */
 const TOKEN_SECOND_MS = 1100
 
 /**
- * Maximum number of server addresses taken from an enrolment server's notice. Thousands of addresses would
- * need too many connections, and make the enrolment file too large.
+ * Maximum number of server addresses taken from an enrolment server's `enrolment.json`. Thousands of
+ * addresses would need too many connections, and make the enrolment file too large.
  */
 const NAMED_SERVERS_MAX = 64
 
@@ -257,7 +259,7 @@ async function showLogInUrl(
 
 /**
  * Waits for the result of the next log-in. If this machine has no browser, the voter can log in on another
- * device, and paste the address at which that device's browser ends up.
+ * device, and then paste the URL to which that device's browser was redirected.
  */
 async function nextLogIn(
   redirects: RedirectServer,

@@ -1,7 +1,7 @@
 /**
- * Receives the result of a log-in for a command, with a small web server on this machine. The server's page
- * gets a reference to the token in the fragment of its address, and passes it to the command. Browsers never
- * send fragments to servers, so the reference appears in no log.
+ * Runs a small local web server that receives the result of a log-in for the command. The browser is
+ * redirected to this server's page, with a reference to the token in the URL fragment. The page passes the
+ * reference to the command. Browsers never send fragments to servers, so the reference appears in no log.
  */
 import { randomBytes } from 'node:crypto'
 import { createServer, type Server, type ServerResponse } from 'node:http'
@@ -9,7 +9,9 @@ import type { AddressInfo } from 'node:net'
 import { guardHttp } from '../../../node/web/index.ts'
 import { OfficeError } from '../../office/error.ts'
 
-/** The result of a log-in: the provider's token, a reference to the token, or the code of a refusal. */
+/**
+ * The result of a log-in: the identity provider's token, a reference to the token, or the code of a refusal.
+ */
 export type LogInResult =
   | { readonly token: string }
   | { readonly reference: string }
@@ -25,16 +27,17 @@ export interface RedirectServer {
   close(): void
 }
 
-/** Maximum length of a request's body. It fits a token with many claims, plus the name of its field. */
+/**
+ * Maximum length of a request's body. It leaves room for a token with many claims, plus the field name in
+ * front of the token.
+ */
 const BODY_LENGTH_MAX = 32_768
 
-/** The refusal code for a log-in that was made with another nonce than this device's. */
+/** The refusal code for a log-in whose nonce differs from this device's nonce. */
 export const OTHER_NONCE = 'other-nonce'
 const FOREIGN: LogInResult = { refused: OTHER_NONCE }
 
-/**
- * Reads the result of a log-in from the fragment of an address, or from a whole address that a person pasted.
- */
+/** Reads the result of a log-in from a URL fragment, or from a whole URL that the user pasted. */
 export function logInResultIn(text: string, nonce: string): LogInResult | undefined {
   const [, name, value] = /#(log-in|log-in-reference|log-in-refused)=([\w.~+/=-]+)\s*$/.exec(text) ?? []
   if (value === undefined) return undefined
@@ -46,7 +49,8 @@ export function logInResultIn(text: string, nonce: string): LogInResult | undefi
 }
 
 /**
- * Reads the nonce from an ID token (a JSON Web Token, RFC 7519). The enrolment servers check the signature.
+ * Reads the nonce from an ID token (a JSON Web Token, RFC 7519). Does not check the token's signature,
+ * because the enrolment servers do that.
  */
 function nonceIn(token: string): unknown {
   try {

@@ -1,6 +1,6 @@
 /**
- * The commands of registrars: `psephos credentials generate`, `tickets`, `collect`, `letters`, `template` and
- * `forget`.
+ * Implements the registrars' commands: `psephos credentials generate`, `tickets`, `collect`, `letters`,
+ * `template` and `forget`.
  */
 import { join } from 'node:path'
 import { OfficeError } from '../../office/error.ts'

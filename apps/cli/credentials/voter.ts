@@ -1,6 +1,6 @@
 /**
- * `psephos credentials enrol`: makes a credential whose public part the voter gives to a registrar.
- * `log-in.ts` handles `--log-in`.
+ * Implements `psephos credentials enrol`, which makes a credential. The voter gives its public part to a
+ * registrar. The `--log-in` option is handled in `log-in.ts`.
  */
 import { createCredential, createEnrolment, enrolmentTexts } from '../../../core/election/index.ts'
 import { systemRandom } from '../../../node/random.ts'
@@ -16,7 +16,7 @@ export interface EnrolOptions extends Omit<LogInOptions, 'logIn'> {
   /** The voter's name in the registrar's list. Required without a log-in. */
   readonly name?: string
   readonly logIn?: readonly string[]
-  /** A file for the credential's public part, which the command also prints. */
+  /** A file to write the credential's public part to. The command also prints the public part. */
   readonly entry?: string
 }
 

@@ -19,7 +19,7 @@ export interface Daemons {
 export interface DaemonToStart {
   readonly name: string
   readonly home: string
-  /** More options of `psephos start`. */
+  /** Extra options to pass to `psephos start`. */
   readonly options?: readonly string[]
   /** The path of the daemon's log. By default, the log is in the daemon's home. */
   readonly log?: string

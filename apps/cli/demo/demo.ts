@@ -1,6 +1,6 @@
 /**
- * `psephos demo`: runs a whole election on its own daemons, from the keys to an audited result, and suggests
- * what to try next.
+ * Implements `psephos demo`. The command starts its own daemons, runs a whole election from key generation to
+ * the audited result, and suggests what to try next.
  */
 import { mkdtemp, readdir, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -41,9 +41,9 @@ export interface DemoOptions {
   readonly election?: string
   /** The directory for the demo's files. By default {@link OUT}. */
   readonly out?: string
-  /** Whether a second election follows, in which people vote with a browser. */
+  /** Whether to hold a second election afterwards, in which people vote in a browser. */
   readonly open?: boolean
-  /** How many minutes people can vote in the election of `--open`. */
+  /** How many minutes the second election (`--open`) stays open. */
   readonly minutes: number
 }
 
@@ -71,8 +71,8 @@ export async function runDemo(options: DemoOptions, context: Context): Promise<v
 }
 
 /**
- * Runs a network, its election and the audit. With `--open`, also holds an election for people, until
- * somebody stops the demo.
+ * Starts a network, holds an election on it, and audits the result. With `--open`, it then holds a second
+ * election in which people vote in a browser, and keeps running until the user stops the demo.
  */
 async function runNetwork(
   { validators, voters, open = false, minutes, election: file }: DemoOptions,
@@ -217,7 +217,7 @@ async function electionOfFile(path: string | undefined): Promise<DemoElection> {
 
 /**
  * Calls `use` with the demo's directory. With `--open` and without `--out`, the directory is temporary and is
- * removed at the end. After a failure it stays, so that the logs can be read.
+ * removed at the end. If the demo fails, the directory is kept, so that the user can read the logs.
  */
 async function withDirectory(
   { open = false, out }: DemoOptions,
@@ -246,7 +246,7 @@ async function freshDirectory(out: string): Promise<string> {
   }
 }
 
-/** Returns the votes that the audit found, in the form of {@link resultOf}. */
+/** Returns the vote counts that the audit found, in the same format that {@link resultOf} returns. */
 function auditedResult(outcomes: readonly QuestionOutcome[]): AnyResult {
   return outcomes.map((one) => (one.type === 'Lists' ? (one.votes ?? []).flat() : (one.votes ?? [])))
 }

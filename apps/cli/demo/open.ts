@@ -1,6 +1,6 @@
 /**
- * The second election of `psephos demo --open`, in which the person at this machine votes. The nodes of the
- * demo serve the web pages. The election is short, because it cannot be closed before its set time.
+ * Runs the second election of `psephos demo --open`, in which the user votes in a browser. The demo's nodes
+ * serve the web pages. The election is short, because it cannot be closed before its scheduled closing time.
  */
 import { once } from 'node:events'
 import { letterLink, recordFigures } from '../../../client/index.ts'
@@ -19,9 +19,7 @@ import { awaitNetwork, pause, STEP_TIMEOUT_S, type Stage, withRetries } from './
 import { awaitResult } from './story.ts'
 import { createVoters } from './voters.ts'
 
-/**
- * The number of voting codes for people at this machine. The codes belong to the first voters of the roll.
- */
+/** The number of voting codes that the user gets. They belong to the first voters on the roll. */
 const VISITORS = 5
 /**
  * The number of simulated voters. The demo casts their ballots, so that the results page has something to
@@ -31,7 +29,7 @@ const NEIGHBOURS = 20
 /** All simulated voters have voted when this fraction of the voting period has passed. */
 const NEIGHBOURS_UNTIL = 0.6
 
-/** The output of `--json` about the open election. */
+/** The `--json` output for the election of `--open`. */
 export interface OpenElection {
   readonly election: string
   readonly closesAt: string
@@ -42,8 +40,8 @@ export interface OpenElection {
 }
 
 /**
- * Holds an election that is open for some minutes, and keeps the network running until somebody stops the
- * demo. Calls `onOpen` when people can vote.
+ * Holds an election that is open for the given number of minutes, and keeps the network running until the
+ * user stops the demo. Calls `onOpen` as soon as people can vote.
  */
 export async function holdOpenElection(
   surroundings: Omit<Stage, 'voters'>,

@@ -35,8 +35,8 @@ export interface DemoTimes {
 }
 
 /**
- * Minimum duration and minimum number of ballots for measuring a ballot's cost. The first ballots only warm
- * up the JIT compiler.
+ * The measurement of a ballot's cost runs for at least `SAMPLE_MS`, and makes at least `SAMPLE_BALLOTS`
+ * ballots. Only the last ballot counts; the earlier ones warm up the JIT compiler.
  */
 const SAMPLE_MS = 200
 const SAMPLE_BALLOTS = 4
@@ -72,29 +72,35 @@ function cpuMs(): number {
 }
 
 /**
- * Estimates the factor by which other programs slow this machine down, from work that took `elapsedMs` and
- * got `withCoreMs` of processor time. If the ratio of the two times is below 1.25, the factor is 1, because
- * the demo's own daemons cause such a slowdown. Otherwise the factor is halfway between 1 and the ratio,
- * because an election spends much of its time waiting. If the estimate is too low, the demo holds another
- * election.
+ * Estimates the factor by which other programs slow this machine down. The input is a piece of work that took
+ * `elapsedMs` of wall-clock time and `withCoreMs` of CPU time.
+ *
+ * If `elapsedMs / withCoreMs` is below 1.25, the factor is 1, because the demo's own daemons cause that much
+ * slowdown. Otherwise the factor is halfway between 1 and that ratio, because an election spends much of its
+ * time waiting, not computing. If the estimate is too low and the election runs out of time, the demo starts
+ * another one.
  */
 export function slownessOf(elapsedMs: number, withCoreMs: number): number {
   const ratio = elapsedMs / Math.max(1, withCoreMs)
   return ratio < 1.25 ? 1 : (1 + ratio) / 2
 }
 
-/** The fixed time that voting needs for consensus, gossip and polling, however few ballots there are. */
+/**
+ * The fixed part of the voting period. It covers consensus, gossip and polling, and does not depend on the
+ * number of ballots.
+ */
 const BASE_MS = 5000
 /** The safety factor on estimated times, because the machine also does other work. */
 const SAFETY = 2.5
 /**
- * A daemon's processor time for the few blocks of one step of the key ceremony, without the group
- * multiplications.
+ * The CPU time that one daemon spends on the few blocks of one step in the key ceremony. It does not include
+ * the point multiplications.
  */
 const CEREMONY_STEP_MS = 150
 /**
- * The number of point multiplications with which a validator checks the signatures and opened shares of a
- * dealing, a trustee's contribution to the key. The dealing's points need further multiplications.
+ * The number of point multiplications that a validator needs to check the signatures and the revealed shares
+ * in one dealing. A dealing is one trustee's contribution to the election key. Checking the curve points in
+ * the dealing takes further multiplications, which `ceremonyMs` adds.
  */
 const DEALING_MULTIPLICATIONS = 20
 /**
@@ -127,11 +133,16 @@ export function planTimes(size: DemoSize, cost: BallotCost): DemoTimes {
 }
 
 /**
- * Returns the time that a key ceremony needs before the opening, so that no trustee misses a deadline. Each
- * step may take a third of the time that is left until the opening. Let each of the four steps take s, and
- * let the dealings take an extra w. The third step then needs a total time of at least 2s + 3(s + w). The
- * fourth step, which opens the dealings, needs a total of at least 6s + 2w. The result, 6s + 3w, covers both
- * bounds.
+ * Returns how much time the key ceremony needs before the election opens, so that no trustee misses a
+ * deadline.
+ *
+ * The ceremony has four steps. Each step must finish within a third of the time that is left until the
+ * opening. Suppose that each step takes s, and that checking the dealings adds w to the third and the fourth
+ * step.
+ * - The third step starts at 2s, so the total time must be at least 2s + 3(s + w).
+ * - The fourth step, in which the trustees open the dealings, needs a total of at least 6s + 2w.
+ *
+ * The function returns 6s + 3w, which satisfies both bounds.
  */
 export function ceremonyMs(
   { validators, cores }: Pick<DemoSize, 'validators' | 'cores'>,

@@ -20,15 +20,15 @@ import { publishRoll, signRoll } from '../../office/voters/roll-transactions.ts'
 import { measureBallot, planTimes } from './plan.ts'
 import { isOver, isTransient, STEP_TIMEOUT_S, type Stage, seconds, withRetries } from './stage.ts'
 
-/** Maximum factor by which a demo extends the times of an election before it gives up. */
+/**
+ * Maximum factor by which the demo stretches an election's planned times. If that is still too short, the
+ * demo gives up.
+ */
 const PATIENCE_MAX = 64
 
-/**
- * The two factors by which an election gets more time than planned. The planned time is multiplied by both
- * `slowness` and `patience`.
- */
+/** The extra time that an election gets. The planned time is multiplied by `slowness` and by `patience`. */
 export interface Allowance {
-  /** Greater than 1 if the idle network makes blocks less often than its heartbeat interval says. */
+  /** Greater than 1 if the idle network takes longer than its heartbeat interval to make a block. */
   readonly slowness: number
   /** Greater than 1 if an earlier election of this demo ran out of time. */
   readonly patience: number
@@ -109,8 +109,8 @@ async function draftElection(stage: Stage, allowance: Allowance): Promise<Electi
 }
 
 /**
- * Publishes the roll while the trustees make the key, and waits until both are ready, which freezes the
- * election.
+ * Publishes the roll while the trustees make the election key. Then waits until the election is frozen, which
+ * happens once both the roll and the key are ready.
  */
 export async function prepareElection(
   stage: Stage,
@@ -157,8 +157,8 @@ async function awaitKey({ context, connection }: Stage, uuid: string): Promise<v
 }
 
 /**
- * What each trustee publishes in the four steps of a key ceremony: the field's name, and its name in the
- * output.
+ * What each trustee publishes in the four steps of a key ceremony. Each pair is a field name and its label in
+ * the progress output.
  */
 const PARTS = [
   ['certificate', 'certificates'],
@@ -168,8 +168,8 @@ const PARTS = [
 ] as const
 
 /**
- * Returns a function that reports a key ceremony's progress since its last call: how many trustees have
- * finished each step, and which trustees are left out.
+ * Returns a function that reports the progress of a key ceremony. Each call reports only the changes since
+ * the previous call: how many trustees have finished each step, and which trustees have been excluded.
  */
 export function ceremonyWatcher(
   onProgress: (line: string) => void,

@@ -1,4 +1,4 @@
-/** The questions of a demo: the default one, or those from the file of `--election`. */
+/** Provides the questions of a demo: either the defaults, or those in the `--election` file. */
 import * as z from 'zod'
 import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
 import { type AnyQuestion, isNumbers } from '../../../core/election/index.ts'

@@ -1,6 +1,6 @@
 /**
- * The parts that all steps of a demo share: the context, timeouts, retries, and the measured speed of the
- * network.
+ * Defines what all steps of a demo share: the context, timeouts, retries, and the measurement of the
+ * network's speed.
  */
 import { setTimeout as wait } from 'node:timers/promises'
 import type { ElectionRecord } from '../../../core/ledger/index.ts'
@@ -26,7 +26,7 @@ export interface Stage {
  */
 export const STEP_TIMEOUT_S = 600
 const RETRY_PAUSE_MS = 500
-/** The errors that an overloaded machine causes when an answer comes late or not at all. */
+/** The error codes for an answer that comes late or not at all, as happens on an overloaded machine. */
 const TRANSIENT: ReadonlySet<string> = new Set(['no-peer', 'untrusted-answer', 'not-final-in-time', 'busy'])
 
 export function isTransient(error: unknown): boolean {
@@ -59,8 +59,8 @@ export function seconds(ms: number): string {
 }
 
 /**
- * The number of blocks over which the network's speed is measured, and the highest slowdown factor that
- * `awaitNetwork` returns.
+ * `awaitNetwork` measures the network's speed over `PACE_BLOCKS` blocks, and returns a slowdown factor of at
+ * most `SLOWNESS_MAX`.
  */
 const PACE_BLOCKS = 2
 const SLOWNESS_MAX = 10
@@ -76,8 +76,8 @@ export async function awaitNetwork(
   const { context, testnet } = stage
   const [first, ...others] = testnet.nodes
   if (first === undefined) return 1
-  // Measure from the start of one height to the start of a later one. An idle network makes a block at each
-  // heartbeat.
+  // Wait for a new block first, so that only whole intervals between blocks are measured. An idle network
+  // makes one block per heartbeat.
   const height = await reachHeight(stage, first, (await reachHeight(stage, first, 0)) + 1)
   const start = performance.now()
   const reached = await reachHeight(stage, first, height + PACE_BLOCKS)

@@ -1,6 +1,7 @@
 /**
- * Runs a demo's election from its opening to its result. It uses the same means as a real election: signed
- * transactions, certified reads, and exports that are checked against the certified bulletin board.
+ * Runs a demo's election from its opening to its result. The demo uses the same mechanisms as a real
+ * election: signed transactions, certified reads, and exports that are checked against the certified bulletin
+ * board.
  */
 import { type CertifiedElection, trusteeViews } from '../../../client/index.ts'
 import { type AnyBallot, type AnyElection, credentialSecret } from '../../../core/election/index.ts'
@@ -89,8 +90,8 @@ function shufflersOf(read: CertifiedElection): readonly string[] {
 }
 
 /**
- * Makes the ballots of the voters before index `upTo`: their first ballots in round 0, and their second
- * ballots in round 1.
+ * Makes ballots for the voters whose index is below `upTo`. `round` selects each voter's first ballot (0) or
+ * second ballot (1).
  */
 async function prepareBallots(
   { context, voters }: Stage,

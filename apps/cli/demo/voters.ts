@@ -31,9 +31,11 @@ export interface DemoVoter {
   readonly choices: readonly [Choice] | readonly [Choice, Choice]
 }
 
-/** One in this many voters votes twice. */
+/** Every nth voter votes twice; this is n. */
 const TWICE_EVERY = 5
-/** A simulated voter votes blank on one in this many questions that allow a blank vote. */
+/**
+ * If a question allows a blank vote, a simulated voter votes blank with a probability of 1 / `BLANK_ONE_IN`.
+ */
 const BLANK_ONE_IN = 8
 
 /** Creates voters with random ballots. Every fifth voter, beginning with the first, votes twice. */
@@ -70,8 +72,8 @@ export function isSameResult(a: AnyResult, b: AnyResult): boolean {
 }
 
 /**
- * Converts a result to JSON values: the votes for each answer, or the ballots' rankings and grades in
- * ascending order.
+ * Converts a result to JSON values. Each question gets the vote count for each answer. A ranked or graded
+ * question gets a sorted list of the ballots instead.
  */
 export function resultJson(result: AnyResult): readonly (readonly unknown[])[] {
   return result.map((row) => {
@@ -130,8 +132,8 @@ function subset(size: number, count: number, random: Random): ReadonlySet<number
 }
 
 /**
- * Draws a uniform number from 0 to limit-1. To avoid bias, a 32-bit value is drawn again unless it is below
- * the largest multiple of `limit` that fits. That is rare, because `limit` is far below 2^32.
+ * Draws a uniformly random integer from 0 to `limit - 1`. Uses rejection sampling to avoid modulo bias. A
+ * 32-bit value is rarely rejected, because `limit` is far below 2^32.
  */
 function below(limit: number, random: Random): number {
   const end = 2 ** 32 - (2 ** 32 % limit)

@@ -1,4 +1,4 @@
-/** `psephos desk`: runs the clerk's desk until somebody closes it. */
+/** Implements `psephos desk`, which runs the clerk's desk until the user closes it. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { homedir } from 'node:os'
@@ -15,7 +15,7 @@ interface DeskCommand {
   readonly background?: boolean
 }
 
-/** The output of `--json` about an open desk. */
+/** The `--json` output for a running desk. */
 interface OpenDesk {
   readonly url: string
   readonly folder: string
@@ -68,8 +68,8 @@ async function openInBackground(
   const child = spawn(
     program,
     [...first, 'desk', ...(folder === undefined ? [] : [resolve(folder)]), ...options],
-    // Run in the user's home directory. Otherwise the current directory could not be removed, or its drive
-    // ejected, while the desk is open.
+    // Run the desk in the user's home directory. If it ran in the current directory, the user could not
+    // remove that directory or eject its drive while the desk is open.
     { cwd: homedir(), detached: true, windowsHide: true, stdio: ['ignore', 'pipe', 'ignore'] },
   )
   const failed = once(child, 'error').then(([error]) => {

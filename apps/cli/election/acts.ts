@@ -1,4 +1,4 @@
-/** `psephos election draft` for administrators, and `election paper` for registrars. */
+/** Implements `psephos election draft` for administrators, and `psephos election paper` for registrars. */
 import { isoTime } from '../../../core/base/index.ts'
 import { agreedTotals, allTrustees } from '../../../core/ledger/index.ts'
 import { type DraftOptions, draftFromFile } from '../../office/drafts/draft.ts'

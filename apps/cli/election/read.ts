@@ -1,6 +1,6 @@
 /**
- * `psephos election list`, `show` and `result`: print certified facts about elections, and about polls over
- * several electorates.
+ * Implements `psephos election list`, `show` and `result`. They print certified information about an
+ * election, or about a poll with several electorates.
  */
 import { type CertifiedGenesis, type CertifiedPoll, custodyOf, recordFigures } from '../../../client/index.ts'
 import { addCounts } from '../../../core/election/index.ts'
@@ -84,7 +84,8 @@ export async function runShow(id: string, options: NetworkOptions, context: Cont
 }
 
 /**
- * Says who can decrypt in a poll. A sentence that applies to only some electorates begins with their names.
+ * Returns the lines that say who can decrypt the ballots of a poll. If a line applies to only some
+ * electorates, it is prefixed with their names.
  */
 function pollCustody({ electorates }: CertifiedPoll, genesis: CertifiedGenesis): readonly string[] {
   const all = electorates.map(({ name, read }) => ({ name, lines: custodyText(custodyOf(read, genesis)) }))
@@ -95,7 +96,7 @@ function pollCustody({ electorates }: CertifiedPoll, genesis: CertifiedGenesis):
 }
 
 export interface ResultOptions extends NetworkOptions {
-  /** The path of a new file to which the result is saved as a table. */
+  /** If set, the result is also saved as a table in a new file at this path. */
   readonly save?: string
 }
 

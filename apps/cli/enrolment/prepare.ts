@@ -1,4 +1,4 @@
-/** `psephos enrolment key` and `check`. */
+/** Implements `psephos enrolment key` and `check`. */
 import { createEnrolmentKey, type EnrolmentKeyOptions } from '../../enrolment/key.ts'
 import { readSettings } from '../../enrolment/settings.ts'
 import { trySettings } from '../../enrolment/trial.ts'

@@ -1,4 +1,4 @@
-/** `psephos enrolment export`, `roll` and `forget`. */
+/** Implements `psephos enrolment export`, `roll` and `forget`. */
 import { listText } from '../../../core/base/index.ts'
 import { exportEvidence, forgetEntries } from '../../enrolment/entries/records.ts'
 import type { MergeFault } from '../../enrolment/evidence/merge.ts'

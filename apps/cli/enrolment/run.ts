@@ -1,4 +1,4 @@
-/** `psephos enrolment run` and `status`. */
+/** Implements `psephos enrolment run` and `status`. */
 import { once } from 'node:events'
 import { createLogger, type LogLevel, logStream } from '../../../node/log.ts'
 import { readStatus, type StatusOptions } from '../../enrolment/entries/records.ts'
@@ -11,7 +11,8 @@ interface Configured {
 }
 
 /**
- * Runs the enrolment server, prints one line when it is open, and resolves when it has stopped gracefully.
+ * Runs the enrolment server. Prints one line once the server is listening, and resolves after it has shut
+ * down gracefully.
  */
 export async function runEnrolmentServer(
   { config, logLevel = 'info' }: Configured & { readonly logLevel?: LogLevel },

@@ -1,6 +1,6 @@
 /**
- * Describes a genesis file as text and as JSON. The file may be the original, or amended by the validators'
- * decisions.
+ * Describes a genesis file as text and as JSON. It can describe the original file, or the file as amended by
+ * the validators' decisions.
  */
 
 import { maxFaulty, quorum } from '../../../consensus/index.ts'

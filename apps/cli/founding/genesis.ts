@@ -1,6 +1,6 @@
 /**
- * `psephos init`, `genesis create`, `show` and `join`: institutions agree on the file with which their
- * network begins.
+ * Implements `psephos init` and `psephos genesis create`, `show` and `join`. Institutions use these commands
+ * to agree on the genesis file of a new network.
  */
 import { join } from 'node:path'
 import { genesisFile, networkIdOf } from '../../../core/ledger/index.ts'

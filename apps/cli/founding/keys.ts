@@ -1,6 +1,6 @@
 /**
- * `psephos keys create`, `protect` and `unprotect`: the keys of administrators and registrars, and the
- * passphrases of all keys.
+ * Implements `psephos keys create`, `protect` and `unprotect`. `create` makes a key for an administrator or
+ * registrar. The other two set or remove the passphrase of such a key, or of a node's keys.
  */
 import type { OfficeCard } from '../../../node/home/card.ts'
 import { readAnyHome } from '../../../node/home/home.ts'
@@ -48,7 +48,7 @@ export async function runKeysProtect(
   const name = nameOf(options)
   const { home, newPassphraseFile } = options
   requireOneStdin(options.passphraseFile, newPassphraseFile)
-  // Check the home directory first, so that nobody types a passphrase in vain.
+  // Check the home directory first, so that the user does not type a passphrase only to get an error.
   if (home !== undefined) await readAnyHome(home)
   if (home !== undefined) await requireOwner(home)
   const protection = await newPassphrase(newPassphraseFile, name, context, '--new-passphrase-file')
@@ -86,7 +86,7 @@ function change(
   return protectKey(key ?? '', office ?? 'registrar', protection, ask)
 }
 
-/** Describes the keys that the options name; fails if the options are ambiguous. */
+/** Returns a label for the keys that the options select. Fails if the options are missing or ambiguous. */
 function nameOf({ home, key, office }: KeysOptions): string {
   if (home !== undefined && key === undefined && office === undefined) return `the keys in ${home}`
   if (key !== undefined && office !== undefined && home === undefined) return key

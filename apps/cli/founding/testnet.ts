@@ -1,6 +1,6 @@
 /**
- * `psephos testnet DIR`: creates a network on this machine, with its genesis file, node homes, and keys of an
- * administrator and of registrars.
+ * Implements `psephos testnet DIR`, which creates a network on this machine: a genesis file, a home for each
+ * node, and keys for an administrator and for registrars.
  */
 import { basename, join, resolve } from 'node:path'
 import { toHex } from '../../../core/base/index.ts'
@@ -37,7 +37,8 @@ export interface TestnetOptions extends Pick<Answers, 'passphraseFile'> {
   readonly pages?: boolean
   readonly name: string
   /**
-   * The network's first protocol version. Default: the newest one, because all its nodes run this release.
+   * The protocol version that the network starts with. Defaults to the newest version, because all nodes of a
+   * test network run this release.
    */
   readonly protocol?: number
 }
@@ -56,7 +57,7 @@ export interface TestnetNode {
   readonly name: string
   readonly home: string
   readonly address: string
-  /** The address for health, status and metrics. */
+  /** The address of the node's HTTP endpoints for health, status and metrics. */
   readonly http: string
   readonly websocket?: string
   /** The address of the node's web pages. */
@@ -195,7 +196,7 @@ function siteAt(listen: string): string {
 }
 
 /**
- * Returns the settings for the web pages of node `place`. The settings tell the pages to query the other
+ * Returns the web page settings for the node at index `place`. The settings tell the pages to query the other
  * nodes, too.
  */
 function pagesSettings(sites: readonly string[], place: number): PagesSettings {
@@ -204,8 +205,8 @@ function pagesSettings(sites: readonly string[], place: number): PagesSettings {
 }
 
 /**
- * Picks the ports: one per node for TCP, then for WebSockets if requested, then for HTTP, then for web pages
- * if requested.
+ * Picks one port per node for each service, in this order: TCP, WebSockets (if requested), HTTP, and web
+ * pages (if requested).
  */
 async function portsFor({ validators, basePort, websockets, pages }: TestnetOptions): Promise<number[]> {
   const count = (2 + Number(websockets === true) + Number(pages === true)) * validators

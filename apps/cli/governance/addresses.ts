@@ -1,7 +1,7 @@
 /**
- * Checks and prints the node addresses in a measure, which is a decision that a validator proposes. The
- * ledger checks only which characters an address has, so each validator must check that the address is
- * usable.
+ * Checks and prints the node addresses in a measure (a change to the network that a validator proposes). The
+ * ledger checks only that an address consists of allowed characters, so each validator must check for itself
+ * that the address is usable.
  */
 import { equalBytes } from '../../../core/base/index.ts'
 import type { Genesis, Measure } from '../../../core/ledger/index.ts'
@@ -17,8 +17,8 @@ export function addressLines(measure: Measure): readonly string[] {
 }
 
 /**
- * Fails if the measure has an address that nodes cannot use, or an address with the peer id of a validator
- * that is not leaving.
+ * Fails if the measure contains an address that nodes cannot use. Also fails if an address has the peer id of
+ * an existing validator, unless the new member replaces that validator.
  */
 export function requireUsableAddresses(measure: Measure, { validators }: Pick<Genesis, 'validators'>): void {
   if (measure.kind !== 'offices') return

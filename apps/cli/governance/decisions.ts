@@ -1,6 +1,6 @@
 /**
- * Describes the validators' decisions as text and as JSON. Shows names instead of keys, and the deadlines as
- * heights.
+ * Describes the validators' decisions as text and as JSON. The output shows names instead of keys, and gives
+ * deadlines as block heights.
  */
 
 import { type CertifiedGenesis, type CertifiedGovernance, certifiedGenesis } from '../../../client/index.ts'
@@ -57,7 +57,7 @@ export function governanceJson(state: GovernanceState): object {
   }
 }
 
-/** Returns the decided measures that are not in force yet. A protocol upgrade is not included. */
+/** Returns the measures that are decided but not yet in force, except for protocol upgrades. */
 function comingOf(state: GovernanceState): readonly Decided[] {
   const { amendments, height } = state.read
   return amendments.filter(({ measure }) => measure.from > height).map((one) => decidedView(one, state))
@@ -75,7 +75,7 @@ type Motion = ReturnType<typeof motionView>
 
 function decidedView({ measure, decided, isAccepted }: Amendment, state: GovernanceState) {
   const changes = isAccepted || measure.kind !== 'offices' ? [] : measure.changes
-  // A joining validator must accept in time that it joins; otherwise the decision lapses.
+  // A new validator must accept its seat before a deadline; otherwise the decision lapses.
   const joining = changes.find(({ office }) => office === 'validator')?.joining
   const awaits = joining && { name: joining.name, until: measure.from - SETTLED_AHEAD }
   return { ...measureView(measure, state), decidedAt: decided, ...(awaits && { awaits }) }
@@ -143,7 +143,10 @@ function measureText(measure: Measure, state: GovernanceState): string {
   }
 }
 
-/** Describes changes of offices. Names a party only once, even if it joins or leaves several offices. */
+/**
+ * Describes who joins or leaves which office (validator, trustee and so on). Names each party only once, even
+ * if it joins or leaves several offices.
+ */
 function officesText(changes: readonly OfficeChange[], state: GovernanceState): string {
   const groups = new Map<string, OfficeChange[]>()
   for (const change of changes) {
@@ -175,7 +178,7 @@ function reasonText(changes: readonly OfficeChange[], { convictions }: Governanc
   return ` (the old key contradicted itself at height ${conviction.slot.height}: evidence ${evidence})`
 }
 
-/** Says how long the network needs at most to reach a height, provided that it keeps making blocks. */
+/** Says how long the network takes at most to reach height `at`, assuming that it keeps making blocks. */
 function inTime(at: number, { genesis }: GovernanceState): string {
   const blocks = at - genesis.height
   return `in ${blocks} blocks, ${durationText(blocks * genesis.next.parameters.heartbeatMs)} at most`

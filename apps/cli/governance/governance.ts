@@ -1,6 +1,6 @@
 /**
- * `psephos governance`: validators decide together. Commands read the state with proofs, and sign with a
- * validator's key.
+ * Implements `psephos governance`, the commands with which validators make decisions together. The commands
+ * verify the state that they read against proofs, and sign with a validator's key.
  */
 import { setTimeout as wait } from 'node:timers/promises'
 import type { CertifiedGovernance } from '../../../client/index.ts'
@@ -84,9 +84,9 @@ export async function runGovernanceApprove(
 }
 
 /**
- * Warns if a measure takes effect later than it would by default, and asks the operator at a terminal to go
- * on. A late measure is risky, because its height cannot be changed once it is decided. Upgrades are the
- * exception.
+ * Warns if a measure takes effect later than the default height. At a terminal, also asks the operator
+ * whether to continue. A late measure is risky, because its height cannot be changed once the measure is
+ * decided. Protocol upgrades skip this check.
  */
 async function confirmDelay(measure: Measure, { genesis }: GovernanceState, context: Context): Promise<void> {
   const { from } = measure

@@ -1,7 +1,8 @@
 /**
- * Builds measures (the decisions that validators propose) from the user's input: a card, a name or a
- * parameter. A measure that could never be decided is refused here, before anything is sent, with advice on
- * what to do instead. The ledger applies its own rules later (`core/ledger/governance/measure-rules.ts`).
+ * Builds a measure (a change to the network that a validator proposes) from the user's input: a card, a name
+ * or a parameter. If the ledger could never accept the measure, this file refuses it before anything is sent,
+ * and says what to do instead. The ledger applies its own rules later
+ * (`core/ledger/governance/measure-rules.ts`).
  */
 
 import type { CertifiedGovernance } from '../../../client/index.ts'
@@ -34,12 +35,12 @@ export type Intent =
 export type IntentRefusal = Refusal<'measure-invalid' | 'unknown-party' | 'office-missing'>
 type Intended = Result<Intent, IntentRefusal>
 
-/** The two offices that an institution holds: it is a validator, and also a trustee. */
+/** The two offices (roles) that an institution holds by default: validator and trustee. */
 const INSTITUTION: readonly Office[] = ['validator', 'trustee']
 
 /**
- * Builds the measure by which the owner of a card joins, or replaces the party `inPlaceOf`. `decided` is the
- * genesis file as amended by all decisions so far.
+ * Builds the measure that adds the card's owner to the network. If `inPlaceOf` is given, the owner replaces
+ * the party with that name. `decided` is the genesis file as amended by all decisions so far.
  */
 export function joiningOf(card: Card, inPlaceOf: string | undefined, decided: Genesis): Intended {
   const joining = seatsOf(card)
@@ -67,7 +68,8 @@ export function joiningOf(card: Card, inPlaceOf: string | undefined, decided: Ge
 }
 
 /**
- * Quotes a name for a command that people copy into a shell, so that the shell executes no part of the name.
+ * Quotes a name for use in a suggested shell command, so that the shell executes no part of the name when the
+ * user pastes the command.
  */
 export function shellWord(name: string): string {
   return /["$`\\!]/.test(name) ? `'${name.replaceAll("'", "'\\''")}'` : `"${name}"`
@@ -108,8 +110,8 @@ function seatFault(
 }
 
 /**
- * Builds the measure by which a party leaves the given offices. By default, an institution leaves as
- * validator and trustee, and any other party leaves its only office.
+ * Builds the measure that removes a party from the given offices. If `offices` is undefined, an institution
+ * stops being both validator and trustee, and any other party leaves its only office.
  */
 export function leavingOf(name: string, offices: readonly Office[] | undefined, decided: Genesis): Intended {
   const held = OFFICES.filter((office) => holdersOf(decided, office).some((holder) => holder.name === name))

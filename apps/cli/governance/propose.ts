@@ -1,6 +1,6 @@
 /**
- * `psephos governance propose`: a validator proposes a measure. Proposing also counts as that validator's
- * approval.
+ * Implements `psephos governance propose`, with which a validator proposes a measure. Proposing also counts
+ * as that validator's approval.
  */
 import { ok, type Result, toHex } from '../../../core/base/index.ts'
 import type { Genesis, Measure, Office, OpenMotion } from '../../../core/ledger/index.ts'

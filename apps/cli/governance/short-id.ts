@@ -1,8 +1,10 @@
 /**
- * Guards approvals that name a motion by only the first digits of its id. A cheating validator can make two
- * motions whose ids begin alike, let the other validators read the harmless motion, and propose the harmful
- * one when the harmless one has expired. The ledger's state forgets expired motions, so the command looks for
- * them in the blocks. It also asks the operator to confirm the measure.
+ * Protects an operator who approves a motion (a proposed measure) by typing only a prefix of its id.
+ *
+ * A cheating validator can craft a harmless motion and a harmful one whose ids have the same prefix. It lets
+ * the other validators read the harmless motion, waits until that motion expires, and then proposes the
+ * harmful one. Expired motions are removed from the ledger's state, so the command searches the blocks for
+ * them. It also asks the operator to confirm the measure.
  */
 
 import type { Client } from '../../../client/index.ts'
@@ -12,7 +14,10 @@ import { OfficeError, orFail } from '../../office/error.ts'
 import type { Context } from '../context.ts'
 import { type GovernanceState, proposalLines } from './decisions.ts'
 
-/** Fails if the first digits of an id could refer to a motion other than `motion`. */
+/**
+ * Fails if the id prefix `digits` also matches a motion other than `motion`. Otherwise shows the motion and,
+ * at a terminal, asks the operator to confirm it.
+ */
 export async function requireMeant(
   digits: string,
   motion: OpenMotion,

@@ -1,6 +1,6 @@
 /**
- * `psephos light sync`, `watch`, `show` and `check`: follow the chain by its block headers, and trust a
- * header only if a quorum has signed it.
+ * Implements `psephos light sync`, `watch`, `show` and `check`. These commands follow the chain by its block
+ * headers, and trust a header only if a quorum has signed it.
  */
 import { readdir } from 'node:fs/promises'
 import { setTimeout as wait } from 'node:timers/promises'
@@ -48,7 +48,7 @@ export async function runLightSync(options: LightOptions, context: Context): Pro
     const now = Date.now()
     tellDoubts(result, now, context)
     // Fetching the validators' names can fail even though the sync has succeeded. The output then uses the
-    // names in the genesis file, and shows keys for other validators.
+    // names from the original genesis file, and shows the key of any validator that is not in that file.
     const genesis = await client.genesis()
     const rows = peers.map(({ peer, height, time }) => [peer, height, durationText(now - time)])
     context.say(
@@ -196,8 +196,8 @@ async function filesIn(directory: string): Promise<readonly string[] | undefined
 }
 
 /**
- * Writes the proof of a fork beside the store, or into the working directory if there is no store. An
- * existing file is not overwritten.
+ * Saves the proof of a fork next to the `--store` directory, or in the working directory if there is no
+ * store. An existing file is not overwritten.
  */
 async function keepFork(fork: Fork | undefined, { store }: LightOptions, context: Context): Promise<void> {
   if (fork === undefined) return

@@ -1,11 +1,13 @@
 /**
- * The file format of the ballots that are prepared for a load test. A header names the ballots' network and
- * election. Then follows a record for each ballot: the length of its encoded transaction, the length of its
- * accelerator, the transaction, and the accelerator (extra data that speeds up verification). Numbers are
- * little-endian.
+ * Encodes and decodes the file of ballots that are prepared for a load test. A header identifies the network
+ * and the election. One record per ballot follows, with four fields:
+ * - the length of the encoded transaction
+ * - the length of the accelerator (extra data that speeds up verification)
+ * - the transaction
+ * - the accelerator
  *
- * Anybody who has the file can cast the ballots in it. Reading the file checks everything except the ballots'
- * proofs, which the network verifies.
+ * Numbers are little-endian. Anybody who has the file can cast the ballots in it. The decoder checks
+ * everything except the ballots' proofs, which the network verifies.
  */
 import type { Refusal, Result } from '../../../core/base/index.ts'
 import {
@@ -95,8 +97,9 @@ export function decodeBallotFile(bytes: Uint8Array): Result<PreparedBallots, Ref
 }
 
 /**
- * Returns a list that decodes the ballot at each offset in `starts` on demand. Keeping an object for each
- * ballot would make the load test spend a third of its processor time on garbage collection.
+ * Returns a lazy list that decodes a ballot only when it is accessed. `starts` holds each ballot's offset in
+ * `bytes`. Keeping an object for each ballot would make the load test spend a third of its CPU time on
+ * garbage collection.
  */
 function listIn(bytes: Uint8Array, view: DataView, starts: Float64Array): BallotList {
   return {

@@ -1,4 +1,4 @@
-/** Makes ballots of many voters, with one thread per core. */
+/** Makes ballots for many voters, using one thread per core. */
 
 import { type ElectionRecord, encodeRecord } from '../../../core/ledger/index.ts'
 import { startThread } from '../../../node/thread.ts'

@@ -1,6 +1,6 @@
 /**
- * Runs long work in the background while pages show its progress. The work stores its results in files and on
- * the chain, so it can be repeated after an interruption.
+ * Runs long tasks in the background while pages show their progress. A task stores its results in files and
+ * on the chain, so it can be run again after an interruption.
  */
 import { setTimeout as wait } from 'node:timers/promises'
 import { normalisePassphrase } from '../../node/keys/keystore.ts'
@@ -17,9 +17,9 @@ export interface Standing {
   /** When the state was last updated, in milliseconds since 1970. */
   readonly since: number
   readonly error?: unknown
-  /** The finished fraction of the work, from 0 to 1, if it is known. */
+  /** How much of the work is done, from 0 to 1, if known. */
   readonly share?: number
-  /** Warnings of the work, for the clerk. */
+  /** The warnings that the work has produced for the clerk. */
   readonly warnings: readonly Warning[]
 }
 
@@ -29,8 +29,8 @@ export class Work {
   readonly #stop = new AbortController()
 
   /**
-   * Starts the background work of the page at the address `place`, unless that work is already running. Waits
-   * briefly for the work to end.
+   * Starts the background work for the page whose address is `place`, unless that work is already running.
+   * Then waits briefly for the work to finish.
    */
   async begin(place: string, run: (prompter: Prompter) => Promise<unknown>, passphrase = ''): Promise<void> {
     if (this.at(place)?.state === 'running') return
@@ -52,7 +52,10 @@ export class Work {
     await Promise.race([running, wait(QUICK_WORK_MS, undefined, { ref: false })])
   }
 
-  /** Returns the state of a page's last work; undefined if there was none since the desk started. */
+  /**
+   * Returns the state of a page's most recent background work, or undefined if the page has run none since
+   * the desk started.
+   */
   at(place: string): Standing | undefined {
     return this.#standings.get(place)
   }

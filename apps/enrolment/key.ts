@@ -1,7 +1,7 @@
 /**
- * Makes and reads the key of an enrolment server. A registrar makes this key on their own machine, and signs
- * it for one election and with an expiry date. So the registrar's own key is never on a server, and a thief
- * of the server's key can only write receipts.
+ * Creates and reads an enrolment server's key. The registrar creates this key on their own machine and signs
+ * it. The signature is valid for one election and has an expiry date. This way the registrar's own key is
+ * never on a server, and someone who steals the server's key can only issue receipts.
  */
 import * as z from 'zod'
 import { deskKeyBytes, isSigned } from '../../client/index.ts'
@@ -38,13 +38,16 @@ const FILE = z.object({
 export interface EnrolmentKeyOptions extends OfficeOptions {
   /** The path of the new key file. */
   readonly out: string
-  /** Until when the enrolment server may sign receipts. By default, until the election opens. */
+  /**
+   * The time until which the enrolment server may sign receipts. Defaults to the time when the election
+   * opens.
+   */
   readonly until?: string
 }
 
 /**
- * Makes the key of an enrolment server for an election, signed by one of the election's registrars, and
- * writes it into a new file.
+ * Creates an enrolment server's key for an election, and writes it to a new file. One of the election's
+ * registrars signs the key.
  */
 export async function createEnrolmentKey(
   election: string,
@@ -107,7 +110,7 @@ export function missing(message: string): (error: unknown) => never {
   }
 }
 
-/** Parses the file with the key of an enrolment server. */
+/** Parses an enrolment server's key file. */
 export function parseEnrolmentKey(
   bytes: Uint8Array,
   path: string,

@@ -1,12 +1,12 @@
-/** Limits of enrolment servers, each with its reason. */
+/** Size limits, rate limits and timeouts for enrolment servers and their evidence files. */
 
 /** Maximum size of the settings file: a few dozen lines, and the texts of e-mails. */
 export const SETTINGS_BYTES_MAX: number = 64 * 1024
 /** Maximum size of an entry: enough for 64 tickets with a ballot of 2 kB each, and a long token. */
 export const ENTRY_BYTES_MAX: number = 256 * 1024
 /**
- * Maximum total bytes of the large requests that are being read. One IP address may use the whole amount as
- * long as no other address needs any of it.
+ * Maximum combined size of all large requests that are being read at one time. One IP address may use the
+ * whole amount as long as no other address needs any of it.
  */
 export const UNFINISHED_BYTES_MAX: number = 128 << 20
 /**
@@ -21,14 +21,16 @@ export const RETURN_LENGTH_MAX = 500
 /** How long a log-in may take at the identity provider. People need time to find phones and passwords. */
 export const LOG_IN_MS: number = 30 * 60_000
 /**
- * How long a token can be fetched by its reference (`references.ts`). In this time a slow device must load
- * the page, or a person must copy the address by hand.
+ * How long a token can be fetched by its reference (`references.ts`). This must be long enough for a slow
+ * device to load the page, or for a person to copy the URL by hand.
  */
 export const REFERENCE_MS: number = 5 * 60_000
-/** Maximum number of tokens that wait to be fetched: 80 MB at most. Devices fetch them within seconds. */
+/**
+ * Maximum number of tokens waiting to be fetched. They take at most 80 MB. Devices fetch them within seconds.
+ */
 export const REFERENCES_MAX = 5_000
 /**
- * Maximum time between a person's authentication and the issue of the token. It allows for consent forms and
+ * Maximum time from when a person authenticates until the token is issued. It allows for consent forms and
  * slow networks. A token from an older session is refused.
  */
 export const FRESH_S: number = 10 * 60
@@ -45,12 +47,15 @@ export const LATE_ENTRY_MS: number = 15 * 60_000
 export const WAITING_MAX = 1_000
 /** Maximum number of log-ins that wait for the provider's answer at once. */
 export const LOG_INS_MAX = 500
-/** Maximum number of one person's entries in a burst, and per hour. More would flood the person's mailbox. */
+/**
+ * Maximum number of entries that one person can submit in a burst, and per hour. More entries would flood the
+ * person's mailbox with notifications.
+ */
 export const PERSON_BURST = 10
 export const PERSON_PER_HOUR = 10
 /** Maximum number of people whose recent entries are remembered for the rate limit. */
 export const PERSONS_REMEMBERED = 100_000
-/** How long to wait for the identity provider's answer. It is short because a voter waits meanwhile. */
+/** How long to wait for the identity provider's answer. The timeout is short because a voter is waiting. */
 export const PROVIDER_TIMEOUT_MS = 10_000
 /** How long to wait before the next request after the provider has failed to answer. */
 export const PROVIDER_PAUSE_MS = 3_000
@@ -80,24 +85,24 @@ export const MAIL_TRIES_MAX = 12
 /** Maximum size of `election.json`: enough for 256 exchanges of 1 kB each, and the registrars. */
 export const FACTS_BYTES_MAX: number = 4 << 20
 /**
- * Maximum size of the file with ballots copied from other servers' evidence: enough for about 100,000 voters.
+ * Maximum size of the file of ballots copied from other servers' evidence. It is enough for about 100,000
+ * voters.
  */
 export const LONE_BALLOTS_BYTES_MAX: number = 400 << 20
 /** How long to wait between two checks of whether the trustees have made their keys. */
 export const FACTS_PAUSE_MS = 5_000
-/** Maximum number of warnings about voters whom no log-in can match, when the settings are checked. */
+/**
+ * Maximum number of warnings that the settings check gives about voters who can never be matched to a log-in.
+ */
 export const UNFINDABLE_MAX = 50
 /** Maximum length of a line of evidence: an entry, or the terms with all exchanges and keys. */
 export const EVIDENCE_LINE_MAX: number = 8 << 20
-/**
- * Maximum number of lines in an enrolment server's file that do not have the form of an entry. An honest
- * server writes none.
- */
+/** Maximum number of malformed entry lines in an evidence file. An honest enrolment server writes none. */
 export const MALFORMED_LINES_MAX = 1_000
 /**
- * Maximum number of one person's entries that are verified in one evidence file. An honest enrolment server
- * has at most two, unless its list of voters has changed. A cheating server can make any number of entries
- * from one log-in, and verifying their proofs takes time.
+ * Maximum number of entries that are verified per person in one evidence file. An honest enrolment server has
+ * at most two per person, unless its list of voters has changed. A cheating server can make any number of
+ * entries from one log-in, and verifying their proofs takes time.
  */
 export const PERSON_ENTRIES_MAX = 8
 /**
@@ -108,14 +113,14 @@ export const STRANGERS_MAX = 1_000
 /** Maximum number of provider keys taken from one evidence file: a new key every hour for over a year. */
 export const FILE_KEYS_MAX = 10_000
 /**
- * Maximum number of provider keys tried for a token when there is only one evidence file. That file's server
- * supplies all keys, and could supply thousands. A real identity provider with several keys names the right
- * key in each token.
+ * Maximum number of provider keys tried for a token when there is only one evidence file. In that case all
+ * keys come from one server, which could supply thousands. Honest files are not affected, because a real
+ * identity provider with several keys names the right key in each token.
  */
 export const LONE_FILE_TRIES_MAX = 16
 /**
- * Maximum number of notes of one kind about an enrolment server's file. A cheating server could cause a note
- * with every line.
+ * Maximum number of notes of each kind that a report gives about one evidence file. A cheating enrolment
+ * server could otherwise trigger a note for every line.
  */
 export const FILE_NOTES_MAX = 10
 /**
@@ -123,13 +128,16 @@ export const FILE_NOTES_MAX = 10
  * a note for every voter.
  */
 export const KEY_NOTES_MAX = 100
-/** Maximum length of a text from an enrolment server's file in a report. */
+/** Maximum length of any text that a report quotes from an evidence file. */
 export const QUOTE_LENGTH_MAX = 200
 /** Maximum number of an exchange's ballots that are submitted together. */
 export const BALLOTS_AT_ONCE = 64
 /** How long to wait between two checks of the exchanges. An exchange is open for about an hour. */
 export const CAST_PAUSE_MS = 10_000
-/** How long after a failed request further failures are not logged. Each failure restarts this time. */
+/**
+ * How long logging of request failures is suppressed after a request fails. Each new failure restarts this
+ * period.
+ */
 export const FAILURE_LOG_MS: number = 10 * 60_000
 /**
  * Maximum length of a claim that is matched against the list of voters. Normalising a long run of accents

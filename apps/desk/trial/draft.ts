@@ -1,4 +1,7 @@
-/** Converts a draft for the trial of the voters' page. Missing parts get placeholders. */
+/**
+ * Converts a draft into the election that the voters' page shows in a trial run. Missing parts get
+ * placeholders.
+ */
 import { methodOf, shownQuestion } from '../../../client/index.ts'
 import type { AnyQuestion } from '../../../core/election/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'

@@ -1,4 +1,7 @@
-/** Keeps the preview beside a draft's form up to date, and shows the question that the clerk is writing. */
+/**
+ * Keeps the preview beside a draft's form up to date, and makes it show the question that the clerk is
+ * editing.
+ */
 import type { PreviewNews } from '../../pages/index.ts'
 
 /**
@@ -6,7 +9,7 @@ import type { PreviewNews } from '../../pages/index.ts'
  * `saved` event.
  */
 export function followForm(form: HTMLFormElement): void {
-  // The paragraph `clocks` names the stored time zone, so remove it when the clerk chooses another zone.
+  // The `clocks` paragraph names the saved time zone, so remove it when the clerk chooses another zone.
   document
     .getElementById('zone')
     ?.addEventListener('change', () => document.getElementById('clocks')?.remove())
@@ -28,8 +31,8 @@ export function followForm(form: HTMLFormElement): void {
 }
 
 /**
- * Returns the index of the question that a field belongs to, or -1 for a field of the start page. Undefined
- * for buttons.
+ * Returns the index of the question that a form field belongs to. Returns -1 if the field belongs to the
+ * start page, and undefined if it is a button.
  */
 function placeOf(name = ''): number | undefined {
   const [, number] = /^(?:question|answer|max|blank)-(\d+)/.exec(name) ?? []

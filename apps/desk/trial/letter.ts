@@ -1,6 +1,6 @@
 /**
- * The letter of an invented voter. It is marked as a trial, and its QR code opens the voters' page of the
- * draft at this desk.
+ * Serves a sample letter for a made-up voter. The letter is marked as a trial. Its QR code opens the draft on
+ * the voters' page that this desk serves.
  */
 
 import { orFail } from '../../office/error.ts'
@@ -32,7 +32,8 @@ export const trialLetterPage: Page = electionPage({
     return {
       content: [lettersHead(content, 1), letter(content, voter), LETTERS_END].join(''),
       type: 'text/html; charset=utf-8',
-      // The letter itself carries a stricter policy, which allows only its own style, by hash.
+      // The letter's HTML contains a stricter policy, which allows only the letter's own style sheet,
+      // identified by its hash.
       policy: "default-src 'none'; style-src 'unsafe-inline'; form-action 'none'; frame-ancestors 'self'",
     }
   },

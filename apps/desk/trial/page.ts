@@ -1,6 +1,6 @@
 /**
- * The trial run of a draft: people vote with the letter of an invented voter. Then the clerk says that it
- * went well, or changes the draft.
+ * The page for a draft's trial run. People vote with the letter of a made-up voter. The clerk then either
+ * confirms that the trial went well or changes the draft.
  */
 
 import { letterLink } from '../../../client/index.ts'

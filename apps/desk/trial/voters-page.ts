@@ -1,6 +1,6 @@
 /**
- * Serves the voters' page for trying out drafts (`vote/`), and the data that it loads. Only the desk's own
- * pages may show it in a frame.
+ * Serves the trial version of the voters' page (`vote/`) and the data that it loads. Only the desk's own
+ * pages may embed it in a frame.
  */
 
 import { pollIdIn } from '../../../core/ledger/index.ts'
@@ -96,7 +96,8 @@ export const trialDraftsPage: Page = {
 
 async function readDraft({ folder, now, texts }: Visit, uuid: string): Promise<TrialFile['elections']> {
   const election = new ElectionFolder(folder, uuid)
-  // Published drafts have no trial. That includes the groups of a poll, whose folders are made on publishing.
+  // Published drafts have no trial run. Neither do the groups of a poll, because their folders are only
+  // created when the poll is published.
   if (pollIdIn(uuid) !== undefined || !(await election.hasDraft())) return []
   if ((await election.journal.read()).isPublishing) return []
   return [trialElection(await election.draft.read(), now, texts)]

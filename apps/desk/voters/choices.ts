@@ -12,8 +12,8 @@ import type { ListView } from './list.ts'
 const CELL_SHOWN = 24
 
 /**
- * Draws the form with the reading options that apply to this list. The form is collapsed unless `isOpen` is
- * set, as it is when the desk cannot read the list.
+ * Draws the form with the options for reading this list. The form is collapsed unless `isOpen` is set.
+ * Callers set it when the desk cannot read the list.
  */
 export function optionsForm(
   texts: Texts,
@@ -84,7 +84,10 @@ function dropDown(
   return stack([labelFor(name, label), select({ id: name, name, chosen: chosen ?? '', options: all })])
 }
 
-/** Reads the reading options from the form. Options that the clerk leaves to the desk's guess are omitted. */
+/**
+ * Returns the options for reading a list, as submitted in the form. Omits any option that the clerk has left
+ * for the desk to guess.
+ */
 export function optionsFrom(sent: Form): VoterOptions {
   const hiddenRows = sent.text('hiddenRows')
   const texts = (['sheet', 'nameColumn', 'weightColumn', 'encoding'] as const).flatMap((name) => {

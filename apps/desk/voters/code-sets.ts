@@ -1,7 +1,8 @@
 /**
- * Keeps several sets of voting codes. A registrar makes a new set each time it replaces its roll. Another
- * registrar can publish an earlier roll again, so the desk keeps every set until a roll is accepted. One set
- * is in use, in `credentials/`. The journal has the list of voters for each set.
+ * Manages an election's sets of voting codes. A registrar makes a new set each time it replaces its roll.
+ * Another registrar can republish an earlier roll, so the desk keeps every set until a roll is accepted. The
+ * set in use is in `credentials/`. The election's journal records which list of voters each set was made
+ * from.
  */
 
 import { rm } from 'node:fs/promises'
@@ -17,7 +18,10 @@ import type { ElectionFolder, StoredList } from '../folder/election.ts'
 import { versionOf } from '../folder/json-file.ts'
 import { useAddresses } from './newer-addresses.ts'
 
-/** Number of digits of a roll's hash in the name of its set's directory. Paths on Windows must be short. */
+/**
+ * How many digits of a roll's hash go into the directory name of a set of codes. The hash is shortened
+ * because Windows limits the length of paths.
+ */
 const NAME_DIGITS = 16
 
 /** Serialises all changes, because a page can call `settleCodes` while a roll is being replaced. */
@@ -55,9 +59,9 @@ export function useCodes(folder: ElectionFolder, hash: string): Promise<void> {
 }
 
 /**
- * Switches to the set of codes that belongs to the accepted roll, and deletes the other sets. Updates the
- * voters' addresses in that set from the newest list of voters. If no set matches the accepted roll, deletes
- * nothing, because that roll may still contain the credentials of one set.
+ * Switches to the set of codes that belongs to the accepted roll, and deletes the other sets. Also copies the
+ * voters' addresses from the newest list of voters into the chosen set. If no set matches the accepted roll,
+ * nothing is deleted, because that roll may still contain credentials from one of the sets.
  */
 export function settleCodes(folder: ElectionFolder, acceptedHash: string): Promise<void> {
   return turns.take(async () => {
@@ -119,7 +123,7 @@ async function hashInUse(folder: ElectionFolder): Promise<string | undefined> {
   return roll && toHex((await readRoll(roll)).hash)
 }
 
-/** Notes the list of voters of a set, unless the set already has one. */
+/** Records which list of voters a set of codes was made from, unless that is already recorded. */
 async function noteSet({ journal }: ElectionFolder, hash: string, voters: StoredList): Promise<void> {
   await journal.change((before) => ({ ...before, codeSets: { [hash]: voters, ...before.codeSets } }))
 }

@@ -1,4 +1,7 @@
-/** The page that makes a voting code for each voter, and publishes and signs the roll, which has no names. */
+/**
+ * The page on which a registrar makes a voting code for each voter, then publishes and signs the roll. The
+ * roll contains no names.
+ */
 
 import { CREDENTIALS_BYTES_MAX, ROLL_BYTES_MAX } from '../../office/limits.ts'
 import { publishRollFile } from '../../office/voters/roll-signing.ts'
@@ -23,7 +26,10 @@ export const codesPage: Page = electionPage({
   readsAnew: true,
 })
 
-/** Downloads the roll for the other registrars. With the parameter `register`, downloads its register. */
+/**
+ * Serves the roll as a download, to be passed to the other registrars. With the `register` query parameter,
+ * serves the roll's register instead.
+ */
 export const rollPage: Page = electionPage({
   path: 'roll',
   show: async (visit, election) => {
@@ -47,8 +53,8 @@ function isToDo(situation: Situation): boolean {
 }
 
 /**
- * Whether the codes were made from an older list of voters than the current one. This happens if replacing
- * the roll has failed.
+ * Whether the codes were made from an older list of voters than the current one. This happens after a failed
+ * attempt to replace the roll.
  */
 function areOutdated({ journal, situation }: ElectionVisit): boolean {
   const list = journal.codeSets?.[situation.files.roll ?? '']

@@ -42,12 +42,12 @@ import { keepRegister, keptPath, keptRegister } from './kept-register.ts'
 
 export const comparePage: Page = electionPage({ path: 'compare', show: screenOf, take })
 
-/** Maximum number of names that the page shows of each kind of difference. */
+/** Maximum number of names that the page shows for each kind of difference. */
 const NAMES_SHOWN = 20
 
 /**
- * Returns what this registrar can do: `sign` the roll, only `keep` the register of an already accepted roll,
- * or nothing.
+ * Returns what this registrar can do: `sign` if it can sign the roll, `keep` if it can only store the
+ * register of an already accepted roll, and otherwise undefined.
  */
 export async function comparingOf(election: ElectionVisit): Promise<'sign' | 'keep' | undefined> {
   const { situation } = election
@@ -113,8 +113,8 @@ async function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistake
 }
 
 /**
- * Asks whether the clerk trusts the sender of a register. Shown only if the last imported register had no
- * valid seal, which would prove who made it.
+ * Asks whether the clerk trusts the sender of a register. The question appears only if the last imported
+ * register had no valid seal. A seal proves who made the register.
  */
 function trustHtml({ texts: { compare: t }, work }: Visit, place: string): Html | undefined {
   if (codeOf(work.at(place)?.error) !== 'register-unproven') return undefined
@@ -172,8 +172,8 @@ async function take(visit: Visit, election: ElectionVisit, sent: Form): Promise<
 }
 
 /**
- * For an exchange, returns the list of voters and the register. Signing needs both files to check that no
- * person is also in another group.
+ * Returns the list of voters and the register if the draft is for an exchange. The signing step needs both
+ * files to check that none of the voters is also in another group.
  */
 async function exchangeList(
   { folder, journal, situation }: ElectionVisit,

@@ -1,15 +1,15 @@
 /**
- * Remembers the list of voters with which a registrar has compared another registrar's roll. Once that roll
- * is accepted, the desk uses the remembered list. A newer list could give people with the same name different
- * numbers, so that the wrong person would be struck off.
+ * Remembers which list of voters a registrar used to check another registrar's roll. Once that roll is
+ * accepted, the desk uses the remembered list. A newer list could assign different voter numbers to people
+ * who share a name, and the wrong person would then be struck off.
  */
 import { toHex } from '../../../core/base/index.ts'
 import type { ElectionFolder, StoredList } from '../folder/election.ts'
 import { versionOf } from '../folder/json-file.ts'
 
 /**
- * Stores the list of voters that was compared with a roll. Unless `replaces` is set, an already stored list
- * stays.
+ * Stores the list of voters that was compared with a roll. Overwrites an earlier list for that roll only if
+ * `replaces` is set.
  */
 export async function noteComparedList(
   { journal }: ElectionFolder,

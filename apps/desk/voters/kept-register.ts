@@ -1,7 +1,7 @@
 /**
- * The register that a registrar stores for another registrar's roll. The register uses the names from this
- * desk's own list of voters, and its file name contains the roll's hash. Voters on paper are checked against
- * it before they are struck off.
+ * Stores the register that belongs to another registrar's roll. The stored register uses the names from this
+ * desk's own list of voters, and its file name contains the roll's hash. People who vote on paper are checked
+ * against this register before they are struck off.
  */
 
 import { rm } from 'node:fs/promises'
@@ -24,8 +24,8 @@ export function keptPath({ path }: ElectionFolder, rollHash: Uint8Array): string
 }
 
 /**
- * Stores the register of a roll. Unless `replaces` is set, an already stored register stays, and a new
- * register that gives a voter a different credential is refused.
+ * Stores the register of a roll. If one is already stored, it is overwritten only if `replaces` is set.
+ * Without `replaces`, the new register is refused if it gives any voter a different credential.
  */
 export async function keepRegister(
   folder: ElectionFolder,
@@ -58,7 +58,7 @@ async function requireSame(path: string, voters: readonly ComparedVoter[]): Prom
     )
 }
 
-/** Returns the path of the kept register of the accepted roll; undefined if there is none. */
+/** Returns the path of the accepted roll's stored register, or undefined if there is none. */
 export async function keptRegister({ folder, situation }: ElectionVisit): Promise<string | undefined> {
   const accepted = situation.election?.record.roll
   const path = accepted && keptPath(folder, accepted.hash)
@@ -66,9 +66,10 @@ export async function keptRegister({ folder, situation }: ElectionVisit): Promis
 }
 
 /**
- * Lets a list of voters that the clerk imports after the roll was accepted replace the list that was compared
- * with the roll. The new list must have exactly the people of the stored register, with the same numbers and
- * e-mail addresses. Otherwise the registrar who made the codes could pass off a false list as a correction.
+ * Handles a list of voters that the clerk imports after the roll was accepted. The new list replaces the list
+ * that was compared with the roll, but only if it has exactly the same people as the stored register, with
+ * the same voter numbers and e-mail addresses. Without this check, the registrar who made the codes could
+ * pass off a false list as a correction.
  */
 export async function adoptIfFitting(
   election: ElectionVisit,

@@ -20,7 +20,7 @@ import type { ElectionFolder } from '../folder/election.ts'
 /** A parsed list, with the other sheets and encodings that the clerk can choose. */
 export interface ListView {
   readonly list: Result<VoterList, VoterRefusal>
-  /** Sheets with text; none if the file cannot be read. */
+  /** The sheets that contain text. Empty if the file cannot be read. */
   readonly sheets: readonly Sheet[]
   /**
    * The first cell with a non-ASCII character, decoded in each encoding that fits the file. Empty for Unicode
@@ -29,7 +29,7 @@ export interface ListView {
   readonly spellings: readonly { readonly encoding: string; readonly text: string }[]
 }
 
-/** Stores a new list, and returns the name of its file, which begins with `kind`. Earlier lists stay. */
+/** Stores a new list and returns its file name, which begins with `kind`. Earlier lists are kept. */
 export async function storeList(
   { path }: ElectionFolder,
   name: string,
@@ -80,8 +80,8 @@ export interface Differences {
 }
 
 /**
- * Compares two lists. Two entries are the same person if they have the same name, and the same number or
- * e-mail address.
+ * Compares two lists. Two entries are the same person if their names match and their voter numbers match. For
+ * an entry without a voter number, the e-mail address is used instead.
  */
 export function differencesOf(before: readonly Voter[], after: readonly Voter[]): Differences {
   const keyOf = ({ name, id, email }: Voter): string => `${nameKey(name)}\n${nameKey(id ?? email ?? '')}`

@@ -16,9 +16,9 @@ import type { ElectionFolder, StoredList } from '../folder/election.ts'
 type Named = Pick<Voter, 'name'>
 
 /**
- * Updates the voters' addresses in `directory` from `list`. Addresses for letters go into `credentials.csv`.
- * Addresses for e-mails go into `register-for-mails.csv`, because changing `register.csv` would break its
- * seal. Names, numbers, weights and codes stay the same. The call can be repeated.
+ * Updates the voters' addresses in `directory` from `list`. Postal addresses go into `credentials.csv`.
+ * E-mail addresses go into `register-for-mails.csv`, because changing `register.csv` would break its seal.
+ * Names, voter numbers, weights and codes stay the same. It is safe to repeat the call.
  */
 export async function useAddresses(
   folder: ElectionFolder,
@@ -27,7 +27,7 @@ export async function useAddresses(
 ): Promise<void> {
   const read = (bytes: Uint8Array) => readVoterList(bytes, list.options)
   const table = tableOf(await readBytesAs(join(folder.path, list.file), VOTERS_BYTES_MAX, read))
-  // If this temporary file is left behind, its name ensures that it is deleted together with the codes.
+  // The name of this temporary file is chosen so that a leftover copy is deleted together with the codes.
   const draft = `${folder.credentials}.new-addresses.csv`
   const rewrite = async (from: string, to: string, newer: VoterTable): Promise<void> => {
     if (!(await exists(join(directory, from)))) return
@@ -40,8 +40,9 @@ export async function useAddresses(
 }
 
 /**
- * Writes the people in `path` to `out`, with their details from `table`. A person who is not found in `table`
- * keeps the old e-mail address, and the old cells of columns that both lists have.
+ * Reads the people from the file at `path`, updates their details from `table`, and writes them to `out`. A
+ * person who is not found in `table` keeps their old e-mail address, and their old values in the columns that
+ * both lists share.
  */
 async function writeMerged(path: string, table: VoterTable, out: string): Promise<void> {
   const holders = await readBytesAs(path, CREDENTIALS_BYTES_MAX, readHolders)
@@ -64,8 +65,8 @@ async function writeMerged(path: string, table: VoterTable, out: string): Promis
 }
 
 /**
- * Pairs the people of two lists by names that are unique in both lists. Voters' numbers cannot tell namesakes
- * apart, because in some lists they are only line numbers.
+ * Matches people across two lists by name, if the name is unique in both lists. Voter numbers cannot
+ * distinguish people who share a name, because in some lists they are only line numbers.
  */
 function matchesOf(before: readonly Named[], after: readonly Voter[]): ReadonlyMap<Named, Voter> {
   const matches = new Map<Named, Voter>()

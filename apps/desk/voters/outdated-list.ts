@@ -13,12 +13,12 @@ import { facts, largePanel, link, paragraph } from '../frame/components.ts'
 import { linkTo } from '../page.ts'
 import { differencesOf, viewList } from './list.ts'
 
-/** Maximum number of names that are shown of each kind of difference. */
+/** Maximum number of names shown for each kind of difference. */
 const NAMES_SHOWN = 100
 
 /**
- * Draws the warning for the pages of tasks, letters and e-mails; undefined if the accepted roll matches the
- * newest list.
+ * Draws the warning that appears on the tasks, letters and e-mails pages. Returns undefined if the accepted
+ * roll matches the newest list.
  */
 export function outdatedListHtml({ elections }: Texts, { uuid, journal }: ElectionVisit): Html | undefined {
   if (journal.newerVoters === undefined) return undefined
@@ -53,7 +53,7 @@ export async function outdatedPeopleHtml(
 }
 
 /**
- * Returns the names that occur more often in `list` than in `other`, once for each extra occurrence. Voters'
+ * Returns the names that occur more often in `list` than in `other`, once for each extra occurrence. Voter
  * numbers are ignored, because they can change.
  */
 function namesOnlyIn(list: readonly Voter[], other: readonly Voter[]): readonly string[] {

@@ -128,7 +128,10 @@ function bringing({ texts }: Visit, uuid: string, mistakes: Mistakes): Html {
   ])
 }
 
-/** Draws why the list cannot be read: a question that the clerk must answer, or a fault in the file. */
+/**
+ * Explains why the list cannot be read. Shows either a question that the clerk must answer or an error in the
+ * file.
+ */
 export function refused({ texts }: Visit, { list }: ListView): Html {
   if (list.ok) return html``
   const option = optionOf(list.error)
@@ -302,8 +305,8 @@ async function readAgain(_visit: Visit, election: ElectionVisit, sent: Form): Pr
 }
 
 /**
- * Accepts the list that the clerk has seen. If another window has changed the list meanwhile, shows it again
- * instead.
+ * Accepts the list that the clerk has seen. If the list has since been changed in another window, shows the
+ * list again instead.
  */
 async function accept(visit: Visit, election: ElectionVisit, sent: Form): Promise<Answer> {
   const { uuid, folder, journal, situation } = election
@@ -321,7 +324,7 @@ async function accept(visit: Visit, election: ElectionVisit, sent: Form): Promis
   const passphrase = sent.exact('passphrase')
   if (!(await isPassphrase(visit.folder, 'registrar', passphrase)))
     return screenOf(visit, election, { passphrase: visit.texts.errors['passphrase-wrong'] })
-  // Store the list first. If replacing the roll fails, the clerk needs the new list to compare another
+  // Store the list first. If the roll cannot be replaced, the clerk will need the new list to check another
   // registrar's roll.
   await useList(folder, voters)
   await visit.work.begin(goTo, (prompter) => replaceRoll(visit, election, voters, prompter), passphrase)

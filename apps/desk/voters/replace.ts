@@ -1,5 +1,6 @@
 /**
- * Makes voting codes. When the list of voters changes, replaces a published roll that is not accepted yet.
+ * Makes voting codes. Also replaces a published roll when the list of voters changes, provided that the roll
+ * has not been accepted yet.
  */
 import { readdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'

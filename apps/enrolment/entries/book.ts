@@ -1,19 +1,20 @@
 /**
- * Stores the entries of an enrolment server in its database. An entry is a voter's log-in with the tickets
- * that it covers. A person has one entry, from the latest log-in. The stored entry also says whether it
- * replaced an earlier one.
+ * Stores an enrolment server's entries in its database. An entry consists of a voter's log-in and the tickets
+ * submitted with it. Each person normally has one entry, from their latest log-in. The stored entry also
+ * records whether it replaced an earlier one.
  *
- * While a person logs in, a cheating enrolment server can obtain further log-ins in that person's name, also
- * through other servers, and use them for its own tickets. So a new entry replaces a stored entry only if its
- * log-in was made after the stored entry arrived here. If the identity provider's clock is ahead, two entries
- * from one log-in can pass this rule. Such entries cancel each other, and both are kept as evidence.
+ * While a person is logging in, a cheating enrolment server can obtain extra log-ins in that person's name,
+ * even through other servers. It could use them to submit its own tickets. To prevent this, a new entry
+ * replaces the stored one only if the new log-in happened after the stored entry arrived here. If the
+ * identity provider's clock is fast, two entries from the same log-in can both pass this check. They then
+ * cancel each other, and both are kept as evidence.
  *
- * A cheating server can send a copy of an entry before the voter does. The copy may lack the proofs, or have
- * another person's log-in for the same nonce. So a copy with proofs replaces a copy without, and is never
- * refused because of an earlier copy. If two people claim one ticket, `standing.ts` decides between them.
+ * A cheating server can also submit a copy of an entry before the voter submits the original. The copy may
+ * lack the proofs, or carry another person's log-in for the same nonce. So an entry with proofs replaces a
+ * copy without proofs, and is never refused because a copy arrived first. If two people claim the same
+ * ticket, `standing.ts` decides between them.
  *
- * The promise of `enter` resolves when the entry is on the disk. Entries that arrive together are written
- * together.
+ * `enter` resolves once the entry is on disk. Entries that arrive together are written in one batch.
  */
 import type { JWK } from 'jose'
 import type { Entry, HandedTicket } from '../../../client/index.ts'
@@ -22,17 +23,20 @@ import { sha256Hex } from '../../../core/crypto/index.ts'
 import type { Database, Operation } from '../../../storage/index.ts'
 import { keyId } from '../log-in/token.ts'
 
-/** The state of the e-mail that tells a person about an entry. */
+/** The state of the e-mail that notifies a person of their entry. */
 export type Notice = 'waiting' | 'sent' | 'refused'
 
-/** A stored entry. Tickets for another number of votes than the person's have no proof or ballot here. */
+/**
+ * A stored entry. A ticket that is for a different weight than the person's is stored without its proof and
+ * ballot.
+ */
 export interface Kept {
   readonly entry: Entry
   /** When the person logged in, in seconds since 1970. */
   readonly at: number
-  /** When the entry arrived here, in seconds since 1970. Missing in entries of older releases. */
+  /** When the entry arrived here, in seconds since 1970. Missing in entries that older releases stored. */
   readonly arrivedAt?: number
-  /** Whether this server has held a different entry (with another nonce) of the same person. */
+  /** Whether this server previously held a different entry (one with another nonce) for the same person. */
   readonly hasReplaced?: boolean
 }
 
@@ -47,7 +51,10 @@ export interface NewEntry extends Kept {
 /** The result of storing an entry: `new`, `same` if it was already stored, or the reason for refusing it. */
 export type Entered = 'new' | 'same' | 'newer-entry' | 'log-in-used' | 'log-in-early' | 'ticket-taken'
 
-/** A summary of one person's entries. Two entries always come from one log-in, and cancel each other. */
+/**
+ * A summary of one person's stored entries. If there are two, they come from the same log-in and cancel each
+ * other.
+ */
 interface Standing {
   readonly at: number
   readonly arrivedAt: number
@@ -60,7 +67,7 @@ interface Standing {
 /** The person who has handed in a ticket. */
 interface Owner {
   readonly place: number
-  /** The nonce of the log-in to which a proof binds the ticket; undefined if the ticket has no proof. */
+  /** The nonce of the log-in that the ticket's proof is bound to. Undefined if the ticket has no proof. */
   readonly provenFor: string | undefined
 }
 
@@ -78,7 +85,7 @@ const NONCE_DIGITS = 64
 export class Book {
   readonly #database: Database
   readonly #people = new Map<number, Standing>()
-  /** The owners of tickets, by their public credentials. */
+  /** Maps each ticket's public credential to the ticket's owner. */
   readonly #owners = new Map<string, Owner>()
   #waiting: Waiting[] = []
   #isWriting = false
@@ -89,8 +96,8 @@ export class Book {
   }
 
   /**
-   * Opens the store of entries. `placeOf` returns the current index of an entry's person in the list of
-   * voters, which may have changed since the entry was made.
+   * Opens the store of entries. `placeOf` maps an entry to its person's current index in the list of voters.
+   * The list may have changed since the entry was made.
    */
   static async open(
     database: Database,
@@ -124,7 +131,10 @@ export class Book {
     return ids.length === 1 ? nonceIn(ids[0]!) : undefined
   }
 
-  /** Whether the person's valid entry has this nonce, has proofs, and is from a log-in at `at` or later. */
+  /**
+   * Whether the person has a valid entry with this nonce, with proofs, and with a log-in time of `at` or
+   * later.
+   */
   has(place: number, nonce: string, at: number): boolean {
     const known = this.#people.get(place)
     return this.standing(place) === nonce && known!.isProven && known!.at >= at
@@ -153,7 +163,7 @@ export class Book {
     await this.#database.write([put(NOTICES, id, notice)])
   }
 
-  /** Returns the states of the e-mails, by the ids of their entries. */
+  /** Returns the state of each e-mail, keyed by entry id. */
   async notices(): Promise<ReadonlyMap<string, Notice>> {
     const notices = new Map<string, Notice>()
     for await (const [key, value] of this.#database.entries(rangeOf(NOTICES)))
@@ -198,8 +208,8 @@ export class Book {
         for (const { failed } of batch) failed(error)
       }
     }
-    // Reset the flag without an `await` after the loop, because a caller may add an entry as soon as its
-    // previous entry is written.
+    // There must be no `await` between the end of the loop and this line. A caller may add an entry as soon
+    // as its previous one is written, and that entry would stay in the queue if the flag were still set.
     this.#isWriting = false
   }
 
@@ -217,7 +227,10 @@ export class Book {
     return batch
   }
 
-  /** Returns the id for storing an entry. If the person's current entry is sent again, it keeps its id. */
+  /**
+   * Returns the id under which to store an entry. A resubmission of the person's current entry keeps the same
+   * id.
+   */
   #idOf({ place, nonce, entry }: NewEntry): string {
     return this.standing(place) === nonce ? this.#people.get(place)!.ids[0]! : entryId(nonce, entry)
   }
@@ -282,8 +295,8 @@ export class Book {
   }
 
   /**
-   * Whether another person holds the ticket and keeps it. A new entry with a proof can still claim the ticket
-   * if the present owner has no proof, or has a proof for the same nonce.
+   * Whether the ticket belongs to another person and cannot be claimed. A new entry with a proof can claim
+   * the ticket if the current owner has no proof, or has a proof for the same nonce.
    */
   #isTaken({ credential, proof }: HandedTicket, place: number, nonce: string): boolean {
     const owner = this.#owners.get(credential)
@@ -319,8 +332,8 @@ export class Book {
 
 /**
  * Returns the id under which a new entry and the state of its e-mail are stored. Two people can log in with
- * one nonce, so the id also has the hash of the token, which names the person. In older releases the id was
- * the nonce alone.
+ * the same nonce, so the id also includes the hash of the token, which identifies the person. In older
+ * releases the id was the nonce alone.
  */
 export function entryId(nonce: string, { token }: Entry): string {
   return nonce + sha256Hex(token)

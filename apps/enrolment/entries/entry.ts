@@ -1,7 +1,7 @@
 /**
- * Checks an entry: a log-in and the tickets that it covers. Enrolment servers check an entry when it arrives,
- * and registrars check it again weeks later when they make the roll. The result depends only on the
- * arguments.
+ * Checks an entry, which consists of a log-in and the tickets submitted with it. Enrolment servers check an
+ * entry when it arrives. Registrars check it again weeks later, when they make the roll. The result depends
+ * only on the arguments.
  */
 import * as z from 'zod'
 import type { DeskRefusalCode, Entry, HandedTicket } from '../../../client/index.ts'
@@ -48,7 +48,8 @@ export const TICKET: z.ZodType<HandedTicket> = z.object({
 })
 const ENTRY: z.ZodType<Entry> = z.object({
   network: HEX.max(64),
-  // Check the length first, because zod would describe the fault of every element.
+  // Check the array's length first. Otherwise zod would report an error for every invalid element of a huge
+  // array.
   tickets: z.array(z.unknown()).min(1).max(MAX_TICKETS).pipe(z.array(TICKET)),
   salt: HEX.length(2 * SALT_BYTES),
   token: z.string().max(TOKEN_LENGTH_MAX),
@@ -107,13 +108,14 @@ export class EntryCheck {
   }
 
   /**
-   * Verifies and returns the tickets that go on a roll for this person. Without exchanges, that is the ticket
-   * for the election. With exchanges, it is one ticket for an exchange with the person's number of votes, and
-   * one ticket for the reserve exchange.
+   * Verifies and returns the tickets that go on a roll for this person. If the election has no exchange, that
+   * is the one ticket for the election itself. Otherwise it is one ticket for the exchange that matches the
+   * person's weight, and one ticket for the reserve exchange.
    *
-   * A ticket for an exchange may lack a valid proof, because older devices made none, an enrolment server can
-   * strip proofs, and older servers stored false ones. If any proof is invalid, all tickets are returned
-   * without proofs. A copy of the entry with proofs takes precedence (`book.ts`, `standing.ts`).
+   * A ticket for an exchange may lack a valid proof: older devices made no proofs, an enrolment server can
+   * strip them, and older servers stored invalid ones. If any proof is invalid, all tickets are returned
+   * without proofs. If the same entry is also submitted with proofs, that copy takes precedence (`book.ts`,
+   * `standing.ts`).
    */
   tickets({ entry, nonce, person }: Identified): Result<readonly HandedTicket[], EntryRefusal> {
     const own = entry.tickets.flatMap((ticket) => {
@@ -142,7 +144,10 @@ export class EntryCheck {
   }
 }
 
-/** Checks that a roll can contain the ticket, because the network refuses a whole roll for one bad line. */
+/**
+ * Checks that the ticket is valid on a roll, because the network refuses the whole roll if one line is
+ * invalid.
+ */
 function rollProblem({ credential }: HandedTicket): string | undefined {
   const roll = parsePublicCredentials(JSON.stringify([credential]))
   return roll.ok ? undefined : `no roll can have this ticket (${roll.error.detail})`

@@ -1,7 +1,8 @@
 /**
- * Finds the person on the list of voters to whom a log-in belongs. The settings pair claims of the log-in
- * (such as `email`) with columns of the list. Each such claim must equal the person's cell, ignoring case and
- * spacing. If no person or several people match, a human decides: there is no closest match.
+ * Matches a log-in to a person on the list of voters. The settings say which claims of the log-in (such as
+ * `email`) correspond to which columns of the list. Each of these claims must equal the person's value in
+ * that column, ignoring case and spacing. There is no fuzzy matching: if nobody matches, or several people
+ * do, a human must decide.
  */
 import type { Voter, VoterList } from '../../office/index.ts'
 import { headingKey } from '../../office/reading/headings.ts'
@@ -11,7 +12,10 @@ import { CLAIM_LENGTH_MAX } from '../limits.ts'
 /** The identity provider's statements about a person, such as `name` and `email`. */
 export type Claims = Readonly<Record<string, unknown>>
 
-/** Maps each claim to the column that it is compared with: a heading, or `name`, `id` or `email`. */
+/**
+ * Maps each claim to the column that it is compared with. A column is given by its heading, or as `name`,
+ * `id` or `email`.
+ */
 export type PersonRule = Readonly<Record<string, string>>
 
 /** A voter with their index in the list, from 0. */
@@ -19,7 +23,7 @@ export interface Listed extends Voter {
   readonly place: number
 }
 
-/** People on the list whom a log-in cannot find, or cannot tell apart. */
+/** People on the list who cannot be matched to a log-in, or cannot be told apart. */
 export interface Unfindable {
   readonly lines: readonly number[]
   readonly names: readonly string[]
@@ -28,7 +32,7 @@ export interface Unfindable {
 
 export class People {
   readonly all: readonly Listed[]
-  /** The headings of the list's columns, except those for name, votes, number and e-mail address. */
+  /** The list's column headings, except those for the name, weight, voter number and e-mail address. */
   readonly headings: readonly string[]
   readonly #claims: readonly string[]
   readonly #assignsAddresses: boolean
@@ -63,14 +67,17 @@ export class People {
     return another === undefined ? person : 'several'
   }
 
-  /** Whether people are matched by e-mail address, and the identity provider has not verified this one. */
+  /**
+   * Whether the log-in's e-mail address is needed for matching but has not been verified by the identity
+   * provider.
+   */
   isUnverified({ email_verified: verified }: Claims): boolean {
     if (this.#assignsAddresses || !this.#claims.includes('email')) return false
     // Some providers send `email_verified` as a string.
     return verified !== true && verified !== 'true'
   }
 
-  /** Returns the people whom no log-in can find. */
+  /** Returns the people who can never be matched to a log-in. */
   unfindable(): readonly Unfindable[] {
     const tell = (voters: readonly Listed[], reason: Unfindable['reason']): Unfindable => ({
       lines: voters.map(({ place }) => this.#lines[place]!),
@@ -85,14 +92,15 @@ export class People {
 }
 
 /**
- * Joins texts into a key for comparing. Undefined if a text is empty, because an empty cell must never match.
+ * Joins texts into a comparison key. Returns undefined if any text is empty, because an empty cell must never
+ * match.
  */
 function keyOf(texts: readonly string[]): string | undefined {
   const keys = texts.map((text) => cleanName(text).toLowerCase())
   return keys.some((key) => key === '') ? undefined : keys.join('\n')
 }
 
-/** Returns the first column of the rule that the list does not have. */
+/** Returns the first column that `rule` names but the list lacks. */
 export function missingColumn(list: VoterList, rule: PersonRule): string | undefined {
   return Object.values(rule).find((column) => readerOf(list, column) === undefined)
 }
@@ -116,8 +124,8 @@ function readerOf(
 }
 
 /**
- * The claims that hold a person's name. Only these claims may contain the characters of `FOLDED`. Other
- * claims may identify an account, and two account names that look alike can belong to different people.
+ * The claims that hold a person's name. Only these claims may contain characters that match `FOLDED`. Other
+ * claims might identify an account, and two account names that look alike can belong to different people.
  */
 const NAME_CLAIMS: ReadonlySet<string> = new Set(['name', 'given_name', 'middle_name', 'family_name'])
 

@@ -1,6 +1,7 @@
 /**
- * Reads the stored entries of an enrolment server, whether it runs or not. A running server locks its
- * database, so this module reads a copy. The copy has names and log-ins, so it is removed right after use.
+ * Reads an enrolment server's stored entries, whether or not the server is running. A running server locks
+ * its database, so this module reads a copy. The copy contains names and log-ins, so it is deleted right
+ * after use.
  */
 import { randomUUID } from 'node:crypto'
 import { rm, stat } from 'node:fs/promises'
@@ -23,7 +24,7 @@ import { Book } from './book.ts'
 import { type Listed, People } from './people.ts'
 import { termsOf } from './terms.ts'
 
-/** Calls `use` with the people of the list and the entries of an enrolment server. */
+/** Calls `use` with an enrolment server's list of voters and its stored entries. */
 export async function withRecords<T>(
   settings: EnrolmentSettings,
   use: (people: People, book: Book) => Promise<T>,
@@ -59,9 +60,9 @@ export interface Enrolled {
 }
 
 export interface StatusOptions {
-  /** A new file for the list of people without an entry, who need reminders. */
+  /** The path of a new file that will list the people who have not enrolled and need a reminder. */
   readonly missing?: string
-  /** A new file for the list of enrolled people, who get a confirmation by post. */
+  /** The path of a new file that will list the enrolled people, who get a confirmation by post. */
   readonly letters?: string
 }
 
@@ -108,7 +109,8 @@ export async function exportEvidence(settings: EnrolmentSettings, out: string): 
   const terms = termsOf(settings, { network, exchanges })
   const registrars = facts.registrars.map(([publicKey]) => publicKey)
   const names = Object.fromEntries(facts.registrars)
-  // Take the time before copying the database, so that the file has every entry stored until then.
+  // Read the clock before copying the database, so that the file contains every entry stored up to
+  // `exportedAt`.
   const exportedAt = Date.now()
   const head = { terms, electionName, registrar: registrarOf(facts, key), registrars, names, exportedAt }
   return withRecords(settings, (_people, book) => writeEvidence(out, head, book, key))

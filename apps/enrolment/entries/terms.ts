@@ -1,6 +1,6 @@
 /**
- * The settings that all enrolment servers of an election must share. With the same terms, all servers and
- * registrars accept the same entries.
+ * Defines the terms: the settings that all enrolment servers of an election must share. Servers and
+ * registrars that have the same terms accept the same entries.
  */
 
 import type { CertifiedExchange } from '../../../client/index.ts'
@@ -51,7 +51,7 @@ export function exchangesOf({ exchanges }: Pick<Terms, 'exchanges'>): ReadonlyMa
   )
 }
 
-/** Parses Belenios' JSON of an exchange; undefined if the JSON is no exchange. */
+/** Parses an exchange from Belenios JSON. Returns undefined if the JSON does not describe an exchange. */
 export function parseExchange(json: string): KnownExchange | undefined {
   const read = parseAnyElection(json)
   if (!read.ok) return undefined
@@ -60,8 +60,9 @@ export function parseExchange(json: string): KnownExchange | undefined {
 }
 
 /**
- * Returns the exchanges of an election as Belenios' JSON; undefined while the trustees are making a key. An
- * exchange that was abandoned after its key ceremony is included, because entries have tickets for it, too.
+ * Returns an election's exchanges as Belenios JSON, or undefined while the trustees are still making the key
+ * for one of them. Includes exchanges that were abandoned after their key ceremony, because entries contain
+ * tickets for those too.
  */
 export function preparedExchanges(exchanges: readonly CertifiedExchange[]): readonly string[] | undefined {
   const prepared: string[] = []
@@ -76,7 +77,9 @@ export function preparedExchanges(exchanges: readonly CertifiedExchange[]): read
   return prepared
 }
 
-/** Returns the terms as a canonical text, for comparing the terms of several enrolment servers. */
+/**
+ * Serialises the terms in a canonical form, so that the terms of several enrolment servers can be compared.
+ */
 export function termsText(terms: Terms): string {
   const { person, audiences, acr, exchanges } = terms
   return JSON.stringify({
@@ -93,7 +96,7 @@ export function termsText(terms: Terms): string {
   })
 }
 
-/** Returns the terms that the settings of an enrolment server state. */
+/** Extracts the terms from an enrolment server's settings. */
 export function termsOf(
   { election, opensAt, closesAt, person, provider, desks: servers }: EnrolmentSettings,
   {

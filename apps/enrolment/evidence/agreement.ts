@@ -8,7 +8,7 @@ import { keyId, ProviderKeys } from '../log-in/token.ts'
 import type { EvidenceHead } from './file.ts'
 import { quoted } from './names.ts'
 
-/** A difference between the first line of one evidence file and the first lines of most others. */
+/** A way in which one evidence file's first line differs from the first line of most other files. */
 export interface HeadFault {
   readonly code: 'other-terms' | 'other-keys'
   readonly desk: string
@@ -20,7 +20,8 @@ export interface HeadFault {
 const KEY_FIELDS = ['kty', 'n', 'e', 'crv', 'x', 'y'] as const
 
 /**
- * Returns the files that share the terms of more than half of all files; none if no terms have a majority.
+ * Returns the files whose terms are shared by more than half of all files. Returns no files if there is no
+ * such majority.
  */
 export function agreeingFiles<T extends { readonly head: EvidenceHead }>(files: readonly T[]): readonly T[] {
   const texts = files.map(({ head }) => termsText(head.terms))
@@ -28,7 +29,7 @@ export function agreeingFiles<T extends { readonly head: EvidenceHead }>(files: 
   return files.filter((_, i) => texts[i] === most)
 }
 
-/** Returns the error for evidence files among which no terms have a majority. */
+/** Creates the error to throw when no set of terms is shared by a majority of the evidence files. */
 export function termsDiffer(heads: readonly EvidenceHead[]): OfficeError {
   const first = heads[0]!
   const other = heads.find(({ terms }) => termsText(terms) !== termsText(first.terms))!
@@ -85,8 +86,8 @@ function isWellFormed(key: JWK): boolean {
 }
 
 /**
- * Keeps only the public-key fields of a provider's key, and its `kid` if all copies agree on it. Otherwise
- * one server could change the key's `kid` or `use`, so that the key would verify no log-in.
+ * Strips a provider's key down to its public-key fields, plus its `kid` if all copies agree on it. Otherwise
+ * a single server could change the key's `kid` or `use`, and no log-in could then be verified with that key.
  */
 function bareKey(copies: readonly JWK[]): JWK {
   const key = copies[0]!

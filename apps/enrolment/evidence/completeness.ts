@@ -8,19 +8,21 @@ import { LATE_ENTRY_MS } from '../limits.ts'
 import type { EvidenceHead } from './file.ts'
 import { quoted } from './names.ts'
 
-/** Returns the first time at which enrolment servers take no more entries, in milliseconds since 1970. */
+/** Returns the time from which enrolment servers no longer accept entries, in milliseconds since 1970. */
 export function finalFrom({ closesAt }: Pick<Terms, 'closesAt'>): number {
   return closesAt + LATE_ENTRY_MS + 1
 }
 
-/** Returns the latest time at which a file that arrived at `receivedAt` can have been exported. */
+/**
+ * Returns the latest time at which a file could have been exported, given that it arrived at `receivedAt`.
+ */
 export function exportTime({ exportedAt }: EvidenceHead, receivedAt: number): number {
   return Math.min(exportedAt ?? receivedAt, receivedAt)
 }
 
 /**
- * Whether `one` was exported before `other`. A file without an export time is from an older release, and is
- * taken to be the older file.
+ * Whether `one` was exported before `other`. A file without an export time comes from an older release, so it
+ * counts as the older of the two.
  */
 export function isOlder(one: EvidenceHead, other: EvidenceHead): boolean {
   return (one.exportedAt ?? -1) < (other.exportedAt ?? -1)
@@ -28,7 +30,7 @@ export function isOlder(one: EvidenceHead, other: EvidenceHead): boolean {
 
 /**
  * Returns warnings about evidence files that are missing, were exported too early, or have no export time.
- * `heads` also includes the files whose terms differ from `terms`.
+ * `heads` covers all files, including those whose terms differ from `terms`.
  */
 export function completenessWarnings(
   heads: readonly EvidenceHead[],
@@ -66,8 +68,8 @@ export function completenessWarnings(
 }
 
 /**
- * Returns the names of the registrars whose evidence file is missing. A registrar is expected if any file
- * lists its key, so no enrolment server can conceal another.
+ * Returns the names of the registrars whose evidence file is missing. A file is expected from every registrar
+ * whose key is listed in any file, so one enrolment server cannot hide the existence of another.
  */
 function absentRegistrars(heads: readonly EvidenceHead[]): readonly string[] {
   const keys = new Set(heads.flatMap(({ registrars = [] }) => registrars))

@@ -1,7 +1,7 @@
 /**
- * Determines which entries would count if other evidence files were used. The registrars who signed an
- * accepted roll may have used other files than this registrar, because a cheating enrolment server can sign
- * several files, and a file can be missing.
+ * Works out which entries would count under different selections of evidence files. This is needed because
+ * the registrars who signed an accepted roll may not have used the same files as this registrar. A cheating
+ * enrolment server can sign several different files, and a file can be missing.
  */
 import { type Found, standingEntries } from './standing.ts'
 
@@ -10,7 +10,8 @@ export interface Source {
   /** The registrar's public key in hexadecimal. */
   readonly registrar: string
   /**
-   * Whether the file is used to make the rolls that are not signed yet. At most one file per server is used.
+   * Whether the file is used to make the rolls that have not been signed yet. This is true for at most one
+   * file per server.
    */
   readonly isCounting: boolean
   /** Whether the file says that it was exported while its server still accepted entries. */
@@ -26,9 +27,9 @@ export interface Count {
 }
 
 /**
- * Yields the entries that count, for several selections of evidence files. The first selection is the files
- * in use. Each further selection replaces or omits the files of one or two enrolment servers, and has at
- * least two files. `fitting` drops the entries for which the rolls have no room.
+ * Yields the entries that count under each of several selections of evidence files. The first selection
+ * consists of the files in use. Each later selection swaps or omits the file of one or two enrolment servers,
+ * but keeps at least two files. The `fitting` callback drops the entries that do not fit on the rolls.
  */
 export function* countsOf(
   valid: readonly Found[],

@@ -1,8 +1,8 @@
 /**
- * Writes and reads the evidence file that an enrolment server gives to the other registrars: JSON, one object
- * a line. The first line has the terms of the election and the keys of the identity provider. The next lines
- * have the entries, and the last line has the server's signature. The file has names and log-ins, so it is as
- * confidential as the list of voters.
+ * Writes and reads the evidence file that an enrolment server gives to the other registrars. The file has one
+ * JSON object per line. The first line holds the enrolment terms and the identity provider's keys. The
+ * entries follow, and the last line holds the server's signature. The file contains names and log-ins, so it
+ * is as confidential as the list of voters.
  */
 import { createHash } from 'node:crypto'
 import { createReadStream } from 'node:fs'
@@ -20,7 +20,7 @@ import { parseExchange, type Terms } from '../entries/terms.ts'
 import { EVIDENCE_LINE_MAX, MALFORMED_LINES_MAX } from '../limits.ts'
 import type { EnrolmentSigner } from '../serving/enrolment-server.ts'
 
-/** The first line of a file. */
+/** The first line of an evidence file. */
 export interface EvidenceHead {
   readonly kind: 'psephos enrolment evidence'
   readonly version: 1
@@ -121,7 +121,10 @@ export async function readHead(path: string): Promise<EvidenceHead> {
   throw invalid(path, 'is empty')
 }
 
-/** Reads the entries of a file. At the end, it fails if the file is incomplete or was altered. */
+/**
+ * Yields the entries of an evidence file. Throws at the end of the file if the file is incomplete or was
+ * altered.
+ */
 export async function* readEntries(path: string): AsyncGenerator<Kept> {
   const hash = createHash('sha256')
   let head: EvidenceHead | undefined
@@ -165,7 +168,8 @@ export async function fingerprintOf(path: string): Promise<string> {
 }
 
 /**
- * Parses the first line of a file, and verifies that a registrar has signed the key of its enrolment server.
+ * Parses the first line of an evidence file, and verifies that a registrar has signed the enrolment server's
+ * key.
  */
 export function parseHead(path: string, text: string): EvidenceHead {
   const read = HEAD.safeParse(jsonOf(path, text))

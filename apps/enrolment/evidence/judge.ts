@@ -15,24 +15,26 @@ const STRANGERS = `the file has more than ${STRANGERS_MAX} entries that fit no s
 
 export class Judge {
   readonly #check: EntryCheck
-  /** The results of the verifications so far, by the hash of the entry. */
+  /** Caches the verification results, keyed by the entry's hash. */
   readonly #known = new Map<string, Verdict>()
 
   constructor(check: EntryCheck) {
     this.#check = check
   }
 
-  /** The entries with verified log-ins in all files so far. */
+  /** The entries whose log-ins have been verified, from all files read so far. */
   get valid(): readonly Found[] {
     return [...this.#known.values()].filter((one) => typeof one !== 'string')
   }
 
   /**
-   * Returns a function that verifies the entries of one file. Its results do not depend on other files.
+   * Returns a function that verifies the entries of one file. The function's results do not depend on other
+   * files.
    *
-   * To limit the work, it verifies only a few entries for each person, going by the unverified claims of the
-   * token. A limit on invalid signatures would be unfair instead: an honest file can have many tokens that
-   * fail, if most enrolment servers lack the identity provider's key that signed them.
+   * To limit the work, it verifies only a few entries per person. For this limit, the person is identified by
+   * the token's unverified claims. Limiting the number of invalid signatures instead would be unfair to
+   * honest servers: many tokens in an honest file fail verification if they were signed with a provider key
+   * that most enrolment servers have not seen.
    */
   forFile(): (value: unknown) => Promise<Verdict> {
     const counts = new Map<Listed | undefined, number>()

@@ -1,10 +1,11 @@
 /**
- * Collects the exchange ballots that perhaps no honest enrolment server has. An entry counts even if only one
- * server holds it, and that server could withhold the entry's ballot. So the registrar copies these ballots
- * from the evidence into a file, and the registrar's own server submits them (`ballot-submitter.ts`).
+ * Collects the exchange ballots that might be missing from every honest enrolment server. An entry counts
+ * even if only one server holds it, and that server could withhold the entry's ballot. So the registrar
+ * copies these ballots from the evidence into a file, and the registrar's own server submits them
+ * (`ballot-submitter.ts`).
  *
- * An entry on only one server must count. Otherwise, if an honest server missed a voter's entry, a cheating
- * server could remove the voter by dropping its own copy.
+ * An entry must count even if only one server holds it. Otherwise, if an honest server missed a voter's
+ * entry, a cheating server could remove the voter by dropping its own copy.
  */
 import { join } from 'node:path'
 import * as z from 'zod'
@@ -27,8 +28,9 @@ const fileIn = (directory: string): string => join(directory, 'ballots.json')
 const idOf = ({ person, nonce }: Found): string => `${person.place}/${nonce}`
 
 /**
- * Returns each entry that at most half of the enrolment servers hold with usable tickets. The result is in
- * the order of the list of voters. Only copies in the first `servers` evidence files are considered.
+ * Returns the entries for which at most half of the enrolment servers hold a copy with usable tickets. Only
+ * copies in the first `servers` evidence files are considered. The result follows the order of the list of
+ * voters.
  */
 export function loneAmong(
   entries: readonly Found[],
@@ -75,8 +77,8 @@ export async function writeLoneBallots(directory: string, ballots: readonly Hand
 }
 
 /**
- * Reads the ballots that a registrar has put into the directory of its enrolment server; none if there is no
- * such file.
+ * Reads the ballots that a registrar has copied into its enrolment server's directory. Returns an empty list
+ * if the file does not exist.
  */
 export async function readLoneBallots(directory: string): Promise<readonly HandedTicket[]> {
   const path = fileIn(directory)

@@ -1,8 +1,8 @@
 /**
- * Merges the evidence of all enrolment servers. Each entry has a log-in that the identity provider has
- * signed, so a server cannot invent or change an entry. The majority of servers decides the terms of the
- * election, the provider's keys, and conflicts between entries (`standing.ts`). A file whose terms differ
- * from the majority's is left out with a note. The result depends only on the files and the list of voters.
+ * Merges the evidence of all enrolment servers. Each entry contains a log-in signed by the identity provider,
+ * so a server cannot invent or change an entry. A majority of the servers determines the enrolment terms and
+ * the provider's keys, and settles conflicts between entries (`standing.ts`). A file whose terms differ from
+ * the majority's is left out and reported. The result depends only on the files and the list of voters.
  */
 
 import type { HandedTicket } from '../../../client/index.ts'
@@ -78,7 +78,8 @@ export interface MergeSteps {
    */
   readonly registrars?: readonly string[] | undefined
   /**
-   * Returns the name of the registrar with this key. Set if the caller has read the names from the network.
+   * Returns the name of the registrar with this key. Present only if the caller has read the names from the
+   * network.
    */
   readonly registrarName?: ((key: string) => string) | undefined
 }
@@ -112,7 +113,10 @@ export async function mergeEvidence(
   return (await mergeChoices(paths, [], voters, steps)).merged
 }
 
-/** Merges the files in `paths`. `otherPaths` are further signed files, which only {@link countsOf} uses. */
+/**
+ * Merges the files in `paths`. `otherPaths` lists additional signed files, which are not merged but are
+ * passed to {@link countsOf}.
+ */
 export async function mergeChoices(
   paths: readonly string[],
   otherPaths: readonly string[],
@@ -203,7 +207,7 @@ function sourceOf(head: EvidenceHead, isCounting: boolean): Source {
   return { registrar: head.key.registrar, isCounting, isEarly }
 }
 
-/** Returns the files with the majority's terms, and a note about each other file. */
+/** Returns the files whose terms match the majority's, and a note about each of the other files. */
 async function countingFiles(
   paths: readonly string[],
   { registrars, registrarName }: MergeSteps,
@@ -236,8 +240,8 @@ async function countingFiles(
 }
 
 /**
- * Reads a file to its end, where the enrolment server's signature is. Fails if it is incomplete or was
- * altered.
+ * Verifies the enrolment server's signature, which means reading the file to its end. Throws if the file is
+ * incomplete or was altered.
  */
 export async function verifyEvidence(path: string): Promise<void> {
   const entries = readEntries(path)
@@ -249,7 +253,7 @@ function countReason(counts: Map<string, number>, reason: string): void {
   counts.set(kept, (counts.get(kept) ?? 0) + 1)
 }
 
-/** Returns the name of the election that most files give. */
+/** Returns the election name that appears in the most files. */
 function commonName(heads: readonly EvidenceHead[]): string {
   const names = heads.map(({ electionName }) => electionName)
   const times = (name: string): number => names.filter((other) => other === name).length
@@ -257,8 +261,8 @@ function commonName(heads: readonly EvidenceHead[]): string {
 }
 
 /**
- * Refuses two files from one enrolment server if neither has an export time, or if they are for different
- * elections or networks.
+ * Throws if two files come from the same enrolment server, and either both lack an export time or they are
+ * for different elections or networks.
  */
 function refuseDoubles(files: readonly File[]): void {
   const isDouble = (one: EvidenceHead, other: EvidenceHead): boolean =>
@@ -277,9 +281,9 @@ function refuseDoubles(files: readonly File[]): void {
 }
 
 /**
- * Fails if no registrar of the election has signed a file's server key. Otherwise one registrar could invent
- * further registrars, and so supply a majority of the files. Each file lists the election's registrars, so
- * one honest file is enough to expose the invented ones.
+ * Throws if a file's server key was not signed by one of the election's registrars. Without this check, one
+ * registrar could invent more registrars and so supply a majority of the files. Each file lists the
+ * election's registrars, so one honest file is enough to expose the invented ones.
  */
 function refuseStrangers(files: readonly File[], certified: readonly string[] | undefined): void {
   for (const { path, head } of files) {

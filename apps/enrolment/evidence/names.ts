@@ -1,6 +1,6 @@
 /**
- * Names the enrolment servers in a report. A server writes its own file, so it could claim another
- * registrar's name.
+ * Chooses the names by which a report refers to the enrolment servers. The name in an evidence file cannot be
+ * trusted: each server writes its own file, and could claim another registrar's name.
  */
 import { printable } from '../../office/text.ts'
 import { QUOTE_LENGTH_MAX } from '../limits.ts'
@@ -9,7 +9,10 @@ import type { EvidenceHead } from './file.ts'
 /** Number of hexadecimal digits of the registrar's key that are shown after a disputed or ambiguous name. */
 const KEY_DIGITS = 32
 
-/** Turns a text from an evidence file into one short line without control characters, for a report. */
+/**
+ * Sanitises text from an evidence file for use in a report. The result is one short line without control
+ * characters.
+ */
 export function quoted(text: string): string {
   const line = printable(text.slice(0, QUOTE_LENGTH_MAX)).replace(/[\n\t\u2028\u2029]/g, ' ')
   return text.length > QUOTE_LENGTH_MAX ? `${line}...` : line

@@ -1,8 +1,10 @@
 /**
- * Keeps each group of an exchange within the ledger's limit, because the ledger refuses a longer roll as a
- * whole. The voter's device chooses the group, so a cheating enrolment server can overfill a group. The
- * server can use stolen log-ins. It can also refuse entries for other groups, because older releases of the
- * voters' page choose a new group at each try.
+ * Keeps each group of an exchange within the ledger's size limit, because the ledger refuses the whole roll
+ * if it is too long.
+ *
+ * The voter's device chooses the group, so a cheating enrolment server can overfill a group in two ways. It
+ * can use stolen log-ins. Or it can refuse entries for all other groups, which works because older releases
+ * of the voters' page choose a new group on each attempt.
  */
 import { MAX_MIXED } from '../../../core/ledger/index.ts'
 import { exchangesOf, type Terms } from '../entries/terms.ts'
@@ -17,9 +19,9 @@ export interface Capped {
 }
 
 /**
- * Drops entries until each group is within the limit. An entry is dropped from both an exchange and its
- * reserve, so that the person can get a letter instead. Entries take precedence over tickets sent by letter,
- * because the registrar who makes the letters knows their codes.
+ * Drops entries until each group is within the limit. An entry is dropped from both the exchange and its
+ * reserve exchange, so that the person can be sent a letter instead. Entries are never dropped to make room
+ * for tickets sent by letter, because the registrar who makes the letters knows the codes in them.
  */
 export function capGroups(entries: readonly Found[], terms: Pick<Terms, 'exchanges'>): Capped {
   const groups = new Map<string, string[]>()
@@ -39,8 +41,9 @@ export function capGroups(entries: readonly Found[], terms: Pick<Terms, 'exchang
 }
 
 /**
- * Orders entries round-robin by the enrolment server of the log-in, earliest token first. The entries at the
- * end, which are dropped first, therefore come from the server with the most entries.
+ * Orders entries round-robin across the enrolment servers through which people logged in, earliest token
+ * first. Entries are dropped from the end of this order, so the server with the most entries loses entries
+ * first.
  */
 function byTurns(entries: readonly Found[]): readonly Found[] {
   const seen = new Map<string, number>()

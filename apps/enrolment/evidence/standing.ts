@@ -1,14 +1,14 @@
 /**
- * Decides which entry counts for each person, when the enrolment servers hold different entries.
+ * Decides which entry counts for each person when the enrolment servers hold different entries.
  *
- * An enrolment server passes the nonce to the identity provider, so a cheating server can get a person's
- * log-in for tickets of its own. A server also sees the tickets of all voters. So an entry replaces or
- * cancels another entry only if most servers hold it. An honest server has then checked the entry
- * (`book.ts`), and has told the person.
+ * A cheating enrolment server can attach a person's log-in to its own tickets, because it is the server that
+ * passes the nonce to the identity provider. A server also sees every voter's tickets. An entry therefore
+ * replaces or cancels another entry only if most servers hold it. In that case at least one honest server has
+ * checked the entry (`book.ts`) and notified the person.
  *
- * The decision ignores whether an entry's tickets are usable. An honest server keeps only the ballots for the
- * person's number of votes. If that number is corrected later, only a server that has kept all ballots has
- * usable tickets, and that server must not decide alone.
+ * The decision ignores whether an entry's tickets are usable. An honest server keeps only the ballots that
+ * match the person's weight. If the weight is corrected later, only a server that kept all the ballots has
+ * usable tickets, and such a server must not be able to decide the outcome alone.
  */
 import type { Listed } from '../entries/people.ts'
 
@@ -22,11 +22,11 @@ export interface Found {
   readonly issuedAt: number
   /** The client id of the enrolment server through which the person logged in. */
   readonly client: string
-  /** The tickets that match the person's number of votes, and so go on a roll. */
+  /** The tickets that match the person's weight, and so go on a roll. */
   readonly tickets: readonly { readonly election: string; readonly credential: string }[]
   /** Why the tickets of this copy cannot be used. If set, `tickets` is empty. */
   readonly problem?: string
-  /** The public credentials of all tickets, including the tickets for other numbers of votes. */
+  /** The public credentials of all the entry's tickets, including those for other weights. */
   readonly listed: readonly string[]
   /** Whether a proof binds each ticket to the log-in. */
   readonly isProven: boolean
@@ -99,7 +99,7 @@ export function standingEntries(entries: readonly Found[], servers: number): Sta
     const { name } = own[0]!.person
     if (conflict !== undefined) conflicts.push({ code: conflict, name })
     if (entry === undefined) continue
-    // One usable copy is enough, so an enrolment server gains nothing by spoiling its own copy.
+    // One usable copy is enough, so an enrolment server gains nothing by corrupting its own copy.
     const usable = own.filter(({ nonce, problem }) => nonce === entry.nonce && problem === undefined)
     if (usable.length > 0) chosen.push({ ...joined(usable, servers), files: entry.files })
     else conflicts.push({ code: 'entries-unusable', name })
@@ -115,13 +115,14 @@ export function standingEntries(entries: readonly Found[], servers: number): Sta
 }
 
 /**
- * Finds the entries in `holders` with a ticket that belongs to another person. Returns each such entry with a
- * note that names both people.
+ * Finds the entries in `holders` that list a ticket belonging to another person. Returns each such entry with
+ * a note that names both people.
  *
- * Every entry claims all tickets that it lists, even if the entry does not count. Tickets for other numbers
- * of votes are included, because all tickets of a device are exchanged for the same key. If the entry with
- * the best claim does not count, the key gets on no roll. An entry in `holders` needs the best claim to all
- * its tickets. Otherwise the same key could come out of two exchanges, which would reveal its owner.
+ * Every entry claims all the tickets that it lists, even if the entry does not count. This includes tickets
+ * for other weights, because all tickets from one device are exchanged for the same key. If the entry with
+ * the best claim does not count, the key does not go on any roll. An entry in `holders` must have the best
+ * claim to every one of its tickets. Otherwise the same key could come out of two exchanges, which would
+ * reveal the key's owner.
  */
 export function sharedKeys(
   holders: readonly Found[],
@@ -144,11 +145,12 @@ export function sharedKeys(
 }
 
 /**
- * Returns the person with the best claim to a ticket, or two people if their claims tie. The order is:
+ * Returns the person with the best claim to a ticket, or two people if their claims tie. These rules are
+ * applied in order:
  *
- * 1. A claim wins if any copy has the ticket's proof for the claim's nonce.
- * 2. The earliest token wins. Until a device has its token, it shows its nonce to only one enrolment server,
- *    and its tickets to none.
+ * 1. A claim wins if any copy contains a proof that binds the ticket to the claim's nonce.
+ * 2. The claim with the earliest token wins. A device reveals its tickets only after it has its token. Before
+ *    that, it reveals only its nonce, and to only one enrolment server.
  * 3. A claim wins if most servers hold it.
  *
  * Claims with the same nonce never tie: the person who comes first in the list of voters wins.
@@ -171,8 +173,8 @@ function ownersOf(ticket: string, copies: readonly Found[], servers: number): re
 }
 
 /**
- * Merges the copies of an entry. The merged log-in time is the latest time t such that most enrolment servers
- * hold a copy from t or later. So one server alone cannot change the time.
+ * Merges the copies of an entry. The merged log-in time is the latest time t for which most enrolment servers
+ * hold a copy with a log-in at t or later. A single server therefore cannot change the time.
  */
 function joined(copies: readonly Found[], servers: number): Held {
   const latestFirst = copies.toSorted((a, b) => b.at - a.at)
@@ -190,13 +192,13 @@ function joined(copies: readonly Found[], servers: number): Held {
   return { ...(reached ?? latestFirst[0]!), files, issuedAt, client, isProven, isCommon }
 }
 
-/** Chooses the entry that counts among the entries of one person, and reports any conflict. */
+/** Chooses which of one person's entries counts, and reports any conflict. */
 function choose(held: readonly Held[]): { readonly entry?: Held; readonly conflict?: Conflict } {
   if (held.length === 1) return { entry: held[0]! }
   const [latest, next] = held.filter(({ isCommon }) => isCommon).sort((a, b) => b.at - a.at)
   if (latest === undefined) {
-    // Choose no entry. Any of them could come from a cheating enrolment server, which could then vote in the
-    // person's place.
+    // Choose none of the entries. Any of them could come from a cheating enrolment server, which could then
+    // vote in the person's place.
     const isOneLogIn = held.every(({ at }) => at === held[0]!.at)
     return { conflict: isOneLogIn ? 'log-in-used' : 'entries-disputed' }
   }

@@ -1,9 +1,10 @@
 /**
  * Chooses among several evidence files from one enrolment server. Normally the newest file counts.
  *
- * A server takes no entries after enrolment has ended, so a file exported after the end is final. Two final
- * files with different entries show that the server tells registrars different things, and all its files are
- * left out. A cheating server gains nothing from being left out, because it could also export an empty file.
+ * A server accepts no entries after enrolment has ended, so a file exported after that is final. If two final
+ * files have different entries, the server is giving registrars conflicting information, and all its files
+ * are left out. A cheating server gains nothing from being left out, because it could just as well export an
+ * empty file.
  */
 import { createHash } from 'node:crypto'
 import { readEntry } from '../entries/entry.ts'
@@ -30,7 +31,7 @@ export function isFinal({ exportedAt, terms }: EvidenceHead): boolean {
 
 /**
  * Chooses one file for each enrolment server. The order of `files` matters only if none of a server's files
- * has an export time: the last one is then chosen.
+ * has an export time. In that case the server's last file is chosen.
  */
 export async function chooseFiles<T extends EvidenceFile>(files: readonly T[]): Promise<Chosen<T>> {
   const counting: T[] = []
@@ -55,8 +56,9 @@ async function newest<T extends EvidenceFile>(files: readonly T[]): Promise<T> {
 }
 
 /**
- * Whether two final files with the same terms have different entries. Other differences prove nothing,
- * because an honest server can export again with corrected settings or newer keys of the identity provider.
+ * Whether two final files with the same terms have different entries. Other differences are no proof of
+ * cheating, because an honest server can export again after its settings are corrected or the identity
+ * provider adds keys.
  */
 async function contradict(files: readonly EvidenceFile[]): Promise<boolean> {
   const byTerms = new Map<string, Set<string>>()
@@ -69,7 +71,7 @@ async function contradict(files: readonly EvidenceFile[]): Promise<boolean> {
   return [...byTerms.values()].some(({ size }) => size > 1)
 }
 
-/** Hashes the entries of a file, without the data stored beside them, such as the time of arrival. */
+/** Hashes the entries of a file, ignoring their metadata, such as the arrival time. */
 async function entriesHash(path: string): Promise<string> {
   const hashes = new Set<string>()
   for await (const kept of readEntries(path)) {

@@ -137,9 +137,8 @@ export function planTimes(size: DemoSize, cost: BallotCost): DemoTimes {
  * deadline.
  *
  * The ceremony has four steps. Each step must finish within a third of the time that is left until the
- * opening. Suppose that each step takes s, and that checking the dealings adds w to the third and the fourth
- * step.
- * - The third step starts at 2s, so the total time must be at least 2s + 3(s + w).
+ * opening. Suppose that each step takes s, and that checking the dealings takes an extra w.
+ * - The third step starts at 2s and takes s + w, so the total time must be at least 2s + 3(s + w).
  * - The fourth step, in which the trustees open the dealings, needs a total of at least 6s + 2w.
  *
  * The function returns 6s + 3w, which satisfies both bounds.

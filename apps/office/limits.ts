@@ -1,25 +1,25 @@
-/** Limits of clerks', registrars' and auditors' work, each with its reason. */
+/** Defines the limits and timeouts of the tools for clerks, registrars and auditors. */
 
 /** Maximum size of a draft file. A much larger draft would not fit into a transaction. */
 export const DRAFT_BYTES_MAX: number = 1 << 20
 /**
- * Maximum number of voters planned for one exchange. A trustee shuffles that many ballots in seconds. The
- * ledger allows 16,384.
+ * Maximum number of voters that a plan puts into one exchange. A trustee shuffles that many ballots in
+ * seconds. The ledger allows 16,384.
  */
 export const EXCHANGE_VOTERS_MAX = 10_000
-/** Minimum number of voters with the same weight for an exchange to hide who voted. */
+/** Minimum number of voters who must have the same weight. Among fewer, an exchange cannot hide who voted. */
 export const EXCHANGE_VOTERS_MIN = 20
 /**
- * How long an exchange should at least be open. If it is open for less time and some voters miss it,
- * registrars are asked before they sign the election's roll.
+ * Recommended minimum duration of an exchange. If an exchange was shorter and some voters missed it,
+ * registrars must confirm that they want to sign the election's roll.
  */
 export const EXCHANGE_FAIR_MS = 86_400_000
 /**
- * How long an election should at least be open. If it is open for less time, registrars are asked before they
- * sign the roll.
+ * Recommended minimum duration of an election. If an election is shorter, registrars must confirm that they
+ * want to sign its roll.
  */
 export const VOTING_FAIR_MS = 86_400_000
-/** How long registrars need at least to publish and sign a roll with scripts. */
+/** Minimum time that registrars need to publish and sign a roll if they use scripts. */
 export const EXCHANGE_SIGNING_MS = 10_000
 /** How long registrars need to publish and sign a roll by hand. */
 export const HAND_SIGNING_MS = 600_000
@@ -34,8 +34,8 @@ export const PAPER_COUNT_BYTES_MAX: number = 64 * 1024
 /** Maximum size of an archive that is read into one buffer. */
 export const ARCHIVE_BYTES_MAX: number = 2 * 1024 * 1024 * 1024
 /**
- * Maximum number of voters for whom one file each is written. With more voters, a single list is easier to
- * handle.
+ * Maximum number of voters who each get a separate credential file. With more voters, a single list is easier
+ * to handle.
  */
 export const LETTERS_MAX = 10_000
 /** Maximum size of a letter's template: enough for about twenty pages in any language. */
@@ -46,7 +46,7 @@ export const ELECTION_NAME_LENGTH_MAX = 1024
 export const WHERE_LENGTH_MAX = 300
 /** Maximum length of the contact for voters: an office's telephone number, address and hours. */
 export const CONTACT_LENGTH_MAX = 300
-/** Maximum number of addresses of the voters' page in a letter. More would confuse people. */
+/** Maximum number of addresses that a letter gives for the voters' page. More would confuse people. */
 export const PAGES_MAX = 2
 /**
  * Maximum length of the address of a voters' page: one line in a letter. At this length, the squares of the
@@ -63,7 +63,7 @@ export const LETTERS_IN_FILE_MAX = 500
  * counting team.
  */
 export const BALLOTS_IN_FILE_MAX = 500
-/** The number of letters between two progress messages, which is a few seconds of work. */
+/** The number of letters between two progress messages. Writing that many takes a few seconds. */
 export const LETTERS_PROGRESS_EVERY = 2000
 export const VOTER_NAME_LENGTH_MAX = 200
 /**
@@ -94,17 +94,23 @@ export const CELL_LENGTH_MAX = 32_767
 /** Maximum size of a genesis file, as in the ledger. */
 export const GENESIS_BYTES_MAX: number = 1 << 20
 export const LOOK_INTERVAL_MS = 300
-/** How long a final transaction may take to reach the peers that a command asks: a few blocks. */
+/**
+ * How long a final transaction may take to reach the peers that a command queries. This is enough time for a
+ * few blocks.
+ */
 export const PROPAGATION_MS = 5_000
 /**
- * Maximum size of a web site's settings file, which has only some addresses and an office's contact details.
+ * Maximum size of a web site's settings file, which holds only a few addresses and an office's contact
+ * details.
  */
 export const SITE_BYTES_MAX: number = 64 * 1024
-/** How long a web site may take to send its settings. A person waits meanwhile. */
+/** How long a web site may take to send its settings while the user waits. */
 export const SITE_TIMEOUT_MS = 15_000
-/** How long a server may take to send one file of its pages. Each file is below a megabyte. */
+/** How long a server may take to send one file of its web pages. Each file is smaller than a megabyte. */
 export const PAGE_FILE_TIMEOUT_MS = 30_000
-/** Maximum number of files that `checkServer` fetches at once from one server. Browsers fetch as many. */
+/**
+ * Maximum number of files that `checkServer` fetches at once from one server. Browsers use the same limit.
+ */
 export const PAGE_FILES_AT_ONCE = 6
 /** Maximum number of redirects from one web site to another that `checkServer` follows. */
 export const SITES_IN_TURN_MAX = 5

@@ -18,7 +18,7 @@ export function isTimeZone(name: string): boolean {
   }
 }
 
-/** Writes a time in words: `Sunday 2 May 2027, 08:00 (Europe/Athens)`. */
+/** Formats a time for people to read: `Sunday 2 May 2027, 08:00 (Europe/Athens)`. */
 export function localTimeText(ms: number, timeZone: string, language = 'en-GB'): string {
   const date = new Intl.DateTimeFormat(language, {
     timeZone,
@@ -36,14 +36,14 @@ export function localTimeText(ms: number, timeZone: string, language = 'en-GB'):
   return `${date.format(calendarTime(ms))}, ${clock.format(calendarTime(ms))} (${timeZone})`
 }
 
-/** Writes a time in words, in this machine's time zone. */
+/** Formats a time for people to read, in this machine's time zone. */
 export function localTime(ms: number): string {
   return localTimeText(ms, machineTimeZone())
 }
 
 /**
- * Writes a time in this machine's zone with a fixed width, for tables that name the zone: `2027-05-02
- * 08:00:00`.
+ * Formats a time like `2027-05-02 08:00:00`, in this machine's time zone. The result has a fixed width and
+ * omits the zone, so it suits tables that state the zone separately.
  */
 export function clockTime(ms: number): string {
   return isoTime(clockAt(calendarTime(ms), machineTimeZone()))
@@ -52,8 +52,9 @@ export function clockTime(ms: number): string {
 }
 
 /**
- * Returns the moments (ms since 1970) at which a zone's clocks show `clock`, a local time given as if it were
- * UTC. There is no such moment when summer time skips the hour, and there are two when it repeats the hour.
+ * Returns the moments (ms since 1970) at which the clocks in a time zone show `clock`. `clock` is a local
+ * time, encoded as if it were UTC. The result is empty if a change to summer time skips that time, and has
+ * two moments if the change back repeats it.
  */
 export function momentsOf(clock: number, timeZone: string): readonly number[] {
   const offsets = new Set([clock - DAY_MS, clock + DAY_MS].map((ms) => clockAt(ms, timeZone) - ms))

@@ -1,6 +1,7 @@
 /**
- * Schemas for lists in untrusted JSON. These schemas stop at the first invalid element. zod's own lists
- * describe each invalid element in about a kilobyte, so a few megabytes of bad input would use up all memory.
+ * Provides schemas for lists in untrusted JSON. These schemas stop at the first invalid element. zod's own
+ * list schemas create about a kilobyte of error details for each invalid element, so a few megabytes of bad
+ * input would use up all memory.
  */
 import * as z from 'zod'
 

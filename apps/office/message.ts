@@ -1,15 +1,18 @@
-/** Warnings that can be written in any language. A terminal prints them in English. */
+/** Defines warnings that can be translated into any language. In a terminal, they are printed in English. */
 import { ALL_TEXTS, type Texts } from '../locales/compiled/warnings.ts'
 import type { Language } from '../locales/index.ts'
 
-/** A message of `apps/locales/LANGUAGE/warnings.json` with its values. */
+/**
+ * A message from `apps/locales/LANGUAGE/warnings.json`, as a function that fills in its values in the given
+ * language.
+ */
 export type Message = (texts: Texts) => string
 
 export function textOf(message: Message, language: Language = 'en'): string {
   return message(ALL_TEXTS[language])
 }
 
-/** Hands a warning to a prompter, both in English and as a message to translate. */
+/** Passes a warning to a prompter, both as English text and as a translatable message. */
 export function warn(prompter: { warn(line: string, message: Message): void }, message: Message): void {
   prompter.warn(textOf(message), message)
 }

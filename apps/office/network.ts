@@ -1,5 +1,6 @@
 /**
- * Connects to a network. The options identify the network by a node's home, or by a genesis file and peers.
+ * Connects to a network. The command-line options identify the network either by a node's home directory, or
+ * by a genesis file and a list of peers.
  */
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Client, ClientDependencies, ClientOptions, Trust } from '../../client/index.ts'
@@ -26,8 +27,8 @@ export interface Connection {
 }
 
 /**
- * Reads the genesis and the peers of the network that the options name. The addresses of the home's own node
- * come first in `peers`, and are also returned as `ownPeers`.
+ * Reads the genesis file and the peers' addresses for the network that the options identify. If the options
+ * give a node's home, that node's addresses come first in `peers`, and are also returned as `ownPeers`.
  */
 export async function networkOf(
   options: NetworkOptions,
@@ -67,7 +68,8 @@ export async function withNetwork<T>(
   more: Pick<ClientDependencies, 'shelf'> = {},
 ): Promise<T> {
   const { trust, peers } = await networkOf(options, prompter)
-  // If the user names peers, the client asks only those.
+  // With `canDial`, the client may also ask validators that joined later. Leave it unset if the user names
+  // peers, so that the client asks only those peers.
   const canDial = options.peer === undefined ? (address: string) => !isWebSocket(address) : undefined
   return withClient(trust, peers, prompter, use, { ...more, ...(canDial && { canDial }) })
 }
@@ -117,8 +119,8 @@ export async function openClient(
 }
 
 /**
- * Returns the local addresses of a home's node. Decrypts the home's keys only if no public file has the peer
- * id.
+ * Returns the local addresses of the node that runs from this home. The addresses include the peer id. The
+ * node's keys are decrypted only if none of the home's public files contains that id.
  */
 async function ownAddresses(
   { directory, settings, peerId }: PublicHome,
@@ -131,7 +133,7 @@ async function ownAddresses(
     .map((address) => (address.includes('/p2p/') ? address : `${address}/p2p/${name}`))
 }
 
-/** Lists the validators' addresses that commands can dial, in the order in which they are asked. */
+/** Lists the validators' addresses that commands can dial, in the order in which to try them. */
 export function genesisPeers({ validators }: Genesis): readonly string[] {
   return validatorAddresses(validators.map(({ addresses }) => ({ addresses: withoutWebSockets(addresses) })))
 }

@@ -26,8 +26,8 @@ export interface SigningKey {
 type SigningOffice = 'administrator' | 'registrar'
 
 /**
- * Runs `use` with the key that the options name. Accepts former registrars, because an election keeps the
- * registrars named in its draft. Refuses former administrators.
+ * Loads the key that the options specify, connects, and runs `use`. Accepts the key of a former registrar,
+ * because an election keeps the registrars named in its draft. Refuses the key of a former administrator.
  */
 export async function withOffice<T>(
   office: SigningOffice,
@@ -35,7 +35,7 @@ export async function withOffice<T>(
   prompter: Prompter,
   use: (connection: Connection, signingKey: SigningKey, genesis: CertifiedGenesis) => Promise<T>,
 ): Promise<T> {
-  // Open the key first, so that a wrong passphrase is reported before any peer is contacted.
+  // Decrypt the key first, so that a wrong passphrase is reported before any peer is contacted.
   const privateKey = await loadKey(options.key, office, prompter.passphrase(options.key))
   return withNetwork(options, prompter, async (connection) => {
     const genesis = orFail(await connection.client.genesis())
@@ -55,7 +55,10 @@ export async function loadPartyKey(
   return { party: holderOf(privateKey, path, parties, office), privateKey }
 }
 
-/** Finds the party that a private key belongs to; `path` is the key's file, for the error. */
+/**
+ * Finds the party that a private key belongs to. `path` is the key's file, and is used only in the error
+ * message.
+ */
 function holderOf(
   privateKey: Uint8Array,
   path: string,

@@ -1,6 +1,6 @@
 /**
- * The interface through which the code in `apps/office` talks to a clerk, registrar or auditor. A terminal or
- * a page implements it.
+ * Defines the interface through which the code in `apps/office` talks to a clerk, registrar or auditor. It is
+ * implemented for terminals and for web pages.
  */
 
 import { PROGRESS_INTERVAL_MS } from '../../node/chain/limits.ts'
@@ -14,23 +14,26 @@ export interface Prompter {
    * Shows a warning. `line` is in English, and the optional `message` gives the same warning in any language.
    */
   warn(line: string, message?: Message): void
-  /** Shows an action that cannot be undone, and returns whether the person agrees to it. */
+  /** Describes an action that cannot be undone, and returns whether the user agrees to it. */
   agrees(what: string): Promise<boolean>
   /**
-   * Shows how a file was understood, and asks the user to approve if the session is interactive. Returns
+   * Shows how a file was interpreted, and asks the user to confirm if the session is interactive. Returns
    * false if the user declines.
    */
   confirms(understood: readonly string[]): Promise<boolean>
   /**
-   * Returns a function that asks for a passphrase. `of` names the keys that it unlocks, such as `the keys in
-   * ./home`.
+   * Returns a function that asks for a passphrase. `of` describes what the passphrase unlocks, such as `the
+   * keys in ./home`.
    */
   passphrase(of: string): AskPassphrase
-  /** Returns a signal that is aborted when the person stops the work. */
+  /** Returns a signal that is aborted when the user cancels the work. */
   signal(): AbortSignal
 }
 
-/** Returns a function that shows a line of progress from time to time, and nothing if the work is quick. */
+/**
+ * Returns a function that reports progress, but only from time to time. It shows nothing if the work finishes
+ * quickly.
+ */
 export function slowProgress(
   prompter: Pick<Prompter, 'progress'>,
 ): (line: () => string, share?: number) => void {

@@ -1,6 +1,6 @@
 /**
- * The addresses of the voters' page in letters and lists (`--page`). Links and QR codes use the first
- * address; all addresses are printed.
+ * Parses `--page`, which gives the addresses of the voters' page for use in letters and lists. All addresses
+ * are printed, but links and QR codes use only the first.
  */
 import { domainToUnicode } from 'node:url'
 import { parsePageAddress } from '../../../client/index.ts'
@@ -32,8 +32,8 @@ export function readPages(given: readonly string[]): VotersPages {
 }
 
 /**
- * Returns an address as it is printed. It keeps `https://`, because older browsers otherwise try http first.
- * A path keeps its last `/`, because some servers do not find the page without it.
+ * Formats an address for printing. The result keeps `https://`, because older browsers otherwise try http
+ * first. A path keeps its trailing `/`, because some servers do not find the page without it.
  */
 function printedAddress(page: string): string {
   const { protocol, hostname, port, pathname } = new URL(page)

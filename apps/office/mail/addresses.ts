@@ -1,4 +1,4 @@
-/** Finds e-mail addresses in the cells of lists, and in messages that mail servers return. */
+/** Finds e-mail addresses in spreadsheet cells and in bounced e-mails. */
 import { ADDRESS_LENGTH_MAX } from './limits.ts'
 
 /**

@@ -1,8 +1,8 @@
 /**
- * The log ("book") of all e-mails of an election: an append-only file with one JSON object a line. One entry
- * is written to the disk before an e-mail is sent, and another after the mail server has answered. So if the
- * clerk's desk is killed, the state of at most one e-mail is unknown. Two desks with the same folder never
- * send an e-mail twice.
+ * Logs all e-mails of an election in the "book", an append-only file with one JSON object per line. One entry
+ * is written to disk before an e-mail is sent, and another after the mail server has answered. So if the
+ * clerk's desk is killed, the state of at most one e-mail is unknown. Even if two desks share the folder, no
+ * e-mail is sent twice.
  */
 
 import { type FileHandle, open } from 'node:fs/promises'
@@ -46,7 +46,7 @@ export class MailBook {
   #isBrokenOff = false
   readonly #turns = new Turns()
 
-  /** The file is created when the first entry is written. */
+  /** Does not create the file. That happens when the first entry is written. */
   constructor(path: string) {
     this.#path = path
   }
@@ -93,8 +93,8 @@ export class MailBook {
   }
 
   /**
-   * Records that an e-mail is about to be sent. Returns false if another pass (`run`), for example of a
-   * second desk, has claimed the e-mail first.
+   * Records that an e-mail is about to be sent. `run` identifies the caller's pass through the list of
+   * voters. Returns false if another pass, for example at a second desk, has claimed the e-mail first.
    */
   async claim(mailing: Mailing, voter: string, run: string): Promise<boolean> {
     const record = await this.note({ what: 'sending', mailing, voter, run })
@@ -121,8 +121,8 @@ export class MailBook {
     try {
       json = JSON.parse(line)
     } catch {
-      // Skip a line that a power cut left incomplete. If it announced an e-mail, that e-mail was not sent. If
-      // it had the server's answer, the e-mail stays in the state `sending`.
+      // Skip a line that a power cut left incomplete. If the line was written before sending, the e-mail was
+      // not sent. If the line recorded the server's answer, the e-mail stays in the state `sending`.
       return
     }
     const entry = ENTRY.safeParse(json)

@@ -1,8 +1,8 @@
-/** Limits of the e-mails to voters, each with its reason. */
+/** Defines the limits for e-mails to voters. */
 
 /**
- * Maximum number of e-mails over one connection. A pause follows, so that the server has time for other
- * senders.
+ * Maximum number of e-mails sent over one connection. The desk then pauses, so that the mail server has time
+ * for other senders.
  */
 export const BATCH_MAILS = 10
 /**
@@ -19,12 +19,13 @@ export const TEXT_LENGTH_MAX = 10_000
 /** Maximum length of an e-mail address (RFC 5321, 4.5.3.1.3). */
 export const ADDRESS_LENGTH_MAX = 254
 /**
- * How long to wait for a mail server's first answer. It is short because a clerk waits for the test e-mail.
+ * How long to wait for a mail server's first answer. The timeout is short because a clerk is waiting for the
+ * result of a test e-mail.
  */
 export const CONNECT_TIMEOUT_MS = 20_000
 /** How long a server may be silent while it reads an e-mail and scans it for viruses. */
 export const ANSWER_TIMEOUT_MS = 120_000
-/** How long a stopping desk waits for the e-mail that is being sent. */
+/** How long the desk, when it shuts down, waits for an e-mail that is still being sent. */
 export const STOP_TIMEOUT_MS = 5_000
 /**
  * Maximum number of refused recipients in a row. After that many, the server is assumed to refuse the sender.
@@ -34,5 +35,5 @@ export const REFUSED_IN_A_ROW_MAX = 10
 export const LOST_IN_A_ROW_MAX = 3
 /** Maximum stored length of a server's reason for a refusal. */
 export const REASON_LENGTH_MAX = 300
-/** Maximum size of an election's book of e-mails: ten lines for each of 100,000 voters. */
+/** Maximum size of an election's e-mail log (`book.ts`): ten lines for each of 100,000 voters. */
 export const BOOK_BYTES_MAX: number = 256 * 1024 * 1024

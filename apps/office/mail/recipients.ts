@@ -17,13 +17,13 @@ import type { Person } from '../voters/directory.ts'
 import { addressIn } from './addresses.ts'
 
 export interface Recipient extends Person {
-  /** The public credential in hexadecimal, which identifies the voter in the book of e-mails. */
+  /** The public credential in hexadecimal, which identifies the voter in the e-mail log (`book.ts`). */
   readonly voter: string
   /** The voter's e-mail address; undefined if the list has no valid one. */
   readonly address?: string
 }
 
-/** Returns the path of the register in a directory of `credentials generate`. */
+/** Returns the path of the register in a directory that `credentials generate` has written. */
 export function registerIn(directory: string): Promise<string> {
   const workbook = join(directory, 'register.xlsx')
   return access(workbook).then(

@@ -1,6 +1,7 @@
 /**
- * The state of an election's e-mails, computed from the entries of its log (`book.ts`). The desk cannot know
- * whether an e-mail was delivered. It only knows that the e-mail was handed to the office's mail server.
+ * Computes the state of an election's e-mails from the entries in the e-mail log, or "book" (`book.ts`). The
+ * desk cannot know whether an e-mail was delivered. It only knows that the e-mail was handed to the office's
+ * mail server.
  */
 import type { Mailing } from './text.ts'
 
@@ -45,8 +46,8 @@ export type MailEntry = { readonly at: number } & (
 )
 
 /**
- * The state of one e-mail to one voter. If the state stays `sending` after the desk has stopped sending, it
- * is unknown whether the e-mail was sent.
+ * The state of one e-mail to one voter. If the state is still `sending` after the desk has stopped, the
+ * e-mail may or may not have been sent.
  */
 export interface MailState {
   readonly what: 'waiting' | 'sending' | 'handed' | 'refused' | 'returned'
@@ -56,7 +57,7 @@ export interface MailState {
 
 const WAITING: MailState = { what: 'waiting' }
 
-/** A voter whose last e-mail was refused or came back. */
+/** Describes the failure of a voter's last e-mail, which was refused or bounced. */
 export interface Failure {
   readonly mailing: Mailing
   readonly state: MailState
@@ -77,7 +78,7 @@ export class MailRecord {
     return this.#states.get(mailing)?.get(voter) ?? WAITING
   }
 
-  /** Returns how often the desk has tried to send a mailing to a voter. */
+  /** Returns how many times the desk has tried to send a voter the e-mail of a mailing. */
   triesOf(mailing: Mailing, voter: string): number {
     return this.#tries.get(`${mailing} ${voter}`) ?? 0
   }
@@ -146,7 +147,8 @@ export class MailRecord {
 
   #setState({ mailing, voter, ...entry }: Extract<MailEntry, { mailing: Mailing; voter: string }>): void {
     const { at: _, ...state } = entry
-    // Ignore a second claim to an e-mail, for example by another desk. Only the first claimant sends it.
+    // If the e-mail has already been claimed, for example by another desk, ignore this claim. Only the first
+    // claimant sends the e-mail.
     if (state.what === 'sending' && this.stateOf(mailing, voter).what !== 'waiting') return
     if (state.what === 'sending') this.#tries.set(`${mailing} ${voter}`, this.triesOf(mailing, voter) + 1)
     const states = this.#states.get(mailing) ?? new Map<string, MailState>()

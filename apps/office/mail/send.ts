@@ -17,19 +17,22 @@ export interface MailingJob {
   readonly book: MailBook
   /** The recipients. A recipient gets the e-mail only if its state is `waiting` ({@link waitingAmong}). */
   readonly recipients: readonly Recipient[]
-  /** Whether this job only resends the e-mail to individual voters. Such a job does not begin the mailing. */
+  /**
+   * Whether this job only resends the e-mail to individual voters. Such a job does not record the mailing as
+   * begun.
+   */
   readonly isSingle?: boolean
-  /** Writes the e-mail to one recipient. */
+  /** Composes the e-mail for one recipient. */
   readonly mailTo: (recipient: Recipient) => Promise<MailText>
   readonly server: MailServer
   readonly password: string
 }
 
-/** The signals that end a pass early. */
+/** The signals that end a pass over the voters early. */
 export interface Ends {
-  /** Ends the pass after the e-mail that is being sent. */
+  /** Ends the pass once the current e-mail has been sent. */
   readonly pause: AbortSignal
-  /** Ends the pass within seconds, because the program stops. */
+  /** Ends the pass within seconds. Used when the program shuts down. */
   readonly stop: AbortSignal
 }
 
@@ -57,7 +60,7 @@ export function waitingAmong(
 export async function sendMailing(job: MailingJob, { pause, stop }: Ends): Promise<void> {
   const { mailing, book, recipients, server, password } = job
   const record = await book.read()
-  // Repeated failures can end a pass, so send to the addresses with the most failed tries last.
+  // Addresses with the most failed attempts go last, because repeated failures can end the pass early.
   const waiting = waitingAmong(recipients, mailing, record).toSorted(
     (one, other) => record.triesOf(mailing, one.voter) - record.triesOf(mailing, other.voter),
   )
@@ -117,7 +120,8 @@ class Pass {
       throw error
     })
     if (outcome.what === 'handed') await book.note({ what: 'handed', mailing, voter })
-    // If it is unknown whether the e-mail was sent, it keeps the state `sending` until the clerk decides.
+    // If the e-mail may or may not have been sent, it stays in the state `sending` until the clerk decides
+    // what to do.
     else if (outcome.what !== 'unknown')
       await book.note({
         what: outcome.what === 'refused' ? 'refused' : 'waiting',
@@ -130,8 +134,8 @@ class Pass {
   }
 
   /**
-   * Counts failures in a row, and ends the pass if they show a problem of the server, not of single
-   * addresses.
+   * Counts consecutive failures. Throws, which ends the pass, if there are so many that the problem must lie
+   * with the server rather than with individual addresses.
    */
   #count(outcome: Outcome): void {
     const { host } = this.#job.server

@@ -18,7 +18,7 @@ export interface MailServer {
   /** The sender's address and name. */
   readonly from: string
   readonly name: string
-  /** The address for replies; empty for the sender's address. */
+  /** The Reply-To address. If empty, replies go to the sender's address. */
   readonly replyTo: string
   /** The number of e-mails a minute. */
   readonly pace: number
@@ -71,7 +71,10 @@ export class MailConnection {
     this.#smtp.on('error', () => {})
   }
 
-  /** Connects and signs in. An error says what is wrong with the settings or the server. */
+  /**
+   * Connects and signs in. On failure, throws an error that says what is wrong with the settings or the
+   * server.
+   */
   static async open(server: MailServer, password: string): Promise<MailConnection> {
     const connection = new MailConnection(server)
     const smtp = connection.#smtp

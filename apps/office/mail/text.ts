@@ -1,6 +1,7 @@
 /**
- * The texts of e-mails to voters: plain text with a few fields in braces. Fields are replaced in a single
- * pass, so a voter's name such as "{code}" is not expanded.
+ * Checks and fills in the templates of e-mails to voters. A template is plain text with a few fields in
+ * braces. Fields are replaced in a single pass, so if a voter's name contains "{code}", that text is not
+ * expanded.
  */
 import { cleanName } from '../voters/names.ts'
 import { SUBJECT_LENGTH_MAX, TEXT_LENGTH_MAX } from './limits.ts'
@@ -20,8 +21,8 @@ export interface MailText {
 }
 
 /**
- * The values of an e-mail's fields. `link` opens the voters' page with the voting `code`. Only the mailing
- * `codes` has these two fields.
+ * The values for the fields in an e-mail's template. `code` is the voting code, and `link` opens the voters'
+ * page with that code. Only the `codes` mailing has these two fields.
  */
 export interface MailFields {
   readonly voter: string
@@ -35,14 +36,14 @@ export type TextFault = 'missing' | 'long' | 'code-missing' | 'code-outside' | '
 const FIELD = /\{(voter|code|link)\}/g
 
 /**
- * Replaces the braces of fields in untrusted text by parentheses. Otherwise the fields would be filled in,
- * and the name of an election could put each voter's code into a web address.
+ * Disables the fields in untrusted text by turning their braces into parentheses. Otherwise the fields would
+ * be filled in, and a malicious election name could put each voter's code into a web address.
  */
 export function withoutFields(words: string): string {
   return words.replace(FIELD, '($1)')
 }
 
-/** Prepares an election's name for use in a sentence, so that it adds no fields and no paragraphs. */
+/** Prepares an election's name for use in a sentence, by removing line breaks and disabling fields. */
 export function quotedName(name: string): string {
   return withoutFields(name.replace(/[\s\p{Cc}]+/gu, ' ').trim())
 }
@@ -85,7 +86,10 @@ function fieldsOf(text: string, quoted: string): readonly string[] {
   return [...text.matchAll(FIELD), ...rest.matchAll(/\{([^{}]*)\}/g)].map(([, name = '']) => name)
 }
 
-/** Writes the e-mail to one voter. The subject is one line, whatever its fields contain. */
+/**
+ * Composes the e-mail for one voter. The subject is always a single line, even if a field contains line
+ * breaks.
+ */
 export function writeMail({ subject, text }: MailText, fields: MailFields): MailText {
   const fill = (part: string): string =>
     part.replace(FIELD, (field, name: keyof MailFields) => fields[name] ?? field)

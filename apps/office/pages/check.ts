@@ -1,6 +1,6 @@
 /**
  * Compares the pages that web servers send with the pages of this release. Each site has its own settings, so
- * these settings and the headers that depend on them may differ.
+ * the settings and the headers that depend on them are allowed to differ.
  */
 
 import { parsePageAddress } from '../../../client/index.ts'
@@ -19,7 +19,7 @@ export interface ServerReport {
   readonly address: string
   /** Why the server gave no answer. If set, the other fields are empty, except for `address`. */
   readonly unreachable?: string
-  /** The release of psephos that the server's manifest names. */
+  /** The psephos release, according to the server's manifest. */
   readonly release?: string
   /** The site's settings. They are not compared with the release. */
   readonly site?: Site
@@ -27,14 +27,15 @@ export interface ServerReport {
 }
 
 /**
- * Converts a typed address, in which `https://` may be missing, to the form that {@link checkServer} takes.
+ * Converts an address that the user has typed, with or without `https://`, to the form that {@link
+ * checkServer} takes.
  */
 export function serverAddress(typed: string): string {
   const page = typed.trim().replace(/(?:index|results)\.html$/, '')
   return orFail(parsePageAddress(/^\w+:\/\//.test(page) ? page : `https://${page}`))
 }
 
-/** Fetches all files of a site and compares them. Calls `onFile` after each one. */
+/** Fetches all files of a site and compares them with this release. Calls `onFile` after each file. */
 export async function checkServer(
   address: string,
   signal: AbortSignal,

@@ -19,7 +19,7 @@ export interface FileFault {
   readonly headers: readonly HeaderFault[]
 }
 
-/** The consequence of each missing or weaker header. */
+/** The consequence if a header is missing or too weak, by header name. */
 const MEANINGS: Readonly<Record<string, string>> = {
   'content-security-policy': 'a mistake or an attack could bring foreign code into the page',
   'cross-origin-opener-policy': 'a site that opens the page keeps a hold on its window',
@@ -36,7 +36,10 @@ const MEANINGS: Readonly<Record<string, string>> = {
   link: 'the page can look different from the release',
 }
 
-/** Turns the faults of all files into differences. Files with the same fault share one difference. */
+/**
+ * Turns the faults of all files into differences. Files with the same fault are grouped into one
+ * `Difference`.
+ */
 export function differencesOf(files: readonly FileFault[]): readonly Difference[] {
   const namesOf = (is: FileFault['is']): readonly string[] =>
     files.filter((file) => file.is === is).map(({ name }) => name)

@@ -11,9 +11,9 @@ import type { Prompter } from '../prompter.ts'
 import { MANIFEST_FILE, releasedFiles } from './release.ts'
 import { MARK, serverFiles } from './server-files.ts'
 
-/** The options that describe the site. Each option overrides the corresponding setting of the home. */
+/** The options that describe the site. Each option overrides the corresponding setting in the node's home. */
 export interface ExportOptions {
-  /** A node's home. Its setting `pages` gives the defaults for the options below. */
+  /** A node's home directory. The node's `pages` setting provides the defaults for the options below. */
   readonly home?: string
   readonly genesis?: string
   /** Web addresses of the nodes to which the pages send their requests. */
@@ -91,7 +91,7 @@ function preview(directory: string, replaced: readonly string[], present: Readon
   )
 }
 
-/** Returns the names in a directory; none if it does not exist. */
+/** Returns the file names in a directory, or an empty set if the directory does not exist. */
 async function namesIn(directory: string): Promise<ReadonlySet<string>> {
   const names = await readdir(directory).catch((error: NodeJS.ErrnoException) => {
     if (error.code === 'ENOENT') return []
@@ -148,8 +148,8 @@ function officeOf(
   const name = office ?? own?.name
   if (name === undefined && (telephone ?? email) !== undefined)
     throw usageError('name the office that voters reach there: --office NAME')
-  // If the options name a different office from the home's settings, ignore the home's telephone number and
-  // e-mail address.
+  // If the options and the home's settings name different offices, ignore the telephone number and e-mail
+  // address from the settings.
   const rest = office === undefined || office === own?.name ? own : undefined
   return name === undefined
     ? undefined
@@ -166,7 +166,7 @@ const OPTIONS: Readonly<Record<string, string>> = {
   'office.email': '--email',
 }
 
-/** Validates the options with the same rules as a node's setting `pages`. */
+/** Validates the options with the same rules as a node's `pages` setting. */
 function checked(settings: PagesSettings): PagesSettings {
   const parsed = PAGES_SETTINGS.safeParse(settings)
   const faults: readonly (readonly [readonly PropertyKey[], string])[] = parsed.success

@@ -1,4 +1,7 @@
-/** Fetches files of a site as a browser would, with limits, and without leaving the site. */
+/**
+ * Fetches a site's files as a browser would, but limits their size and the waiting time, and follows no
+ * redirect to another site.
+ */
 import { concatAll } from '../../../core/base/index.ts'
 import { OfficeError } from '../error.ts'
 import { PAGE_FILE_TIMEOUT_MS } from '../limits.ts'
@@ -9,7 +12,7 @@ export interface Answer {
   readonly headers: Headers
   /** The address after redirects within the site. */
   readonly url: URL
-  /** The address on another site to which the server sends visitors. */
+  /** The redirect target, if the server redirects to another site. */
   readonly elsewhere?: URL
   /** The body; undefined if it is longer than the limit. */
   readonly content?: Uint8Array
@@ -51,7 +54,7 @@ async function contentOf(response: Response, bytesMax: number): Promise<Pick<Ans
   return { content: concatAll(pieces) }
 }
 
-/** Patterns in an error's text, and their meanings. The first match counts. */
+/** Maps patterns in an error's text to explanations. The first match wins. */
 const REASONS: readonly (readonly [shown: RegExp, meaning: string])[] = [
   [/ENOTFOUND|EAI_AGAIN/, 'no host has this name; check the spelling, and the connection to the internet'],
   [/ECONNREFUSED/, 'no web server runs there'],

@@ -1,6 +1,6 @@
 /**
- * Compares the headers of a server's answer with the headers that the pages need. A server's headers may be
- * stricter, or formatted differently.
+ * Compares the headers of a server's response with the headers that the pages need. The server's headers are
+ * allowed to be stricter, or formatted differently.
  */
 
 /** A header that is missing, weaker than it must be, or not allowed. */
@@ -21,7 +21,7 @@ const UNWANTED: readonly (readonly [name: string, value: RegExp])[] = [
   ['link', /stylesheet/i],
 ]
 
-/** Directives that only make a content security policy stricter, so that a server may add them. */
+/** Directives that a server is allowed to add, because they only make a content security policy stricter. */
 const STRICTER: readonly string[] = ['upgrade-insecure-requests', 'block-all-mixed-content']
 /** Matches the content types for JavaScript, which browsers treat alike. */
 const SCRIPT = /^(?:text|application)\/(?:x-)?javascript$/

@@ -1,16 +1,17 @@
 /**
- * Reads the built pages of this release, and the manifest that names the release (`scripts/build/pages.ts`).
+ * Reads this release's built pages and its manifest, which contains the name of the release.
+ * `scripts/build/pages.ts` builds both.
  */
 import { fromJson, reasonOf } from '../../../core/base/index.ts'
 import { type SiteFile, type SiteOptions, siteFiles } from '../../../node/web/index.ts'
 import { OfficeError } from '../error.ts'
 
-/** The name of the manifest, beside the pages. */
+/** The file name of the manifest, which is in the same directory as the pages. */
 export const MANIFEST_FILE = 'manifest.json'
 
 /**
- * Returns the files of a site with the pages of this release. Fails with `pages-missing` in a checkout that
- * was not built.
+ * Returns the files that make up a site, using this release's pages. Fails with `pages-missing` in a source
+ * checkout that has not been built.
  */
 export async function releasedFiles(options: SiteOptions): Promise<ReadonlyMap<string, SiteFile>> {
   return siteFiles(options).catch((error: unknown) => {

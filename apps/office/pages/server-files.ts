@@ -1,21 +1,24 @@
 /**
- * Writes the headers of an exported site for common web servers: a `.htaccess` for Apache, a `_headers` file
- * for Netlify and Cloudflare Pages, and lines for the configuration of nginx.
+ * Generates the configuration that makes common web servers send the right headers for an exported site: a
+ * `.htaccess` file for Apache, a `_headers` file for Netlify and Cloudflare Pages, and a snippet for nginx.
  */
 import type { SiteFile } from '../../../node/web/index.ts'
 
-/** The first line of each generated file. A later export replaces only files that have it. */
+/**
+ * The first line of each generated server configuration file. A later export replaces such a file only if it
+ * starts with this line.
+ */
 export const MARK = '# Written by psephos pages export.'
 
 /** The headers whose values differ from file to file. All other headers are the same for the whole site. */
 const OF_FILES: readonly string[] = ['content-type', 'cache-control']
-/** Matches the names of files that never change, because the name has a hash of the content. */
+/** Matches file names that contain a hash of the content. Such files never change. */
 const HASHED = '-[A-Z0-9]{8}\\.\\w+$'
 const COMPRESSED = 'text/css text/javascript application/javascript application/json image/svg+xml'
 
 /**
- * Returns the configuration files for web servers, by name. `path` is where the site begins on its host, such
- * as `/vote/`.
+ * Returns the configuration files for web servers, by file name. `path` is the site's base path on its host,
+ * such as `/vote/`.
  */
 export function serverFiles(files: ReadonlyMap<string, SiteFile>, path: string): ReadonlyMap<string, string> {
   const all = [...files.values()]

@@ -1,6 +1,7 @@
 /**
- * The code pages (legacy encodings) for text that is not Unicode, with the alphabets of their languages. A
- * code page is ruled out if the text decoded with it fits none of its languages.
+ * Lists the code pages (legacy encodings) for text that is not Unicode, and the alphabets of the languages
+ * that use them. Encoding detection rules out a code page if the decoded text fits none of that code page's
+ * languages.
  */
 
 export interface CodePage {
@@ -8,7 +9,10 @@ export interface CodePage {
   readonly name: string
   /** The characters of the bytes 128 to 255, for code pages that `TextDecoder` lacks or decodes wrongly. */
   readonly high?: string
-  /** For each language of the code page, its letters other than a to z, in lower case. */
+  /**
+   * One string for each language that uses the code page. It lists the language's lower-case letters other
+   * than a to z.
+   */
   readonly alphabets: readonly string[]
   /** Matches letter sequences that never occur in these languages, and so indicate the wrong code page. */
   readonly misfit?: RegExp
@@ -20,13 +24,13 @@ export interface CodePage {
 }
 
 /**
- * Matches letters that are misplaced for Western European languages: õ needs an e after it (Portuguese), ñ a
- * vowel after it (Spanish), and ï a vowel beside it (French).
+ * Matches letters in positions where Western European languages do not use them. õ must be followed by e
+ * (Portuguese), ñ must be followed by a vowel (Spanish), and ï must be next to a vowel (French).
  */
 const NOT_WESTERN = /õ(?!e)|ñ(?![aeiouáéíóú])|(?<![aeiou])ï(?![aeiou])/i
 /**
- * Matches misplaced letters: ń before a vowel (Polish), ă before o or e (Romanian), and ő or ů beside a
- * vowel.
+ * Matches letters in positions where Central European languages do not use them: ń before a vowel (Polish), ă
+ * before o or e (Romanian), and ő or ů next to a vowel.
  */
 const NOT_CENTRAL = /ń[aeiouyó]|ă[oe]|[őů][aeiou]|[aeiou][őů]/i
 
@@ -96,17 +100,17 @@ export const SINGLE_BYTE_PAGES: readonly CodePage[] = [
  * addresses. It is applied to the raw bytes, read as Latin-1.
  */
 export const DOUBLE_BYTE_PAGES: readonly { readonly name: string; readonly usual: RegExp }[] = [
-  // Kana, signs, Cyrillic, and the kanji of the first level of JIS X 0208; half-width katakana are single
-  // bytes.
+  // Kana, symbols, Cyrillic, and the common (level 1) kanji of JIS X 0208. Half-width katakana take a single
+  // byte.
   {
     name: 'shift_jis',
     usual: /(?:[\x81-\x83\x88-\x97][\x40-\xfc]|\x98[\x40-\x72]|\x84[\x40-\x91])|[\xa6-\xdf]/g,
   },
-  // Signs, Cyrillic, and the first level of GB 2312.
+  // Symbols, Cyrillic, and the common (level 1) characters of GB 2312.
   { name: 'gb18030', usual: /[\xa1-\xa3\xa7\xb0-\xd7][\xa1-\xfe]/g },
-  // Signs and the first level of Big5.
+  // Symbols and the common (level 1) characters of Big5.
   { name: 'big5', usual: /[\xa1\xa4-\xc6][\x40-\x7e\xa1-\xfe]/g },
-  // Signs, Cyrillic, and the syllables of Hangul.
+  // Symbols, Cyrillic, and Hangul syllables.
   { name: 'euc-kr', usual: /[\xa1-\xa3\xac\xb0-\xc8][\xa1-\xfe]/g },
 ]
 

@@ -1,7 +1,8 @@
 /**
- * Reads CSV (RFC 4180) and similar formats. Cells may be separated by commas, semicolons, tabs or bars, and
- * any line end works. A first line such as `sep=;` names the separator. Otherwise the reader prefers a
- * separator that yields a heading row, and then any separator that yields several columns.
+ * Reads CSV (RFC 4180) and similar formats. Cells may be separated by commas, semicolons, tabs or vertical
+ * bars, and all kinds of line ending are accepted. If the first line has the form `sep=;`, it sets the
+ * separator. Otherwise the reader picks a separator that yields a heading row or, failing that, one that
+ * yields several columns.
  */
 import { ok, plainCell, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
 import { CELL_LENGTH_MAX, COLUMNS_MAX, ROWS_MAX } from '../limits.ts'
@@ -15,7 +16,7 @@ type Separator = (typeof SEPARATORS)[number]
 /** Maximum number of lines that are read to find the separator. */
 const SAMPLE_LINES = 60
 
-/** Reads the rows that have a cell with text. An error names the line. */
+/** Parses the text into rows, and skips empty ones. An error includes the line number. */
 export function readDelimited(text: string): Result<readonly Row[], Refusal<'csv-malformed'>> {
   const [marked, given] = /^sep=([\t;,|])\r?\n/i.exec(text) ?? []
   if (marked !== undefined) {
@@ -31,11 +32,11 @@ function separatorOf(text: string): Separator | undefined {
     const rows = split(text, separator, SAMPLE_LINES)
     return rows.ok ? [{ separator, rows: rows.value }] : []
   })
-  // If splitting fails with every separator, return the first separator, so that the caller reports its
-  // error.
+  // If splitting fails with every separator, return the first one. The caller then splits with it and reports
+  // the error.
   if (readings.length === 0) return present[0]
-  // Take the separator that gives a heading row nearest to the top. With a wrong separator, a row of names
-  // further down can look like a heading.
+  // Pick the separator whose heading row is nearest to the top, because with a wrong separator, a row of
+  // names further down can look like a heading.
   const [headed] = readings
     .flatMap(({ separator, rows }) => {
       const heading = rows.find(isWideHeading)
@@ -43,8 +44,8 @@ function separatorOf(text: string): Separator | undefined {
     })
     .sort((a, b) => a.line - b.line || b.width - a.width)
   if (headed !== undefined) return headed.separator
-  // The lines of a single column can end in a separator, too. Spreadsheet programs write one if a
-  // neighbouring cell once had text.
+  // Even in a file with a single column, lines can end in a separator. Spreadsheet programs write one if a
+  // neighbouring cell once contained text.
   const [start = ''] = /^.*\S/m.exec(text) ?? []
   const atEnd = readings.find(
     ({ separator, rows }) => start.endsWith(separator) && rows.every(({ cells }) => cells.length === 1),
@@ -86,8 +87,8 @@ function split(
   let startedOn = 1
   let at = 0
   const isSample = linesMax === SAMPLE_LINES
-  // While trying a separator on the first lines, ignore a fault below a heading. Otherwise the right
-  // separator would be ruled out, and reading with a wrong separator would hide the fault.
+  // When trying out a separator on the first lines, ignore errors that come after a heading row. Otherwise
+  // the right separator would be ruled out, and reading the file with a wrong one would hide the error.
   const fail = (detail: string): ReturnType<typeof split> =>
     isSample && rows.some(isWideHeading) ? ok(rows) : refuse('csv-malformed', detail)
   const quoted = new QuotedLines(separator)
@@ -117,7 +118,7 @@ function split(
     cells.push(plainCell(cell.trim()))
     if (text[at] === separator && separator !== undefined) {
       at++
-      // A separator at the very end begins one more cell, which is empty.
+      // A separator at the very end of the text is followed by one more cell, which is empty.
       if (at < text.length) continue
     }
     if (cells.length > 1 || cells[0] !== '') quoted.addRow(cells.length)

@@ -1,9 +1,9 @@
-/** The usual headings of the columns in lists of people, in many languages. */
+/** Recognises the usual column headings in lists of people, in many languages. */
 import { normalised } from '../../../core/base/index.ts'
 
 /**
- * The kinds of column. `first` and `last` are parts of a name. A `person` column, headed for example "voter"
- * or "member", supplies the names if no other column does.
+ * The kinds of column. `first` and `last` hold the first and last name. A `person` column has a heading such
+ * as "voter" or "member", and supplies the names if no other column does.
  */
 export type ColumnKind = 'name' | 'person' | 'first' | 'last' | 'id' | 'email' | 'weight'
 

@@ -2,8 +2,8 @@
 
 const DAY_MS = 86_400_000
 /**
- * Day 0 of Excel's two date systems. The 1900 system includes 29 February 1900, which did not exist, so its
- * day 0 is right only for dates from 1 March 1900 on.
+ * Day 0 in each of Excel's two date systems. The 1900 system counts 29 February 1900, a day that did not
+ * exist. `DAY_ZERO_1900` therefore gives correct dates only from 1 March 1900 on.
  */
 const DAY_ZERO_1900 = Date.UTC(1899, 11, 30)
 const DAY_ZERO_1904 = Date.UTC(1904, 0, 1)
@@ -15,9 +15,9 @@ const DAY_ZERO_1904 = Date.UTC(1904, 0, 1)
 const FORMAT_LENGTH_MAX = 255
 
 /**
- * Writes a number as its cell shows it. Dates and times follow their format, and numbers such as postal codes
- * keep their leading zeros. Other numbers get at most 15 significant digits, the precision of spreadsheet
- * programs.
+ * Formats a number the way its cell displays it. Dates and times follow the cell's format, and numbers such
+ * as postal codes keep their leading zeros. Other numbers get at most 15 significant digits, which is the
+ * precision of spreadsheet programs.
  */
 export function numberText(value: string, format: string, is1904: boolean): string {
   const number = Number(value)

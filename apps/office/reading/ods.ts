@@ -4,7 +4,7 @@ import { readXml } from './xml.ts'
 
 type Attributes = Readonly<Record<string, string>>
 
-/** Reads all sheets that have a cell. Throws if the document is malformed. */
+/** Reads all non-empty sheets. Throws if the document is malformed. */
 export function readOds(content: Uint8Array): readonly Sheet[] {
   const sheets: Sheet[] = []
   const sheet = new SheetBuilder()
@@ -14,7 +14,7 @@ export function readOds(content: Uint8Array): readonly Sheet[] {
   let cells: { readonly text: string; readonly times: number }[] = []
   let cell: Attributes | undefined
   let paragraphs: string[] = []
-  /** How deep the parser is inside notes and drawings, whose texts do not belong to the cell. */
+  /** The parser's nesting depth inside notes and drawings. Their text is not part of the cell. */
   let aside = 0
   readXml(content, {
     open: (tag, attributes) => {
@@ -63,7 +63,8 @@ export function readOds(content: Uint8Array): readonly Sheet[] {
     })
     const times = Number(rowAttributes['table:number-rows-repeated'] ?? 1)
     const isHidden = (rowAttributes['table:visibility'] ?? 'visible') !== 'visible'
-    // Do not repeat empty rows: a sheet ends with an empty row that is repeated up to the maximum row number.
+    // Do not expand repeated empty rows, because a sheet ends with an empty row that is repeated up to the
+    // maximum row number.
     for (let i = 0; filled.length > 0 && i < times; i++) {
       for (const cell of filled) for (let j = 0; j < cell.times; j++) sheet.set(cell.column + j, cell.text)
       sheet.endRow(row + i + 1, isHidden)
@@ -74,8 +75,8 @@ export function readOds(content: Uint8Array): readonly Sheet[] {
 }
 
 /**
- * Returns a cell's text. Dates and numbers use the stored value, because the shown text may be shortened to
- * ###.
+ * Returns a cell's text. For dates and numbers it uses the stored value, because a narrow cell may display
+ * only ###.
  */
 function cellText(cell: Attributes, shown: string): string {
   const type = cell['office:value-type']

@@ -1,17 +1,18 @@
 /**
- * Finds rows that a stray quotation mark has merged into one cell. A cell can have several lines, as an
- * address does. But if one person's text opens a quotation mark and a later text closes it, all rows between
- * them become one cell.
+ * Detects CSV rows that a stray quotation mark has merged into one cell. It is normal for a quoted cell, such
+ * as a postal address, to span several lines. But if one person's row has an opening quotation mark and a
+ * later row has the closing one, all rows between them become one cell.
  */
 
-/** Collects the quoted cells of a CSV text, and the number of columns of each row. */
+/** Records the quoted cells of a CSV text, and how many columns each row has. */
 export class QuotedLines {
   readonly #separator: string | undefined
   /** Maps a number of columns to the number of rows with that many columns. */
   readonly #widths = new Map<number, number>()
   /**
-   * Maps a number of columns to the first quoted cell that contains a whole line with that many columns. A
-   * cell with text after its closing quotation mark is stored under infinity, so it is always reported.
+   * Maps a column count to the first quoted cell that contains a whole line with that many columns. If text
+   * follows a cell's closing quotation mark, the cell is stored under the key `Infinity`, so that it always
+   * causes an error.
    */
   readonly #cells = new Map<number, { readonly from: number; readonly to: number }>()
 
@@ -23,8 +24,8 @@ export class QuotedLines {
   addCell(cell: string, from: number, hasTextAfterMark: boolean): number {
     if (!/[\r\n]/.test(cell)) return 0
     const lines = cell.split(/\r\n?|\n/)
-    // Count columns only in lines with an e-mail address. Other lines may be a postal address, which can have
-    // as many commas as a row of the table.
+    // Count columns only in lines with an e-mail address. Any other line may be part of a postal address,
+    // which can have as many commas as a row of the table.
     const widthOf = (line: string): number =>
       this.#separator !== undefined && line.includes('@') ? line.split(this.#separator).length : 1
     const whole = lines.slice(1, -1).filter((line) => line.trim() !== '')

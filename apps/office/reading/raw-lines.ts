@@ -1,8 +1,9 @@
 /**
- * Looks at the lines of a file without reading it as a table. If a file is joined from the texts of several
- * people, its structure cannot be trusted. One person's heading, quotation mark or byte-order mark changes
- * how the other lines are read. Codes, credentials and proofs are ASCII, so they can always be found in the
- * bytes.
+ * Scans the raw lines of a file without parsing it as a table.
+ *
+ * If a file was put together from text that several people supplied, its structure cannot be trusted. A
+ * heading, quotation mark or byte-order mark in one person's text changes how the other lines are parsed.
+ * Codes, credentials and proofs are ASCII, so they can always be found in the raw bytes.
  */
 
 /**
@@ -17,9 +18,9 @@ export function rawLines(bytes: Uint8Array): readonly string[] {
 }
 
 /**
- * Returns the number of the first line with a value that the parser missed; undefined if it missed none.
- * `read` has the values that the parser found, and `valuesIn` finds the values in a raw line. A value that
- * occurs twice in the lines must also occur twice in `read`. Case is ignored.
+ * Returns the number of the first line with a value that the parser missed, or undefined if the parser missed
+ * none. `read` holds the values that the parser found, and `valuesIn` finds the values in a raw line. A value
+ * that occurs twice in `lines` must also occur twice in `read`. Case is ignored.
  */
 export function firstUnread(
   lines: readonly string[],

@@ -1,7 +1,7 @@
 /**
- * Reads a list in any supported format: workbooks (.xlsx, .ods), CSV with any separator, and tab-separated or
- * pasted cells, in any usual encoding. The reader reports how it understood a file, and refuses an ambiguous
- * file.
+ * Reads a list in any supported format: a workbook (.xlsx, .ods), CSV with any separator, or tab-separated or
+ * pasted cells. Text can be in any common encoding. The reader reports how it interpreted the file, and
+ * refuses ambiguous files.
  */
 import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
 import { readDelimited } from './delimited.ts'
@@ -19,7 +19,7 @@ export interface ReadOptions {
 export interface List {
   /** The sheets that have text. A text file gives one sheet without a name. */
   readonly sheets: readonly Sheet[]
-  /** The encoding of a text file that is not UTF-8. */
+  /** The encoding, if the file is a text file and is not in UTF-8. */
   readonly encoding?: string
 }
 

@@ -32,7 +32,7 @@ export function readStructured(bytes: Uint8Array): Result<unknown, FieldsRefusal
   if (fault !== undefined) return refuse('file-malformed', `line ${fault.line}: ${fault.reason}`)
   visit(document, {
     Pair(_, { key, value }) {
-      // `extra` is arbitrary JSON of Belenios, so leave it as it is.
+      // `extra` holds arbitrary JSON for Belenios, so leave it as it is.
       if (isScalar(key) && key.value === 'extra') return visit.SKIP
       if (!isScalar(key) || !NO_TEXTS.has(String(key.value))) return undefined
       if (isNode(value))
@@ -63,8 +63,8 @@ export function readStructured(bytes: Uint8Array): Result<unknown, FieldsRefusal
 }
 
 /**
- * Reads a number or boolean as people write it: "12", １２, yes. An ambiguous value stays a string, which the
- * schema then refuses: 1.000 means one to some people, and a thousand to others.
+ * Parses a number or boolean as people write it, such as "12", １２ or yes. An ambiguous value stays a string,
+ * so the schema refuses it. For example, 1.000 means one to some people and a thousand to others.
  */
 function plainValue({ value, source }: Scalar): unknown {
   const text = (typeof value === 'string' ? value : (source ?? '')).normalize('NFKC').trim()

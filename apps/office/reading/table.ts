@@ -1,19 +1,19 @@
-/** Rows of cells: the common result of reading any kind of file. */
+/** Defines rows and sheets, the form in which every reader of lists returns a file's cells. */
 import { CELL_LENGTH_MAX, CELLS_MAX, COLUMNS_MAX, ROWS_MAX } from '../limits.ts'
 
 export interface Row {
-  /** The number of the row or line in the file, from 1, as programs show it. */
+  /** The row or line number in the file, starting at 1, as a spreadsheet program or editor shows it. */
   readonly number: number
-  /** Cells without white space around them. Empty cells at the end are missing. */
+  /** The cells, with surrounding white space trimmed. Trailing empty cells are omitted. */
   readonly cells: readonly string[]
-  /** Whether a filter or a person hides the row in the spreadsheet program. */
+  /** Whether the row is hidden in the spreadsheet program, either by a filter or by hand. */
   readonly isHidden?: boolean
 }
 
 export interface Sheet {
   /** The name of the sheet; undefined for files without sheets. */
   readonly name?: string
-  /** The rows that have a cell with text. */
+  /** The non-empty rows. */
   readonly rows: readonly Row[]
 }
 
@@ -21,15 +21,18 @@ export interface Sheet {
 export class TooManyCells extends Error {}
 
 /**
- * Maximum memory for all sheets together, in units of one cell. A row costs `ROW_CELLS` units, and each
- * `CELL_CHARACTERS` characters cost one. A limit is needed because a few bytes of a workbook can repeat a row
- * or a long text any number of times.
+ * The memory budget for all sheets together. A cell costs one unit, and a row costs `ROW_CELLS` units. Text
+ * costs one more unit per `CELL_CHARACTERS` characters. The budget is needed because a few bytes in a
+ * workbook can repeat a row or a long text any number of times.
  */
 const ROOM = 4 * CELLS_MAX
 const ROW_CELLS = 8
 const CELL_CHARACTERS = 16
 
-/** Collects the cells of a workbook sheet by sheet, leaves out empty ones, and stops at the limits. */
+/**
+ * Collects the cells of a workbook, sheet by sheet. Skips empty rows, and throws `TooManyCells` if a limit is
+ * exceeded.
+ */
 export class SheetBuilder {
   #rows: Row[] = []
   #cells: string[] = []
@@ -58,7 +61,7 @@ export class SheetBuilder {
     this.#cells = []
   }
 
-  /** Ends the current sheet, and returns its rows that have a cell. */
+  /** Ends the current sheet, and returns its non-empty rows. */
   end(): readonly Row[] {
     const rows = this.#rows
     this.#rows = []

@@ -1,7 +1,7 @@
 /**
- * Decodes the text of people's files: UTF-8 and UTF-16 with or without a byte-order mark, and the code pages
- * of older spreadsheet programs. If several code pages fit equally well, the text is refused, and the error
- * shows the possible readings.
+ * Decodes text files that users supply. Supports UTF-8 and UTF-16, with or without a byte-order mark, and the
+ * code pages of older spreadsheet programs. If several code pages fit about equally well, the file is
+ * refused, and the error shows how the two best ones decode a cell.
  */
 import {
   ok,
@@ -34,7 +34,10 @@ export function readTextBytes(bytes: Uint8Array, encoding?: string): Result<Text
   return damaged(bytes, 4) ?? legacyOf(bytes)
 }
 
-/** Describes a file that is not plain text, such as "a PDF", by its first bytes. Undefined for plain text. */
+/**
+ * Identifies a file that is not plain text from its first bytes, and returns a description such as "a PDF".
+ * Returns undefined for plain text.
+ */
 export function foreignKind(bytes: Uint8Array): string | undefined {
   const start = latin1(bytes.subarray(0, 512))
   if (start.startsWith('PK\x03\x04')) {
@@ -43,7 +46,7 @@ export function foreignKind(bytes: Uint8Array): string | undefined {
     if (names.includes('opendocument.text')) return 'a text document (.odt)'
     return names.includes('xl/') || names.includes('opendocument.spreadsheet') ? 'a workbook' : 'a ZIP file'
   }
-  // Excel encrypts a workbook inside the container that .xls and .doc files also use.
+  // Excel stores an encrypted workbook in the same container format as .xls and .doc files.
   if (start.startsWith('\xd0\xcf\x11\xe0')) {
     const content = Buffer.from(bytes.subarray(0, 1 << 16))
     if (content.includes(Buffer.from('EncryptedPackage', 'utf16le'))) return 'a workbook with a password'
@@ -110,8 +113,8 @@ function unicodeOf(bytes: Uint8Array): Text | undefined {
 }
 
 /**
- * Refuses a UTF-8 text that has a few damaged bytes. A text is taken to be UTF-8 if it has at least `share`
- * intact non-ASCII characters for each damaged character.
+ * Returns an error if the text looks like UTF-8 with a few damaged bytes. That is the case if it has at least
+ * `share` intact non-ASCII characters for each damaged character.
  */
 function damaged(bytes: Uint8Array, share: number): Result<never, TextRefusal> | undefined {
   const text = withPlainLineEnds(new TextDecoder().decode(bytes))
@@ -127,8 +130,8 @@ function damaged(bytes: Uint8Array, share: number): Result<never, TextRefusal> |
 }
 
 /**
- * Refuses a text that another program has decoded wrongly and saved again ("MÃ¼ller"). Such a file is valid,
- * but its names are wrong.
+ * Returns an error if another program has decoded the text wrongly and saved it again ("MÃ¼ller"). Such a
+ * file has a valid encoding, but the names in it are garbled.
  */
 function garbled({ text }: Text): Result<never, TextRefusal> | undefined {
   const lost = text.indexOf('\ufffd')
@@ -138,9 +141,9 @@ function garbled({ text }: Text): Result<never, TextRefusal> | undefined {
       `line ${lineAt(text, lost)}: letters were lost when the file was saved (${around(text, lost)}); ` +
         'save it again from its source as "CSV UTF-8" or .xlsx',
     )
-  // Matches a UTF-8 sequence of two or three bytes that was read as windows-1252. Quotation marks, dashes and
-  // no-break spaces after the first character do not match, because they also follow correct accented
-  // letters, as in "marché »".
+  // Matches a UTF-8 sequence of two or three bytes that was misread as windows-1252. The pattern excludes an
+  // accented letter followed by quotation marks, dashes or no-break spaces, because that also occurs in
+  // correct text, such as "marché »".
   const twice =
     /[ÂÃÄÅÎÏÐÑ](?![\u00a0»«“”‘’…–—])[\u0080-\u00bf‚ƒ„…†‡ˆ‰Š‹ŒŽ‘’“”•–—˜™š›œžŸ]|(?<!\p{Lu})[ÂÃ]\u00a0|[ãäåæçèé](?![\u00a0»«“”‘’…–—]{2})[\u0080-\u00bf‚ƒ„…†‡ˆ‰Š‹ŒŽ‘’“”•–—˜™š›œžŸ]{2}/u.exec(
       text,
@@ -177,11 +180,13 @@ interface Reading extends Text {
 /** Minimum `fit` of the best code page, and the minimum margin by which it must beat the second best. */
 const FIT_MIN = 0.65
 const LEAD_MIN = 0.1
-/** The amount subtracted from the fit of a rarely used code page, if there is enough text to judge. */
+/**
+ * The penalty that is subtracted from the `fit` of a rarely used code page, if there is enough text to judge.
+ */
 const RARE_LAG = 0.15
 /**
- * Minimum number of different words with non-ASCII letters before a common code page is preferred to a rare
- * one.
+ * Minimum number of distinct words with non-ASCII letters that a text must have before a common code page is
+ * preferred to a rare one.
  */
 const EVIDENCE_MIN = 3
 
@@ -246,12 +251,13 @@ function doubt(best: Reading, rival: Reading): string {
 }
 
 /**
- * Scores a code page by the words with non-ASCII letters, from 0 to 1. A word scores 1 if it fits the
- * best-matching language of the code page, and 0.5 if it fits only another of its languages.
+ * Scores from 0 to 1 how well a single-byte code page fits a text. The score is the average over all words
+ * with non-ASCII letters. The text's language is assumed to be the code page's language that fits the most
+ * words. A word scores 1 if it fits that language, and 0.5 if it only fits another language of the code page.
  */
 function singleFit(text: string, { alphabets, misfit, isRare }: CodePage): number {
-  // Match pure ASCII words too, and filter them out afterwards. Otherwise the search would restart at each
-  // character of such a word, which is slow.
+  // The pattern also matches pure ASCII words, which the next line filters out. Otherwise the search would
+  // restart at each character of such a word, which is slow.
   const all = text.match(/[\p{L}\p{M}'’]*[^\p{ASCII}\s]+[\p{L}\p{M}'’]*|[A-Za-z']+/gu) ?? []
   const words = all.filter((word) => /\P{ASCII}/u.test(word))
   if (words.length === 0) return 0
@@ -271,7 +277,7 @@ function singleFit(text: string, { alphabets, misfit, isRare }: CodePage): numbe
   }
   const fit = (Math.max(...counts) + known) / 2 / words.length
   const areFew = new Set(words).size < EVIDENCE_MIN
-  // With only a few words, a code page is accepted only if all of them fit.
+  // If there are only a few words, every word must fit, or the code page is rejected.
   if (areFew && fit < 1) return 0
   return isRare && !areFew ? fit - RARE_LAG : fit
 }
@@ -279,8 +285,8 @@ function singleFit(text: string, { alphabets, misfit, isRare }: CodePage): numbe
 const VOWELS = 'aeiouyàáâãäåæèéêëìíîïòóôõöøùúûüýÿœāăąēėęěīįıőūůűų'
 
 /**
- * Whether a word looks real: it is lower case, capitalised or all capitals, and each non-ASCII consonant
- * inside it has a vowel beside it.
+ * Whether a word looks real. It must be in lower case, capitalised or all in capitals. Each non-ASCII
+ * consonant in the middle of the word must be next to a vowel.
  */
 function hasPlainShape(word: string): boolean {
   if (/[\u0080-\u009f]|(?:\p{L}[“”„‘«»§№€·]*|^)[–—…]+\p{L}|\p{L}[“”„‘«»§№€·]+\p{L}/u.test(word)) return false
@@ -317,14 +323,15 @@ function hasAlphabet(text: string): boolean {
 }
 
 /**
- * Whether a text decoded as EUC-KR is really Korean. Korean bytes also decode to common characters in a
- * Chinese code page. But Chinese bytes hardly ever decode to Korean syllables alone, so Korean is preferred.
+ * Whether the code page is EUC-KR and the decoded text is really Korean. Korean is preferred to Chinese if
+ * both fit. The reason is that Korean bytes also decode to common characters in a Chinese code page, whereas
+ * Chinese bytes hardly ever decode to nothing but Korean syllables.
  */
 function isKorean(page: string, text: string): boolean {
   return page === 'euc-kr' && new Set(text.match(/\p{Script=Hangul}/gu)).size >= 2 * EVIDENCE_MIN
 }
 
-/** Whether a word mixes Latin and other letters, which indicates a wrong code page. */
+/** Whether any word in the text mixes Latin and other letters, which indicates a wrong code page. */
 function mixes(text: string): boolean {
   return /[A-Za-z](?!\p{Script=Latin})\p{L}|(?!\p{Script=Latin})\p{L}[A-Za-z]/u.test(text)
 }

@@ -7,7 +7,7 @@ import { isTimeZone, localTimeText, momentsOf } from '../local-time.ts'
 
 type TimeRefusal = Refusal<'time-unclear'>
 
-/** Languages whose names of months and days are known. */
+/** The languages in which the names of months and weekdays are recognised. */
 const LANGUAGES = [
   'en',
   'de',
@@ -35,8 +35,9 @@ const LANGUAGES = [
 const UNIT_MS: Readonly<Record<string, number>> = { s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 }
 
 /**
- * Reads a time as milliseconds since 1970. `+10m` counts from `now`. ISO 8601 with an offset needs no zone.
- * Other times need `timeZone`, which is never guessed.
+ * Parses a time and returns it in milliseconds since 1970. A relative time such as `+10m` counts from `now`.
+ * An ISO 8601 time with an offset needs no time zone. All other times need `timeZone`; the zone is never
+ * guessed.
  */
 export function readTime(text: string, now: number, timeZone?: string): Result<number, TimeRefusal> {
   const unclear = (detail: string): Result<never, TimeRefusal> =>
@@ -83,7 +84,8 @@ function dateIn(text: string): number | string {
     const [, a = '', sign, b = '', c = ''] = numbers
     if (a.length === 4) return dateOf(Number(a), Number(b), Number(c))
     if (c.length !== 4) return 'has a year of two digits; write all four'
-    // With dots, the order is always day, month, year. With other separators, the month can come first.
+    // If dots separate the numbers and the year is last, the day always comes first. With other separators,
+    // the month can come first.
     if (sign === '.' || a === b || Number(a) > 12) return dateOf(Number(c), Number(b), Number(a))
     if (Number(b) > 12) return dateOf(Number(c), Number(a), Number(b))
     const readings = [dateOf(Number(c), Number(b), Number(a)), dateOf(Number(c), Number(a), Number(b))]

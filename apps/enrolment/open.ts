@@ -1,5 +1,5 @@
 /**
- * Opens an enrolment server: reads all files that the settings name, asks the network about the election, and
+ * Opens an enrolment server: reads all files named in the settings, asks the network about the election, and
  * starts the server.
  */
 import { join } from 'node:path'
@@ -24,7 +24,7 @@ import { type ElectionFacts, keptFacts, readFacts, saveFacts } from './serving/f
 import type { EnrolmentSettings } from './settings.ts'
 import { type EnrolmentOptions, type RunningEnrolmentServer, startEnrolmentServer } from './start.ts'
 
-/** The checked contents of all files that the settings name. */
+/** The validated contents of all files named in the settings. */
 export interface ServerFiles {
   readonly trust: Trust
   readonly network: string
@@ -34,14 +34,14 @@ export interface ServerFiles {
   readonly mailPassword?: string
 }
 
-/** Reads all files that the settings name. Throws the first error. */
+/** Reads all files named in the settings. If there are errors, throws the first one. */
 export async function readServerFiles(settings: EnrolmentSettings): Promise<ServerFiles> {
   const read = await tryServerFiles(settings)
   if ('faults' in read) throw read.faults[0]
   return read
 }
 
-/** Reads all files that the settings name. Returns their contents, or all errors. */
+/** Reads all files named in the settings. Returns their contents, or all errors. */
 export async function tryServerFiles(
   settings: EnrolmentSettings,
 ): Promise<ServerFiles | { readonly faults: readonly unknown[] }> {
@@ -77,7 +77,7 @@ async function readKeyed(
   return { trust, network, key }
 }
 
-/** Reads the list of voters, and checks that it has the columns that are compared with log-ins. */
+/** Reads the list of voters, and checks that it has the columns needed to match a log-in to a voter. */
 export async function readPeople({
   voters: { file, ...options },
   person,
@@ -107,8 +107,8 @@ async function readSecret(path: string | undefined): Promise<string | undefined>
 }
 
 /**
- * Opens the enrolment server. First waits until the trustees have made the keys of the exchanges, because
- * voters' devices encrypt with these keys.
+ * Opens the enrolment server. First waits until the trustees have made the encryption key of each exchange,
+ * because voters' devices need these keys.
  */
 export async function openEnrolmentServer(
   settings: EnrolmentSettings,
@@ -130,7 +130,7 @@ export async function openEnrolmentServer(
   })
 }
 
-/** Connects to the nodes that the settings name. */
+/** Connects to the nodes named in the settings, and calls `use` with the connection. */
 export function askNetwork<T>(
   { peers }: Pick<EnrolmentSettings, 'peers'>,
   { trust }: Pick<ServerFiles, 'trust'>,

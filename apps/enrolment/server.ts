@@ -1,7 +1,8 @@
 /**
- * The HTTP routes of an enrolment server. Pages of any origin may send requests (CORS), because an entry goes
- * to the servers of all registrars. There are no cookies, and no log of requests. The limits apply to all
- * clients together and not to each IP address, because a whole office can share one address.
+ * Defines the HTTP routes of an enrolment server. Pages from any origin may send requests (CORS), because a
+ * page sends each entry to the servers of all registrars. The server sets no cookies and does not log
+ * requests. Its limits apply to all clients together rather than per IP address, because a whole office can
+ * share one address.
  */
 import { createServer, type RequestListener, type Server } from 'node:http'
 import { createServer as createTlsServer } from 'node:https'
@@ -33,10 +34,14 @@ import type { EnrolmentServer } from './serving/enrolment-server.ts'
 
 export interface ServerOptions {
   readonly listen: HttpAddress
-  /** The address that voters use. Requests are accepted with or without its path, which a proxy may strip. */
+  /**
+   * The URL that voters use. Requests are accepted with or without this URL's path as a prefix, because a
+   * proxy might strip it.
+   */
   readonly address: string
   /**
-   * The paths of the certificate and its key in PEM format. If they are missing, a proxy must provide TLS.
+   * The paths of the TLS certificate and its key, in PEM format. If they are not set, a proxy must provide
+   * TLS.
    */
   readonly certificate?: string | undefined
   readonly certificateKey?: string | undefined
@@ -105,13 +110,13 @@ function defineAddresses(
     count.add(code)
     if (STATUS[code] === 503) reply.header('retry-after', '30')
     reply.code(STATUS[code])
-    // A person sees this text only if the log-in cannot return to the voters' page.
+    // A person sees this text only if the browser cannot be redirected back to the voters' page.
     const isPerson = reply.request.headers.accept?.includes('text/html') === true
     const text = `This log-in cannot go on: ${message}. Go back to the page where you began it.\n`
     return isPerson ? reply.type('text/plain; charset=utf-8').send(text) : reply.send(refused.body)
   }
-  // Parse every body as JSON, whatever its content type. Pages send JSON as plain text, for which browsers
-  // make no preflight request.
+  // Parse every body as JSON, whatever its content type. The pages label their JSON as plain text, so that
+  // browsers skip the CORS preflight request.
   app.removeAllContentTypeParsers()
   app.addContentTypeParser('*', jsonParser())
   app.addHook('onRequest', async (_request, reply) => void reply.headers(HEADERS))
@@ -121,8 +126,8 @@ function defineAddresses(
     const { statusCode = 500 } = error
     if (statusCode < 500)
       return refuse(reply, new RefusedEntry('malformed', 'the request is malformed or too long'))
-    // Log only the first of a series of failures, and never the error's message. The message could quote what
-    // a person sent, and a line for each request would show when people enrol.
+    // Log only the first failure in a series, because a line for each request would show when people enrol.
+    // Never log the error's message, because it could quote what a person sent.
     if (Date.now() - count.failedAt > FAILURE_LOG_MS)
       logger.error('requests fail', { error: error.name, code: (error as NodeJS.ErrnoException).code })
     count.failedAt = Date.now()
@@ -175,7 +180,9 @@ function hostOf({ socket }: FastifyRequest): string {
   return hostOfIp(socket.remoteAddress ?? '')
 }
 
-/** Returns a parser of JSON bodies. All unfinished bodies share one limit of memory. */
+/**
+ * Returns a parser for JSON request bodies. All bodies that are still being received share one memory limit.
+ */
 function jsonParser(): (request: FastifyRequest, body: Readable) => Promise<unknown> {
   const room = new Room(UNFINISHED_BYTES_MAX, UNFINISHED_BYTES_MAX)
   return (request, body) => {
@@ -184,7 +191,10 @@ function jsonParser(): (request: FastifyRequest, body: Readable) => Promise<unkn
   }
 }
 
-/** Reads a JSON body into one buffer. A list of parts would waste memory if the body arrived byte by byte. */
+/**
+ * Reads a JSON body into a single buffer, and parses it. A list of chunks would waste memory if the body
+ * arrived byte by byte.
+ */
 async function readJson(body: Readable, take: (bytes: number) => boolean): Promise<unknown> {
   let bytes = Buffer.alloc(0)
   let length = 0
@@ -226,7 +236,7 @@ async function keepCertificate(
   return kept.value
 }
 
-/** Creates a server that uses a renewed certificate without a restart. */
+/** Creates a TLS server that picks up a renewed certificate without a restart. */
 function serveTls(certificate: KeptCertificate, handler: RequestListener): Server {
   const { cert, key } = certificate.current
   const server = createTlsServer({ cert, key }, handler)

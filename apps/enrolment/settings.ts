@@ -1,5 +1,6 @@
 /**
- * The settings of an enrolment server: the file `enrolment.yaml`. docs/log-in.md explains them to registrars.
+ * Reads the settings of an enrolment server from the file `enrolment.yaml`. docs/log-in.md explains the
+ * settings to registrars.
  */
 import { dirname, resolve } from 'node:path'
 import type { Document } from 'yaml'
@@ -28,7 +29,10 @@ const ISSUER = ADDRESS.refine(
   'must begin with https, so that nobody can pretend to be the provider',
 )
 
-/** The office's mail server, and the e-mail to send. `{voter}` in the texts stands for the voter's name. */
+/**
+ * The settings for the office's mail server, and the e-mail to send. `{voter}` in the texts is replaced with
+ * the voter's name.
+ */
 export interface MailSettings {
   readonly host: string
   readonly port: number
@@ -42,7 +46,9 @@ export interface MailSettings {
   readonly text?: string
 }
 
-/** How people are told of an entry in their name: by e-mail, or by letters that the registrar sends. */
+/**
+ * How people are told that somebody has enrolled in their name: by e-mail, or by a letter from the registrar.
+ */
 export type Confirmation = 'post' | MailSettings
 
 /** The settings of an enrolment server. Paths are absolute, and times are in milliseconds since 1970. */
@@ -55,7 +61,7 @@ export interface EnrolmentSettings {
   readonly closesAt: number
   /** Where to listen, as HOST:PORT. */
   readonly listen: string
-  /** Where programs on this machine read the metrics, as HOST:PORT. */
+  /** Where to serve the metrics, as HOST:PORT. Only programs on this machine can read them. */
   readonly metrics?: string
   /** The address that voters use. */
   readonly address: string
@@ -67,7 +73,7 @@ export interface EnrolmentSettings {
   readonly data: string
   /** The contact details of the office that helps voters. */
   readonly contact?: string
-  /** The voters' pages to which a log-in may return. */
+  /** The voters' pages to which the browser may be sent back after a log-in. */
   readonly pages: readonly string[]
   readonly provider: {
     readonly issuer: string
@@ -77,8 +83,8 @@ export interface EnrolmentSettings {
     readonly scopes: readonly string[]
     readonly acr: readonly string[]
     /**
-     * Whether the identity provider assigns e-mail addresses itself. If so, an address is accepted without
-     * `email_verified`.
+     * Whether the identity provider assigns e-mail addresses itself. If so, an e-mail address is accepted
+     * even without the `email_verified` claim.
      */
     readonly assignsAddresses?: boolean
   }
@@ -169,7 +175,7 @@ export async function readSettings(path: string): Promise<EnrolmentSettings> {
   return parseSettings(await readText(path, SETTINGS_BYTES_MAX), path)
 }
 
-/** Parses the text of a settings file. Relative paths start at the file's directory. */
+/** Parses the text of a settings file. Relative paths are resolved against the file's directory. */
 export function parseSettings(text: string, path: string): EnrolmentSettings {
   const wrong = (reason: string, line?: number): OfficeError => {
     const atLine = line === undefined ? '' : `:${line}`

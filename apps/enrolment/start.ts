@@ -44,7 +44,8 @@ export interface EnrolmentOptions {
 
 export interface EnrolmentDependencies {
   /**
-   * Options for submitting the ballots of exchanges. If missing, only other enrolment servers submit them.
+   * Options for submitting the ballots of exchanges. Without this option, the server leaves that job to the
+   * other enrolment servers.
    */
   readonly casting?: Omit<SubmitterOptions, 'exchanges'>
   /** The database for the entries. The enrolment server closes it when it stops. */
@@ -180,7 +181,8 @@ async function serve(
 }
 
 /**
- * Returns the index of an entry's person in the list of voters. The entry's token must already be verified.
+ * Finds the person to whom an entry belongs, and returns their index in the list of voters. The entry's token
+ * must already be verified.
  */
 export function placeOf(people: People, { token }: Pick<Entry, 'token'>): number | undefined {
   const person = people.find(decodeJwt(token))

@@ -1,6 +1,6 @@
 /**
- * Checks the settings of an enrolment server before voters come: every file, the network, the identity
- * provider, the mail server and the other servers.
+ * Tries out the settings of an enrolment server before enrolment opens. Checks every file, the network, the
+ * identity provider, the mail server and the other enrolment servers.
  */
 
 import type { DeskNotice } from '../../client/index.ts'

@@ -1,4 +1,7 @@
-/** Describes an act, which is one step in an election's history, for the observers' pages and for reports. */
+/**
+ * Describes an act in words, for the observers' pages and for reports. An act is one step in an election's
+ * history.
+ */
 import type { Texts } from './compiled/results.ts'
 
 /** The fields of the client's `Act` that `actText` needs. */

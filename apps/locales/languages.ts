@@ -1,6 +1,6 @@
 /**
- * The languages of psephos. To add a language, add a line to `LANGUAGES` and a folder of messages beside
- * `en/`.
+ * Lists the languages that psephos supports. To add a language, add a line to `LANGUAGES` and a folder of
+ * messages beside `en/`.
  */
 
 /** Maps each language tag (BCP 47, without a region) to the language's own name and direction of writing. */
@@ -14,10 +14,10 @@ export const LANGUAGES = {
   ru: { name: 'Русский', direction: 'ltr' },
 } as const
 
-/** The tag of a language that has messages. */
+/** The tag of a supported language. */
 export type Language = keyof typeof LANGUAGES
 
-/** Returns the first of the wanted languages that has messages, else English. */
+/** Returns the first supported language in `wanted`, or English if there is none. */
 export function bestLanguage(wanted: readonly string[]): Language {
   const found = wanted
     .map((tag) => tag.toLowerCase().split('-')[0] ?? '')
@@ -25,7 +25,10 @@ export function bestLanguage(wanted: readonly string[]): Language {
   return (found as Language | undefined) ?? 'en'
 }
 
-/** Returns the locale for dates and numbers, with the reader's region if the browser names one. */
+/**
+ * Returns the locale for formatting dates and numbers. It includes the reader's region if the browser's
+ * language settings have one.
+ */
 export function localeOf(language: Language, wanted: readonly string[] = navigator.languages): string {
   return (
     wanted.find((tag) => tag.toLowerCase().startsWith(`${language}-`)) ??

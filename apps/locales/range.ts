@@ -1,6 +1,9 @@
-/** ICU messages cannot compare two values, so the code tells a message which kind of range it describes. */
+/**
+ * Classifies a range as "exactly", "up to" or "between". A translated message needs this to choose its
+ * wording, because ICU messages cannot compare two values.
+ */
 
-/** The values of a message that says how many answers a voter may choose. */
+/** The parameters of a translated message that says how many answers a voter may choose. */
 export interface RangeValues {
   readonly range: 'exact' | 'upTo' | 'between'
   readonly min: number

@@ -38,7 +38,10 @@ export class KeyWatch {
     return !this.#isDown
   }
 
-  /** Reads the keys again, at most once every few seconds. Fails with `provider-down`. */
+  /**
+   * Fetches the keys from the provider again, at most once every few seconds. Rejects with the error code
+   * `provider-down` if that fails.
+   */
   read(): Promise<void> {
     this.#reading ??= this.#readNow().finally(() => {
       setTimeout(() => {

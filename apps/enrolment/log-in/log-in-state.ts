@@ -1,7 +1,7 @@
 /**
- * The data that an enrolment server needs again when a person returns from the identity provider. It travels
- * encrypted as OpenID Connect's `state`, so the server stores nothing, needs no cookie, and can restart
- * meanwhile.
+ * Encrypts and decrypts the data that an enrolment server needs again when a person returns from the identity
+ * provider. The data travels in OpenID Connect's `state` parameter. So the server stores nothing, needs no
+ * cookie, and can restart during a log-in.
  */
 import { createCipheriv, createDecipheriv, createHmac, randomBytes } from 'node:crypto'
 import { fromJson } from '../../../core/base/index.ts'
@@ -11,7 +11,10 @@ export interface LogInState {
   readonly nonce: string
   /** The address to which the browser is sent after the log-in. */
   readonly returnTo: string
-  /** Whether `returnTo` gets a reference instead of the token. */
+  /**
+   * Whether the redirect to `returnTo` carries a reference to the token (see `references.ts`) instead of the
+   * token itself.
+   */
   readonly isByReference?: boolean
 }
 
@@ -30,7 +33,10 @@ export class LogInStates {
   readonly #pkce: Buffer
   readonly #now: () => number
 
-  /** `secret` is a private key of this enrolment server, so that log-in states survive a restart. */
+  /**
+   * `secret` is one of this enrolment server's private keys. The encryption key is derived from it, so log-in
+   * states can still be decrypted after a restart.
+   */
   constructor(secret: Uint8Array, now: () => number) {
     const derive = (purpose: string): Buffer =>
       createHmac('sha256', secret).update(`psephos/log-in-${purpose}/1`).digest()
@@ -47,7 +53,10 @@ export class LogInStates {
     return { state, verifier: this.#verifierOf(state) }
   }
 
-  /** Decrypts a state. Undefined if this enrolment server did not make it, or if it is too old. */
+  /**
+   * Decrypts a log-in state. Returns undefined if this enrolment server did not make the state, or if the
+   * state is too old.
+   */
   open(state: string): (LogInState & SealedLogInState) | undefined {
     const bytes = Buffer.from(state, 'base64url')
     if (bytes.length <= IV_BYTES + TAG_BYTES) return undefined

@@ -1,4 +1,7 @@
-/** Talks to the identity provider: runs OpenID Connect's code flow with PKCE, and reads the public keys. */
+/**
+ * Talks to the identity provider: runs OpenID Connect's authorisation code flow with PKCE, and fetches the
+ * provider's public keys.
+ */
 import type { JWK } from 'jose'
 import * as oidc from 'openid-client'
 import { isThisMachine } from '../../office/mail/server.ts'
@@ -32,7 +35,8 @@ export interface LogInRequest {
 }
 
 /**
- * The error for a log-in without a token: the provider is down, the person gave up, or the answer is invalid.
+ * Thrown when a log-in yields no token, because the provider is down, the person gave up, or the provider's
+ * answer is invalid.
  */
 export class ProviderError extends Error {
   readonly code: 'provider-down' | 'not-logged-in' | 'token-invalid'
@@ -57,7 +61,8 @@ export class Provider {
     const { claims_parameter_supported: takesClaims } = configuration.serverMetadata()
     const wanted = {
       auth_time: { essential: true },
-      // Ask for `email_verified`, because an unverified address would let a person enrol as somebody else.
+      // Ask for `email_verified`, because an unverified email address would let a person enrol as somebody
+      // else.
       ...(claims.includes('email') && { email_verified: null }),
       ...Object.fromEntries(claims.filter((claim) => claim !== 'sub').map((claim) => [claim, null])),
     }
@@ -77,8 +82,8 @@ export class Provider {
   }
 
   /**
-   * Trades the authorisation code for the signed token. `address` is the URL, with the code, to which the
-   * provider sent the browser.
+   * Trades the authorisation code for the signed token. `address` is the URL to which the provider sent the
+   * browser back. It contains the code.
    */
   async token(address: URL, { nonce, state, verifier }: Omit<LogInRequest, 'redirect'>): Promise<string> {
     const configuration = await this.#discover()

@@ -1,7 +1,9 @@
 /**
- * Keeps the token of a log-in until the voter's device fetches it. A browser keeps every address in its
- * history, and no page can delete it there. So the address to which the log-in returns contains only a random
- * reference to the token. The reference is valid once and for a short time.
+ * Keeps the token of a log-in until the voter's device fetches it.
+ *
+ * The token must not appear in a URL, because a browser saves every URL in its history, and a page cannot
+ * delete it from there. So the redirect after the log-in carries only a random reference to the token. The
+ * reference can be used once, and expires after a short time.
  */
 import { randomBytes } from 'node:crypto'
 import { REFERENCE_MS, REFERENCES_MAX } from '../limits.ts'
@@ -16,7 +18,8 @@ export class References {
   }
 
   /**
-   * Keeps a token, and returns its reference in hexadecimal. If too many tokens wait, the oldest is dropped.
+   * Stores a token, and returns a random reference to it in hexadecimal. If the store is full, the oldest
+   * token is dropped.
    */
   keep(token: string): string {
     for (const [reference, { until }] of this.#tokens) {

@@ -1,7 +1,9 @@
 /**
- * Verifies the tokens of an identity provider (OpenID Connect Core 1.0, section 3.1.3.7). This must work
- * weeks after a log-in, so `exp` is ignored, and the keys come from the enrolment servers' records. Only
- * public-key signatures are accepted, because other registrars must be able to verify them.
+ * Verifies the tokens of an identity provider (OpenID Connect Core 1.0, section 3.1.3.7).
+ *
+ * A token must still be verifiable weeks after the log-in. So its expiry time (`exp`) is ignored, and the
+ * provider's keys come from the copies that the enrolment servers have stored. Only public-key signatures are
+ * accepted, because other registrars must be able to verify them.
  */
 import { createHash } from 'node:crypto'
 import { compactVerify, decodeJwt, decodeProtectedHeader, importJWK, type JWK } from 'jose'
@@ -56,7 +58,7 @@ export class ProviderKeys {
     for (const key of keys) this.add(key)
   }
 
-  /** Whether `add` would accept this key. It refuses known keys, encryption keys and shared secrets. */
+  /** Whether `add` would accept this key. Known keys, encryption keys and shared secrets are refused. */
   isNew(key: JWK): boolean {
     return key.kty !== 'oct' && key.use !== 'enc' && !this.#keys.has(keyId(key))
   }
@@ -72,7 +74,10 @@ export class ProviderKeys {
     return [...this.#keys.values()]
   }
 
-  /** Whether a known key may have signed the token. If not, the provider may have a new key. */
+  /**
+   * Whether a known key might have signed the token, judging by the token's key id (`kid`). If not, the
+   * provider might have published a new key.
+   */
   mayKnow(token: string): boolean {
     const kid = headerOf(token)?.kid
     return this.all.some((key) => kid === undefined || key.kid === undefined || key.kid === kid)
@@ -95,21 +100,23 @@ export class ProviderKeys {
         const claims = JSON.parse(fromUtf8(payload) ?? '') as unknown
         return typeof claims === 'object' && claims !== null ? (claims as Claims) : undefined
       } catch {
-        // The key has another type, or did not sign the token.
+        // This key is of the wrong type or did not sign the token, so try the next key.
       }
     }
     return undefined
   }
 }
 
-/** Returns a hash of a key's content, which ignores its `kid`. */
+/** Returns a hash that identifies a key by its content. The key's `kid` field is ignored. */
 export function keyId({ kty, n, e, crv, x, y }: JWK): string {
   return createHash('sha256')
     .update(JSON.stringify([kty, n, e, crv, x, y]))
     .digest('hex')
 }
 
-/** Returns the claims of a token without verifying it; none if the token cannot be read. */
+/**
+ * Returns the claims of a token without verifying it. Returns an empty object if the token cannot be decoded.
+ */
 export function unverifiedClaims(token: string): Claims {
   try {
     return decodeJwt(token)
@@ -128,7 +135,7 @@ function headerOf(token: string): { readonly alg: string; readonly kid?: string 
   }
 }
 
-/** Verifies a token that must have this nonce. */
+/** Verifies a token's signature and claims, and checks that the token contains `nonce`. */
 export async function verifyToken(
   token: string,
   nonce: string,

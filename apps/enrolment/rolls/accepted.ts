@@ -1,8 +1,10 @@
 /**
- * Finds out who is on the rolls that the network has accepted; the network itself holds no names. For each
- * accepted roll, the module searches for a selection of evidence files that reproduces the roll. The names
- * found are only used to keep these people off the rolls of other groups. The selection is never used to make
- * an unsigned roll, because a cheating registrar can pick which roll is accepted first.
+ * Finds out who is on the rolls that the network has accepted, because the network itself holds no names. For
+ * each accepted roll, this module searches for a selection of evidence files that reproduces the roll.
+ *
+ * The names are only used to keep these people off the rolls of other groups of voters. The selection is
+ * never used to build a roll that has yet to be signed, because a cheating registrar can choose which roll is
+ * accepted first.
  */
 import { fromHex } from '../../../core/base/index.ts'
 import type { Listed } from '../entries/people.ts'
@@ -15,7 +17,10 @@ import { type Found, sharedKeys } from '../evidence/standing.ts'
 interface Named {
   /** One entry for each key of the roll. */
   readonly entries: readonly Found[]
-  /** All people whom a signing registrar's files may have shown as being on the roll. */
+  /**
+   * Everyone who might have appeared on this roll, according to the evidence files of any registrar that
+   * signed it.
+   */
   readonly claimants: ReadonlySet<Listed>
 }
 
@@ -25,9 +30,9 @@ const DETAILS = {
 } as const
 
 /**
- * Replaces each merged roll by the accepted roll, if some selection of evidence files reproduces that roll.
- * `accepted` maps election ids (UUID) to the hashes of their accepted rolls, and `hashOf` hashes a roll. The
- * returned `acceptedEntries` are the entries on the accepted rolls.
+ * Replaces each merged roll with the roll that the network has accepted, if some selection of evidence files
+ * reproduces the accepted roll. `accepted` maps election ids (UUID) to the hashes of their accepted rolls,
+ * and `hashOf` hashes a roll. The returned `acceptedEntries` are the entries on the accepted rolls.
  */
 export function withAcceptedRolls(
   { merged, common, verified, counts }: MergedChoices,
@@ -41,8 +46,8 @@ export function withAcceptedRolls(
   const own = all[0]!.entries
   const nonces = new Map(own.map(({ person, nonce }) => [person, nonce]))
   /**
-   * Whether one of `entries` has another person's key, and counts only because this selection of files omits
-   * that person's entry.
+   * Whether one of `entries` uses a key that belongs to another person. Such an entry counts only because
+   * this selection of files leaves out the real owner's entry.
    */
   const hasTakenKey = (entries: readonly Found[], { held }: Count): boolean => {
     const others = entries.filter(({ person, nonce }) => nonces.get(person) !== nonce)
@@ -65,7 +70,8 @@ export function withAcceptedRolls(
     })
     return namedRoll(election, own, servers.length, matching)
   }
-  // Repeat, because finding the names of one group can depend on the names of another.
+  // Repeat until no further roll is identified. To work out who is on one group's roll, we may first need to
+  // know who is on another group's roll.
   for (let before = -1; named.size > before; ) {
     before = named.size
     for (const [election, hash] of accepted) {
@@ -106,13 +112,13 @@ function faultOf(code: keyof typeof DETAILS, listed: ReadonlySet<Listed>): reado
 }
 
 /**
- * Finds the owner of each key on an accepted roll; undefined if no selection of files reproduces the roll.
- * `own` has the entries of the files in use, and `servers` is the number of these files. `matching` has the
- * selections that reproduce the roll.
+ * Finds the owner of each key on an accepted roll. Returns undefined if no selection of evidence files
+ * reproduces the roll. `own` holds the entries from the evidence files that are being merged, and `servers`
+ * is the number of those files. `matching` holds the selections that reproduce the roll.
  *
- * Two selections can give the same roll with different names, if two people have logged in with one nonce. If
- * `own` has an entry with the key that most enrolment servers hold, that entry wins. Otherwise the earlier
- * log-in wins, as in `standing.ts`.
+ * If two people have logged in with the same nonce, two selections can give the same roll but name different
+ * owners for a key. In that case, an entry in `own` wins if most enrolment servers hold it. Otherwise the
+ * earlier log-in wins, as in `standing.ts`.
  */
 function namedRoll(
   election: string,
@@ -123,8 +129,8 @@ function namedRoll(
   const keyOf = (entry: Found): string | undefined => keyIn(election, entry)
   const ownEntries = new Map(own.map((entry) => [entry.person, entry]))
   const isCommon = ({ files }: Found): boolean => 2 * files.size > servers
-  // A file that an honest server exported before enrolment ended can have a key that the voter later
-  // replaced.
+  // Even an honest server's file can contain a key that the voter later replaced, if the file was exported
+  // before enrolment ended.
   const isReplaced = (entry: Found): boolean => {
     const current = ownEntries.get(entry.person)
     return current !== undefined && current.nonce !== entry.nonce && isCommon(current)
@@ -143,8 +149,8 @@ function namedRoll(
     const hasOtherKey = (ownEntries.get(entry.person) ?? entry).nonce !== entry.nonce
     if (order < 0 && !hasOtherKey) owners.set(keyOf(entry), entry)
   }
-  // If most servers hold the entry with a key, that entry names the key's owner. Further files must not
-  // overrule it, because one enrolment server can sign any number of files.
+  // If most servers hold an entry, its person is the owner of its key. Additional evidence files must not
+  // overrule this, because a single enrolment server can sign any number of files.
   for (const entry of own) if (isCommon(entry) && owners.has(keyOf(entry))) owners.set(keyOf(entry), entry)
   return { entries: [...owners.values()], claimants }
 }

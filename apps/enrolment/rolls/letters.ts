@@ -1,7 +1,7 @@
 /**
- * Reads the credentials, or the tickets for an exchange, that go by letter to voters who did not log in.
- * `psephos credentials generate` made them from the list of missing voters. The other registrars need only
- * the register and the roll, which contain no voting codes.
+ * Reads the public credentials, or the tickets for an exchange, of voters who did not log in and get a letter
+ * instead. `psephos credentials generate` creates these from the list of people who are not on a roll. The
+ * other registrars need only the resulting register and roll, which contain no voting codes.
  */
 import { join } from 'node:path'
 import { listText, toHex } from '../../../core/base/index.ts'
@@ -25,7 +25,10 @@ export interface LetterRoll {
   /** The id (UUID) of the election or exchange. */
   readonly election: string
   readonly people: readonly Enrollee[]
-  /** Roll entries without names. They belong to a reserve exchange, whose directory has no register. */
+  /**
+   * Roll entries whose owners are not named. These are tickets for a reserve exchange, whose directory has no
+   * register.
+   */
   readonly unnamed: readonly RollEntry[]
   /**
    * The owners of the `unnamed` entries. Set if the first exchange's directory has `reserve-register.csv`.
@@ -34,9 +37,9 @@ export interface LetterRoll {
 }
 
 /**
- * Reads the directories of letters that `options` name. If the election has exchanges, an option is
- * `UUID=DIRECTORY`, or a directory with a subdirectory for each exchange. Refuses letters for people who are
- * already on a roll, because they could vote twice.
+ * Reads the register or the roll from each directory of letters in `options`. If the election has exchanges,
+ * each option is either `UUID=DIRECTORY` or a directory with a subdirectory for each exchange. Refuses
+ * letters for people who are already on a roll, because they could vote twice.
  */
 export async function readLetters(
   options: readonly string[],
@@ -109,7 +112,7 @@ export async function readLetters(
 }
 
 interface ReserveRegister {
-  /** The id (UUID) of the exchange in reserve. */
+  /** The id (UUID) of the reserve exchange. */
   readonly reserve: string
   readonly file: string
   /** The people in the register of the first exchange. */
@@ -145,8 +148,8 @@ function withOwners(
 }
 
 /**
- * Refuses a letter with another voter's key. An enrolment server sees all tickets, and could copy one into a
- * letter. Striking off the letter's holder would then strike off the ticket's real owner.
+ * Throws if a letter contains another voter's key. An enrolment server sees all tickets, so it could copy one
+ * into a letter. Striking off the letter's recipient would then strike off the ticket's real owner.
  */
 function requireNewKeys(
   letters: readonly LetterRoll[],
@@ -171,7 +174,10 @@ function requireNewKeys(
     }
 }
 
-/** Refuses letters that would overfill a group, because the ledger would refuse the group's whole roll. */
+/**
+ * Throws if the letters would push a group over its maximum size, because the ledger would then refuse the
+ * group's whole roll.
+ */
 function requireRoom(letters: readonly LetterRoll[], rolls: ReadonlyMap<string, readonly Enrollee[]>): void {
   for (const [uuid, { length: enrolled }] of rolls) {
     const count = letters
@@ -200,8 +206,8 @@ function holderProblem(
 }
 
 /**
- * Fails if a reserve exchange has more tickets by letter than the register of its first exchange has people.
- * The reserve has no register of its own to check the tickets against.
+ * Throws if the letters contain more tickets for a reserve exchange than there are people in the register of
+ * the matching first exchange. A reserve exchange has no register of its own to check the tickets against.
  */
 function requireNamedReserves(
   letters: readonly LetterRoll[],

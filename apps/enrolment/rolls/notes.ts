@@ -1,11 +1,11 @@
-/** Keeps the report of a merge short enough to store and to show. */
+/** Shortens the report on merging the evidence files, so that it can be stored and shown. */
 
 import type { MergeFault } from '../evidence/merge.ts'
 import { KEY_NOTES_MAX } from '../limits.ts'
 
 /**
- * Keeps the first `KEY_NOTES_MAX` notes about shared keys, and merges the rest into one note that names each
- * pair of people.
+ * Keeps the first `KEY_NOTES_MAX` notes that say that two people have the same key. Combines the remaining
+ * ones into a single note that lists each pair of people.
  */
 export function withFewKeyNotes(faults: readonly MergeFault[]): readonly MergeFault[] {
   const further = new Set(faults.filter(({ code }) => code === 'key-shared').slice(KEY_NOTES_MAX))

@@ -50,7 +50,7 @@ export interface MakeRollOptions extends VoterOptions {
   readonly registrarName?: (key: string) => string
   /** The hashes of accepted rolls in hexadecimal, by the ids (UUID) of their elections. See `accepted.ts`. */
   readonly accepted?: ReadonlyMap<string, string>
-  /** Further signed evidence files, from which an accepted roll may have been made. */
+  /** Additional signed evidence files. An accepted roll might have been built from them. */
   readonly otherFiles?: readonly string[]
 }
 
@@ -76,11 +76,13 @@ export interface MadeRolls {
   readonly rolls: readonly WrittenRoll[]
   /** Exchanges for which nobody has a ticket. */
   readonly empty: readonly string[]
-  /** The path of the list of people who are on no roll; undefined if everybody is on a roll. */
+  /**
+   * The path of the file that lists the people who are not on any roll. Undefined if everybody is on a roll.
+   */
   readonly missing?: string
   /**
-   * The path of the ballots that the registrar's enrolment server must submit (`lone-ballots.ts`). Undefined
-   * if most servers hold every ballot.
+   * The path of a file with ballots that at most half of the enrolment servers hold. The registrar's own
+   * server must submit them (`lone-ballots.ts`). Undefined if there are no such ballots.
    */
   readonly ballots?: string
   readonly faults: readonly MergeFault[]
@@ -175,7 +177,8 @@ export async function makeRolls(
 }
 
 /**
- * Writes the ballots that at most half of the servers hold, if any, and adds a note about them to `faults`.
+ * Writes a file with the ballots that at most half of the enrolment servers hold, and adds a note about them
+ * to `faults`. Writes nothing if there are no such ballots.
  */
 async function withLoneBallots(
   choices: MergedChoices,
@@ -223,7 +226,8 @@ async function writeRegister(path: string, enrollees: readonly Enrollee[]): Prom
 }
 
 /**
- * Writes the people who are on no roll, with all their columns, so that letters can be made from the file.
+ * Writes a file of the people who are not on any roll. It keeps all their columns from the list of voters, so
+ * that letters can be made from it.
  */
 async function writeMissing(
   path: string,

@@ -1,9 +1,11 @@
 /**
  * Submits the ballots with which voters exchange their tickets for credentials. Each enrolment server has the
- * ballots of all voters, so no voter has to come back when the exchange opens. The submitter retries, also
- * after a restart, until every ballot is on the certified board or the exchange closes. The servers of other
- * registrars do the same, and the network takes each ballot once. The submitter also sends the ballots that
- * its registrar has copied from other servers' evidence (`lone-ballots.ts`).
+ * ballots of all voters, so no voter has to come back when the exchange opens.
+ *
+ * The submitter keeps retrying, even after a restart, until the exchange closes or a certified answer shows
+ * every ballot on the board. The servers of other registrars do the same, and the network accepts each ballot
+ * only once. The submitter also sends the ballots that this server's registrar has copied from other servers'
+ * evidence (`lone-ballots.ts`).
  */
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
@@ -191,7 +193,7 @@ async function* ballotsIn(
 
 const fileIn = (directory: string): string => join(directory, 'exchanges.json')
 
-/** Reads the saved progress of the exchanges; empty before they open. */
+/** Reads the saved progress of the exchanges. The result is empty until they open. */
 export async function readCastStates(directory: string): Promise<CastStates> {
   const bytes = await readInput(fileIn(directory), FACTS_BYTES_MAX).catch(() => undefined)
   return bytes === undefined ? {} : ((fromJson(bytes) ?? {}) as CastStates)

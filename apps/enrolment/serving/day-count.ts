@@ -1,6 +1,7 @@
 /**
- * Counts the entries and refusals of an enrolment server, and logs the counts once a day. Single events are
- * not logged, because their times would show who did something.
+ * Counts the entries that an enrolment server accepts and the requests that it refuses, and logs the counts
+ * once a day. Individual events are not logged, because their times could reveal which person was behind
+ * them.
  */
 import type { Logger } from '../../../node/log.ts'
 

@@ -1,7 +1,7 @@
 /**
- * The logic of an enrolment server: a registrar's service at which voters log in to get onto a roll. It sends
- * people to the identity provider, checks the entries of their devices, and keeps them as evidence for the
- * other registrars. `server.ts` has its HTTP routes.
+ * Implements the logic of an enrolment server, which is a registrar's service where voters log in to get onto
+ * a roll. The server sends people to the identity provider and checks the entries that their devices send. It
+ * stores the entries as evidence for the other registrars. The HTTP routes are in `server.ts`.
  */
 
 import {
@@ -42,7 +42,7 @@ export interface EnrolmentSigner extends DeskKey {
   readonly privateKey: Uint8Array
 }
 
-/** The answer to an entry: the receipt, and the person in whose name the entry was stored. */
+/** The response to an entry. It contains the receipt, and names the person for whom the entry was stored. */
 interface EntryAnswer extends EntryReceipt {
   readonly person: EnrolledAs & { readonly signature: string }
 }
@@ -53,7 +53,7 @@ export interface EnrolmentParts {
   readonly key: EnrolmentSigner
   /** The id of this enrolment server at the identity provider. */
   readonly clientId: string
-  /** The pages to which a log-in may return. */
+  /** The pages to which the browser may be sent back after a log-in. */
   readonly pages: readonly string[]
   readonly check: EntryCheck
   readonly book: Book
@@ -83,8 +83,8 @@ const REFUSED: Readonly<Record<Exclude<Entered, 'new' | 'same'>, RefusedEntry>> 
 export class EnrolmentServer {
   readonly #parts: EnrolmentParts
   /**
-   * The log-ins that were already charged to their person's rate limit. A log-in is charged only once,
-   * because another enrolment server sees all log-ins, and could replay one to use up the limit.
+   * The log-ins that have already been counted against a person's rate limit. Each log-in is counted only
+   * once, because other enrolment servers see every log-in and could replay one to use up the limit.
    */
   readonly #charged = new RecentMap<true>(PERSONS_REMEMBERED)
   readonly #ofPersons = new Budget({
@@ -121,8 +121,9 @@ export class EnrolmentServer {
   }
 
   /**
-   * Handles the provider's answer. Returns the address to which the browser is redirected, with the token,
-   * the token's reference, or the reason for a refusal. `query` begins with a question mark.
+   * Handles the redirect back from the identity provider. Returns the address to which the browser is sent
+   * next. That address carries the token, a reference to the token, or the reason for a refusal. `query`
+   * begins with a question mark.
    */
   async loggedIn(query: string, host = ''): Promise<string> {
     const { logInStates, provider } = this.#parts
@@ -143,7 +144,7 @@ export class EnrolmentServer {
     }
   }
 
-  /** Returns the token of a log-in for its reference. A reference works once. */
+  /** Returns the log-in token that belongs to the reference in `body`. A reference can be used only once. */
   token(body: unknown): { readonly token: string } {
     const { reference } = (body ?? {}) as { readonly reference?: unknown }
     if (typeof reference !== 'string') throw new RefusedEntry('malformed', 'the body has no reference')
@@ -156,8 +157,9 @@ export class EnrolmentServer {
   }
 
   /**
-   * Returns the address to which a log-in returns, without its fragment. Undefined unless the address is a
-   * page named in the settings, or a program on the voter's own machine.
+   * Checks the address to which the browser is to return after a log-in, and returns it without its fragment.
+   * Returns undefined unless the address points to a page named in the settings or to a program on the
+   * voter's own machine.
    */
   returnAddress(text: string): string | undefined {
     if (text.length > RETURN_LENGTH_MAX || !URL.canParse(text)) return undefined
@@ -179,16 +181,16 @@ export class EnrolmentServer {
     this.#requireOpen(LATE_ENTRY_MS)
     const identified = await this.#identify(body, host)
     const { entry, nonce, person, at, client } = identified
-    // A token with added blanks still verifies. Refuse blanks, or another enrolment server could pad tokens
-    // to inflate this server's database and exports.
+    // A token still verifies after whitespace is added to it. Refuse whitespace, or another enrolment server
+    // could pad tokens to inflate this server's database and exports.
     if (/\s/.test(entry.token)) throw new RefusedEntry('token-invalid', 'the token has blanks in it')
     const { place } = person
     if (!book.has(place, nonce, at)) {
       const isFromElsewhere = client !== clientId
       const logIn = `${place} ${client} ${nonce} ${at}`
       // A person has a separate rate limit for each server through which they log in. So a cheating server
-      // cannot use up the person's limit for other servers. The code `log-in-used` tells the person that
-      // another entry in their name may count.
+      // cannot use up the person's limit for other servers. The error code `log-in-used` warns the person
+      // that another entry in their name might be the one that counts.
       if (!this.#charged.has(logIn) && !this.#ofPersons.take(`${place} ${client}`, 1, now()))
         throw isFromElsewhere && book.standing(place) !== undefined
           ? new RefusedEntry(
@@ -213,8 +215,8 @@ export class EnrolmentServer {
   }
 
   /**
-   * Returns whether the person of a log-in is enrolled, and whether the entry in `body` is the one that
-   * counts.
+   * Returns whether the person who logged in is enrolled, and whether the entry in `body` is the entry that
+   * counts for this person.
    */
   async standing(body: unknown, host = ''): Promise<{ readonly enrolled: boolean; readonly isOwn: boolean }> {
     const { nonce, person } = await this.#identify(body, host)
@@ -276,7 +278,10 @@ export class EnrolmentServer {
   }
 }
 
-/** Creates a queue that one host, such as a proxy, may fill alone. When it is full, hosts take turns. */
+/**
+ * Creates a request queue that a single host, such as a proxy, is allowed to fill. When the queue is full,
+ * hosts take turns.
+ */
 function queueOf(places: number): RequestQueue {
   return new RequestQueue({ atOnce: places, atOncePerHost: places, waiting: places, waitingPerHost: places })
 }
@@ -286,8 +291,9 @@ function publicPart({ privateKey: _, ...key }: EnrolmentSigner): DeskKey {
 }
 
 /**
- * Drops the proofs and ballots of the tickets that are not in `own`, to save space. The tickets themselves
- * stay, because the log-in's nonce is computed from all tickets.
+ * Drops the proofs and ballots of the tickets that are not in `own`, to save space. `own` holds the tickets
+ * that match the person's weight. The other tickets stay in the list, because the log-in's nonce is computed
+ * from all tickets.
  */
 function withoutOthers(
   tickets: readonly HandedTicket[],

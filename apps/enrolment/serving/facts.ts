@@ -1,7 +1,7 @@
 /**
- * The facts that an enrolment server needs from the network: the election, its registrars and its exchanges,
- * as a quorum of the validators certified them. The server saves them in its directory, so that it can
- * restart while the network is unreachable.
+ * Gets the facts that an enrolment server needs from the network: the election, its registrars and its
+ * exchanges. A quorum of the validators has certified these facts. The server saves them in its directory, so
+ * that it can restart while the network is unreachable.
  */
 import { join } from 'node:path'
 import * as z from 'zod'
@@ -65,7 +65,9 @@ export async function saveFacts(directory: string, facts: ElectionFacts): Promis
   await replaceFile(fileIn(directory), `${JSON.stringify(facts)}\n`)
 }
 
-/** Reads the facts that the enrolment server has kept. Undefined if there are none for this election. */
+/**
+ * Reads the facts that the enrolment server has saved. Returns undefined if there are none for this election.
+ */
 export async function keptFacts(directory: string, election: string): Promise<ElectionFacts | undefined> {
   const bytes = await readInput(fileIn(directory), FACTS_BYTES_MAX).catch(() => undefined)
   const read = bytes && FACTS.safeParse(fromJson(bytes))

@@ -18,7 +18,7 @@ export interface Messages {
   readonly mailTo: (name: string) => MailText
 }
 
-/** Finds the person of an entry. Undefined if the entry was replaced. */
+/** Finds the person to whom an entry belongs. Returns undefined if the entry has been replaced. */
 export type Addressee = (
   id: string,
 ) => Promise<{ readonly name: string; readonly email?: string } | undefined>
@@ -30,7 +30,7 @@ export class Messenger {
   readonly #logger: Logger
   readonly #stop = new AbortController()
   readonly #waiting: string[] = []
-  /** How often the mail server has deferred each e-mail. */
+  /** How many times the mail server has deferred each e-mail. */
   readonly #tries = new Map<string, number>()
   #wake: () => void = () => {}
   #done: Promise<void> | undefined
@@ -48,7 +48,7 @@ export class Messenger {
     return !this.#isDown
   }
 
-  /** Starts sending the e-mails that were waiting at the last stop, and all new ones. */
+  /** Starts sending e-mails, including those that were still waiting when the server last stopped. */
   async start(): Promise<void> {
     for (const [id, notice] of await this.#book.notices()) if (notice === 'waiting') this.#waiting.push(id)
     this.#done = this.#run()
@@ -59,7 +59,7 @@ export class Messenger {
     this.#wake()
   }
 
-  /** Stops after the e-mail that is being sent. The remaining e-mails wait for the next start. */
+  /** Finishes sending the current e-mail, and then stops. The remaining e-mails wait for the next start. */
   async stop(): Promise<void> {
     this.#stop.abort()
     this.#wake()
@@ -93,8 +93,8 @@ export class Messenger {
   }
 
   /**
-   * Sends the waiting e-mails over one connection, until the mail server refuses one. After a refusal, many
-   * mail servers take nothing more on the same connection.
+   * Sends the waiting e-mails over a single connection, and stops as soon as the mail server refuses an
+   * e-mail. After a refusal, many mail servers accept nothing more on the same connection.
    */
   async #sendAll(): Promise<void> {
     const { server, password } = this.#messages

@@ -1,6 +1,6 @@
 /**
- * The e-mail that tells people of an entry in their name. It has no link, so that voters do not get used to
- * following links in such e-mails.
+ * Writes the e-mail that tells a person that somebody has enrolled in their name. The e-mail has no link, so
+ * that voters do not get used to following links in such e-mails.
  */
 import { type MailText, writeMail } from '../../office/mail/text.ts'
 import type { Confirmation } from '../settings.ts'
@@ -14,10 +14,15 @@ export interface NoticeFacts {
   readonly password?: string | undefined
 }
 
-/** Maximum number of e-mails a minute. A mail server with a lower limit defers the surplus e-mails. */
+/**
+ * Maximum number of e-mails per minute. If the mail server's own limit is lower, it defers the extra e-mails.
+ */
 const PACE = 600
 
-/** Returns the mail server and the e-mail's text; undefined if people are told by post. */
+/**
+ * Returns the mail server's settings and the e-mail's text. Returns undefined if people are notified by
+ * letter instead.
+ */
 export function messagesOf(confirmation: Confirmation, facts: NoticeFacts): Messages | undefined {
   if (confirmation === 'post') return undefined
   const { host, port, encryption, user, from, name, subject, text } = confirmation

@@ -1,6 +1,6 @@
 /**
- * Recounts an archive and checks every proof in it, offline. The audit's code is loaded while the threads
- * start and the file is read.
+ * Recounts the election in an archive and checks every proof, without using the network. To save time, the
+ * audit's code is loaded in parallel with starting the threads and reading the file.
  */
 import { statSync } from 'node:fs'
 import type { Language } from '../../locales/index.ts'
@@ -28,8 +28,8 @@ export interface AuditOptions {
 }
 
 /**
- * Maximum size of an archive that is read into memory at once, which is faster. For a larger archive, each
- * thread reads only the parts that it needs.
+ * Maximum size of an archive that is read into memory in one go, which is faster than reading it in parts.
+ * For a larger archive, each thread reads only the parts that it needs.
  */
 const READ_WHOLE_BYTES: number = 64 * 1024 * 1024
 
@@ -56,7 +56,8 @@ export async function auditFile(
   })
   // With worker threads, each worker calls `compileLate` itself once it has started.
   if (threads.count === 0) compileLate()
-  // The size of a piped archive is unknown until it has been read, so start the threads only now.
+  // If no worker threads are running, decide again whether to start some. The size of a piped archive is
+  // known only now that it has been read.
   const late = threads.count === 0 ? startAuditThreads(archive.length, options.threads) : threads
   const audit = await timedAudit(archive, prompter, late, undefined, { hints: helping, proofs })
   if (html !== undefined) {

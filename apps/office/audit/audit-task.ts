@@ -1,4 +1,4 @@
-/** The tasks of an audit's threads, and the division of the ballots among them. */
+/** Defines the tasks of an audit's threads, and divides the ballots among the threads. */
 import {
   BALLOTS_AT_ONCE,
   BALLOTS_WITH_HINTS,
@@ -13,7 +13,9 @@ import type { SharedArchive, SharedFile } from './file-source.ts'
 export interface AuditTask {
   readonly archive: SharedArchive
   readonly work: Omit<BallotWork, 'archive'>
-  /** A counter in shared memory: the number of batches of ballots that the threads have taken. */
+  /**
+   * A counter in shared memory. It holds the number of ballot batches that the threads have claimed so far.
+   */
   readonly taken: Int32Array
   /** A file of hints that make the audit faster. */
   readonly hints?: SharedFile | undefined
@@ -26,7 +28,7 @@ export interface MadeHints {
   readonly hints: Uint8Array
 }
 
-/** The roll of an archive, whose credentials all threads check together. */
+/** The task of checking the credentials on an archive's roll. Each thread checks a part of the roll. */
 export interface RollTask {
   readonly archive: SharedArchive
   readonly place: FilePlace
@@ -36,8 +38,8 @@ export interface RollTask {
 }
 
 /**
- * A message to a worker thread. A thread may first get a part of the roll to check. It then gets a task for
- * the ballots, and ends after that task.
+ * A message to a worker thread. A thread might first get a part of the roll to check. Its last task is always
+ * to process ballots, and then it exits.
  */
 export type Order =
   | { readonly kind: 'roll'; readonly task: RollTask }
@@ -50,7 +52,8 @@ export interface Answer {
 }
 
 /**
- * Claims the next free batch of ballots, from index `from` to `to - 1`. Returns undefined if none is left.
+ * Claims the next unclaimed batch of ballots, from index `from` to `to - 1`. Returns undefined if no batch is
+ * left.
  */
 export function nextBallots({
   work,

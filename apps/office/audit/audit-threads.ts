@@ -1,6 +1,6 @@
 /**
- * Starts the threads of an audit. Starting a thread takes about as long as starting Node.js, so a command
- * starts them first, and they wait for their task.
+ * Starts the worker threads of an audit. Starting a thread takes about as long as starting Node.js. So a
+ * command starts the threads before its other work, and they wait until they get a task.
  */
 import { availableParallelism } from 'node:os'
 import type { Worker } from 'node:worker_threads'
@@ -13,8 +13,8 @@ import type { SharedArchive } from './file-source.ts'
 const DEFAULT_THREADS: number = availableParallelism()
 
 /**
- * Minimum size of an archive for which worker threads are started. An audit of a few hundred ballots would
- * end before the threads had started.
+ * Minimum size of an archive for which worker threads are started. An audit of only a few hundred ballots
+ * would be over before the threads were ready.
  */
 const THREADS_FROM_BYTES = 500_000
 
@@ -43,7 +43,7 @@ function threadsFor(archiveBytes: number, cores: number = DEFAULT_THREADS): numb
 }
 
 /**
- * Starts the threads. Set `isOnlyTask` if the process ends after the audit: the threads then call
+ * Starts the worker threads. Set `isOnlyTask` if the process exits after the audit. The threads then call
  * `compileLate`, which affects the whole process.
  */
 export function startAuditThreads(archiveBytes: number, cores?: number, isOnlyTask = false): AuditThreads {

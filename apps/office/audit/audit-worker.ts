@@ -1,6 +1,7 @@
 /**
- * A thread of `psephos audit`: checks its share of the roll, and examines ballots until none are left. Also
- * makes the hints of `psephos export`.
+ * Runs in a worker thread of `psephos audit`. It checks its share of the roll, and then examines ballots
+ * until none are left. `psephos export` uses the same worker to compute hints, which make later audits
+ * faster.
  */
 import { parentPort, workerData } from 'node:worker_threads'
 import { assert } from '../../../core/base/index.ts'

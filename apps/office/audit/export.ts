@@ -22,7 +22,10 @@ export interface Exported {
   /** The name of the electorate, if the archive belongs to a poll. */
   readonly electorate?: string
   readonly archive: string
-  /** The file of factor proofs beside the archive. Undefined if the election has none. */
+  /**
+   * The path of the file with the trustees' factor proofs (`factor-proof.ts`), which is beside the archive.
+   * Undefined if the election has no such proofs.
+   */
   readonly proofs: string | undefined
   readonly bytes: number
   readonly record: ElectionRecord

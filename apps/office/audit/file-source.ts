@@ -1,4 +1,4 @@
-/** Random access to files that may be larger than memory. */
+/** Provides random access to files that might be too large to fit in memory. */
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs'
 import { type ByteSource, readingAhead } from '../../../core/election/audit/index.ts'
 import { OfficeError } from '../error.ts'
@@ -62,12 +62,12 @@ export interface SharedFile {
 export type SharedArchive = Uint8Array | SharedFile
 
 /**
- * Maximum number of bytes that a thread reads at once. This covers only a few ballots, because another thread
- * may take the following ballots.
+ * Maximum number of bytes that a thread reads at once. This is only a few ballots' worth, because the ballots
+ * after them might be claimed by another thread.
  */
 const PIECE_BYTES: number = 64 * 1024
 
-/** Returns a source from which one of several threads reads the archive. */
+/** Returns a `ByteSource` through which one thread reads an archive that all threads share. */
 export function sourceOfShared(archive: SharedArchive): ByteSource {
   return archive instanceof Uint8Array
     ? { length: archive.length, read: (at, length) => archive.subarray(at, at + length) }

@@ -1,6 +1,6 @@
 /**
- * Computes the hints of an archive: precomputed values that make later audits faster. It uses all cores, and
- * takes about as long as an audit without hints.
+ * Computes the hints for an archive. Hints are precomputed values that make later audits faster. The
+ * computation uses all cores, and takes about as long as an audit without hints.
  */
 
 import {
@@ -22,8 +22,8 @@ export function hintsPath(archive: string): string {
 }
 
 /**
- * Writes the hints of an archive beside it, and returns their path. Undefined if no hints can be made for the
- * election's types of questions.
+ * Writes the hints into a file beside the archive, and returns the file's path. Returns undefined if the
+ * election's question types do not support hints.
  */
 export async function writeHints(
   archive: string,

@@ -1,6 +1,6 @@
 /**
- * Counts rankings and grades by the method of their question. This module loads all counting methods, so an
- * audit imports it only if the election has rankings or grades.
+ * Counts rankings and grades with the counting method that their question specifies. This module loads all
+ * counting methods, so an audit imports it only if the election has rankings or grades.
  */
 import {
   blankIn,
@@ -25,7 +25,10 @@ export interface NumbersResult {
   readonly exchanged?: number
   readonly method?: Method
   readonly winners?: readonly string[]
-  /** Set if people also voted on paper, so that `winners` may not be the election's winners. */
+  /**
+   * Set if people also voted on paper. The paper ballots are not included here, so `winners` might differ
+   * from the election's real winners.
+   */
   readonly lacksPaperBallots?: true
 }
 

@@ -26,7 +26,7 @@ export interface CompanionFiles {
 
 /**
  * Audits an archive with the help of `threads`, and stops them at the end. If a worker fails, the main thread
- * does its work.
+ * takes over its work.
  */
 export async function auditWith(
   threads: AuditThreads,
@@ -69,7 +69,8 @@ export async function auditWith(
     rollElsewhere: true,
     onWork: ({ archive: _, ...work }) => threads.examine({ archive: all, work, taken, hints }, take),
   })
-  // In a damaged archive, the workers may have checked another file than the real roll. Check the roll here.
+  // If the archive is damaged, the data that the workers checked might not be the real roll. In that case,
+  // check the roll on this thread.
   if (roll === undefined || audit.roll?.at !== roll.at) judgeRollHere()
   const stopIfAsked = (): void => {
     if (signal?.aborted) threads.stop()

@@ -1,4 +1,7 @@
-/** Reads and writes the file of factor proofs beside an archive. */
+/**
+ * Reads and writes the file with the trustees' factor proofs (`factor-proof.ts`), which is stored beside an
+ * archive.
+ */
 import { existsSync } from 'node:fs'
 import { rm } from 'node:fs/promises'
 import { readInput, replaceFile, unwritable } from '../files.ts'
@@ -15,8 +18,8 @@ export function proofsPath(archive: string): string {
 }
 
 /**
- * Writes the proofs beside an archive, and returns their path. If there are no proofs, removes any older file
- * of proofs, because an audit would use it.
+ * Writes the proofs into a file beside the archive, and returns the file's path. If there are no proofs,
+ * removes any older proofs file, because an audit would use it.
  */
 export async function writeProofs(
   archive: string,
@@ -29,8 +32,8 @@ export async function writeProofs(
 }
 
 /**
- * Reads the proofs from the path `named`, or else from beside the archive. Undefined if no path is named and
- * no file is there.
+ * Reads the proofs from the path `named`, or by default from the file beside the archive. Returns undefined
+ * if no path is given and the default file does not exist.
  */
 export async function readProofs(
   archive: string,

@@ -6,7 +6,8 @@ import { indent, oneLine, toInteger } from '../text.ts'
 import type { NumbersResult } from './numbers-results.ts'
 
 /**
- * Formats each question with its votes, if it has any. `hasPaper` says whether people also voted on paper.
+ * Formats each question, followed by its votes if they are known. `hasPaper` says whether people also voted
+ * on paper.
  */
 export async function resultsText(outcomes: readonly QuestionOutcome[], hasPaper?: boolean): Promise<string> {
   return (await Promise.all(outcomes.map((outcome) => outcomeText(outcome, hasPaper)))).join('\n\n')
@@ -23,7 +24,8 @@ async function outcomeText({ type, question, votes }: QuestionOutcome, hasPaper?
 }
 
 /**
- * A question with its votes in the JSON output. Rankings and grades have numbers of ballots instead of votes.
+ * A question and its votes in the JSON output. A question with rankings or grades has ballot counts instead
+ * of `votes`.
  */
 export interface QuestionResult extends NumbersResult {
   readonly type: QuestionOutcome['type']

@@ -3,9 +3,7 @@ import type { AuditReport } from '../../../core/election/audit/index.ts'
 import { OfficeError } from '../error.ts'
 import { count, oneLine } from '../text.ts'
 
-/**
- * Fails with `audit-failed` if a check has failed, and with `archive-malformed` if the file is no archive.
- */
+/** Throws `audit-failed` if a check has failed, or `archive-malformed` if the file is not an archive. */
 export function requireSound(file: string, { ok, election, checks }: AuditReport): void {
   if (ok) return
   const failed = checks.filter((check) => !check.ok)

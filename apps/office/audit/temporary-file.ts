@@ -1,6 +1,6 @@
 /**
- * A temporary file for an archive that a command examines and does not keep. On most systems the file is
- * unlinked at once, so the system removes it even if the process is killed.
+ * Provides a temporary file for an archive that a command examines but does not keep. On most systems the
+ * file is unlinked right after it is opened, so it disappears even if the process is killed.
  */
 
 import { mkdtemp, open, rm } from 'node:fs/promises'
@@ -32,7 +32,7 @@ export async function withTemporaryFile<T>(use: (file: TemporaryFile) => Promise
     const path = join(directory, 'archive.bel')
     const file = await open(path, 'ax+', 0o600).catch(failed)
     try {
-      // Windows cannot remove an open file, so there it is removed at the end.
+      // Windows cannot remove an open file. On Windows, this call fails and the file is removed at the end.
       await remove().catch(() => {})
       let length = 0
       return await use({

@@ -1,4 +1,4 @@
-/** Audits on all cores, measures the time, and describes the findings for people and scripts. */
+/** Runs an audit on all cores, times it, and formats the findings for people and for scripts. */
 import {
   type AuditCheck,
   type AuditReport,
@@ -80,7 +80,8 @@ export async function timedAudit(
 const UNPROVEN = 'Not every decryption is fully proven: read the note on A16.'
 
 /**
- * Formats an audit for people. `hasPaper` says whether people also voted on paper, which no archive shows.
+ * Formats an audit's findings as readable text. `hasPaper` says whether people also voted on paper. The
+ * archive itself does not record this.
  */
 export async function auditText({ report, summary }: TimedAudit, hasPaper?: boolean): Promise<string> {
   const { ok, result, counted } = report
@@ -98,8 +99,8 @@ export async function auditText({ report, summary }: TimedAudit, hasPaper?: bool
 }
 
 /**
- * Returns the notes of the checks that passed, except notes that only say that a part of the election does
- * not exist yet.
+ * Returns the notes from the checks that passed. Leaves out a note if it merely says that a part of the
+ * election does not exist yet.
  */
 function notesOf(checks: readonly AuditCheck[]): readonly string[] {
   const notes = checks.filter(({ ok, detail }) => ok && detail !== undefined && !isNotYet(detail))

@@ -1,6 +1,6 @@
 /**
- * Fetches the whole public record of an election and runs every check of an audit on it. Peers may lie, so
- * the record's last event must first match the event that a quorum of the validators signed.
+ * Fetches the whole public record of an election and audits it. Peers can lie, so the record's last event is
+ * first compared with the event that a quorum of the validators signed.
  */
 
 import { type CertifiedExport, differenceOf, proofsFileOf, type Urn } from '../../../client/index.ts'
@@ -23,7 +23,10 @@ export interface VerifiedElection {
   readonly certified: CertifiedExport
   /** The validators and parameters at the height where the record was certified. */
   readonly genesis: Genesis
-  /** The numbers of ballots and struck-off voters. Undefined if nobody voted on paper. */
+  /**
+   * The number of ballots and the number of struck-off voters. Undefined if no ballot was left out of the
+   * archive because its voter was struck off.
+   */
   readonly urn: Urn | undefined
   readonly audit: TimedAudit
   readonly problem: string | undefined
@@ -61,7 +64,10 @@ export function auditFailure(problem: string): OfficeError {
   )
 }
 
-/** Describes the first failed check, or else a difference between the archive and the certified record. */
+/**
+ * Describes the first failed check. If all checks passed, describes any difference between the archive and
+ * the certified record.
+ */
 export function problemOf(
   { record }: Pick<CertifiedExport, 'record'>,
   { report }: TimedAudit,

@@ -72,7 +72,10 @@ export function readArchivedRankings(
   })
 }
 
-/** Returns the names of the grades, which are the only list of texts in the extra fields of a question. */
+/**
+ * Returns the names of a question's grades. They are found as the only array of strings in the question's
+ * `extra` field.
+ */
 function gradesIn({ extra }: NumbersQuestion): readonly string[] | undefined {
   return Object.values(Object(jsonOf(extra ?? ''))).find(isTexts)
 }

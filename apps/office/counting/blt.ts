@@ -1,7 +1,7 @@
 /**
- * The BLT format of programs for the single transferable vote (I. Hill, B. Wichmann and D. Woodall,
- * "Algorithm 123", 1987), with the extensions of OpenSTV, OpaVote and Scotland's councils: equal places
- * (`2=3`), places left out (`-`), comments, and names without quotation marks.
+ * Reads the BLT file format, which programs for the single transferable vote use (I. Hill, B. Wichmann and D.
+ * Woodall, "Algorithm 123", 1987). Also supports the extensions of OpenSTV, OpaVote and Scotland's councils:
+ * equal ranks (`2=3`), skipped ranks (`-`), comments, and names without quotation marks.
  *
  *     4 2              4 answers, 2 seats
  *     -3               answer 3 has withdrawn
@@ -13,7 +13,10 @@ import { ok, refuse } from '../../../core/base/index.ts'
 import { COLUMNS_MAX, ROWS_MAX } from '../limits.ts'
 import { ballotsOf, type CountedRanking, numbered, type ReadRankings } from './rankings.ts'
 
-/** Whether a text begins like a BLT file, with a line of two numbers, and has a line with only a zero. */
+/**
+ * Whether a text looks like a BLT file: it begins with a line of two numbers, and has a line with only a
+ * zero.
+ */
 export function isBlt(text: string): boolean {
   const [first = ''] = /^(?![^\S\n]*(?:#|$)).+$/m.exec(text) ?? []
   return /^\s*\d+\s+\d+\s*(?:#|$)/.test(first) && /^[ \t]*0[ \t]*(?:#|$)/m.test(text)

@@ -1,12 +1,15 @@
-/** Reads sheets whose columns are the answers, with places, grades or points in their cells. */
+/**
+ * Reads spreadsheets that have one column for each answer. Each cell holds the answer's rank, grade or
+ * points.
+ */
 import { ok, refuse } from '../../../core/base/index.ts'
 import { listText } from './figures.ts'
 import { type Column, isRunning, isWritten, leftOutText, type Table } from './layout.ts'
 import { numbered, type ReadRankings } from './rankings.ts'
 
 /**
- * Reads a sheet in which each of the `answers` columns holds the place, grade or points of one answer.
- * `copies` is the column that says how many ballots a row stands for, if there is one.
+ * Reads a sheet in which each column in `answers` holds the rank, grade or points of one answer. The optional
+ * column `copies` says how many ballots each row stands for.
  */
 export function byAnswer(
   { heading, rows, columns, reader }: Table,
@@ -38,7 +41,10 @@ export function byAnswer(
   })
 }
 
-/** Extracts the answers from headings such as "Rank the candidates [Ann]", which online forms write. */
+/**
+ * Extracts the answers' names from headings such as "Rank the candidates [Ann]". Online forms produce
+ * headings like this.
+ */
 function namesIn(headings: readonly string[]): readonly string[] {
   const inner = headings.map((heading) => /\[([^\]]+)\]\s*$/.exec(heading)?.[1]?.trim())
   return inner.every((name) => name !== undefined) ? inner : headings

@@ -1,4 +1,7 @@
-/** Reads sheets with one column for each place in the ranking, and the names of answers in the cells. */
+/**
+ * Reads spreadsheets that have one column for each place in the ranking. Each cell holds the name of an
+ * answer.
+ */
 import { ok, refuse } from '../../../core/base/index.ts'
 import type { Row } from '../reading/table.ts'
 import { listText } from './figures.ts'
@@ -7,8 +10,8 @@ import type { CellReader } from './places.ts'
 import type { ReadRankings } from './rankings.ts'
 
 /**
- * Reads the `places` columns as the first, second and later preferences of each ballot. `copies` is the
- * column that says how many ballots a row stands for, if there is one.
+ * Reads the columns in `places` as each ballot's first preference, second preference, and so on. The optional
+ * column `copies` says how many ballots each row stands for.
  */
 export function byPlace(
   { rows, columns, reader: { key, names: namesIn } }: Table,
@@ -60,8 +63,8 @@ export function byPlace(
 }
 
 /**
- * Returns the words in the cells if they seem to be grades. They do if over a quarter of the rows repeat a
- * word, because a ranking names each answer only once.
+ * Returns the words in the cells if they look like grades rather than answers. A ranking names each answer
+ * only once. So the words are taken to be grades if more than a quarter of the rows repeat a word.
  */
 function gradesIn(
   rows: readonly Row[],
@@ -73,14 +76,18 @@ function gradesIn(
   return repeating > rows.length / 4 ? [...new Set(words.flat())].slice(0, GRADES_MAX) : undefined
 }
 
-/** Maximum number of grades that an error message names. */
+/** Maximum number of grades listed in an error message. */
 const GRADES_MAX = 10
 
-/** Minimum average number of times that an answer occurs in a sheet with more than `FEW_ROWS` rows. */
+/**
+ * If a sheet has more than `FEW_ROWS` rows, each answer must occur at least this many times on average.
+ * Otherwise we assume that the sheet does not contain rankings.
+ */
 const MENTIONS_MIN = 1.5
 const FEW_ROWS = 4
 
 /**
- * Maximum number of different answers. A sheet with more different texts is assumed not to contain rankings.
+ * Maximum number of distinct answers. If a sheet has more distinct cell values than this, we assume that it
+ * does not contain rankings.
  */
 const NAMES_MAX = 100

@@ -14,7 +14,8 @@ export interface CountOptions extends ReadRankingsOptions {
   readonly method?: Method
   readonly seats?: number
   /**
-   * How to break a tie first, in methods that count in rounds: by `tieOrder`, or by earlier rounds' votes.
+   * The first tie-breaker for methods that count in rounds: either `tieOrder`, or the votes in earlier
+   * rounds.
    */
   readonly ties?: 'order' | 'earlier-rounds'
   /** All answers in the order in which they win ties. */
@@ -51,7 +52,8 @@ function settingsOf(
   const { seats = rankings.seats ?? 1 } = options
   if (seats > answers.length)
     throw usageError(`--seats: there are only ${answers.length} answers: ${answers.join(', ')}`)
-  // Require named grades. If they were derived from the ballots, one typing error could add a grade.
+  // The grades must be listed explicitly. If they were derived from the ballots, a single typo could add a
+  // grade.
   if (method.startsWith('majority-judgment') && grades.length === 0)
     throw usageError('name the grades, best first: --grades "Excellent, Good, Fair, Poor"')
   // Use the election's own counting rules, unless an option overrides them.

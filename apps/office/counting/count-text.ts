@@ -9,7 +9,10 @@ import { partsText } from './parts-text.ts'
 /** Maximum number of invalid ballots that are listed with their line numbers. */
 const INVALID_MAX = 10
 
-/** Returns the explained result: who wins, why, how ties were decided, and which ballots are invalid. */
+/**
+ * Returns a text that explains the result: who wins and why, how ties were broken, and which ballots are
+ * invalid.
+ */
 export function countText(counted: FileCount): string {
   const { outcome, rankings } = counted
   return [

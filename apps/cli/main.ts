@@ -1,5 +1,8 @@
 #!/usr/bin/env node
-/** The executable `psephos`. `--version` loads no commands, because scripts call it often. */
+/**
+ * The entry point of the `psephos` executable. Scripts call `--version` often, so it is answered without
+ * loading any commands.
+ */
 import { readFileSync, writeSync } from 'node:fs'
 
 /**

@@ -17,7 +17,8 @@ export interface Output extends Pick<Prompter, 'progress' | 'warn'> {
   /** Prints lines for people; prints nothing with `--json`. */
   say(...lines: readonly string[]): void
   /**
-   * Takes the command's result, and prints it as JSON if `--json` is set. A command may call this only once.
+   * Reports the command's result, which is printed as JSON if `--json` is set. A command may call this only
+   * once.
    */
   end(value: object): void
   /**

@@ -19,8 +19,8 @@ export interface ProtectionOptions {
 type Sources = Pick<Context, 'stdin' | 'terminal' | 'warn'>
 
 /**
- * Reads the current passphrase of keys. `of` names the keys in the prompt, such as `the keys in ./home`.
- * `option` is the flag that the error suggests if there is neither a file nor a terminal.
+ * Reads the passphrase that protects existing keys. `of` describes the keys in the prompt, such as `the keys
+ * in ./home`. If there is neither a file nor a terminal, the error suggests the flag in `option`.
  */
 export async function presentPassphrase(
   file: string | undefined,
@@ -65,7 +65,7 @@ async function typed(question: string, { terminal }: Sources, of: string, option
 }
 
 /**
- * Decides how the keys of a new home are protected. Unencrypted keys need the explicit option
+ * Gets the passphrase for the keys of a new home directory. Returns undefined only if the user has asked for
  * `--unencrypted`.
  */
 export async function chosenProtection(
@@ -94,8 +94,8 @@ export async function readSecret(file: string, sources: Sources): Promise<string
 
 async function readPassphrase(file: string, sources: Sources): Promise<string> {
   const text = await readSecretText(file, PASSPHRASE_BYTES_MAX, sources)
-  // A passphrase file that everybody can read causes only a warning, because users cannot always set the
-  // permissions of files that a container or service supervisor mounts.
+  // Only warn if the passphrase file is world-readable. Users cannot always set the permissions of a file
+  // that is mounted by a container or a service supervisor.
   const about =
     file === '-' || process.platform === 'win32' ? undefined : await stat(file).catch(() => undefined)
   if (about?.isFile() === true && (about.mode & 0o004) !== 0)

@@ -1,4 +1,4 @@
-/** Picks free ports for nodes without a configured one. */
+/** Picks free ports for nodes that have no port configured. */
 import { randomInt } from 'node:crypto'
 import { createServer, type Server } from 'node:net'
 import { OfficeError } from '../office/error.ts'
@@ -24,7 +24,7 @@ export async function freePorts(count: number): Promise<readonly number[]> {
   }
 }
 
-/** Listens on a port; undefined if the port is taken. */
+/** Listens on a port. Resolves to undefined if the port is taken. */
 function listen(port: number): Promise<Server | undefined> {
   return new Promise((done) => {
     const server = createServer()

@@ -41,13 +41,16 @@ function onHangUp(act: () => void): void {
 
 /** Runs the command that this process was started with, and then ends the process. */
 export async function runProcess(version: string): Promise<void> {
-  /** Rejects with the first uncaught error or rejection. The run then ends and prints the error. */
+  /**
+   * Rejects with the first uncaught exception or unhandled rejection. The command then ends and the error is
+   * printed.
+   */
   const uncaught = new Promise<never>((_resolve, reject) => {
     process.on('uncaughtException', reject)
   })
   uncaught.catch(() => undefined)
-  // Ignore EPIPE, so that the command ends normally if the next program closes the pipe (`psephos audit x |
-  // head`).
+  // Ignore EPIPE, so that the command ends normally when its output is piped to a program that stops reading
+  // early, such as `head`.
   for (const stream of [process.stdout, process.stderr]) {
     stream.on('error', (error: NodeJS.ErrnoException) => {
       if (error.code !== 'EPIPE') throw error
@@ -59,8 +62,8 @@ export async function runProcess(version: string): Promise<void> {
     // Open `process.stdin` only when a command reads it. Opening takes some milliseconds, and most commands
     // do not need it.
     stdin: { [Symbol.asyncIterator]: () => process.stdin[Symbol.asyncIterator]() },
-    // Questions go to stderr, because another program may read stdout. So asking needs both stdin and stderr
-    // to be terminals.
+    // Prompts go to stderr, because another program may be reading stdout. So prompting is possible only if
+    // both stdin and stderr are terminals.
     ...(isatty(0) && process.stderr.isTTY ? { terminal: createTerminal(process.stdin, process.stderr) } : {}),
     ...(isatty(0) && process.stdout.isTTY ? { screen: createScreen(process.stdin, process.stdout) } : {}),
     ...(process.stdout.isTTY ? { columns: process.stdout.columns } : {}),

@@ -58,9 +58,10 @@ const GROUPS: Readonly<Record<string, readonly Definition[]>> = {
 }
 
 /**
- * Creates the program. When a command starts, `contextOf` is called with the command's options. If `wanted`
- * names a command, the other commands may be left out, because defining all commands takes longer than a
- * short command takes to run.
+ * Creates the command-line program. When a command starts, `contextOf` is called with that command's options.
+ *
+ * If `wanted` is the name of a command, the other commands may be left undefined. This saves time: defining
+ * them all can take longer than running a short command.
  */
 export function createProgram(
   version: string,

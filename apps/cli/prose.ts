@@ -1,6 +1,6 @@
 /**
- * Wraps help texts to the width of the terminal, because commander does not wrap the texts that are added
- * with `addHelpText`.
+ * Wraps help texts to the width of the terminal. The `commander` library does not do this for texts that are
+ * added with `addHelpText`.
  */
 
 /** Minimum and maximum width of help texts. Shorter or longer lines are hard to read. */
@@ -8,7 +8,9 @@ const COLUMNS_MIN = 60
 const COLUMNS_MAX = 100
 const COLUMNS_USUAL = 80
 
-/** Returns the width of help texts. `columns` is the terminal's width; undefined if there is no terminal. */
+/**
+ * Returns the width for help texts. `columns` is the terminal's width, or undefined if there is no terminal.
+ */
 export function helpWidth(columns: number | undefined): number {
   return Math.min(COLUMNS_MAX, Math.max(COLUMNS_MIN, columns ?? COLUMNS_USUAL))
 }

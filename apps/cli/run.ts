@@ -1,6 +1,6 @@
 /**
- * Runs the command line once: takes arguments and streams, returns an exit code, and prints any error as one
- * line.
+ * Runs one command. Takes the arguments and the standard streams, prints any error as one line, and returns
+ * the exit code.
  */
 import { type Command, CommanderError } from 'commander'
 import { OfficeError } from '../office/error.ts'
@@ -35,10 +35,13 @@ const OF_NODES: readonly string[] = [
   'psephos db',
 ]
 
-/** Runs a command line (without executable and script). Resolves to the exit code and never rejects. */
+/**
+ * Runs the command in `args`, which does not include the paths of the executable and the script. Resolves to
+ * the exit code and never rejects.
+ */
 export async function runCommandLine(args: readonly string[], around: Process): Promise<0 | ExitCode> {
   const { stdout, stderr, columns, uncaught, ...surroundings } = around
-  // Look for --json before parsing, so that errors of parsing are printed as JSON too.
+  // Look for --json before parsing, so that parse errors are printed as JSON too.
   const output = createOutput(args.includes('--json'), stdout, stderr)
   const program = createProgram(
     around.version,
@@ -100,8 +103,8 @@ function createContext(surroundings: Surroundings, output: Output, answers: Answ
 }
 
 /**
- * Refuses to run a node's commands on Windows. Windows cannot sync a directory to disk, which a validator
- * needs in order to record its last signature safely.
+ * Throws on Windows if the command runs a node or works on a node's data. Windows cannot sync a directory to
+ * disk, and a validator needs this to record its last signature safely.
  */
 export function requirePlatform(command: string, platform: NodeJS.Platform): void {
   if (platform === 'win32' && OF_NODES.some((one) => `${command} `.startsWith(`${one} `)))
@@ -117,8 +120,8 @@ function withInner(command: Command): readonly Command[] {
 }
 
 /**
- * Handles an error that the library commander throws. Commander also throws after `--help` and `--version`,
- * which count as success. Every other error means wrong usage.
+ * Handles an error thrown by the `commander` library. It also throws after `--help` and `--version`, and
+ * these cases count as success. Anything else is a usage error.
  */
 function ofCommander(
   error: CommanderError,

@@ -16,7 +16,7 @@ export function createTerminal(input: NodeJS.ReadableStream, output: NodeJS.Writ
   }
 }
 
-/** Reads a line with the line editor of Node.js, which sends its echo to `echo`. */
+/** Reads a line with Node's `readline`. The typed characters are echoed to the stream `echo`. */
 function ask(
   question: string,
   echo: NodeJS.WritableStream,

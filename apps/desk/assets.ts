@@ -1,6 +1,7 @@
 /**
- * The files that the desk's pages load: style, script and icon, and the voters' style and script for trying a
- * draft. `scripts/build/desk.ts` builds these files.
+ * The static files that the desk's pages load: a stylesheet, a script and an icon. The stylesheet and script
+ * of the voters' page are included too, so that a clerk can try out a draft. `scripts/build/desk.ts` builds
+ * these files.
  */
 import { existsSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'

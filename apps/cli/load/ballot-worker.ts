@@ -1,6 +1,6 @@
 /**
- * A thread that makes ballots of one election: it receives private credentials and answers with encoded
- * transactions.
+ * A worker thread that makes ballots for one election. It receives private credentials and replies with the
+ * ballots as encoded transactions.
  */
 import { parentPort, workerData } from 'node:worker_threads'
 import { assert, unwrap } from '../../../core/base/index.ts'
@@ -11,7 +11,10 @@ import { systemRandom } from '../../../node/random.ts'
 import { randomChoice } from '../demo/voters.ts'
 
 export type Order = readonly string[]
-/** One ballot for each credential, as encoded transactions with their accelerators. */
+/**
+ * One ballot for each credential. Each is an encoded transaction plus its accelerator (extra data that speeds
+ * up verification).
+ */
 export type Made = readonly OfferedTransaction[]
 
 const port = parentPort

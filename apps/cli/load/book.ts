@@ -1,8 +1,9 @@
 /**
- * Records what happens to each ballot of a load test: when it was due, first submitted, accepted by a peer,
- * and seen in a certified block.
+ * Records what happens to each ballot of a load test: when it was scheduled to be sent ("due"), first
+ * submitted, accepted by a peer, and seen in a certified block.
  *
- * The hash of its encoding identifies a ballot in blocks, because each ballot has only one encoding.
+ * A ballot is recognised in a block by the hash of its bytes. This works because a ballot has only one valid
+ * encoding.
  */
 
 import type { FinalisedBlock } from '../../../client/index.ts'
@@ -41,8 +42,8 @@ export interface Fates {
 export interface WindowFigures {
   readonly offered: number
   /**
-   * The number of ballots in the blocks that were seen during the measured period, regardless of when the
-   * ballots were due.
+   * The number of ballots in all blocks seen during the measured period. Ballots that were due before the
+   * period count too.
    */
   readonly finalised: number
   readonly finalisedPerSecond: number
@@ -51,7 +52,7 @@ export interface WindowFigures {
   /** The number of ballots that were due, but not final, at the end of the measured period. */
   readonly behind: number
   /**
-   * The time from when a ballot was due until it was final, for the ballots that were due in the measured
+   * The latency from a ballot's due time until it was final. Covers the ballots that were due in the measured
    * period.
    */
   readonly fromDue: Percentiles
@@ -65,7 +66,9 @@ export interface Book {
    * submitted again.
    */
   answered(ballot: number, outcome: SubmitOutcome, at: number): Reception
-  /** Notes that a request with the ballot got no answer. The peer may still have accepted the ballot. */
+  /**
+   * Records that a request containing the ballot got no answer. The peer may still have accepted the ballot.
+   */
   unanswered(ballot: number): void
   noticed(block: FinalisedBlock, at: number): void
   settled(): number
@@ -77,7 +80,7 @@ export interface Book {
 export function createBook(ballots: BallotList, schedule: Schedule): Book {
   const { total } = schedule
   assert(ballots.length >= total, 'there are as many ballots as are due')
-  /** The index of each ballot that was submitted and is not final yet, by the hash of its encoding. */
+  /** Maps a ballot's hash to its index, for the ballots that have been submitted but are not final yet. */
   const byHash = new Map<string, number>()
   const [handedInAt, acceptedAt, finalAt] = [never(total), never(total), never(total)]
   const isRefused = new Uint8Array(total)
@@ -95,8 +98,8 @@ export function createBook(ballots: BallotList, schedule: Schedule): Book {
       byHash.set(sha256Hex(ballots.at(i)!.bytes), i)
     },
     answered: (i, { code }, at) => {
-      // `known` counts as accepted if the peer may have got the ballot from an earlier request of this load
-      // test.
+      // `known` means that the peer already has the ballot. Count it as accepted if an earlier request in
+      // this load test might have delivered the ballot.
       if (code === 'accepted' || (code === 'known' && (isUnsure[i] === 1 || isFinal(i)))) {
         if (Number.isNaN(acceptedAt[i]!)) acceptedAt[i] = at
         return 'taken'
@@ -202,8 +205,8 @@ export function percentilesOf(durations: readonly number[]): Percentiles {
 }
 
 /**
- * Returns a percentile: the smallest value such that at least the fraction `share` of `values` is less than
- * or equal to it.
+ * Returns a percentile of `values`. `share` is a fraction: 0.95 gives the smallest value that is greater than
+ * or equal to at least 95% of the values.
  */
 export function percentile(values: readonly number[], share: number): number {
   return percentileOf(Float64Array.from(values).sort(), share)

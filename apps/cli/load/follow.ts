@@ -9,8 +9,8 @@ import { LOAD_ANSWER_MS, LOAD_QUIET_MS } from '../limits.ts'
 export interface FollowOptions {
   readonly from: number
   /**
-   * The minimum time between two blocks. After a full block, the network waits longer. After each block, the
-   * client stops polling for most of this interval.
+   * The network's minimum time between two blocks (it waits longer after a full block). After each block, the
+   * client pauses its polling for most of this interval.
    */
   readonly blockIntervalMs: number
   readonly lookMs: number
@@ -23,9 +23,9 @@ export interface FollowOptions {
 const QUIET_SHARE = 0.6
 
 /**
- * Calls `onBlock` with each block in order until the signal is aborted. Reads from one peer at a time, and
- * switches when that peer has stopped or has no new block for `LOAD_QUIET_MS`. Fails if the network has
- * forked; keeps polling if no peer answers.
+ * Calls `onBlock` with each block, in order, until the signal is aborted. Reads from one peer at a time, and
+ * switches to another if that peer stops answering or has had no new block for `LOAD_QUIET_MS`. Throws if the
+ * network has forked. If no peer answers, it keeps polling.
  */
 export async function follow(
   { from, blockIntervalMs, lookMs }: FollowOptions,

@@ -33,8 +33,8 @@ export const steadyClock: Clock = { ...systemClock, now: () => performance.timeO
 /** Casts the ballots; fails with `ballots-lost` if an accepted ballot did not become final in time. */
 export async function runLoadRun(uuid: string, options: LoadRunOptions, context: Context): Promise<void> {
   const signal = context.signal()
-  // Use native hashing. The client checks the Merkle roots of all blocks, and should leave processor time to
-  // daemons on this machine.
+  // Use native hashing to save CPU time. The client checks the Merkle roots of every block, and should not
+  // slow down daemons that run on the same machine.
   await hashNatively()
   const { ballots, ...purpose } = await readBallots(uuid, options)
   const { trust, peers } = await networkOf(options, context)

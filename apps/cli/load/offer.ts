@@ -47,8 +47,8 @@ export interface OfferOptions {
 }
 
 /**
- * A request is sent when it is this many ballots short of full. The margin leaves room for ballots that
- * become due if the timer fires late.
+ * The sender wakes up this many ballots before a full batch is due. If its timer fires late, the ballots that
+ * became due in the meantime still fit in the same request.
  */
 const FULL_MARGIN = 24
 
@@ -78,8 +78,8 @@ export async function offer(
     resting.push({ ballot, until: clock.now() + LOAD_REST_MS })
   }
   /**
-   * Pauses sending to a peer, for longer after each consecutive failure. The ballots that it did not accept
-   * return to the queue before the pause ends, so they go to other peers.
+   * Stops sending to a peer for a while. The pause grows with each consecutive failure. The ballots that the
+   * peer did not accept are back in the queue before the pause ends, so other peers get them.
    */
   const rest = (desk: Desk): void => {
     if (desk.restsUntil > clock.now()) return
@@ -122,7 +122,7 @@ export async function offer(
 
   while (!signal.aborted) {
     const now = clock.now()
-    // Queue the ballots to resend before the ballots that became due now, because they are older.
+    // Queue the retries first, because they are older than the ballots that have just become due.
     while (resting[0] !== undefined && resting[0].until <= now) ready.add(resting.shift()!.ballot)
     for (const due = schedule.dueBy(now); next < due; next++) ready.add(next)
     while (ready.length > 0) {
@@ -132,8 +132,8 @@ export async function offer(
     }
     const isOver = next === schedule.total && ready.length === 0 && resting.length === 0
     if (isOver && desks.every(({ underWay }) => underWay === 0)) break
-    // Wake up as soon as enough ballots are due to fill a request. Sleeping longer would need a second, small
-    // request, whose overhead is the same as that of a full request.
+    // Wake up as soon as enough ballots are due to fill a request. After a longer sleep, the extra ballots
+    // would need a second request, and a small request has as much overhead as a full one.
     const fullInMs = schedule.dueAt(next + LOAD_BATCH_BALLOTS - FULL_MARGIN) - clock.now()
     await sleep(clock, Math.min(LOAD_GATHER_MS, Math.max(LOAD_LOOK_MS, fullInMs)), signal)
   }

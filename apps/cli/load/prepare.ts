@@ -45,8 +45,8 @@ export async function runLoadPrepare(
 }
 
 /**
- * Returns the network and election that ballots are made for. Fails if the election does not have its key and
- * roll yet.
+ * Returns the network and the election that the ballots are for. Fails if the election does not have its key
+ * and roll yet.
  */
 export function purposeOf({ draft, electionHash, phase }: ElectionRecord, networkId: Uint8Array): Purpose {
   if (electionHash === undefined)

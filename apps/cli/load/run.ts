@@ -24,7 +24,7 @@ export interface Load {
 export interface LoadNetwork {
   readonly client: Client
   readonly takers: readonly Taker[]
-  /** A height that is already final. The client reads blocks from the next height on. */
+  /** The height of a block that is already final. The client starts reading at the next block. */
   readonly height: number
   readonly blockIntervalMs: number
 }

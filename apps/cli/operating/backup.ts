@@ -1,6 +1,6 @@
 /**
- * `psephos backup` and `restore`: copy a node's home directory, even while its daemon runs, and create a home
- * directory from the copy.
+ * `psephos backup` copies a node's home directory, even while the daemon is running. `psephos restore`
+ * creates a home directory from that copy.
  */
 import { megabytes } from '../../../core/base/index.ts'
 import { backupHome } from '../../../node/backup/backup.ts'
@@ -29,8 +29,8 @@ export async function runBackup(
 }
 
 /**
- * Creates a home from a backup, and says when its validator may vote again. The restored node never signs
- * anything that conflicts with what the original node signed.
+ * Creates a home directory from a backup, and tells the operator when the restored validator may vote again.
+ * The restored node never signs anything that conflicts with what the original node signed.
  */
 export async function runRestore(
   backup: string,

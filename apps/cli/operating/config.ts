@@ -44,7 +44,10 @@ export async function runConfigCheck(
   context.say(`${file}: all is well`)
 }
 
-/** Checks the files that the settings name. Relative paths start at the node's home directory. */
+/**
+ * Checks the files that the settings refer to. Paths are relative to the node's home directory, unless they
+ * are absolute.
+ */
 async function faultsOfFiles(
   directory: string,
   { settings, lineOf }: CheckedSettings,
@@ -66,8 +69,8 @@ async function faultsOfFiles(
 }
 
 /**
- * Prints every setting of a node with its effective value. If a setting names a file with a secret, prints
- * only the file's path.
+ * Prints every setting of a node with its effective value. If a setting points to a file that holds a secret,
+ * only the file's path is printed.
  */
 export async function runConfigShow({ home }: { readonly home: string }, context: Context): Promise<void> {
   const file = settingsPath(home)

@@ -1,7 +1,4 @@
-/**
- * `psephos db check`, `db stat` and `db compact`: commands for the database of a home whose daemon is
- * stopped.
- */
+/** `psephos db check`, `db stat` and `db compact` work on a node's database while the daemon is stopped. */
 import { megabytes } from '../../../core/base/index.ts'
 import type { DatabaseFigures } from '../../../node/backup/upkeep.ts'
 import { checkDatabase, compactDatabase, databaseFigures, mendText } from '../../../node/backup/upkeep.ts'
@@ -17,8 +14,8 @@ export interface DbOptions {
 }
 
 /**
- * Reads the whole database. If it is inconsistent, fails with all faults and names the command that repairs
- * them.
+ * Reads the whole database. If it is inconsistent, lists the faults and fails with an error that says which
+ * command repairs them.
  */
 export async function runDbCheck(options: DbOptions, context: Context): Promise<void> {
   await requireOwner(options.home)

@@ -25,8 +25,8 @@ export interface ObserveOptions {
 }
 
 /**
- * Refuses `--genesis`, `--peer`, `--listen` and `--name` without `--observe`. A validator takes these values
- * from its home directory.
+ * Throws a usage error if `--genesis`, `--peer`, `--listen` or `--name` is given. They are only valid with
+ * `--observe`, because a validator takes these values from its home directory.
  */
 export function refuseObserveOptions({ genesis, peer, listen, name }: ObserveOptions): void {
   for (const [option, value] of Object.entries({ genesis, peer, listen, name }))
@@ -35,8 +35,9 @@ export function refuseObserveOptions({ genesis, peer, listen, name }: ObserveOpt
 }
 
 /**
- * Opens an observer's home, or creates one with a new network key and the settings from the options. Reads
- * only the network key, even in a validator's home.
+ * Opens an observer's home directory. If there is none, creates it from the options, with a new key for
+ * peer-to-peer connections (the network key). Only that key is loaded, even if the home belongs to a
+ * validator.
  */
 export async function openObserver(
   options: ObserveOptions,

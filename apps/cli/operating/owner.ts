@@ -6,7 +6,7 @@ import { stat } from 'node:fs/promises'
 import { dirname, resolve } from 'node:path'
 import { OfficeError } from '../../office/error.ts'
 
-/** Fails with `wrong-user` if root is about to write into a home of another user. */
+/** Fails with `wrong-user` if the command runs as root and the home directory belongs to another user. */
 export async function requireOwner(home: string): Promise<void> {
   if ((await ownerOtherThanRoot(home)) === undefined) return
   throw new OfficeError(

@@ -1,6 +1,6 @@
 /**
- * `psephos repair --home DIR`: shows what is damaged or lost in a home and how to repair it, and repairs it
- * if the operator agrees.
+ * `psephos repair --home DIR`: shows what is damaged or missing in a node's home directory, and how it can be
+ * repaired. Makes the repair if the operator agrees.
  */
 import { systemClock } from '../../../node/clock.ts'
 import { openHome } from '../../../node/home/home.ts'

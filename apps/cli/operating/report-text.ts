@@ -1,5 +1,6 @@
 /**
- * Formats a node's report as text: first the node's activity and the nodes that it waits for, then tables.
+ * Formats a node's status report as text. The text starts with what the node is doing and waiting for, and
+ * ends with tables.
  */
 
 import { proposerOf } from '../../../consensus/index.ts'
@@ -66,7 +67,7 @@ function contradictionLine({ name, contradiction }: Report['validators'][number]
   ]
 }
 
-/** Says what the node does, and whom or what it waits for. */
+/** Describes in sentences what the node is doing and what it is waiting for. */
 export function words(report: Report): string {
   const age = Math.max(0, (report.now - report.blockTime) / 1000).toFixed(1)
   const role = report.isTrustee ? `${report.role} and trustee` : report.role

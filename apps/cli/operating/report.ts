@@ -1,4 +1,7 @@
-/** Requests and reads a node's report about itself. Nothing in the report is certified. */
+/**
+ * Fetches and parses a node's status report. The report is the node's own claim: none of it comes with a
+ * proof.
+ */
 import * as z from 'zod'
 import type { HeightReport } from '../../../consensus/index.ts'
 import { concatAll, fromJson } from '../../../core/base/index.ts'
@@ -94,7 +97,10 @@ const REPORT = z.looseObject({
   waiting: TEXT.optional(),
 })
 
-/** Maximum size of a report. It fits 256 validators, 256 peers, and elections that wait for 256 trustees. */
+/**
+ * Maximum size of a report. This is enough for 256 validators, 256 peers, and elections that are waiting for
+ * 256 trustees.
+ */
 const REPORT_BYTES_MAX = 4 * 1024 * 1024
 
 export async function askReport(transport: Transport, peer: string): Promise<Report> {

@@ -1,7 +1,6 @@
 /**
- * Takes over the whole terminal for a while. Uses the alternate screen of ANSI terminals, reads single key
- * presses, and follows the terminal's size. The terminal is restored however the process ends, except by
- * SIGKILL.
+ * Runs the terminal in full-screen mode: switches to the ANSI alternate screen, reads single key presses, and
+ * tracks the window size. The terminal is always restored on exit, unless the process is killed with SIGKILL.
  */
 import type { ReadStream, WriteStream } from 'node:tty'
 

@@ -1,6 +1,6 @@
 /**
- * `psephos start --home DIR`: runs a daemon until SIGINT or SIGTERM; with `--observe`, a daemon that does not
- * vote on blocks.
+ * `psephos start --home DIR`: runs a daemon until it receives SIGINT or SIGTERM. With `--observe`, the daemon
+ * does not vote on blocks.
  */
 import { toHex } from '../../../core/base/index.ts'
 import { startDaemon } from '../../../node/daemon.ts'
@@ -68,6 +68,6 @@ async function atEnd(stdin: AsyncIterable<unknown>): Promise<void> {
   try {
     for await (const _ of stdin);
   } catch {
-    // A broken pipe also ends the input.
+    // Treat a broken pipe as the end of the input.
   }
 }

@@ -1,4 +1,7 @@
-/** `psephos status`: shows a node's report about itself. Nothing in the report is certified. */
+/**
+ * `psephos status`: shows a node's status report. The report is the node's own claim: none of it comes with a
+ * proof.
+ */
 import { join } from 'node:path'
 import { isWebAddress, type Transport } from '../../../network/index.ts'
 import { readHome } from '../../../node/home/home.ts'
@@ -10,8 +13,8 @@ import { askReport, type Report } from './report.ts'
 import { reportText } from './report-text.ts'
 
 /**
- * Prints the report of the home's own node, or of a peer from `--peer`. If the home has no listen address,
- * like a trustee's home, prints the report of another node of the network.
+ * Prints the status report of the node given by `--peer`, or else of the node that runs in `--home`. Some
+ * homes, such as a trustee's, have no listen address. In that case, another node in the network is asked.
  */
 export async function runStatus(options: NetworkOptions, context: Context): Promise<void> {
   const report = await withNode(options, context, (ask) => ask())
@@ -20,7 +23,7 @@ export async function runStatus(options: NetworkOptions, context: Context): Prom
 }
 
 /**
- * Runs `use` with a function that fetches a new report at each call. That function reuses the connection if
+ * Calls `use` with a function `ask`. Each call to `ask` fetches a fresh report, over the same connection if
  * possible.
  */
 export async function withNode<T>(
@@ -38,8 +41,9 @@ export async function withNode<T>(
 }
 
 /**
- * Fails if the home's node listens on an address that its settings do not reveal, such as a random port.
- * Without this check, the command would show another node's report as if it were this node's.
+ * Fails if the home has listen addresses. It is called when the settings do not reveal the node's actual
+ * address, for example because the port is random. Without this check, the command would show another node's
+ * report as if it were this node's.
  */
 async function requireNoNode(home: string): Promise<void> {
   const { listen } = (await readHome(home)).settings
@@ -52,7 +56,10 @@ async function requireNoNode(home: string): Promise<void> {
     )
 }
 
-/** Returns the report of the first node that answers. `home` is set if only that home's node is asked. */
+/**
+ * Returns the report of the first node that answers. `home` is set only when `addresses` belong to the node
+ * in that home directory.
+ */
 async function firstReport(
   transport: Transport,
   addresses: readonly string[],

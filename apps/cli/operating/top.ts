@@ -1,6 +1,6 @@
 /**
- * `psephos top`: shows `psephos status` live. In a terminal it fills the screen; elsewhere it prints frames
- * as text.
+ * `psephos top`: a live version of `psephos status`. In a terminal, it fills the screen. Otherwise it prints
+ * each update as plain text.
  */
 import { setTimeout as wait } from 'node:timers/promises'
 import type { NetworkOptions } from '../../office/network.ts'
@@ -23,7 +23,10 @@ interface Show {
   readonly close: () => void
 }
 
-/** Shows frames until `q`, Ctrl-C or a signal. Fails only if the node does not answer the first request. */
+/**
+ * Keeps refreshing the report until the user presses `q` or Ctrl-C, or a signal arrives. Fails only if the
+ * node does not answer the first request.
+ */
 export async function runTop(options: TopOptions, context: Context): Promise<void> {
   const quit = new AbortController()
   const signal = AbortSignal.any([context.signal(), quit.signal])
@@ -81,8 +84,8 @@ function passes(ms: number, signal: AbortSignal): Promise<boolean> {
 }
 
 /**
- * Resolves like the promise, or to undefined when the signal is aborted, so that `q` ends the command without
- * waiting for an answer.
+ * Resolves to the promise's value, or to undefined as soon as the signal is aborted. This lets `q` end the
+ * command without waiting for the node's answer.
  */
 async function unlessAborted<T>(promise: Promise<T>, signal: AbortSignal): Promise<T | undefined> {
   const done = new AbortController()

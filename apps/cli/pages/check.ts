@@ -1,4 +1,4 @@
-/** `psephos pages check URL...`. */
+/** `psephos pages check URL...`: checks that web servers serve exactly the pages of this release. */
 
 import { OfficeError } from '../../office/error.ts'
 import { checkServer, contradictions, type ServerReport, serverAddress } from '../../office/pages/check.ts'
@@ -42,7 +42,7 @@ export async function runPagesCheck(
 function serverText(server: ServerReport, release: string): string {
   const { address, unreachable, differences, site } = server
   if (unreachable !== undefined) return `${address}\n  DOES NOT ANSWER: ${unreachable}`
-  // If the server has another release, nearly all files differ, so do not list them.
+  // If the server runs a different release, nearly all files differ, so do not list them.
   const isOther = differences.some(({ what }) => what === 'release')
   const shown = differences.filter(({ what }) => !isOther || !['content', 'missing', 'header'].includes(what))
   const lines = shown.flatMap(({ text, header }) => [

@@ -1,4 +1,4 @@
-/** `psephos pages export DIR`. */
+/** `psephos pages export DIR`: writes the web pages to a directory, so that any web server can serve them. */
 import { resolve } from 'node:path'
 import { type ExportOptions, exportPages } from '../../office/pages/export.ts'
 import { count } from '../../office/text.ts'

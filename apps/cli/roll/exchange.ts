@@ -1,4 +1,7 @@
-/** `psephos roll exchange`. */
+/**
+ * `psephos roll exchange`: builds an election's roll from the results of its exchanges, and writes it to
+ * `roll.json`.
+ */
 import { toHex } from '../../../core/base/index.ts'
 import { sizesText, sizesView } from '../../office/exchange/credentials.ts'
 import { type ExchangeRollOptions, writeExchangedRoll } from '../../office/exchange/roll.ts'

@@ -1,4 +1,4 @@
-/** `psephos roll check`, `publish`, `sign` and `strike`. */
+/** Implements `psephos roll check`, `publish`, `sign` and `strike`. */
 import { toHex } from '../../../core/base/index.ts'
 import { MIN_BATCH_TICKETS, undecidedStrikes } from '../../../core/ledger/index.ts'
 import { usageError } from '../../office/error.ts'
@@ -87,7 +87,7 @@ function standingText(
 
 type Act = (uuid: string, file: string, options: SigningOptions, context: Context) => Promise<void>
 
-/** Returns a command that publishes or signs a roll, and then prints the roll's state. */
+/** Turns `act`, which publishes or signs a roll, into a command handler that also prints the roll's state. */
 const reporting =
   (act: typeof signRollFile): Act =>
   async (uuid, file, options, context) =>

@@ -1,4 +1,4 @@
-/** `psephos roll voted`. */
+/** `psephos roll voted`: writes a list of who has voted, and whether they voted on paper. */
 import {
   type AttendanceOptions,
   checkAttendanceRegister,

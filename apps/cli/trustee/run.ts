@@ -1,6 +1,6 @@
 /**
- * `psephos trustee run` and `allow`: run a trustee without a validator, and give a trustee permission to
- * decrypt.
+ * `psephos trustee run` runs a trustee without a validator. `psephos trustee allow` gives a trustee
+ * permission to decrypt.
  */
 
 import { toHex } from '../../../core/base/index.ts'
@@ -16,8 +16,8 @@ import { requireOwner } from '../operating/owner.ts'
 import { type DaemonOptions, prepareDaemon } from '../operating/start.ts'
 
 /**
- * Runs the trustee, prints one line when it is ready, and resolves when it has stopped gracefully. `poll` is
- * the number of seconds between two polls of the elections.
+ * Runs the trustee, prints one line when it is ready, and resolves when it has stopped gracefully. The
+ * trustee checks the state of the elections every `poll` seconds.
  */
 export async function runTrustee(
   options: DaemonOptions & { readonly poll: number },
@@ -35,8 +35,9 @@ export async function runTrustee(
 }
 
 /**
- * Allows the trustee to decrypt a tally for which it has asked permission, or lists the tallies that wait for
- * permission. The command talks to the trustee through files, because the running trustee locks the database.
+ * Gives the trustee permission to decrypt a tally that it has asked about. Without `election`, lists the
+ * tallies that are waiting for permission. The command talks to the trustee through files, because a running
+ * trustee keeps its database locked.
  */
 export async function runAllow(
   election: string | undefined,

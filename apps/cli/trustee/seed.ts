@@ -94,8 +94,8 @@ export interface RestoreOptions extends ProtectionOptions {
 }
 
 /**
- * Restores a trustee on this machine, into a new home or a home without a trustee. Checks that need no
- * passphrase run before the user is asked anything.
+ * Restores a trustee from a backup, into a new home directory or into one that has no trustee yet. All checks
+ * that are possible without a passphrase are done before the first prompt.
  */
 export async function runRestore(file: string, options: RestoreOptions, context: Context): Promise<void> {
   const { home, genesis, peer: peers = [], passphraseFile, backupPassphraseFile } = options

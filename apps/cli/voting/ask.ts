@@ -1,5 +1,6 @@
 /**
- * Asks a voter at the terminal for the answers, and shows them for confirmation before anything is encrypted.
+ * Asks the voter an election's questions at the terminal. Shows the chosen answers for confirmation before
+ * anything is encrypted.
  */
 
 import { chosenIn, methodOf, type QuestionMethod, shownQuestion } from '../../../client/index.ts'
@@ -13,7 +14,9 @@ import { type Choice, isBlank, readCandidates, readChoice, readGrade, readRankin
 
 type Progress = Pick<Context, 'progress'>
 
-/** Asks all questions, and returns the answers in the form of `Choice.answers` of `psephos/client`. */
+/**
+ * Asks all questions. Returns the answers in the format that `psephos/client` expects in `Choice.answers`.
+ */
 export async function askAnswers(
   questions: readonly AnyQuestion[],
   terminal: Terminal,
@@ -36,7 +39,7 @@ export async function askAnswers(
   throw new OfficeError('not-confirmed', 'nothing was encrypted or sent; run the command again to vote')
 }
 
-/** Shows the answers and asks until the voter types something that is allowed. */
+/** Shows the possible answers to one question, and prompts until the voter's input is valid. */
 function askOne(question: AnyQuestion, terminal: Terminal, context: Progress): Promise<Choice> {
   if (isNumbers(question)) return askNumbers(question, terminal, context)
   if (isLists(question)) {

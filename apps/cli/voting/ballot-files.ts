@@ -1,7 +1,7 @@
 /**
- * Keeps the signed ballots of `psephos vote` until they are final, each in a file in the user's state
- * directory. Only that user can read the files, because they link a public credential to a user account. They
- * contain no readable answers and no private credential.
+ * Stores the signed ballots of `psephos vote` until they are final. Each ballot is a file in the user's state
+ * directory. Only that user can read the files, because they link a public credential to a user account. The
+ * files contain no readable answers and no private credential.
  */
 import { readdir, readFile, unlink } from 'node:fs/promises'
 import { homedir } from 'node:os'
@@ -11,8 +11,8 @@ import { OfficeError } from '../../office/error.ts'
 import { makePrivateDirectory, replaceFile } from '../../office/files.ts'
 
 /**
- * The file extension of completely written ballots. A killed command may leave temporary files of {@link
- * replaceFile}, which lack this extension.
+ * The extension of a complete ballot file. If a command is killed, {@link replaceFile} may leave a temporary
+ * file behind, but that file does not have this extension.
  */
 const ENDING = '.ballot'
 
@@ -27,8 +27,8 @@ function ballotDirectory(): string {
 }
 
 /**
- * Opens the store of ballots that are not final yet, in the given directory, or in the user's state
- * directory. The directory is created when the first ballot is stored.
+ * Opens the store for ballots that are not final yet. It uses the directory `given`, or by default the user's
+ * state directory. The directory is created when the first ballot is stored.
  */
 export function ballotFiles(given?: string): BallotShelf {
   const directoryOf = (): string => given ?? ballotDirectory()

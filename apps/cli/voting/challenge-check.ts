@@ -1,7 +1,10 @@
 /**
- * `psephos challenge check FILE...`: repeats the encryption of a ballot that was challenged on another
- * device, and says whether that device was honest (T39). If the network is available, the command uses the
- * certified election and key, and also checks that the ballot is not on the bulletin board.
+ * `psephos challenge check FILE...`: checks whether a voting device encrypted a ballot honestly (T39). The
+ * voter has challenged that ballot instead of casting it, and this command repeats the encryption on a second
+ * device.
+ *
+ * If the network is available, the command uses the certified election and key. It then also checks that the
+ * ballot is not on the bulletin board.
  */
 import { type ChallengeContent, type Trust, verifyChallenge } from '../../../client/index.ts'
 import { type AnyElection, shareRandomness } from '../../../core/election/index.ts'

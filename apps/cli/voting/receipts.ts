@@ -1,4 +1,7 @@
-/** `psephos receipt check` and `verify`: ask whether a ballot still counts, and verify a receipt offline. */
+/**
+ * `psephos receipt check` asks whether a ballot still counts. `psephos receipt verify` verifies a receipt
+ * offline.
+ */
 
 import type { BallotName, ReceiptContent, Standing, Trust } from '../../../client/index.ts'
 import { isBallotName, parseBallotName, verifyReceipt } from '../../../client/index.ts'

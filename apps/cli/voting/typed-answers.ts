@@ -1,6 +1,6 @@
 /**
- * Reads answers as voters type them at a terminal. Each function returns numbers in the form of
- * `Choice.answers` of `psephos/client`, or a text that says what is wrong.
+ * Parses the answers that a voter types at a terminal. Each parser returns either numbers, in the format that
+ * `psephos/client` expects in `Choice.answers`, or an error message.
  */
 import type { QuestionMethod } from '../../../client/index.ts'
 import type { ListsQuestion, Question } from '../../../core/election/index.ts'
@@ -9,7 +9,7 @@ import { nameKey } from '../../office/voters/names.ts'
 
 export type Choice = readonly number[]
 
-/** Reads the numbers or names of answers, separated by commas. */
+/** Parses a comma-separated list of answers, each given by its number or its name. */
 export function readChoice(question: Question, text: string): Choice | string {
   const { answers, min, max, blank } = question
   if (blank && isBlank(answers, text)) return [1, ...answers.map(() => 0)]
@@ -24,8 +24,8 @@ export function readChoice(question: Question, text: string): Choice | string {
 }
 
 /**
- * Parses the chosen candidates of a question with lists. Candidates are numbered consecutively across all
- * lists. Typing only a list's name chooses all its candidates.
+ * Parses the voter's choice for a question whose candidates are grouped in lists. Candidates are numbered
+ * consecutively across all lists. Typing only a list's name chooses all its candidates.
  */
 export function readCandidates({ answers }: Pick<ListsQuestion, 'answers'>, text: string): Choice | string {
   const places = answers.flatMap((list, i) => list.slice(1).map((name) => ({ list: i, name })))

@@ -1,7 +1,9 @@
 /**
  * `psephos vote UUID`: encrypts a ballot on this machine, sends it to several peers, waits until it is final,
- * and writes the receipt. With `--challenge`, the device commits to the encrypted ballot before it learns
- * whether the ballot is cast or opened (T39).
+ * and writes the receipt.
+ *
+ * With `--challenge`, the command first prints a commitment to the encrypted ballot. Only then does the voter
+ * decide whether to cast the ballot or to reveal it for checking (T39).
  */
 import { encodeQR } from 'qr'
 import type { CastBallot, CastProgress, Client, PreparedBallot } from '../../../client/index.ts'
@@ -50,8 +52,8 @@ export async function runVote(uuid: string, options: VoteOptions, context: Conte
   for (const path of [options.receipt, options.challenge]) if (path !== undefined) await requireFree(path)
   const credential = await readCredential(options.credential, uuid, context)
   const vote = async ({ client, trust }: Connection): Promise<void> => {
-    // If the answers are given with `--answers`, fetch and show who can decrypt while the ballot is being
-    // encrypted. This saves a round trip.
+    // Tell the voter who can decrypt the ballots. With `--answers`, this lookup runs in parallel with the
+    // encryption, which saves a round trip.
     const telling = tellCustody(client, uuid, context)
     if (given === undefined) await telling
     const answers = given ?? (await askAnswers(await questionsOf(client, uuid), terminal!, context))
@@ -127,8 +129,8 @@ async function prepare(
 }
 
 /**
- * Asks whether to cast or challenge the ballot, after its commitment was printed. Without a terminal, the
- * ballot is challenged.
+ * Asks the voter whether to cast or challenge the ballot, whose commitment has already been printed. If there
+ * is no terminal, the ballot is always challenged.
  */
 async function isChallenged({ commitment }: PreparedBallot, { terminal }: Context): Promise<boolean> {
   if (terminal === undefined) return true

@@ -1,4 +1,4 @@
-/** Provides the translated texts with which the desk explains how rankings or grades were counted. */
+/** Provides the translated texts that explain how rankings or grades were counted. */
 import type { CountWords } from '../../../client/counting/index.ts'
 import { loadTexts as countTexts } from '../../locales/compiled/counting.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'

@@ -1,4 +1,4 @@
-/** Stores the clerk's steps after the vote in `afterwards.json`. */
+/** Uses `afterwards.json` to record which steps the clerk has completed after the election. */
 
 import { join } from 'node:path'
 import * as z from 'zod'
@@ -26,7 +26,9 @@ export interface Afterwards {
   readonly contestUntil?: string | undefined
   /** When the clerk put the public files into the town's archive. */
   readonly archivedAt?: number | undefined
-  /** When the clerk deleted each group of private files, by its key in {@link PLACES}. */
+  /**
+   * The time at which the clerk deleted each group of private files. The keys are those of {@link PLACES}.
+   */
   readonly destroyed: Readonly<Record<string, number>>
 }
 
@@ -43,8 +45,8 @@ export function afterwardsFile({ path }: ElectionFolder): JsonFile<Afterwards> {
 }
 
 /**
- * Returns a text that identifies the state of a closed election. The text changes when the result or the
- * agreed paper totals change.
+ * Returns a string that identifies the state of a closed election. The string changes when the result
+ * changes, or when the agreed totals of the paper ballots change.
  */
 export function stateOf(record: ElectionRecord): string {
   const agreed = agreedTotals(record)

@@ -1,4 +1,4 @@
-/** The files of an election that the town archives. All these files are public. */
+/** Collects an election's files for the town's archive. All these files are public. */
 import { createReadStream } from 'node:fs'
 import { stat } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -50,8 +50,8 @@ export async function keptFiles(
 }
 
 /**
- * Finds the file of the roll with this hash. The hash must be checked, because the desk may have stored a
- * roll that was not accepted.
+ * Finds the file that contains the roll with this hash. The hash must be checked, because the desk may have
+ * stored a roll that was never accepted.
  */
 async function rollFile({ path }: ElectionFolder, hash: string): Promise<string | undefined> {
   for (const file of [join(path, 'credentials/roll.json'), join(path, 'roll-of-others.json')])
@@ -67,8 +67,8 @@ async function onDisk(id: KeptId, name: string, path: string): Promise<KeptFile 
 }
 
 /**
- * Returns the files to pack into one zip. Leaves out the public record if all files together exceed the size
- * limit of a zip.
+ * Returns the files that go into the zip. Leaves out the public record if the total size would exceed the
+ * limit for a zip file.
  */
 export function zippedFiles(files: readonly KeptFile[]): readonly KeptFile[] {
   const bytes = files.reduce((sum, file) => sum + file.bytes, 0)

@@ -1,6 +1,6 @@
 /**
- * The files that must be destroyed after an election. Each kind of data about voters has an entry in
- * {@link PLACES}. A translated text with the same key tells the clerk what deleting that data means.
+ * Lists the files that must be destroyed after an election. Each kind of voter data has an entry in {@link
+ * PLACES}. For each key, there is a translated text that explains to the clerk what deleting that data means.
  */
 import { readdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -21,7 +21,7 @@ export interface Place {
    * their own.
    */
   readonly until?: (folder: ElectionFolder) => Promise<string | undefined>
-  /** Destroys the data, if deleting its files is not enough. */
+  /** Destroys the data. Only defined if simply deleting the files is not enough. */
   readonly destroy?: (folder: ElectionFolder, now: number) => Promise<void>
 }
 
@@ -41,7 +41,9 @@ export const PLACES: Readonly<Record<PlaceId, Place>> = {
   },
 }
 
-/** Finds files and folders by their names in the folder of the election. */
+/**
+ * Returns a function that finds the files and subfolders in an election's folder whose names match `pattern`.
+ */
 function named(pattern: RegExp): Place['find'] {
   return async (folder) => {
     const names = await readdir(folder).catch(() => [])
@@ -55,8 +57,8 @@ function named(pattern: RegExp): Place['find'] {
 const LEFT_MS = 3_600_000
 
 /**
- * Finds the lists of voters, the evidence of enrolment desks, and temporary files that a killed desk has
- * left. All these files can contain names.
+ * Finds the lists of voters, the evidence files exported by enrolment desks, and temporary files left behind
+ * when the desk was killed. All these files can contain names.
  */
 async function lists(folder: string): Promise<readonly string[]> {
   const drafts = await named(/^\.[0-9a-f-]{36}$/)(folder)
@@ -65,12 +67,18 @@ async function lists(folder: string): Promise<readonly string[]> {
   return [...(await named(/^voters-\d+\.|^enrolment(?:\.json)?$/)(folder)), ...left]
 }
 
-/** Finds the register of this desk's codes, and the registers of other registrars' rolls. */
+/**
+ * Finds the register for the voting codes that this desk made, and the registers that belong to other
+ * registrars' rolls.
+ */
 async function registers(folder: string): Promise<readonly string[]> {
   return [...(await registersIn(join(folder, 'credentials'))), ...(await named(/^register-/)(folder))]
 }
 
-/** Finds the voting codes, their letters, and the sets of codes that are unfinished or not in use. */
+/**
+ * Finds the voting codes and the letters that contain them. Includes sets of codes that are unfinished or not
+ * in use.
+ */
 async function codes(folder: string): Promise<readonly string[]> {
   return [
     ...(await codesIn(join(folder, 'credentials'))),

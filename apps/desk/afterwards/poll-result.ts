@@ -16,8 +16,8 @@ import { noticeText, resultHtml, resultTable } from './tables.ts'
 export const pollResultPage: Page = { path: 'poll-result', show }
 
 /**
- * Returns warnings about groups of voters. A warning names the groups without a result, without paper totals,
- * or with a description that differs from the first group's.
+ * Returns warnings about a poll's electorates (groups of voters). The warnings name each electorate that has
+ * no result, lacks the totals of its paper ballots, or has a different description from the first electorate.
  */
 export function gapsOf(
   texts: Texts,

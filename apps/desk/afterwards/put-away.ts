@@ -73,8 +73,8 @@ export const keptPage: Page = electionPage({
 })
 
 /**
- * The content security policy for showing a report. The report itself carries a stricter policy, which allows
- * only its own style, by hash.
+ * The content security policy that a report is served with. The report also embeds its own, stricter policy,
+ * which allows only the report's stylesheet, identified by its hash.
  */
 const REPORT_POLICY =
   "default-src 'none'; style-src 'unsafe-inline'; form-action 'none'; frame-ancestors 'none'"
@@ -83,7 +83,10 @@ async function* piecesOf(content: KeptFile['content']): AsyncGenerator<Uint8Arra
   yield* content
 }
 
-/** The page that asks the clerk before a group of private files is deleted, and says what will be lost. */
+/**
+ * The page that asks the clerk to confirm the deletion of a group of private files, and says what will be
+ * lost.
+ */
 export const destroyPage: Page = electionPage({
   path: 'destroy',
   show: async (visit, election) => {
@@ -97,7 +100,7 @@ function placeIn(text: string | undefined): PlaceId | undefined {
   return (Object.keys(PLACES) as readonly PlaceId[]).find((id) => id === text)
 }
 
-/** Whether the voting is over. From then on, codes and lists may be deleted. */
+/** Whether voting is over. From then on, the voting codes and the lists of voters may be deleted. */
 function isOver(record: ElectionRecord | undefined): record is ElectionRecord {
   return record !== undefined && (record.phase === 'abandoned' || CLOSED.includes(record.phase))
 }
@@ -253,8 +256,8 @@ async function asking(visit: Visit, election: ElectionVisit, id: PlaceId): Promi
 }
 
 /**
- * Deletes a group of private files. If the desk is killed meanwhile, the page lists the remaining files for
- * deletion again.
+ * Deletes a group of private files. If the desk is killed partway through, the page offers to delete the
+ * remaining files the next time it is shown.
  */
 async function destroy(visit: Visit, election: ElectionVisit, sent: Form): Promise<Answer> {
   const id = placeIn(sent.text('what'))
@@ -266,8 +269,8 @@ async function destroy(visit: Visit, election: ElectionVisit, sent: Form): Promi
       ...after,
       destroyed: { ...after.destroyed, [id]: visit.now },
     }))
-  // Record the time of deletion first, because the desk may be killed while it deletes. If recording fails,
-  // as on a full disk, try again after deleting.
+  // Record the time of deletion first, because the desk may be killed partway through. If recording fails,
+  // for example because the disk is full, try again after deleting.
   const isNoted = await note().then(
     () => true,
     () => false,

@@ -1,6 +1,6 @@
 /**
- * The page of the result: its tables, a text to announce it, and the desk's recount of the public record.
- * Until there is a result, the page names the trustees who still have to decrypt.
+ * The result page. It shows the result tables, a text for announcing the result, and the desk's recount of
+ * the public record. Until there is a result, the page lists the trustees who still have to decrypt.
  */
 
 import { factorProofsOf, recordFigures } from '../../../client/index.ts'
@@ -105,7 +105,8 @@ export function recordHtml({ texts }: Visit, uuid: string, record: ElectionRecor
       recounting(t.recountNow({ ballots: number })),
     ])
   const proven = factorProofsOf(record)?.proofs.length ?? 0
-  // Without factor proofs, one trustee can change rankings and grades, but not a sum.
+  // Without factor proofs (docs/protocol.md), a single trustee could falsify decrypted rankings and grades.
+  // Votes that are simply added up are not affected.
   const isUnproven = proven < record.decryptions.length && record.draft.questions.some(isNumbers)
   const saving = (file: string, text: string): Html =>
     paragraph(linkButton(linkTo('kept', { election: uuid, file }), text, 'secondary'))
@@ -140,7 +141,7 @@ async function take(visit: Visit, election: ElectionVisit): Promise<Answer> {
   const goTo = linkTo('result', { election: uuid })
   if (reading.value?.record.result === undefined) return { goTo }
   await work.begin(goTo, async (prompter) => {
-    // The election's folder is missing if this desk has had no part in the election.
+    // The election's folder does not exist yet if this desk was not involved in the election.
     await makePrivateDirectory(folder.path)
     const { chain, board, problem } = await withNetwork(network!.options, prompter, (connection) =>
       keepRecord(uuid, recordFiles(folder), connection, prompter, visit.texts.tag),

@@ -88,7 +88,9 @@ function turnoutHtml(texts: Texts, turnout: ResultTurnout): Html {
   return html`${table(t.turnout, t.people, [t.electronic, t.paper, t.sum], rows)}\n${facts(ofRoll)}`
 }
 
-/** Returns two labelled rows: the number of ballots, and the number of people who voted. */
+/**
+ * Returns two labelled rows for the turnout table: the number of ballots, and the number of people who voted.
+ */
 function peopleOf(texts: Texts, { ballots, voters }: ResultTurnout): readonly (readonly [string, Amounts])[] {
   const t = texts.afterwards.result
   return [
@@ -101,7 +103,7 @@ function turnoutShare(texts: Texts, { voters, roll = 0 }: ResultTurnout): string
   return formatOf(texts).share(voters.sum, roll)
 }
 
-/** Draws the totals of the paper ballots alone, in the order in which clerks type them. */
+/** Draws only the totals of the paper ballots, in the order in which clerks type them in. */
 export function totalsHtml(texts: Texts, { draft }: ElectionRecord, { ballots, counts }: PaperTotals): Html {
   const t = texts.afterwards
   const { number } = formatOf(texts)
@@ -115,7 +117,7 @@ export function totalsHtml(texts: Texts, { draft }: ElectionRecord, { ballots, c
   return html`<p>${t.totals.ballots}: <strong>${number(ballots)}</strong></p>${tables}`
 }
 
-/** Returns a warning if the result lacks the votes on paper. */
+/** Returns a warning if the result does not include the paper ballots. */
 function paperNotes(texts: Texts, figures: Figures): readonly string[] {
   return lacksPaperTotals(figures) ? [texts.afterwards.result.noticeWithoutPaper] : []
 }
@@ -192,8 +194,8 @@ export async function noticeText(
 }
 
 /**
- * Returns the notice's lines for one question: the winners for rankings and grades, or else the votes for
- * each answer. Candidates are indented below their list.
+ * Returns the lines of the public notice for one question. A question with rankings or grades gets its
+ * winners, and any other question gets the votes for each answer. Candidates are indented below their list.
  */
 function noticeLines(texts: Texts, words: CountWords, one: QuestionResult, whole = 0n): readonly string[] {
   if (one.kind === 'numbers') return winnerLines(explainResult(one, words))

@@ -1,4 +1,7 @@
-/** Draws the paper totals once two people have typed them, both before and after the registrar signs. */
+/**
+ * Draws the totals of the paper ballots after two people have typed them in: the view before the registrar
+ * signs, and the view afterwards.
+ */
 
 import { choiceNames } from '../../../core/election/index.ts'
 import { agreedTotals, type ElectionRecord, type PaperTotals } from '../../../core/ledger/index.ts'

@@ -110,7 +110,7 @@ function typing(
           name: row.key,
           label: labelOf(t.blank, t.ballots, record, row),
           value: sent?.text(row.key) ?? '',
-          // Browsers must not offer what the other person has typed.
+          // Turn off autocomplete, so that the browser does not suggest what the other person typed.
           more: { class: 'short', inputmode: 'numeric', autocomplete: 'off' },
         },
         mistakes,

@@ -1,7 +1,7 @@
 /**
- * The totals of the paper ballots, which two people type one after the other. A number is settled when both
- * people have typed the same value. Otherwise both people must count and type that number again. Neither
- * person sees the other's numbers.
+ * Double entry of the paper totals: two people type in the numbers, one after the other, and neither sees the
+ * other's input. A number is settled when both have typed the same value. If the values differ, both must
+ * count and type that number again.
  */
 import { join } from 'node:path'
 import * as z from 'zod'
@@ -11,7 +11,10 @@ import { areSameTotals } from '../../office/records/paper-standing.ts'
 import type { ElectionFolder } from '../folder/election.ts'
 import { JsonFile } from '../folder/json-file.ts'
 
-/** One number of the paper totals: the votes for an answer or, without `question`, the number of ballots. */
+/**
+ * One number in the paper totals. It is the number of votes for one answer, or the number of ballots if
+ * `question` is absent.
+ */
 export interface Row {
   readonly key: string
   readonly question?: number
@@ -30,11 +33,13 @@ export interface Typed {
   readonly version: 1
   /** The numbers on which both people agree. */
   readonly settled: Numbers
-  /** The numbers of the first person; undefined until that person has typed them. */
+  /** The numbers that the first person typed. Undefined while it is still the first person's turn. */
   readonly first?: Numbers | undefined
-  /** Whether the clerk has restarted the typing, so that earlier totals of this registrar can be replaced. */
+  /** Whether the clerk has started over, in order to replace totals that this registrar signed earlier. */
   readonly isAgain: boolean
-  /** The sequence number that this registrar's last signed totals had when the clerk restarted the typing. */
+  /**
+   * The sequence number of this registrar's latest signed totals at the moment when the clerk started over.
+   */
   readonly after?: number | undefined
 }
 
@@ -69,8 +74,8 @@ export function rowsLeft(rows: readonly Row[], { settled }: Typed): readonly Row
 }
 
 /**
- * Stores the numbers that one person has typed. After the second person, settles the numbers on which the two
- * agree.
+ * Stores the numbers that one person has typed. If this is the second person, marks the numbers on which both
+ * agree as settled.
  */
 export function takeNumbers(typed: Typed, numbers: Numbers): Typed {
   const { first, settled } = typed
@@ -93,9 +98,11 @@ export function totalsOf(questions: readonly AnyQuestion[], numbers: Numbers): P
 export type Step = 'first' | 'second' | 'sign' | 'stated'
 
 /**
- * Returns the next step. `stated` are the last totals that this registrar has signed. If the registrars later
- * agreed on different totals, `overruled` is the sequence number of `stated`. The registrar can then sign
- * `stated` again, but only after both people have retyped the numbers.
+ * Returns the next step. `stated` holds the totals that this registrar signed most recently.
+ *
+ * `overruled` is set if the registrars later agreed on different totals; its value is the sequence number of
+ * `stated`. The registrar can then sign the same totals again, but only after both people have retyped the
+ * numbers.
  */
 export function stepOf(
   questions: readonly AnyQuestion[],
@@ -114,7 +121,7 @@ export function stepOf(
 }
 
 /**
- * Parses a typed number, which may have spaces between the thousands. Returns undefined if the text is no
+ * Parses a typed number, which may use spaces as thousands separators. Returns undefined if the text is not a
  * number.
  */
 export function numberIn(text: string): number | undefined {

@@ -1,4 +1,4 @@
-/** Closes the desk, for people who have started it without a terminal. */
+/** The page that shuts down the desk. It is for people who started the desk without a terminal. */
 
 import { Html, html } from '../../office/html.ts'
 import { readAsset } from '../assets.ts'

@@ -28,8 +28,8 @@ export function accessField(texts: Texts, draft: DraftContent, mistakes: Mistake
 }
 
 /**
- * Reads from the form how voters get onto the roll. Keeps an exchange's times, which only the draft's file
- * can set.
+ * Reads the form field that says how voters get onto the roll. If the draft already has times for its
+ * exchange, they are kept, because they can only be set in the draft's file.
  */
 export function exchangeFrom(form: Form, { exchange }: DraftContent): DraftContent['exchange'] {
   const access = form.text('access')
@@ -39,8 +39,9 @@ export function exchangeFrom(form: Form, { exchange }: DraftContent): DraftConte
 }
 
 /**
- * Plans the exchange of a draft, or the first group's exchange in a poll. Returns undefined if the draft has
- * no exchange, and a refusal if no exchange can be planned, for example because voting opens too soon.
+ * Plans a draft's exchange. For a poll, returns the plan for the first group of voters. Returns undefined if
+ * the draft has no exchange. Returns a refusal if the exchange cannot be planned, for example because voting
+ * opens too soon.
  */
 export function planOf(
   content: DraftContent,
@@ -55,7 +56,9 @@ export function planOf(
   return plans.ok ? ok(plans.value[0]) : plans
 }
 
-/** Returns the steps before the vote with their deadlines, as rows for `facts`. */
+/**
+ * Returns the steps that come before voting opens, with their deadlines, as rows for the `facts` component.
+ */
 export function accessFacts(
   texts: Texts,
   content: DraftContent,

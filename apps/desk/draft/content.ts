@@ -7,7 +7,7 @@ import type { AnyQuestion, Question } from '../../../core/election/index.ts'
 import { readQuestions } from '../../office/drafts/questions.ts'
 import { machineTimeZone } from '../../office/local-time.ts'
 
-/** A question whose answers voters rank, or grade. */
+/** A question in which voters rank or grade the answers. */
 export interface CountedQuestion {
   readonly question: string
   readonly answers: readonly string[]
@@ -37,19 +37,22 @@ export interface DraftContent {
   readonly closesAt: string
   readonly timeZone: string
   /**
-   * The groups that vote separately, each as a name or as an object. Missing if all voters are on one list.
+   * The groups of voters that vote separately, each given as a name or as an object. Absent if there is only
+   * one list of voters.
    */
   readonly electorates?: readonly (string | { readonly name: string })[]
   /**
-   * Missing if voters get voting codes; `false` if they log in. With `true` or an object of settings, voters
-   * log in and an exchange hides who votes.
+   * How voters get onto the roll:
+   * - absent: they receive voting codes.
+   * - `false`: they log in.
+   * - `true`, or an object with settings: they log in, and an exchange hides who votes.
    */
   readonly exchange?: boolean | object
 }
 
 /**
- * How voters get onto the list: by a voting code, by a log-in, or by a log-in and an exchange that hides who
- * votes.
+ * The ways in which voters get onto the roll: with a voting code (`letters`), by logging in (`log-in`), or by
+ * logging in and taking part in an exchange that hides who votes (`hidden`).
  */
 export const ACCESSES = ['letters', 'log-in', 'hidden'] as const
 export type Access = (typeof ACCESSES)[number]
@@ -115,7 +118,7 @@ export function questionOf(template: Template, { yesNo, counted }: UsualTexts): 
   return { question: '', answers, blank: true, min: 1, max: template === 'several' ? 2 : 1 }
 }
 
-/** Returns the default method of counting rankings for a number of seats. */
+/** Returns the default counting method for a ranking question with this number of seats. */
 export function methodFor(seats: number): Pick<CountedQuestion, 'method' | 'seats'> {
   return seats > 1 ? { method: 'stv', seats } : { method: 'instant-runoff' }
 }

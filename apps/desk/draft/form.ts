@@ -1,4 +1,4 @@
-/** Draws the form of a draft, and reads the submitted form. */
+/** Draws the form for editing a draft, and parses the submitted form. */
 
 import { randomUUID } from 'node:crypto'
 import type { Texts } from '../../locales/compiled/desk.ts'
@@ -66,8 +66,8 @@ export function draftForm(texts: Texts, { draft, version, mistakes, warnings }: 
 }
 
 /**
- * Draws an invisible Save button. The Enter key presses a form's first button, so that button must not remove
- * anything.
+ * Draws an invisible Save button to go first in the form. The Enter key triggers a form's first button, which
+ * therefore must not be a Remove button.
  */
 function defaultButton(texts: Texts): Html {
   return button(texts.save, 'save', undefined, { class: 'heard', tabindex: -1 })
@@ -103,7 +103,10 @@ function questionPart(
   ])
 }
 
-/** Draws the fields for the number of answers that voters may choose, or for seats or grades. */
+/**
+ * Draws the fields for a question's rules: how many answers voters may choose, the number of seats, or the
+ * grades.
+ */
 function rulePart(texts: Texts, question: DraftQuestion, i: number, mistakes: Mistakes): Html {
   const t = texts.draft
   const number = i + 1
@@ -250,8 +253,8 @@ function changed(questions: readonly DraftQuestion[], does: string): readonly Dr
 }
 
 /**
- * Returns the name of the field that the pressed button has added, so that the field can get the focus.
- * Undefined for other buttons.
+ * If the pressed button added a question or an answer, returns the name of the new field, so that it can get
+ * the focus. Returns undefined for other buttons.
  */
 export function addedField(does: string, { questions }: DraftContent): string | undefined {
   if (does === 'add-question') return questionField(questions.length - 1)

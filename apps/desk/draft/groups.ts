@@ -1,7 +1,7 @@
 /**
- * Drafts of polls. In a poll, several groups answer the same questions, each with its own roll and result.
- * The groups' elections get their ids when the poll is published. From then on, each group has its own folder
- * beside the draft's folder, and `groups.json` lists the ids.
+ * Handles the draft of a poll. In a poll, several groups of voters answer the same questions, and each group
+ * has its own election, roll and result. These elections get their ids when the poll is published. From then
+ * on, each group has its own folder next to the draft's folder, and `groups.json` lists the ids.
  */
 import { join } from 'node:path'
 import * as z from 'zod'
@@ -20,7 +20,7 @@ import type { NetworkCache } from '../network/network-cache.ts'
 import { keepProofreader, proofreaderOf } from '../trial/record.ts'
 import type { DraftContent } from './content.ts'
 
-/** Returns the names of the groups; none if all voters are on one list. */
+/** Returns the names of the groups of voters. The array is empty if there is only one list of voters. */
 export function groupNames({ electorates = [] }: DraftContent): readonly string[] {
   return electorates.map((one) => (typeof one === 'string' ? one : one.name))
 }
@@ -44,9 +44,9 @@ function groupsFile({ path }: ElectionFolder): JsonFile<Groups> {
 }
 
 /**
- * Returns the id of the poll that was published from a draft. Undefined unless the network has all the poll's
- * elections. Another administrator cannot publish a poll with this id, because the id is a hash that includes
- * the administrator's key.
+ * Returns the id of the poll that was published from a draft, or undefined if any of the poll's elections is
+ * not on the network. Another administrator cannot publish a poll with this id, because the id is a hash that
+ * includes the administrator's key.
  */
 export async function publishedPoll(
   folder: ElectionFolder,
@@ -56,15 +56,18 @@ export async function publishedPoll(
   return poll !== '' && (await membersOf(network, poll)) !== undefined ? poll : undefined
 }
 
-/** Returns the ids under which a poll and its groups were sent to the network; empty if nothing was sent. */
+/**
+ * Returns the ids that were sent to the network: one for each group's election, then the poll's own. The
+ * array is empty if nothing was sent.
+ */
 export async function sentGroups(folder: ElectionFolder): Promise<readonly string[]> {
   const { poll, elections } = await groupsFile(folder).read()
   return poll === '' ? elections : [...elections, poll]
 }
 
 /**
- * Returns the content of a poll's file: the draft without its id, because the ids of a poll's elections are
- * computed from the file's content.
+ * Returns the content for `poll.json`. The draft's id is left out, because the ids of a poll's elections are
+ * computed from this content.
  */
 function pollFile({ uuid: _, ...content }: DraftContent): Omit<DraftContent, 'uuid'> {
   return content
@@ -91,7 +94,8 @@ export interface ReadyPoll {
   readonly file: string
   readonly drafts: readonly ElectionDraft[]
   /**
-   * Creates the folders of the groups. Call it before the first election is sent, in case the desk is killed.
+   * Creates the groups' folders. Call it before sending the first election, so that the folders exist even if
+   * the desk is killed while sending.
    */
   readonly keep: () => Promise<void>
 }

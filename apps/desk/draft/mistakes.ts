@@ -1,6 +1,6 @@
 /**
- * Checks a draft while the clerk writes it, and returns an error message for each wrong field of the form. A
- * draft without errors can be published.
+ * Checks a draft while the clerk writes it, and returns an error message for each invalid form field. A draft
+ * without errors can be published.
  */
 
 import { MAX_ELECTORATES } from '../../../core/ledger/index.ts'
@@ -65,7 +65,8 @@ function mistakesInTimes({ opensAt, closesAt, timeZone }: DraftContent, now: num
     if (date === '' || time === '') return undefined
     const read = readTime(text, now, timeZone)
     if (read.ok) return read.value
-    // A local time is invalid only if a change of the clocks skips or repeats it.
+    // At this point, a local time can only be invalid because a clock change (daylight saving time) skips or
+    // repeats it.
     mistakes[`${name}-time`] = t.clockChange
     return undefined
   }

@@ -12,8 +12,8 @@ import type { DraftContent } from './content.ts'
 import { groupNames } from './groups.ts'
 
 /**
- * Draws the question whether there are several groups of voters. The field for the groups' names is hidden
- * until the clerk chooses several groups.
+ * Draws the field that asks whether there are several groups of voters. A second field, for the groups'
+ * names, is hidden until the clerk chooses several groups.
  */
 export function votersFields(texts: Texts, draft: DraftContent, mistakes: Mistakes): Html {
   const t = texts.draft
@@ -46,7 +46,7 @@ export function groupsFrom(form: Form, { electorates = [] }: DraftContent): Draf
     .map((name) => electorates.find((one) => typeof one !== 'string' && one.name === name) ?? name)
 }
 
-/** Names the time zone, and lets the clerk choose another one by the name of a town. */
+/** Shows the current time zone, and lets the clerk pick another one by city. */
 export function zoneField(texts: Texts, chosen: string): Html {
   const t = texts.draft
   const zones = [...new Set([...Intl.supportedValuesOf('timeZone'), 'UTC', chosen])]
@@ -65,12 +65,12 @@ export function zoneField(texts: Texts, chosen: string): Html {
   ])
 }
 
-/** Returns the town in the name of a zone: Athens for `Europe/Athens`. */
+/** Returns the city part of a time zone's name, such as Athens for `Europe/Athens`. */
 function townOf(zone: string): string {
   return zone.replace(/^.*\//, '').replaceAll('_', ' ')
 }
 
-/** Writes a zone as `Athens (Europe)`, so that people find their town by its first letters. */
+/** Formats a time zone as `Athens (Europe)`, so that people can find their city by its first letters. */
 function placeText(zone: string): string {
   const region = zone.split('/').slice(0, -1).join(', ')
   return region === '' ? zone : `${townOf(zone)} (${region.replaceAll('_', ' ')})`

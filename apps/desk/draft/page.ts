@@ -31,8 +31,9 @@ export const draftPage: Page = electionPage({
 })
 
 /**
- * Whether the draft may have been sent to the network, and so must not change. If the draft is still
- * unpublished at its opening time, the clerk may edit it again, because the network would now refuse it.
+ * Whether the draft might already have been sent to the network, in which case it must not change. If it is
+ * still unpublished when voting is due to open, the clerk can edit it again, because the network would reject
+ * the old draft by then.
  */
 export function isSent({ journal, reading, poll }: ElectionVisit, draft: DraftContent, now: number): boolean {
   const opens = readTime(draft.opensAt, now, draft.timeZone)
@@ -92,7 +93,7 @@ async function take(visit: Visit, election: ElectionVisit, form: Form): Promise<
   try {
     saved = await save(file, form, isQuiet)
   } catch (error) {
-    // The disk may be full. The form keeps the typed text.
+    // Saving failed, perhaps because the disk is full. The form keeps the text that the clerk typed.
     if (isQuiet) return quietAnswer()
     return writing(visit, draftFrom(form, before), { '': problemText(texts, error) }, form.text('version'))
   }
@@ -112,8 +113,8 @@ async function take(visit: Visit, election: ElectionVisit, form: Form): Promise<
 }
 
 /**
- * The browser window that last saved each draft, by the draft's path. The desk accepts an outdated version
- * from that window, because the clerk can submit the form before the answer to an autosave has arrived.
+ * Maps each draft's path to the browser window that saved it last. That window is allowed to send an outdated
+ * version, because the clerk may submit the form before the response to an autosave has arrived.
  */
 const lastSaved = new Map<string, { readonly window: string; readonly version: string }>()
 
@@ -136,7 +137,8 @@ async function save(
     const isOwn = form.text('version') === version || (last?.window === window && last.version === version)
     isLate = !isOwn && versionOf(wanted) !== version
     if (isLate) return current
-    // When a button submits the form, forget the window, so that a delayed autosave from it changes nothing.
+    // If a button submitted the form, forget the window, so that a delayed autosave from that window cannot
+    // overwrite the draft.
     lastSaved.set(file.path, { window: isQuiet ? window : '', version: versionOf(wanted) })
     return wanted
   })

@@ -1,8 +1,8 @@
-/** Reads the forms that browsers send: fields, and files. */
+/** Parses the forms that browsers submit, including uploaded files. */
 
 import { versionOf } from './folder/json-file.ts'
 
-/** A form that a person has sent. */
+/** A submitted form. */
 export interface Form {
   /** Returns a field's text without surrounding white space; empty if the form has no such field. */
   text(name: string): string
@@ -22,8 +22,8 @@ export async function readForm(body: Uint8Array, type: string): Promise<Form> {
 }
 
 /**
- * Whether another window has saved different content since the form was drawn. The form's field `before`
- * holds the version ({@link versionOf}) that was stored at that time.
+ * Whether another browser window has saved different content since the form was drawn. The form's `before`
+ * field holds the version ({@link versionOf}) that the stored content had when the form was drawn.
  */
 export function isOutdated(sent: Form, stored: unknown, wanted: unknown): boolean {
   const before = sent.text('before')

@@ -1,3 +1,3 @@
-/** The clerk's desk: pages on the clerk's own machine that lead through an election. */
+/** The clerk's desk: web pages on the clerk's own machine that guide the clerk through an election. */
 export { lockFileOf } from './folder/instance-lock.ts'
 export { type DeskOptions, defaultFolder, type RunningDesk, startDesk } from './server.ts'

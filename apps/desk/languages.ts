@@ -10,8 +10,8 @@ import type { LetterSettings } from './folder/election.ts'
 import type { Visit } from './page.ts'
 
 /**
- * Returns the texts in the chosen language, or else in the first language of `Accept-Language` that the desk
- * has.
+ * Returns the texts in the chosen language. Falls back to the first language in the `Accept-Language` header
+ * that the desk supports.
  */
 export function textsFor(chosen: string, accepted = ''): Promise<Texts> {
   const language = bestLanguage([chosen, ...accepted.split(',').map((one) => one.split(';')[0]!.trim())])
@@ -19,8 +19,8 @@ export function textsFor(chosen: string, accepted = ''): Promise<Texts> {
 }
 
 /**
- * Returns the texts for voters. Their language is the one chosen on the page, or else the language of the
- * voters' letters, or else the clerk's language.
+ * Returns the texts for voters, in the language that the clerk has chosen on the page. Falls back to the
+ * language of the voters' letters, and then to the clerk's language.
  */
 export function votersTexts(
   { texts, query }: Pick<Visit, 'texts' | 'query'>,

@@ -1,4 +1,4 @@
-/** Limits of the clerk's desk, each with its reason. */
+/** The size limits and timeouts of the clerk's desk. */
 
 /**
  * Maximum size of a form without files. The longest draft has 70 kB of text, and URL encoding can turn one
@@ -8,22 +8,26 @@ export const FORM_BYTES_MAX: number = 2 * 1024 * 1024
 /** How long a page waits for the network before it shows the last known answer. */
 export const READING_WAIT_MS = 4_000
 /**
- * How long a page waits for the network if the last request got no answer. The request continues in the
- * background, so a later page can use the answer.
+ * How long a page waits for the network if the previous request got no answer. The new request continues in
+ * the background, so a later page can use its answer.
  */
 export const SILENT_WAIT_MS = 500
 /**
- * How long an answer of the network is reused. Handling a form and drawing the next page need the same data.
+ * How long a response from the network is reused. Reuse helps because handling a form and drawing the next
+ * page need the same data.
  */
 export const READING_FRESH_MS = 1_500
-/** How long to wait until a transaction is final. The `psephos` commands wait equally long. */
+/** How long to wait for a transaction to become final. The `psephos` commands use the same timeout. */
 export const FINALITY_TIMEOUT_S = 60
 /**
- * How long the desk waits for a form's background work before it shows a progress page. Quick work thus needs
- * no progress page.
+ * How long the desk waits for a form's background work before it shows a progress page. If the work finishes
+ * sooner, the clerk sees no progress page.
  */
 export const QUICK_WORK_MS = 1_000
-/** How long an election can be contested, unless the clerk sets a day. Most towns allow less than 30 days. */
+/**
+ * How long an election can be contested after voting closes, unless the clerk sets a deadline. Most towns
+ * allow less than 30 days.
+ */
 export const CONTEST_MS: number = 30 * 86_400_000
 /**
  * How long to wait for an answer from the desk that holds the folder's lock. That desk may be busy reading a

@@ -41,7 +41,7 @@ function ruleOf(texts: Texts, question: AnyQuestion): string {
   return t.counted.rankRule
 }
 
-/** Lists the grades one per line, because a single grade's name can look like several grades. */
+/** Lists the grades one per line. On a shared line, the name of one grade could look like several grades. */
 function gradesHtml(question: AnyQuestion): Html | undefined {
   const grades = (isNumbers(question) && statedMethod(question)?.grades) || []
   const items = grades.map(foreign)
@@ -49,8 +49,8 @@ function gradesHtml(question: AnyQuestion): Html | undefined {
 }
 
 /**
- * Draws a note if a ranking or grading forbids a blank vote. For a plain question, `ruleOf` covers blank
- * votes.
+ * Draws a note if a ranking or grading question forbids a blank vote. For a multiple-choice question,
+ * `ruleOf` already says whether a blank vote is allowed.
  */
 function blankHtml({ draft }: Texts, question: AnyQuestion): Html | undefined {
   const isForbidden = isNumbers(question) && statedMethod(question)?.isBlankAllowed === false

@@ -142,8 +142,9 @@ interface Planned {
 }
 
 /**
- * Returns the weights of the voters on the imported list, for planning an exchange. Undefined if the draft
- * has no exchange or no list, or if it is a poll, whose groups get their lists later.
+ * Returns the weights of the voters on the imported list, which are needed to plan an exchange. Returns
+ * undefined if the draft has no exchange or no list. Also returns undefined for a poll, because its groups
+ * get their lists later.
  */
 async function listedWeights(
   folder: ElectionFolder,

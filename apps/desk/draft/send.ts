@@ -1,6 +1,6 @@
 /**
- * Sends a draft to the network, as `psephos election draft` does. The desk first notes in its journal that it
- * is sending. If the desk is killed, it then still knows that the draft may be published.
+ * Sends a draft to the network, as `psephos election draft` does. The desk records the attempt in its journal
+ * before it sends. After a crash, the desk therefore knows that the draft might already have been published.
  */
 import { join } from 'node:path'
 import { toHex } from '../../../core/base/index.ts'
@@ -15,8 +15,8 @@ import { codeOf } from '../problem.ts'
 import { preparePoll, type ReadyPoll } from './groups.ts'
 
 /**
- * The error codes with which the network refuses a draft for good. After such a refusal, the clerk may edit
- * the draft again.
+ * The error codes that mean the network has permanently refused a draft. After such a refusal, the clerk may
+ * edit the draft again.
  */
 const REFUSALS: readonly string[] = [
   'draft-invalid',
@@ -26,8 +26,8 @@ const REFUSALS: readonly string[] = [
 ]
 
 /**
- * Publishes the draft of an election, or of a poll for several groups, and waits until it is final. The clerk
- * must be an administrator.
+ * Publishes the draft of an election, or of a poll for several groups, and waits until the draft is in a
+ * final block. The clerk must be an administrator.
  */
 export async function sendDraft(visit: Visit, election: ElectionVisit, prompter: Prompter): Promise<void> {
   const { network } = visit
@@ -36,13 +36,14 @@ export async function sendDraft(visit: Visit, election: ElectionVisit, prompter:
   const setPublishing = (isPublishing: boolean): Promise<unknown> =>
     folder.journal.change((journal) => ({ ...journal, isPublishing, publisher }))
   const poll = await pollOf(visit, election)
-  // `confirms` is called just before the draft is sent. From then on, the draft may be on the chain.
+  // `confirms` is called just before the draft is sent. From then on, the draft might already be on the
+  // chain.
   const confirms = async (): Promise<boolean> => {
     await poll?.keep()
     await setPublishing(true)
     return true
   }
-  // Pass the list of voters, because the exchanges depend on the voters' weights.
+  // Pass the list of voters, because the plan of an exchange depends on the voters' weights.
   const { exchange } = await folder.draft.read()
   const { voters } = await folder.journal.read()
   const list =
@@ -54,8 +55,8 @@ export async function sendDraft(visit: Visit, election: ElectionVisit, prompter:
     await draftFromFile(poll?.file ?? folder.draft.path, options, { ...prompter, confirms })
   } catch (error) {
     if (codeOf(error) === 'election-exists') {
-      // The id that exists may be that of one of the draft's exchanges or groups. Report success only if the
-      // election itself exists.
+      // The uuid that is already taken might belong to one of the draft's exchanges or groups. So report
+      // success only if the election itself exists.
       network!.forget(uuid)
       if ((await network!.election(uuid)).value !== undefined) return
     }

@@ -1,4 +1,4 @@
-/** Finds times in a draft that are allowed, but often a mistake. */
+/** Warns about opening and closing times that a draft may have, but that are often a mistake. */
 import { calendarTime } from '../../../core/base/index.ts'
 import { readTime } from '../../office/reading/times.ts'
 import type { DraftContent } from './content.ts'
@@ -33,7 +33,7 @@ export function warningsOf(
   return found.flatMap(([warning, isTrue]) => (isTrue ? [warning] : []))
 }
 
-/** Returns the weekday, hour and offset of a time in a zone. */
+/** Returns the weekday, hour and UTC offset of a timestamp in a time zone. */
 function clockAt(
   ms: number,
   timeZone: string,

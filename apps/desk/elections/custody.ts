@@ -16,7 +16,10 @@ import { countWords } from '../afterwards/counted.ts'
 import { heading, paragraph, stack } from '../frame/components.ts'
 import type { Visit } from '../page.ts'
 
-/** Draws the section. If the network does not answer, the trustees are taken from the genesis file. */
+/**
+ * Draws the section that says who can decrypt and how ballots are counted. If the network does not answer,
+ * the trustees are taken from the genesis file.
+ */
 export async function custodySection(visit: Visit, election: Drafted): Promise<Html> {
   const { network } = visit
   const { tag } = visit.texts
@@ -31,7 +34,8 @@ export async function custodySection(visit: Visit, election: Drafted): Promise<H
 
 async function countingHtml({ texts }: Visit, questions: readonly AnyQuestion[]): Promise<readonly Html[]> {
   if (!questions.some(isNumbers)) return []
-  // The Unicode isolates keep a right-to-left answer from reordering the text around it.
+  // U+2068 and U+2069 isolate each answer, so that a right-to-left answer does not reorder the text around
+  // it.
   const words = { ...(await countWords(texts)), name: (name: string) => `\u2068${visible(name)}\u2069` }
   return questions.flatMap((question) => {
     if (!isNumbers(question) || exchangeIn([question]) !== undefined) return []

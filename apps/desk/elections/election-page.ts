@@ -1,5 +1,5 @@
 /**
- * The common frame of all pages about one election. It loads the election, and adds a link back to the
+ * The shared wrapper for all pages about one election. It loads the election, and adds a link back to the
  * election's tasks.
  */
 import type { Form } from '../forms.ts'
@@ -14,7 +14,9 @@ export type Action = (visit: Visit, election: ElectionVisit, sent: Form) => Prom
 export interface ElectionPage {
   readonly path: string
   readonly show: (visit: Visit, election: ElectionVisit) => Answer | Promise<Answer>
-  /** The handlers of the page's forms (`electionForm`), by the value of the button that was pressed. */
+  /**
+   * The handlers of the page's forms (see `electionForm`), keyed by the value of the button that was pressed.
+   */
   readonly actions?: Readonly<Record<string, Action>>
   /** Handles all forms for which `actions` has no entry. */
   readonly take?: Action
@@ -24,7 +26,8 @@ export interface ElectionPage {
    */
   readonly waitsFor?: readonly string[]
   /**
-   * Whether submitting a form reads the election from the network again, even if the cached record is fresh.
+   * Whether the desk reloads the election from the network when a form is submitted, even if the cached
+   * record is still fresh.
    */
   readonly readsAnew?: boolean
 }
@@ -51,8 +54,8 @@ export function electionPage(page: ElectionPage): Page {
 }
 
 /**
- * Loads an election and passes it to `answerOf`. A screen without a back link gets a link to the election's
- * tasks.
+ * Loads an election and passes it to `answerOf`. If the resulting screen has no back link, adds one to the
+ * election's tasks.
  */
 async function withElection(
   visit: Visit,

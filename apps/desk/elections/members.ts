@@ -1,6 +1,6 @@
 /**
- * Finds the elections that are the groups of a poll. An election's uuid does not prove that it belongs to a
- * poll, because any administrator can choose any uuid.
+ * Finds the elections that make up a poll: one for each group of voters. An election's uuid does not prove
+ * that the election belongs to a poll, because any administrator can choose any uuid.
  */
 import {
   type ElectionRecord,
@@ -15,8 +15,8 @@ import type { NetworkCache } from '../network/network-cache.ts'
 const READ_AT_ONCE = 8
 
 /**
- * The result of checking whether the first `read` elections with a poll's id form a complete poll. The result
- * can be cached, because published drafts never change.
+ * The result of checking whether a poll is complete. `read` is the number of the poll's elections that were
+ * checked. The result can be cached, because published drafts never change.
  */
 interface Verdict {
   readonly read: number
@@ -26,15 +26,15 @@ interface Verdict {
 const verdicts = new WeakMap<NetworkCache, Map<string, Verdict>>()
 
 /**
- * Returns the uuids of the groups of a poll. Undefined unless the network has all the poll's elections, and
- * they match its id.
+ * Returns the uuids of a poll's elections. Returns undefined if the network lacks one of them, or if they do
+ * not match the poll's id.
  */
 export async function membersOf(network: NetworkCache, id: string): Promise<readonly string[] | undefined> {
   const known = verdicts.get(network)?.get(id)?.members
   return known ?? (await membersIn(network, id, uuidsOf((await network.elections()).value ?? [])))
 }
 
-/** Returns the uuids of the `elections` that are groups of verified polls. */
+/** Returns the uuids of those `elections` that belong to a verified poll. */
 export async function membersAmong(
   network: NetworkCache,
   elections: readonly ElectionSummary[],
@@ -52,8 +52,8 @@ function uuidsOf(elections: readonly ElectionSummary[]): ReadonlySet<string> {
 }
 
 /**
- * Verifies a poll and returns its groups' uuids. A failed check is repeated only if `listed` now contains the
- * poll's next election, which could complete the poll.
+ * Verifies a poll and returns the uuids of its elections. A failed check is repeated only after the first
+ * missing election has appeared in `listed`, because the poll might then be complete.
  */
 async function membersIn(
   network: NetworkCache,
@@ -76,8 +76,9 @@ async function membersIn(
 }
 
 /**
- * Whether `id` refers to the complete poll; undefined if the network does not answer. If an ordinary election
- * has the same id, the client decides whether the id means the poll or that election.
+ * Whether `id` refers to the poll, which the caller has found to be complete. Returns undefined if the
+ * network does not answer. If an ordinary election has the same id, the network client decides which of the
+ * two the id refers to.
  */
 async function hasOwnId(
   network: NetworkCache,

@@ -41,7 +41,9 @@ export const newElectionPage: Page = {
   take,
 }
 
-/** Draws a hidden field with a new election's id, so that sending the form twice makes only one election. */
+/**
+ * Draws a hidden field with a new election's id, so that submitting the form twice creates only one election.
+ */
 export function newId(): ReturnType<typeof hidden> {
   return hidden('election', createUuid(systemRandom))
 }

@@ -87,8 +87,8 @@ async function withoutExchanges(network: NetworkCache, all: readonly Listed[]): 
 }
 
 /**
- * Returns the administrator's name for each election, by uuid. The list shows these names, because one
- * administrator can copy another's draft. Empty if all elections have the same administrator.
+ * Returns the administrator's name for each election, keyed by uuid. The list shows these names because one
+ * administrator can copy another's draft. Returns an empty map if all elections have the same administrator.
  */
 async function authorsOf(
   network: NetworkCache,
@@ -101,8 +101,8 @@ async function authorsOf(
 
 async function draftRow({ texts, folder, network }: Visit, uuid: string): Promise<Html | undefined> {
   const election = new ElectionFolder(folder, uuid)
-  // A registrar's desk can have files of an election that others drafted. The election of a group gets no
-  // row, because it appears under its poll.
+  // A registrar's desk can have files for an election that was drafted elsewhere. Such an election gets no
+  // row here. Nor does a group's election, because it appears under its poll.
   if (pollIdIn(uuid) !== undefined || !(await election.hasDraft())) return undefined
   if ((await publishedPoll(election, network!)) !== undefined) return undefined
   const { name } = await election.draft.read()

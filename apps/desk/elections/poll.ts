@@ -24,7 +24,7 @@ export interface Entry {
   /** The uuid of the election or the id of the poll. */
   readonly id: string
   readonly name: string
-  /** The election whose phase the entry shows. For a poll, an open election is preferred. */
+  /** The election whose phase the entry shows. For a poll, this is an open election if there is one. */
   readonly first: ElectionSummary
   /** The groups of a poll; empty for an ordinary election. */
   readonly groups: readonly Group[]
@@ -45,8 +45,8 @@ const ORDER: readonly ElectionSummary['phase'][] = [
 ]
 
 /**
- * Returns the entries in the order of the network's list. The elections of one poll become one entry.
- * `members` are the uuids of the elections that are verified to belong to a poll.
+ * Returns the entries for the list of elections, in the network's order. All elections of a poll share one
+ * entry. `members` holds the uuids of the elections that belong to a verified poll.
  */
 export function entriesOf(
   elections: readonly ElectionSummary[],

@@ -39,7 +39,7 @@ export interface ElectionVisit {
   readonly journal: Journal
   readonly reading: Reading<CertifiedElection>
   readonly situation: Situation
-  /** The id of the poll that was published from this draft for several groups; undefined otherwise. */
+  /** The id of the poll, if this draft has several groups and was published as a poll. */
   readonly poll?: string | undefined
   /** The election's name; empty if the draft has none yet. */
   readonly name: string
@@ -126,7 +126,10 @@ export async function visitElection(visit: Visit, uuid: string): Promise<Electio
   }
 }
 
-/** Hides an election that another administrator has drafted under the uuid of this desk's draft. */
+/**
+ * Hides the network's election if another administrator has published it under the same uuid as this desk's
+ * draft.
+ */
 function unlessTaken(read: Reading<CertifiedElection>, journal: Journal): Reading<CertifiedElection> {
   const { value, ...withoutElection } = read
   return isTaken(value, journal) ? withoutElection : read
@@ -139,8 +142,8 @@ function isTaken(election: CertifiedElection | undefined, { publisher }: Journal
 }
 
 /**
- * Returns an error if another administrator has published an election under the uuid of this desk's draft, or
- * of one of the draft's groups.
+ * Returns an error if another administrator has published an election under a uuid that this desk's draft
+ * needs: its own uuid, or that of one of its groups.
  */
 export async function takenId(
   { network }: Visit,
@@ -167,9 +170,9 @@ export function whyNoRecord({ texts }: Visit, { reading }: ElectionVisit): strin
 const hashes = new Map<string, { readonly version: string; readonly hash: string }>()
 
 /**
- * Returns the hash of a roll file. A roll can be written with or without its weights of 1, so it has two
- * possible hashes. If one of the two equals `accepted`, that hash is returned. The result is cached until the
- * file is replaced.
+ * Returns the hash of a roll file. A roll has two possible hashes, because a weight of 1 can be written out
+ * or omitted. If one of the two equals `accepted`, that hash is returned. The result is cached until the file
+ * is replaced.
  */
 export async function rollHash(path: string, accepted?: string): Promise<string> {
   const { ino, mtimeMs } = await stat(path)

@@ -49,7 +49,7 @@ export const tasksPage: Page = {
   },
 }
 
-/** The pages on which tasks are done. */
+/** The page on which the clerk does each task. */
 const PAGES: Readonly<Partial<Record<TaskId, string>>> = {
   draft: 'draft',
   trial: 'trial',

@@ -1,6 +1,6 @@
 /**
- * Shows a registrar an election's name, questions, administrator and times as the network has them, before
- * the registrar signs.
+ * Shows an election's terms to a registrar who is about to sign: its name, questions, administrator and
+ * times. The terms are read from the network.
  */
 
 import { readDescription } from '../../../client/index.ts'
@@ -12,7 +12,9 @@ import { questionsHtml } from '../draft/preview.ts'
 import { formatOf } from '../format.ts'
 import { facts, heading, panel, paragraph, sheet, stack } from '../frame/components.ts'
 
-/** Draws the terms. `administrator` is the certified name of the key that signed the draft. */
+/**
+ * Draws an election's terms. `administrator` is the certified name of the office whose key signed the draft.
+ */
 export function termsSection(
   texts: Texts,
   draft: ElectionDraft,

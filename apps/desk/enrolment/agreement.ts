@@ -1,6 +1,6 @@
 /**
- * Compares this desk's rolls with the rolls on the network, and helps two clerks to get the same evidence
- * files.
+ * Compares this desk's rolls with the rolls on the network, and helps two clerks make sure that they have the
+ * same evidence files.
  */
 
 import { equalBytes, fromHex, toHex } from '../../../core/base/index.ts'
@@ -28,7 +28,7 @@ import { linkTo, type Mistakes, type Page, type Visit } from '../page.ts'
 import { acceptedRolls, enrolledIn } from '../tasks/enrolment.ts'
 import { type Counted, countedIn, evidencePath, matchingRolls, rollHashes } from './counted.ts'
 
-/** Downloads a stored evidence file, so that the clerk can pass it to another clerk. */
+/** Serves a stored evidence file for download, so that the clerk can pass it to another clerk. */
 export const evidencePage: Page = electionPage({
   path: 'evidence',
   show: async (visit, election) => {
@@ -46,7 +46,10 @@ export interface Agreement {
   readonly isToSign: boolean
   /** Whether this registrar has signed all the rolls that this desk has made. */
   readonly isSigned: boolean
-  /** The names of the other registrars who have signed a different roll, while no roll is accepted. */
+  /**
+   * The names of the other registrars who have signed a different roll from this desk's. Only covers
+   * elections that have no accepted roll yet.
+   */
   readonly differing: readonly string[]
 }
 
@@ -65,7 +68,8 @@ export async function agreementOf(
   const open = records.filter(({ roll, phase }) => roll === undefined && phase !== 'abandoned')
   const lacking = records.filter((record) => !signersIn(record, true).some(isMe))
   const others = open.flatMap((record) => signersIn(record, false)).filter((key) => !isMe(key))
-  // If the list of voters has changed, signing counts the evidence again, which can give different rolls.
+  // If the list of voters has changed, the desk counts the evidence again before it signs, and might get
+  // different rolls.
   const isListNew =
     open.length > 0 && counted.list !== undefined && counted.list !== versionOf(journal.voters)
   return {
@@ -89,8 +93,8 @@ export async function otherListHtml({ texts }: Visit, election: ElectionVisit): 
 }
 
 /**
- * Lists the stored evidence files with their fingerprints. Warns of enrolment desks whose conflicting files
- * are ignored, and of registrars who signed a different roll.
+ * Lists the stored evidence files with their fingerprints. Warns if an enrolment desk is ignored because its
+ * files contradict each other, or if another registrar has signed a different roll.
  */
 export function filesHtml(
   { texts }: Visit,
@@ -125,7 +129,8 @@ export function removalHtml(
   { files }: Counted,
   mistakes: Mistakes,
 ): Html {
-  // If an earlier release counted the evidence, `files` is undefined, and all registrars are offered.
+  // If an earlier release of psephos counted the evidence, `files` is undefined. The form then lists all
+  // registrars.
   const options = reading
     .value!.record.draft.registrars.map((key) => ({
       value: toHex(key),

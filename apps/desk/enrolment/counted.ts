@@ -1,6 +1,6 @@
 /**
- * Stores the result of counting the enrolment desks' evidence, and gives the paths of the evidence files and
- * rolls.
+ * Stores the result of counting the evidence: the files in which the enrolment desks report who has enrolled.
+ * Also provides the paths of the evidence files and the rolls.
  */
 import { basename, dirname, join } from 'node:path'
 import * as z from 'zod'
@@ -21,7 +21,7 @@ export interface MadeRoll {
   readonly voters: number
 }
 
-/** A stored file of an enrolment desk. */
+/** A stored evidence file from an enrolment desk. */
 export interface KeptFile {
   /** The file's name in the folder `enrolment`. */
   readonly name: string
@@ -35,16 +35,16 @@ export interface KeptFile {
 /** The result of counting the evidence, as stored in `enrolment.json`. */
 export interface Counted {
   readonly version: 1
-  /** The name of the folder with the rolls; empty until a voter has enrolled. */
+  /** The name of the folder that holds the rolls. The name is empty until a voter has enrolled. */
   readonly lists: string
   readonly isExchange: boolean
   /** When enrolment ends, in milliseconds since 1970. */
   readonly closesAt: number
-  /** The evidence files of most enrolment desks were exported at or after this time. */
+  /** More than half of the enrolment desks exported their evidence files at or after this time. */
   readonly at: number
   /**
-   * Whether the evidence files suffice to sign the rolls. Undefined if an earlier release counted the
-   * evidence.
+   * Whether the evidence files are sufficient for signing the rolls. Undefined if an earlier release of
+   * psephos counted the evidence.
    */
   readonly standing?: Standing
   /**
@@ -53,24 +53,24 @@ export interface Counted {
    */
   readonly accepted?: string
   /**
-   * The version (`versionOf`) of the list of voters that was used. Undefined if an earlier release counted
-   * the evidence.
+   * The version of the list of voters that this count used (see `versionOf`). Undefined if an earlier release
+   * of psephos counted the evidence.
    */
   readonly list?: string
   /** The keys of the registrars whose files are missing, or were exported before enrolment ended. */
   readonly awaited?: readonly string[]
-  /** The keys of the registrars whose files have no time of export. */
+  /** The keys of the registrars whose files do not say when they were exported. */
   readonly undated?: readonly string[]
-  /** When the clerk imported each evidence file, by its registrar's key. */
+  /** When the clerk imported each evidence file, keyed by the registrar's public key. */
   readonly brought?: Readonly<Record<string, number>>
-  /** The stored evidence files. Undefined if an earlier release counted the evidence. */
+  /** The stored evidence files. Undefined if an earlier release of psephos counted the evidence. */
   readonly files?: readonly KeptFile[]
   /**
-   * The keys of the registrars whose evidence is ignored. The enrolment desk of each such registrar has
-   * exported conflicting files after enrolment ended.
+   * The keys of the registrars whose evidence is ignored, because their enrolment desks exported
+   * contradictory files after enrolment ended.
    */
   readonly leftOut?: readonly string[]
-  /** The names of the registrars whose desks' files were counted. */
+  /** The names of the registrars whose evidence files were counted. */
   readonly desks: readonly string[]
   readonly enrolled: number
   readonly eligible: number
@@ -87,7 +87,7 @@ export interface Counted {
 
 export interface FaultValues {
   readonly code: string
-  /** The name of the registrar; empty if the fault does not concern one enrolment server. */
+  /** The name of the registrar; empty if the fault is not specific to one enrolment desk. */
   readonly registrar: string
   /** The names of the first few people affected. `more` is the number of people who are not named. */
   readonly people: readonly string[]
@@ -123,7 +123,8 @@ export const COUNTED: z.ZodType<Counted> = z.object({
     .exactOptional(),
 })
 
-// Returns `enrolment.json`. Its size limit is high, because earlier releases stored faults of any length.
+// Returns the file `enrolment.json`. Its size limit is high, because earlier releases did not limit the
+// length of the `faults` that they stored.
 export const fileOf = ({ path }: ElectionFolder): JsonFile<Counted> =>
   new JsonFile(join(path, 'enrolment.json'), COUNTED, { version: 1 }, VOTERS_BYTES_MAX)
 
@@ -136,8 +137,9 @@ export async function countedIn(folder: ElectionFolder): Promise<Counted | undef
 }
 
 /**
- * Returns the uuids of the exchanges that have voters. Undefined if the election has no exchange. Also
- * undefined if the evidence does not suffice to sign the rolls, or was exported before enrolment ended.
+ * Returns the uuids of the exchanges that have voters. Returns undefined if the election has no exchange, if
+ * the evidence is not sufficient for signing the rolls, or if the evidence was exported before enrolment
+ * ended.
  */
 export function exchangesWithVoters({
   at,
@@ -166,18 +168,19 @@ export function registerPath(folder: ElectionFolder, counted: Counted, roll: Mad
 }
 
 /**
- * Returns the path of the list of people who have not enrolled, as segments relative to the desk's folder.
+ * Returns the path of `missing.csv`, which lists the people who have not enrolled. The path is an array of
+ * segments, relative to the desk's folder.
  */
 export function missingPath({ uuid, path }: ElectionFolder, { lists }: Counted): readonly string[] {
   return ['elections', uuid, basename(folderOf({ path } as ElectionFolder)), lists, 'missing.csv']
 }
 
-/** Returns the path of a stored file of an enrolment desk. */
+/** Returns the path of a stored evidence file. */
 export function evidencePath(folder: ElectionFolder, name: string): string {
   return join(folderOf(folder), basename(name))
 }
 
-/** Returns the hashes of this desk's rolls in hexadecimal, by the uuids of their elections. */
+/** Returns the hashes of this desk's rolls in hexadecimal, keyed by election uuid. */
 export async function rollHashes(
   folder: ElectionFolder,
   counted: Counted,
@@ -192,17 +195,17 @@ export async function rollHashes(
 }
 
 /**
- * Returns this desk's rolls that the network has accepted. `accepted` has the accepted rolls' hashes by
- * election uuid.
+ * Returns those of this desk's rolls that the network has accepted. `accepted` maps each election's uuid to
+ * the hash of its accepted roll.
  */
 export async function matchingRolls(
   folder: ElectionFolder,
   counted: Counted,
   accepted: ReadonlyMap<string, string>,
 ): Promise<readonly MadeRoll[]> {
-  // A cheating enrolment desk can put false names beside a roll's keys. Only another desk's file from after
-  // the end of enrolment can expose such names. So if files may be missing (`doubtful`), require such late
-  // files from at least two desks.
+  // A cheating enrolment desk can attach false names to the keys on a roll. The only way to detect this is a
+  // file that another desk exported after enrolment ended. So if some files might be missing (`doubtful`),
+  // require that at least two desks exported their files after enrolment ended.
   const { standing = 'agreed', desks, at } = counted
   const isWitnessed = standing === 'doubtful' && desks.length >= 2 && at >= finalFrom(counted)
   if (standing !== 'agreed' && !isWitnessed) return []

@@ -1,6 +1,7 @@
 /**
- * Stores the evidence of enrolment desks (from `psephos enrolment export`), and makes rolls from it. Evidence
- * and rolls are in the election's folder `enrolment`. The rolls are made again whenever a file is imported.
+ * Stores the evidence files that enrolment desks export (`psephos enrolment export`), and makes rolls from
+ * them. Both are kept in the election's `enrolment` folder. The rolls are rebuilt whenever a file is
+ * imported.
  */
 
 import { randomUUID } from 'node:crypto'
@@ -34,32 +35,32 @@ import {
 import { keepRegisters } from './registers.ts'
 import { standingOf } from './standing.ts'
 
-/** Maximum number of people that a stored fault names. */
+/** Maximum number of names in the stored description of a fault. */
 const NAMES_MAX = 1_000
 /**
- * Maximum number of names in a fault's translated text. The fault's English text, which the clerk can unfold,
- * lists up to `NAMES_MAX`.
+ * Maximum number of names in the translated description of a fault. The clerk can also expand the English
+ * description, which lists up to `NAMES_MAX` names.
  */
 const TRANSLATED_NAMES_MAX = 20
 
-/** The list of voters and the state of the election, against which the evidence is counted. */
+/** The inputs for counting the evidence: the list of voters and the state of the election. */
 export interface Expected {
   readonly voters: StoredList
   /** Public keys of the election's registrars, in hexadecimal. */
   readonly registrars: readonly string[]
   readonly registrarName: (key: string) => string
-  /** The hashes of the accepted rolls in hexadecimal, by the ids (UUID) of their elections. */
+  /** The hashes of the accepted rolls in hexadecimal, keyed by election uuid. */
   readonly accepted: ReadonlyMap<string, string>
-  /** The ids (UUID) of the elections whose accepted roll has this registrar's signature. */
+  /** The uuids of the elections whose accepted roll has this registrar's signature. */
   readonly signed: readonly string[]
   /**
-   * The ids (UUID) of the elections or exchanges in use that can still accept a roll. Includes exchanges that
-   * have no voters so far.
+   * The uuids of the elections or exchanges that are in use and can still accept a roll. Includes exchanges
+   * that have no voters yet.
    */
   readonly open: readonly string[]
   /**
-   * Whether a registrar has published a roll. From then on no evidence file is dropped, because the roll may
-   * have been made from any of the files.
+   * Whether a registrar has published a roll. From then on, importing a file deletes no older evidence file,
+   * because the roll might have been made from any of them.
    */
   readonly isPublished: boolean
 }
@@ -81,9 +82,9 @@ interface Choice {
 }
 
 /**
- * Stores an enrolment desk's evidence file, and counts the evidence again. The file replaces the same
- * registrar's older files, except files exported after enrolment ended. A file that contradicts the other
- * desks' files is kept too, because a later file can show that it was the honest one.
+ * Stores an enrolment desk's evidence file, and counts the evidence again. The new file replaces the same
+ * registrar's older files, unless they were exported after enrolment ended. A file is stored even if it
+ * contradicts the other desks' files, because later evidence might show that it is the honest one.
  */
 export async function bringEvidence(
   folder: ElectionFolder,
@@ -125,8 +126,8 @@ export async function bringEvidence(
     const counted = await countAll(folder, files, expected, prompter)
     const name = `${fingerprint}.evidence`
     const named = counted.files.map((one) => (one.fingerprint === fingerprint ? { ...one, name } : one))
-    // Store the result before the evidence file. Storing the result fails if it is too large, and the
-    // evidence file must then not stay, because no page would list it.
+    // Store the result of the count before the evidence file, because a result that is too large cannot be
+    // stored. In the reverse order, that failure would leave behind an evidence file that no page lists.
     const kept = await keepCount(folder, { ...counted, files: named }).catch((error: unknown) => {
       throw withFiles(error, files, expected)
     })
@@ -138,7 +139,7 @@ export async function bringEvidence(
   }
 }
 
-/** Counts the stored files again. */
+/** Counts the stored evidence files again. */
 export async function countAgain(
   folder: ElectionFolder,
   expected: Expected,
@@ -150,9 +151,9 @@ export async function countAgain(
 }
 
 /**
- * Deletes all evidence files of one registrar, and counts the remaining files again. This lets the clerk get
- * rid of a file that makes every count fail and that no newer file can replace. The entries of the deleted
- * files are not read.
+ * Deletes all evidence files of one registrar, and counts the remaining files again. The clerk needs this
+ * when a file makes every count fail and no newer file can replace it. The function does not read the entries
+ * in the files that it deletes.
  */
 export async function removeEvidence(
   folder: ElectionFolder,
@@ -172,13 +173,13 @@ export async function removeEvidence(
   const left = await storedFiles(folder, expected, removed)
   const counted = await keepCount(folder, await countAll(folder, left, expected, prompter))
   for (const path of removed) await rm(path)
-  // If no evidence is left, delete the stored result too. While a result exists, the desk assumes that voters
-  // log in, and one registrar's file must not force that assumption for good.
+  // If no evidence is left, delete the stored result too. As long as a result exists, the desk assumes that
+  // voters log in to enrol. One registrar's file must not be able to make that assumption permanent.
   if (left.length === 0) await rm(fileOf(folder).path)
   else await keepRegisters(folder, counted, expected)
 }
 
-/** Notes the clerk's statement that no more files will come. */
+/** Records the clerk's confirmation that no more evidence files will arrive. */
 export async function confirmCount(folder: ElectionFolder): Promise<void> {
   await fileOf(folder).change((counted) => ({ ...counted, standing: 'agreed' }))
 }
@@ -204,7 +205,7 @@ async function storedFiles(
       return { path, head, registrar, broughtAt, mtimeMs, fingerprint: await fingerprintOf(path) }
     }),
   )
-  // An earlier release also stored files of keys that are no registrars.
+  // An earlier release also stored files from signers who are not registrars of the election.
   return files.filter(({ registrar }) => registrars.includes(registrar)).sort((a, b) => a.mtimeMs - b.mtimeMs)
 }
 
@@ -239,8 +240,8 @@ async function countAll(
       stored.filter((one) => one.registrar === key).map((one) => [key, one.broughtAt]),
     ),
   )
-  // The clerk declares the files complete only when signing a roll. If no roll is left to sign, treat the
-  // files as complete when they produce an accepted roll.
+  // The clerk can confirm that no file is missing only while signing a roll. So if no roll is left to sign,
+  // treat the files as complete if they reproduce an accepted roll.
   const isSettled = open.length === 0 && (await matchingRolls(folder, counted, accepted)).length > 0
   const standing = isSettled ? 'agreed' : counted.standing!
   const list = versionOf(expected.voters)
@@ -248,14 +249,15 @@ async function countAll(
 }
 
 /**
- * Adds the names of all evidence files to an error from counting them. No single file is blamed, because the
- * error may arise only from several files together.
+ * Adds the names of all evidence files to an error that occurred while counting them. No single file is
+ * blamed, because the cause might be a combination of files.
  */
 function withFiles(error: unknown, stored: readonly Stored[], { registrarName }: Expected): unknown {
   const code = codeOf(error)
   if (code === 'interrupted' || code === 'file-unwritable') return error
   const names = stored.map(({ registrar, fingerprint }) => `${fingerprint} of ${registrarName(registrar)}`)
-  // Do not report the file as invalid or too large: a newly imported file has already been verified.
+  // Replace the error codes that would blame the newly imported file as invalid or too large. That file has
+  // already been verified.
   const isExplained =
     error instanceof OfficeError && !['evidence-invalid', 'file-too-large'].includes(error.code)
   const message = `${reasonOf(error)}. The files of this count: ${names.join(', ')}`
@@ -263,8 +265,10 @@ function withFiles(error: unknown, stored: readonly Stored[], { registrarName }:
 }
 
 /**
- * Whether the evidence must be counted again. This is so if the list of voters has changed, if the accepted
- * or needed rolls have changed, or if an earlier release counted the evidence.
+ * Whether the evidence must be counted again. That is the case if:
+ * - the list of voters has changed,
+ * - the accepted rolls, or the elections that still need a roll, have changed, or
+ * - an earlier release of psephos counted the evidence.
  */
 export function isStale(counted: Counted, expected: Expected): boolean {
   const { standing, list, accepted } = counted

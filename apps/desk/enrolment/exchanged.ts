@@ -122,8 +122,8 @@ async function take(visit: Visit, election: ElectionVisit, sent: Form): Promise<
       await rm(out, { recursive: true, force: true })
       const { voters } = journal
       const list = voters && { ...voters.options, voters: join(folder.path, voters.file) }
-      // Skipping abandoned exchanges is safe here. All other exchanges with voters are finished, and the
-      // clerk has agreed to continue without the abandoned ones.
+      // It is safe to skip abandoned exchanges here. Every other exchange that has voters is finished, and
+      // the clerk has agreed to continue without the abandoned ones.
       const options = { ...network!.options, ...list, out, withoutAbandoned: true }
       const { file } = await writeExchangedRoll(uuid, options, prompter)
       await signOnce(visit, uuid, file, prompter)

@@ -1,6 +1,6 @@
 /**
- * Warns a registrar, before signing a roll, if some voters have no exchange, or if an exchange has too few
- * voters to hide who votes.
+ * Warns a registrar who is about to sign a roll if some voters belong to no exchange, or if an exchange has
+ * too few voters to hide who votes.
  */
 
 import { exchangeIn } from '../../../core/election/internal.ts'
@@ -13,7 +13,10 @@ import { panel } from '../frame/components.ts'
 import { viewList } from '../voters/list.ts'
 import type { MadeRoll } from './counted.ts'
 
-/** Warns if voters have no exchange, or if a group is too small to hide a voter. */
+/**
+ * Draws warnings if some voters belong to no exchange, or if an exchange has too few voters to hide who
+ * votes.
+ */
 export async function gapsHtml(
   { enrolment: t }: Texts,
   { situation, folder, journal }: ElectionVisit,

@@ -1,7 +1,7 @@
 /**
- * Keeps a person from being on the rolls of two groups, each of which has its own exchange. The groups' rolls
- * are accepted at different times. In between, a cheating enrolment desk could export a file that moves a
- * person to another group.
+ * Prevents a person from being on the rolls of two groups. Each group of voters has its own exchange, and the
+ * network accepts the groups' rolls at different times. After one roll is accepted, a cheating enrolment desk
+ * could export a file that moves a person from that group to another.
  */
 import { equalBytes, toHex } from '../../../core/base/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
@@ -22,8 +22,9 @@ export interface Overlap {
 }
 
 /**
- * Returns the exchanges and reserve exchanges of all other groups. Groups of other weights are included,
- * because a corrected list of voters can change a person's weight.
+ * Returns the exchanges and reserve exchanges of all groups except the one that `roll` belongs to. This
+ * includes groups whose voters have a different weight, because a correction to the list of voters can change
+ * a person's weight.
  */
 export function otherGroups({ situation }: ElectionVisit, roll: MadeRoll): readonly ElectionRecord[] {
   const records = (situation.exchanges ?? []).map(({ record }) => record)
@@ -37,8 +38,9 @@ export function otherGroups({ situation }: ElectionVisit, roll: MadeRoll): reado
 }
 
 /**
- * Compares a roll with the accepted rolls of `others`, and with their pending rolls that this registrar has
- * signed. A cheating registrar can add the missing signatures to a pending roll at any time.
+ * Compares a roll with the rolls of the exchanges in `others`. Besides accepted rolls, this covers pending
+ * rolls that this registrar has signed, because a cheating registrar can add the missing signatures at any
+ * time.
  */
 export async function overlapOf(
   election: ElectionVisit,
@@ -62,8 +64,9 @@ export async function overlapOf(
       : [accepted]) {
       const path = keptPath(folder, hash)
       if (await exists(path)) {
-        // Skip entries that the latest count of the evidence still puts in the other group. A count puts each
-        // person in only one group, so such an entry can only belong to a namesake of a person on `roll`.
+        // Skip the entries that are still in the other group according to the latest count of the evidence. A
+        // count puts each person in only one group. So if such an entry matches a name on `roll`, it belongs
+        // to a different person with the same name.
         const unchanged = new Set((await countedOn(draft.uuid)).map(entryText))
         for (const one of await readRegister(draft.uuid, path))
           if (!unchanged.has(entryText(one))) elsewhere.add(nameKey(one.name))
@@ -74,7 +77,8 @@ export async function overlapOf(
     }
   }
   const own = elsewhere.size === 0 ? [] : await countedOn(roll.election)
-  // Only the name is compared, because a corrected list can have other numbers and addresses.
+  // Compare only the names, because a correction to the list of voters can change voter numbers and e-mail
+  // addresses.
   const twice = own.filter(({ name }) => elsewhere.has(nameKey(name)))
   return { twice: twice.map(({ name }) => name), isUnknown }
 }

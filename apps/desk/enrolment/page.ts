@@ -1,6 +1,6 @@
 /**
- * The page of enrolment. The clerk imports the enrolment desks' files, sees who has not enrolled, and signs
- * the rolls when enrolment is over.
+ * The enrolment page. The clerk imports the enrolment desks' files, sees who has not enrolled, and signs the
+ * rolls when enrolment is over.
  */
 
 import { equalBytes, fromHex, toHex } from '../../../core/base/index.ts'
@@ -63,12 +63,12 @@ export const enrolmentPage: Page = electionPage({
   show: screenOf,
   actions: { remove, sign, twice: sign },
   take: bring,
-  // The evidence is counted against the currently accepted rolls, so the election must not come from the
-  // cache.
+  // Counting the evidence requires the rolls that are accepted right now, so the election must not come from
+  // the cache.
   readsAnew: true,
 })
 
-/** Downloads the list of people who have not enrolled, for reminders. */
+/** Serves the list of people who have not enrolled as a download, so that the clerk can remind them. */
 export const missingPage: Page = electionPage({
   path: 'missing',
   show: async (visit, election) => {
@@ -125,13 +125,16 @@ async function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistake
 
 /**
  * Whether evidence can still be imported. Importing stays possible after a roll is accepted, because the desk
- * needs the roll's register to strike off voters on paper.
+ * needs the roll's register to strike off people who vote on paper.
  */
 function takesFiles({ reading }: ElectionVisit): boolean {
   return ['draft', 'frozen', 'open'].includes(reading.value?.record.phase ?? '')
 }
 
-/** Shows how many voters have enrolled, and offers a list of the missing voters and a text to remind them. */
+/**
+ * Shows how many voters have enrolled. Also offers a list of those who have not, and the text of a reminder
+ * for them.
+ */
 function countedHtml(
   { texts, now }: Visit,
   { uuid, name, situation }: ElectionVisit,
@@ -210,7 +213,7 @@ function isSignable({ standing, at, closesAt, rolls }: Counted, now: number): bo
   return standing !== 'differing' && standing !== 'few' && rolls.length > 0 && isFinal
 }
 
-/** Names the registrars whose current files are missing. */
+/** Names the registrars from whom an up-to-date evidence file is still needed. */
 function awaitedHtml(
   texts: Visit['texts'],
   { situation }: ElectionVisit,
@@ -235,8 +238,8 @@ function signing(
   const missing = awaitedHtml(texts, election, counted)
   if (standing === 'differing' || standing === 'few') return largePanel([paragraph(t.few), missing])
   if (now < closesAt) return missing
-  // Enrolment desks accept entries for a while after enrolment closes, so files exported in that time can
-  // lack entries.
+  // Enrolment desks still accept entries for a while after enrolment closes, so a file exported during that
+  // period might be incomplete.
   if (at < finalFrom(counted))
     return stack([panel(t.bringAgain({ minutes: LATE_ENTRY_MS / 60_000 })), missing])
   if (rolls.length === 0) return stack([missing, panel(t.nobody)])
@@ -245,8 +248,8 @@ function signing(
     { value: 'no', text: t.completeNo },
   ]
   const question = { name: 'complete', legend: t.complete, hint: t.completeHint, value: '', options }
-  // Offer to sign despite people who are in two groups only if the stored count is up to date. Counting the
-  // evidence again may remove these duplicates.
+  // If some people are in two groups, the clerk can sign anyway as a last resort. Offer this only if the
+  // stored count is up to date, because counting the evidence again might remove the duplicates.
   const isLastResort = twice.length > 0 && !isStale(counted, expectedOf(election, election.journal.voters!))
   return electionForm('enrolment', uuid, [
     custody,
@@ -261,7 +264,7 @@ function signing(
   ])
 }
 
-/** Returns the data against which evidence is counted; undefined if evidence cannot be imported now. */
+/** Returns the inputs for counting the evidence; undefined if evidence cannot be imported now. */
 function expectedNow(election: ElectionVisit): Expected | undefined {
   const { voters } = election.journal
   return voters !== undefined && takesFiles(election) ? expectedOf(election, voters) : undefined
@@ -308,7 +311,8 @@ async function sign(visit: Visit, election: ElectionVisit, sent: Form): Promise<
   await work.begin(
     place,
     async (prompter) => {
-      // Note now what the clerk has approved, because counting again deletes the previous rolls.
+      // Summarise what the clerk has approved before counting again, because a new count deletes the previous
+      // rolls.
       const approved = await outcomeOf(folder, seen)
       const counted = isStale(seen, expected)
         ? await countAgain(folder, expected, withoutWarnings(prompter))

@@ -1,8 +1,10 @@
 /**
- * Stores the registers of rolls that were made from enrolment evidence, so that voters who vote on paper can
- * be struck off. A register becomes fixed when this registrar signs its roll. If only other registrars have
- * signed the roll, each new evidence file updates the register. A new file can show that a key belongs to a
- * different person, who logged in with it earlier.
+ * Stores the registers of the rolls that were made from enrolment evidence. The desk needs them to strike off
+ * people who vote on paper.
+ *
+ * Once this registrar has signed a roll, its register no longer changes. If only other registrars have signed
+ * the roll, each new evidence file updates the register. The reason is that a new file can reveal the true
+ * owner of a key: a different person, who logged in with that key earlier.
  */
 import { cp, mkdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -29,15 +31,15 @@ import {
 
 /** The rolls that the network has accepted. */
 interface Accepted {
-  /** The hashes of the accepted rolls in hexadecimal, by the uuids of their elections. */
+  /** The hashes of the accepted rolls in hexadecimal, keyed by election uuid. */
   readonly accepted: ReadonlyMap<string, string>
   /** The uuids of the elections whose accepted roll this registrar has signed. */
   readonly signed: readonly string[]
 }
 
 /**
- * Stores the register of each roll in `counted` that the network has accepted, unless this registrar has
- * signed the roll and already stored its register.
+ * Stores the register of each roll in `counted` that the network has accepted. If this registrar has signed a
+ * roll and its register is already stored, that register is left unchanged.
  */
 export async function keepRegisters(
   folder: ElectionFolder,
@@ -57,8 +59,8 @@ export async function keepRegister(folder: ElectionFolder, counted: Counted, rol
     const register = await readInput(registerPath(folder, counted, roll), CREDENTIALS_BYTES_MAX)
     return replaceFile(keptPath(folder, hash), register, 0o600)
   }
-  // Without an exchange, copy the roll and its register into the folder `credentials`. Never overwrite voting
-  // codes in that folder.
+  // If the election has no exchange, copy the roll and its register into the `credentials` folder. Never
+  // overwrite voting codes in that folder.
   if ((await codesIn(folder.credentials)).length > 0) return
   await rm(folder.credentials, { recursive: true, force: true })
   await createDirectory(folder.credentials, 'file-exists', async (out) => {
@@ -76,8 +78,8 @@ export async function isKept(folder: ElectionFolder, counted: Counted, roll: Mad
 }
 
 /**
- * Returns the path of the register for each exchange's accepted roll, by the exchange's uuid. Leaves out
- * exchanges whose register this desk lacks.
+ * Maps the uuid of each exchange that has an accepted roll to the path of that roll's register. Leaves out an
+ * exchange if this desk does not have the register.
  */
 export async function acceptedRegisters({
   folder,

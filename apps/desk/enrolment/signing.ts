@@ -27,10 +27,12 @@ interface Answers {
 }
 
 /**
- * Signs each roll that shares no person with another group's roll. A roll can be blocked by this registrar's
- * signature on another group's older roll. Signing that group's new roll withdraws the old signature, so
- * skipped rolls are retried after each pass that signs a roll. If signing a roll fails, the remaining rolls
- * are signed before the error is thrown.
+ * Signs each roll that has no person in common with another group's roll. If signing one roll fails, the
+ * remaining rolls are still signed before the error is thrown.
+ *
+ * A roll might be skipped only because it overlaps an outdated roll that this registrar signed for another
+ * group. Signing that group's new roll withdraws the old signature. So the skipped rolls are retried after
+ * each pass that signs a roll.
  */
 export async function signAll(
   visit: Visit,
@@ -46,7 +48,8 @@ export async function signAll(
       async ({ client }) => orFail(await client.election(draft.uuid)).record,
     )
   /**
-   * Signs one roll. Returns false if it is skipped because it overlaps, or may overlap, another group's roll.
+   * Signs one roll. Returns false if the roll is skipped because it overlaps, or might overlap, another
+   * group's roll.
    */
   const sign = async (roll: MadeRoll): Promise<boolean> => {
     const others = await Promise.all(otherGroups(election, roll).map(readAgain))
@@ -75,15 +78,16 @@ export async function signAll(
 }
 
 /**
- * Whether a roll belongs to a reserve exchange that is not needed so far. Such a roll must not be signed,
- * because the reserve would then be decrypted as well as the first exchange. Comparing the two results would
+ * Whether a roll belongs to a reserve exchange that is not needed yet. Such a roll must not be signed,
+ * because both the reserve and the first exchange would then be decrypted. Comparing the two results would
  * reveal the credentials of voters who took part in only one exchange.
  */
 function isSpare({ uuid, situation }: ElectionVisit, roll: MadeRoll): boolean {
   if (roll.election === uuid) return false
   const isIt = ({ record }: ElectionWithCeremony): boolean => record.draft.uuid === roll.election
   const exchange = situation.exchanges?.find(isIt)
-  // Do not sign without knowing the exchanges, which are also needed to check for overlaps between groups.
+  // Do not sign while the exchanges are unknown. Both this check and the check for overlaps between groups
+  // need them.
   if (exchange === undefined)
     throw new OfficeError('no-peer', 'the network has not said which exchanges there are; try again')
   const isReserve = exchangeIn(exchange.record.draft.questions)?.isReserve === true
@@ -91,8 +95,8 @@ function isSpare({ uuid, situation }: ElectionVisit, roll: MadeRoll): boolean {
 }
 
 /**
- * Signs a roll, and first publishes it if it is not on the network. Does nothing if a roll is already
- * accepted, or if the exchange was abandoned.
+ * Signs a roll, publishing it first if it is not on the network yet. Does nothing if the network has already
+ * accepted a roll, or if the exchange was abandoned.
  */
 export async function signOnce(visit: Visit, uuid: string, file: string, prompter: Prompter): Promise<void> {
   const { network } = visit

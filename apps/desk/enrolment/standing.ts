@@ -1,7 +1,7 @@
 /**
- * Decides whether the imported evidence files suffice to sign the rolls. The network names the registrars,
- * but does not say which of them run an enrolment desk. So unless every registrar has a current file, the
- * clerk must state that no file is missing.
+ * Decides whether the imported evidence files are sufficient for signing the rolls. The network lists the
+ * registrars, but does not say which of them run an enrolment desk. So unless the clerk has an up-to-date
+ * file from every registrar, the clerk must confirm that no file is missing.
  */
 
 import type { Terms } from '../../enrolment/entries/terms.ts'
@@ -10,9 +10,10 @@ import { finalFrom } from '../../enrolment/evidence/completeness.ts'
 /**
  * The states of the evidence.
  *
- * - `differing`: no majority of the files states the same settings of enrolment, such as its dates.
- * - `few`: the files with the same settings come from at most half of the enrolment desks.
- * - `doubtful`: a missing file could change the roll, so the clerk must state that no file is missing.
+ * - `differing`: the files disagree about the enrolment settings, such as the dates, and no version has a
+ *   majority.
+ * - `few`: the files that agree on the settings come from at most half of the enrolment desks.
+ * - `doubtful`: a missing file could change the roll, so the clerk must confirm that no file is missing.
  * - `agreed`: the rolls can be signed.
  */
 export const STANDINGS = ['differing', 'few', 'doubtful', 'agreed'] as const
@@ -22,14 +23,14 @@ export type Standing = (typeof STANDINGS)[number]
 export interface Brought {
   /** The registrar's public key in hexadecimal. */
   readonly registrar: string
-  /** The latest time at which the file can have been exported, in milliseconds since 1970. */
+  /** An upper bound on the time at which the file was exported, in milliseconds since 1970. */
   readonly at: number
   readonly head: { readonly terms: Pick<Terms, 'closesAt'> }
 }
 
 interface Files {
   readonly all: readonly Brought[]
-  /** The files that state the same terms of enrolment as the majority. */
+  /** The files that have the same enrolment settings (`terms`) as the majority. */
   readonly agreeing: readonly Brought[]
   readonly terms: Terms
   /** The keys of the registrars whose enrolment desks are ignored. Their files are not in `all`. */
@@ -37,23 +38,25 @@ interface Files {
 }
 
 /**
- * Returns the state of the evidence. Most enrolment desks exported their files at or after the time `at`.
- * `awaited` are the registrars whose files are still needed.
+ * Returns the state of the evidence (`standing`), and two more values:
+ * - `at`: more than half of the enrolment desks exported their files at or after this time.
+ * - `awaited`: the registrars whose files are still needed.
  */
 export function standingOf(
   { all, agreeing, terms, leftOut }: Files,
   registrars: readonly string[],
 ): { readonly standing: Standing; readonly at: number; readonly awaited: readonly string[] } {
-  // Each enrolment desk has one client id at the log-in provider, so the ids tell how many desks there are.
+  // Each enrolment desk has one client id (`audiences`) at the log-in provider, so the number of ids gives
+  // the number of desks.
   const desks = Math.max(all.length, Math.min(terms.audiences.length, registrars.length) - leftOut.length)
   const times = agreeing.map(({ at }) => at).sort((a, b) => b - a)
   const at = times[Math.floor(desks / 2)]
-  // A file exported before enrolment ended can lack entries. A file with different terms may have been
-  // exported before the enrolment desk's settings changed.
+  // A file exported before enrolment ended might be incomplete. A file whose `terms` differ from the
+  // majority's might have been exported before its enrolment desk's settings changed.
   const end = finalFrom(terms)
   const isOver = times[0]! >= end
-  // If one file states a later end of enrolment than most files do, it may be that enrolment was extended. A
-  // cheating enrolment desk can also claim a later end, so the clerk decides.
+  // If one file gives a later closing time than most files do, enrolment might have been extended. But a
+  // cheating enrolment desk can also claim a later closing time, so the clerk decides.
   const lastEnd = Math.max(...all.map(({ head }) => head.terms.closesAt))
   const mayBeOutdated = ({ head }: Brought): boolean =>
     lastEnd > terms.closesAt && head.terms.closesAt < lastEnd

@@ -1,14 +1,14 @@
 /**
  * The files of an election in the desk's folder:
  *
- *     draft.json            the draft, as `psephos election draft` takes it
+ *     draft.json            the draft, in the format that `psephos election draft` reads
  *     voters-1.xlsx ...     the imported lists of voters; journal.json says which one is in use
  *     credentials/          the output of `psephos credentials generate`
- *     credentials.roll-HASH the codes of this desk's other rolls, until one roll is accepted
+ *     credentials.roll-HASH the voting codes for this desk's other rolls, kept until one roll is accepted
  *     register-HASH.csv     the register of another registrar's roll or of an exchange's roll
- *     paper.json            the voters on paper, whose lists are in paper-1.xlsx ...
- *     who-voted.xlsx        the list of who has voted, if there is one; attendance.json says why, and until when
- *     journal.json          the state that the other files do not show
+ *     paper.json            the people who vote on paper; the lists of their names are in paper-1.xlsx ...
+ *     who-voted.xlsx        an optional list of who has voted; attendance.json says why and how long it is kept
+ *     journal.json          any state that the other files do not record
  */
 
 import { realpathSync } from 'node:fs'
@@ -23,7 +23,7 @@ import { type DraftContent, draftContent, NO_DRAFT } from '../draft/content.ts'
 import type { DeskFolder } from './folder.ts'
 import { JsonFile } from './json-file.ts'
 
-/** A list of voters in the folder, and how to read it. */
+/** A list of voters in the election's folder, with the options for reading it. */
 export interface StoredList {
   /** The file's name in the election's folder. */
   readonly file: string
@@ -31,7 +31,10 @@ export interface StoredList {
   readonly voters: number
 }
 
-/** The settings of the letters: their language, the voters' page, and the office that helps. */
+/**
+ * The settings for the voters' letters: the language, the address of the voters' page, and whom to contact
+ * for help.
+ */
 export interface LetterSettings {
   readonly language: string
   readonly page: string
@@ -41,7 +44,7 @@ export interface LetterSettings {
 /** The content of `journal.json`. */
 export interface Journal {
   readonly version: 1
-  /** Whether the draft may have been sent, so that it must not change any more. */
+  /** Whether the draft might already have been sent to the network. If so, it must not be edited. */
   readonly isPublishing: boolean
   /** The key of the administrator that sent the draft, in hexadecimal. */
   readonly publisher?: string | undefined
@@ -49,16 +52,19 @@ export interface Journal {
   /** A list of voters that the clerk has imported, but not accepted yet. */
   readonly offered?: Omit<StoredList, 'voters'> | undefined
   /**
-   * The list of voters from which each set of voting codes was made, by the hash of the set's roll. See
-   * `voters/code-sets.ts`.
+   * For each set of voting codes, the list of voters from which the set was made. The key is the hash of the
+   * set's roll. See `voters/code-sets.ts`.
    */
   readonly codeSets?: Readonly<Record<string, StoredList>> | undefined
-  /** The list of voters that this desk compared with each roll of another registrar, by the roll's hash. */
+  /**
+   * For each roll from another registrar, the list of voters that this desk compared it with. The key is the
+   * roll's hash.
+   */
   readonly comparedLists?: Readonly<Record<string, StoredList>> | undefined
   /** The clerk's newest list of voters, if the accepted roll was made from an older list. */
   readonly newerVoters?: StoredList | undefined
   readonly letters?: LetterSettings | undefined
-  /** The numbers of the batches of letters that the clerk has printed, counted from 1. */
+  /** Which batches of letters the clerk has printed. Batches are numbered from 1. */
   readonly printed: readonly number[]
 }
 
@@ -112,7 +118,7 @@ export class ElectionFolder {
     return join(this.path, 'credentials')
   }
 
-  /** Returns the path of the roll; undefined until the codes are made. */
+  /** Returns the path of the roll; undefined until the voting codes have been generated. */
   async roll(): Promise<string | undefined> {
     const path = join(this.credentials, 'roll.json')
     return (await exists(path)) ? path : undefined
@@ -120,8 +126,9 @@ export class ElectionFolder {
 }
 
 /**
- * Fails if the folder belongs to an election whose id differs from `uuid` only in upper and lower case.
- * Windows and macOS ignore case in file names, and any administrator can draft an election with such an id.
+ * Throws if the folder belongs to another election whose uuid differs from `uuid` only in letter case. This
+ * can happen because Windows and macOS ignore case in file names, and any administrator can choose such a
+ * uuid.
  */
 function requireOwnFolder(path: string, uuid: string): void {
   const name = realName(path)

@@ -1,11 +1,11 @@
 /**
  * The desk's folder, which holds all the clerk's work. Every file is written atomically, so the desk can be
- * stopped at any moment. The commands of `psephos` take the same files.
+ * stopped at any moment. The `psephos` commands can read the same files.
  *
- *     desk.json                   how to reach the network, and what letters say of the office
- *     genesis.json                the network
+ *     desk.json                   how to reach the network, and the office's details for the voters' letters
+ *     genesis.json                the network's genesis file
  *     keys/OFFICE/OFFICE.key      an encrypted key of an administrator or registrar, with its card
- *     elections/UUID/             an election (`election.ts`)
+ *     elections/UUID/             an election's files (see `election.ts`)
  */
 import { readdir } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
@@ -22,17 +22,17 @@ export interface DeskSettings {
   readonly version: 1
   /** The addresses of the nodes to ask. If empty, the desk asks the validators in the genesis file. */
   readonly peers: readonly string[]
-  /** Addresses of the voters' page, for letters. */
+  /** The URLs of the voters' page, to be printed in letters. */
   readonly page: readonly string[]
   /** The language that the clerk has chosen. If empty, the desk uses the browser's language. */
   readonly language: string
   /** How voters can contact the election office for help. */
   readonly contact: string
-  /** The SHA-256 of each key file whose backup copy the desk has checked, by role (`DeskOffice`). */
+  /** The SHA-256 hash of each key file whose backup the desk has verified, keyed by role (`DeskOffice`). */
   readonly backups: Readonly<Record<string, string>>
 }
 
-/** The schema of `desk.json`. It keeps fields that this release does not know. */
+/** The schema of `desk.json`. Parsing preserves fields that this release does not know. */
 const SETTINGS: z.ZodType<DeskSettings> = z.looseObject({
   version: z.literal(1),
   peers: z.array(z.string()).default([]),

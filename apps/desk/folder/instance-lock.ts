@@ -1,11 +1,13 @@
 /**
- * The lock file of a desk's folder. It exists while a desk is running. It keeps a second desk from using the
- * same folder, because two desks would undo each other's changes.
+ * The lock file of a desk's folder. The file exists while a desk is running. It stops a second desk from
+ * using the same folder, because two desks would undo each other's changes.
  *
- * The file is also an HTML page that redirects to the desk. The browser is started with this file, which only
- * the clerk can read. Starting it with the desk's address would reveal the secret in that address, because
- * other users of the machine can see a program's arguments. The file's name does not begin with a dot,
- * because sandboxed browsers (snap) cannot read hidden files.
+ * The lock file is also an HTML page that redirects to the desk, and only the clerk can read it. The desk
+ * launches the browser with this file instead of the desk's URL. That URL contains a secret, and other users
+ * of the machine can see a program's arguments.
+ *
+ * The file's name does not begin with a dot, because sandboxed browsers (snap packages) cannot read hidden
+ * files.
  */
 import { randomUUID } from 'node:crypto'
 import { readFile, rename, unlink, writeFile } from 'node:fs/promises'
@@ -26,7 +28,7 @@ export function lockFileOf(folder: string): string {
 
 /**
  * Locks the folder for the desk at `url`, and returns `url`. If another desk holds the lock, returns that
- * desk's address.
+ * desk's URL instead.
  */
 export async function takeLock(folder: string, url: string, texts: Texts): Promise<string> {
   const lockFile = lockFileOf(folder)
@@ -39,7 +41,7 @@ export async function takeLock(folder: string, url: string, texts: Texts): Promi
     }
     const other = await addressAt(lockFile)
     if (other !== undefined && (await isOpen(other))) return other
-    // The desk that wrote the file was killed.
+    // The lock is stale: the desk that wrote the file was killed.
     await releaseLock(folder, other)
   }
 }
@@ -49,8 +51,8 @@ export async function releaseLock(folder: string, url: string | undefined): Prom
   const lockFile = lockFileOf(folder)
   const aside = `${lockFile}.${randomUUID()}`
   try {
-    // Rename the lock file before reading it. Otherwise another desk could write a new lock file between the
-    // reading and the removal.
+    // Rename the lock file before reading it. Otherwise another desk could write a new lock file after we
+    // read the old one, and we would delete the new one.
     await rename(lockFile, aside)
     if ((await addressIn(aside)) === url) await unlink(aside)
     else await rename(aside, lockFile)
@@ -77,8 +79,8 @@ async function addressIn(path: string): Promise<string | undefined> {
 }
 
 /**
- * Reads the desk's address from a lock file. If the file has no address, tries once more, because the file
- * may be half written.
+ * Reads the desk's URL from a lock file. If the file contains no URL, waits and tries once more, because the
+ * file might be only half written.
  */
 async function addressAt(path: string): Promise<string | undefined> {
   const address = await addressIn(path)
@@ -87,7 +89,10 @@ async function addressAt(path: string): Promise<string | undefined> {
   return addressIn(path)
 }
 
-/** Whether a desk answers at the address. Another program may have taken over the port. */
+/**
+ * Whether a desk is running at `url`. Another program might have taken over the port, so the response must
+ * set a cookie with the secret from `url`.
+ */
 async function isOpen(url: string): Promise<boolean> {
   const secret = ADDRESS.exec(url)?.[1] ?? ''
   const signal = AbortSignal.timeout(OTHER_DESK_WAIT_MS)

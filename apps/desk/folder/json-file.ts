@@ -20,7 +20,7 @@ export class JsonFile<T extends object> {
   readonly #first: object
   readonly #bytesMax: number
 
-  /** `first` is the content that `read` assumes while the file does not exist. */
+  /** `first` is the default content, which `read` uses as long as the file does not exist. */
   constructor(path: string, schema: z.ZodType<T>, first: object, bytesMax: number = FORM_BYTES_MAX) {
     this.path = path
     this.#schema = schema
@@ -55,8 +55,8 @@ export class JsonFile<T extends object> {
   }
 
   /**
-   * Encodes content as JSON. Fails if `read` would refuse the result, because no page could repair such a
-   * file.
+   * Encodes content as JSON. Throws if `read` would reject the result, because no page of the desk can repair
+   * an unreadable file.
    */
   #readable(content: T): Uint8Array {
     const bytes = utf8(`${JSON.stringify(content, null, 2)}\n`)
@@ -70,8 +70,8 @@ export class JsonFile<T extends object> {
 }
 
 /**
- * Returns a short hash of stored content. Forms carry this hash, so that the desk notices changes made in
- * another window.
+ * Returns a short hash of stored content. Forms include this hash, so that the desk can detect changes made
+ * in another browser window.
  */
 export function versionOf(content: unknown): string {
   return createHash('sha256').update(JSON.stringify(content)).digest('hex').slice(0, 16)

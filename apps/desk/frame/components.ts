@@ -1,6 +1,6 @@
 /**
- * The components of which pages are made: paragraphs, panels, links, lists and tables. The components of
- * forms are in `fields.ts`. All texts are escaped.
+ * The building blocks of the desk's pages: paragraphs, panels, links, lists and tables. Form components are
+ * in `fields.ts`. All text is HTML-escaped.
  */
 import { type Html, html, type Part } from '../../office/html.ts'
 
@@ -21,7 +21,10 @@ function partsOf(content: Content): readonly Html[] {
   return content === false ? [] : [html`${content as Part}`]
 }
 
-/** The attributes of a tag. `true` gives an attribute without a value; `false` and undefined give none. */
+/**
+ * The attributes of an HTML tag. An attribute set to `true` is written without a value. One set to `false` or
+ * undefined is omitted.
+ */
 export type Attributes = Readonly<Record<string, string | number | boolean | undefined>>
 
 /** Writes HTML attributes, each preceded by a space. */
@@ -55,7 +58,7 @@ export function remark(text: Part): Html {
   return paragraph(text, { class: 'quiet' })
 }
 
-/** Draws less important words within a line in grey. */
+/** Draws less important words in grey, inside a line of text. */
 export function quiet(text: Part): Html {
   return html`<span class="quiet">${text}</span>`
 }
@@ -98,7 +101,10 @@ export function section(attributes: Attributes, content: Content): Html {
   return html`<section${attributesOf(attributes)}>${stack(content)}</section>`
 }
 
-/** Hides content until the clerk opens its summary. */
+/**
+ * Draws a collapsible section. The content is hidden until the clerk clicks the summary, unless `isOpen` is
+ * set.
+ */
 export function details(summary: Part, content: Content, isOpen = false): Html {
   const open = attributesOf({ open: isOpen })
   return html`<details${open}><summary>${summary}</summary>${stack(content)}</details>`
@@ -117,8 +123,8 @@ export function withLink(sentence: Part, address: string, text: Part): Html {
 }
 
 /**
- * Draws a row for a list in the style `tasks`. The row is one link, with a name at the start and a state at
- * the end.
+ * Draws a row for a list with the `tasks` style. The whole row is one link, which shows `name` at the start
+ * and `state` at the end.
  */
 export function rowLink(address: string, name: Part, state: Part): Html {
   return link(address, withDetail(html`<span>${name}</span>`, state))
@@ -141,8 +147,8 @@ export function actions(...content: readonly Content[]): Html {
 }
 
 /**
- * The styles of lists. `rows` have lines between them. In `tasks`, each whole row is a link. In `batches`,
- * each row ends with a button.
+ * The list styles. The `rows` style separates the items with lines. In `tasks`, each whole row is a link. In
+ * `batches`, each row ends with a button.
  */
 const LISTS = {
   bullets: { tag: 'ul' },
@@ -176,17 +182,20 @@ export function facts(rows: readonly (Fact | false)[]): Html {
   return html`<dl class="facts">${drawn}</dl>`
 }
 
-/** Writes the number of items, and then at most `most` items, one per line. */
+/**
+ * Writes how many items there are, followed by the items, one per line. The list is cut off after `most`
+ * items.
+ */
 export function countedLines(items: readonly Part[], most: number): Html {
   const shown = items.length > most ? [...items.slice(0, most), '…'] : items
   return html`${items.length}${shown.map((item) => html`<br>${item}`)}`
 }
 
 export interface Table {
-  /** The table's caption. Only screen readers announce it. */
+  /** The table's caption. It is hidden on screen, but screen readers announce it. */
   readonly caption?: string
   readonly columns: readonly Part[]
-  /** The cells of each row. `'gap'` stands for rows that are left out. */
+  /** The cells of each row. The value `'gap'` marks a place where rows are left out. */
   readonly rows: readonly (readonly Part[] | 'gap')[]
 }
 

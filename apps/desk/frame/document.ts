@@ -18,15 +18,18 @@ export interface Surroundings {
   readonly offices: readonly HeldOffice[]
   /** The path of the page. */
   readonly path: string
-  /** The address, with its query, to which the browser returns after a change of language. */
+  /** The URL, including its query, to which the browser returns after the clerk changes the language. */
   readonly place: string
-  /** If the network is unreachable: when it last answered, in milliseconds since 1970, or 0 for never. */
+  /**
+   * When the network last answered, in milliseconds since 1970, or 0 if it never has. Undefined while the
+   * network is reachable.
+   */
   readonly silentSince: number | undefined
-  /** Milliseconds since 1970. */
+  /** The current time, in milliseconds since 1970. */
   readonly now: number
 }
 
-/** Returns the whole document. */
+/** Returns the complete HTML document for a screen. */
 export function documentOf(screen: Screen, around: Surroundings): string {
   const { texts } = around
   const { title, body, back, mistakes = {}, isWaiting = false } = screen

@@ -1,4 +1,4 @@
-/** The components of forms: fields, buttons and lists of mistakes. All texts are escaped. */
+/** Form components: fields, buttons and lists of error messages. All text is HTML-escaped. */
 
 import type { Texts } from '../../locales/compiled/desk.ts'
 import { type Html, html, type Part, typed } from '../../office/html.ts'
@@ -15,7 +15,7 @@ import {
   withDetailBelow,
 } from './components.ts'
 
-/** Draws a form that is posted to the desk's page `to`. */
+/** Draws a form that is posted to the desk page at the path `to`. */
 export function form(to: string, content: Content, more: Attributes = {}): Html {
   return html`<form method="post" action="${to}" novalidate${attributesOf(more)}>
 ${stack(content)}
@@ -41,13 +41,16 @@ export function hidden(name: string, value: string): Html {
   return html`<input type="hidden" name="${name}" value="${typed(value)}">`
 }
 
-/** Draws a button that sends the form. `does` names the page's action. */
+/** Draws a submit button. `does` is the name of the page action that handles the form. */
 export function button(text: Part, does?: string, kind?: 'secondary' | 'plain', more: Attributes = {}): Html {
   const attributes = { name: does && 'does', value: does, class: kind, ...more }
   return html`<button type="submit"${attributesOf(attributes)}>${text}</button>`
 }
 
-/** Draws a small button in a row. Screen readers announce `label`, which also names the row. */
+/**
+ * Draws a small button for a row of a list. Screen readers announce `label` instead of `text`, so `label`
+ * must also say which row the button belongs to.
+ */
 export function rowButton(text: string, label: string, does?: string): Html {
   return button(text, does, 'plain', { 'aria-label': label })
 }
@@ -59,7 +62,7 @@ export interface Field {
   readonly hint?: string
   readonly value?: string
   readonly type?: 'text' | 'password' | 'date' | 'time' | 'number' | 'file' | 'search'
-  /** The number of lines. More than one gives a `textarea`. */
+  /** The number of lines. A field with more than one line is drawn as a `textarea`. */
   readonly lines?: number
   /** Attributes such as `min` and `autocomplete`. */
   readonly more?: Attributes
@@ -102,8 +105,8 @@ function newLineBefore(value = ''): string {
 }
 
 /**
- * Asks for the passphrase of an office's key. The hidden user name lets password managers tell the keys
- * apart.
+ * Draws the field for the passphrase of an office's key. A hidden user name lets password managers tell the
+ * keys apart.
  */
 export function passphraseField(texts: Texts, office: string, mistakes: Mistakes): Html {
   return stack([
@@ -162,7 +165,7 @@ export function checkbox(name: string, label: string, isChecked: boolean): Html 
   return html`<label class="choice"><input type="checkbox"${attributes}> <span>${label}</span></label>`
 }
 
-/** A drop-down list. The caller must draw a label that refers to its `id`. */
+/** A drop-down list. The caller must draw a label that refers to the list's `id`. */
 export interface Select {
   readonly id: string
   readonly name: string

@@ -35,8 +35,9 @@ export function languageForm(texts: Texts, place: string): Html {
 }
 
 /**
- * Draws a form that changes the language of a text for voters, such as a notice, by reloading the page. `own`
- * are the translations in that text's current language. `id` is the id of the element that shows the text.
+ * Draws a form that reloads the page to show a text for voters, such as a notice, in another language. `own`
+ * holds the translations for the language that the text is in now. `id` identifies the HTML element that
+ * shows the text.
  */
 export function textLanguageForm(
   texts: Texts,

@@ -1,5 +1,6 @@
 /**
- * Keeps the content of fields when a change of language reloads the page. Passphrases and files are not kept.
+ * Preserves what the clerk has typed into form fields when a change of language reloads the page. Passphrases
+ * and files are not preserved.
  */
 
 /**
@@ -31,7 +32,7 @@ function typedIn(field: Field): string | boolean | null {
   return field.value === field.defaultValue ? null : field.value
 }
 
-/** Stores the fields when `form` is sent, and restores them on the page that follows. */
+/** Saves the page's fields when `form` is submitted, and restores them after the page has reloaded. */
 export function keepTyped(form: HTMLFormElement): void {
   const page = location.pathname + location.search
   const kept = JSON.parse(sessionStorage.getItem(PLACE) ?? 'null') as Typed | null

@@ -1,4 +1,4 @@
-/** Shows running and failed work. */
+/** Shows the progress of background work, and its errors and warnings. */
 
 import { type Html, html } from '../../office/html.ts'
 import { textOf } from '../../office/message.ts'
@@ -8,8 +8,8 @@ import { problemHtml } from '../problem.ts'
 import { attributesOf, heading, largePanel, linkButton, paragraph, section } from './components.ts'
 
 /**
- * Returns a progress screen for the background work of the page at the address `place`; undefined if no such
- * work is running. The screen reloads when the work has ended.
+ * Returns a progress screen if the page at the URL `place` has background work running; otherwise undefined.
+ * The screen reloads when the work has ended.
  */
 export function workingScreen({ texts, work }: Visit, place: string): Screen | undefined {
   const standing = work.at(place)
@@ -26,7 +26,7 @@ export function workingScreen({ texts, work }: Visit, place: string): Screen | u
   }
 }
 
-/** Draws the error or the warnings from the last background work of the page at the address `place`. */
+/** Draws the error or the warnings from the last background work that the page at the URL `place` started. */
 export function workReport({ texts, work, now }: Visit, place: string): Html | undefined {
   const standing = work.at(place)
   if (standing?.state === 'failed')

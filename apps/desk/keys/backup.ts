@@ -1,5 +1,6 @@
 /**
- * The page on which the clerk saves backup copies of the keys to another medium, and has the copies checked.
+ * The page for backing up keys. The clerk saves a copy of each key to another storage device, and the desk
+ * verifies the copy.
  */
 
 import { join } from 'node:path'
@@ -13,7 +14,7 @@ import { officeOf } from './page.ts'
 
 export const backupPage: Page = { path: 'backup', show: (visit) => screenOf(visit), take }
 
-/** Downloads the encrypted key file of an office. */
+/** Serves an office's encrypted key file for download. */
 export const keyFilePage: Page = {
   path: 'key-file',
   show: async ({ folder, query }) => {

@@ -37,7 +37,10 @@ export function keyPath({ path }: DeskFolder, office: DeskOffice): string {
   return join(path, 'keys', office, `${office}.key`)
 }
 
-/** Returns the options with which an action of `office/` signs a transaction and waits for it. */
+/**
+ * Returns the options that the functions in `apps/office` need to sign a transaction and wait until it is
+ * final.
+ */
 export function signingOptions(
   { folder, network }: Visit,
   office: DeskOffice,
@@ -45,7 +48,7 @@ export function signingOptions(
   return { ...network!.options, key: keyPath(folder, office), timeout: FINALITY_TIMEOUT_S }
 }
 
-/** Reads which offices this desk holds. */
+/** Returns the offices whose keys are stored on this desk. */
 export async function heldOffices(folder: DeskFolder): Promise<readonly HeldOffice[]> {
   const { backups } = await folder.settings.read()
   const held = OFFICES.map(async (office): Promise<readonly HeldOffice[]> => {
@@ -93,7 +96,10 @@ async function inNewDirectory(
   )
 }
 
-/** Whether a passphrase opens the key of an office. Errors other than a wrong passphrase are thrown. */
+/**
+ * Whether a passphrase decrypts an office's key. A wrong passphrase gives false, and any other error is
+ * thrown.
+ */
 export async function isPassphrase(
   folder: DeskFolder,
   office: DeskOffice,
@@ -124,7 +130,10 @@ export async function showBackup(folder: DeskFolder, copy: Uint8Array): Promise<
   return undefined
 }
 
-/** Returns the name under which a key holds an office in the network; undefined if it holds none. */
+/**
+ * Returns the name that the network lists for a key in the given office; undefined if the key does not hold
+ * that office.
+ */
 export function nameInNetwork(
   { next }: Pick<CertifiedGenesis, 'next'>,
   office: DeskOffice,

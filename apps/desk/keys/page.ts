@@ -1,4 +1,4 @@
-/** The pages that list the clerk's keys as administrator and registrar, and that create or import a key. */
+/** The pages that list the clerk's administrator and registrar keys, and that create or import a key. */
 
 import { join } from 'node:path'
 import { publicKeyOf } from '../../../core/crypto/index.ts'
@@ -51,7 +51,7 @@ export const cardPage: Page = {
   },
 }
 
-/** Parses the parameter `office` of an address or a form. The default is `administrator`. */
+/** Parses the `office` parameter of a URL or a form. The default is `administrator`. */
 export function officeOf(text: string | undefined): DeskOffice {
   return text === 'registrar' ? 'registrar' : 'administrator'
 }
@@ -170,7 +170,10 @@ async function takeNew({ texts, folder }: Visit, office: DeskOffice, sent: Form)
   return mistakes
 }
 
-/** Imports a key file. The network must know the key, so that a wrong file is noticed at once. */
+/**
+ * Imports a key file. Refuses a key that the network does not know, so that the clerk notices a wrong file at
+ * once.
+ */
 async function takeFile(
   { texts, folder, network }: Visit,
   office: DeskOffice,

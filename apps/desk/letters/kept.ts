@@ -1,6 +1,6 @@
 /**
- * Caches the voters' letters, because a clerk opens one batch after another, and a long list takes seconds to
- * read. The letters contain all voting codes, so the cache is cleared soon.
+ * Caches the voters' letters, because a clerk opens one batch after another, and a long list of voters takes
+ * seconds to read. The letters contain all the voting codes, so the cache is cleared soon after its last use.
  */
 import { join } from 'node:path'
 import { lastRead } from '../../office/last-read.ts'

@@ -63,7 +63,8 @@ export const lettersFilePage: Page = electionPage({
     return {
       content: [...lettersOf(ready, { from, upTo }, work.prompter)].join(''),
       type: 'text/html; charset=utf-8',
-      // The letters themselves carry a stricter policy, which allows only their own style, by hash.
+      // The letters contain a stricter Content Security Policy of their own. It allows only their own style
+      // sheet, identified by its hash.
       policy: "default-src 'none'; style-src 'unsafe-inline'; form-action 'none'; frame-ancestors 'none'",
     }
   },
@@ -83,7 +84,7 @@ async function lettersIn({ texts }: Visit, { folder, journal }: ElectionVisit): 
     language,
     timeZone,
     ...(isPage ? { page: [page] } : { where: page }),
-    // Only the letter for voting on a web page has a line for the contact.
+    // Only letters for voting on a web page have a line for the office's contact details.
     ...(isPage && contact !== '' && { contact }),
   })
   const notice = {
@@ -234,7 +235,7 @@ async function saveSettings(visit: Visit, election: ElectionVisit, sent: Form): 
 /** Maximum number of voters that a search shows. */
 const FOUND_MAX = 20
 
-/** Finds the letters of voters by a part of their names. */
+/** Finds voters' letters by searching for part of a name. */
 async function find(visit: Visit, election: ElectionVisit, sent: Form): Promise<Answer> {
   const t = visit.texts.letters
   const wanted = nameKey(sent.text('name'))

@@ -1,6 +1,6 @@
 /**
- * The types of pages. `pages.ts` lists all pages, the server calls them, and `frame/` wraps their content in
- * an HTML document.
+ * Defines the types for the desk's pages. `pages.ts` lists all pages, the server calls them, and `frame/`
+ * wraps their content in an HTML document.
  */
 
 import type { Texts } from '../locales/compiled/desk.ts'
@@ -19,9 +19,9 @@ export interface Visit {
   readonly work: Work
   /** The base address of the desk's pages, such as `http://127.0.0.1:4711/Xm3q/`. */
   readonly address: string
-  /** The parameters of the address. */
+  /** The query parameters of the request's URL. */
   readonly query: Readonly<Record<string, string | undefined>>
-  /** Milliseconds since 1970. */
+  /** The current time, in milliseconds since 1970. */
   readonly now: number
   /** Closes the desk once the response to this request has been sent. */
   readonly close: () => void
@@ -29,18 +29,18 @@ export interface Visit {
 
 /** A page to show. */
 export interface Screen {
-  /** The title of the document, and the heading. */
+  /** The text for both the document's title and the page's heading. */
   readonly title: string
   readonly body: Content
-  /** The mistakes in the form that was sent. */
+  /** The errors in the submitted form. */
   readonly mistakes?: Mistakes
-  /** The address and text of the link back, at the top of the page. */
+  /** The URL and the text of the back link at the top of the page. */
   readonly back?: readonly [string, string]
   /** Whether the page shows the progress of background work, and must reload when that work ends. */
   readonly isWaiting?: boolean
 }
 
-/** The mistakes in a form: a sentence for each field's name. `''` stands for the whole form. */
+/** The errors in a form. Maps a field's name to its error message. The key `''` stands for the whole form. */
 export type Mistakes = Readonly<Record<string, string>>
 
 /** A file that the browser shows or saves. */
@@ -67,7 +67,10 @@ export interface Page {
   readonly needsNoNetwork?: boolean
   /** Draws the page, without changing any data. */
   readonly show: (visit: Visit) => Promise<Answer>
-  /** Handles a form. On success it redirects, so that reloading the page repeats nothing. */
+  /**
+   * Handles a submitted form. Redirects on success, so that reloading the page does not submit the form
+   * again.
+   */
   readonly take?: (visit: Visit, form: Form) => Promise<Answer>
 }
 

@@ -13,7 +13,7 @@ export function codeOf(error: unknown): string | undefined {
   const code = String(error.code)
   // The desk reads registers from its own folder, so an invalid register means that the folder is damaged.
   if (code === 'register-invalid') return 'desk-damaged'
-  // Errors of the system, such as a full disk (ENOSPC).
+  // Operating system errors, such as a full disk (ENOSPC).
   return /^E[A-Z]+$/.test(code) ? 'file-unwritable' : code
 }
 
@@ -24,7 +24,9 @@ export function problemText(texts: Texts, error: unknown): string {
   return (code === undefined ? undefined : known[code]) ?? texts.errors.unknown
 }
 
-/** Draws the text for an error, with the exact message in a closed `details`. */
+/**
+ * Draws the explanation of an error, followed by the raw error message in a collapsed `<details>` element.
+ */
 export function problemHtml(texts: Texts, error: unknown): Html {
   const message =
     error instanceof Error ? error.message : String((error as { detail?: string }).detail ?? error)

@@ -1,6 +1,6 @@
 /**
- * The script of the desk's pages. All pages also work without it: the clerk then presses "Save" and "Check
- * again".
+ * The browser script for the desk's pages. All pages also work without it, but the clerk must then press
+ * "Save" and "Check again" by hand.
  */
 
 import { Turns } from '../../core/base/index.ts'
@@ -16,7 +16,7 @@ const say = (text = ''): void => {
   if (status !== null) status.textContent = text
 }
 
-// Focus the list of mistakes, if there is one.
+// Focus the list of form errors, if there is one.
 document.querySelector<HTMLElement>('.mistakes')?.focus()
 
 for (const button of document.querySelectorAll<HTMLElement>('[data-copies]')) {
@@ -38,7 +38,10 @@ for (const form of document.querySelectorAll<HTMLFormElement>('header form.langu
 /** How long to wait after the last key press before saving the form. */
 const TYPING_MS = 500
 
-/** Saves a form after each change. A conflict with another window is reported when a button is pressed. */
+/**
+ * Saves a form after each change. A conflict with edits in another window is reported only when the clerk
+ * presses a button.
+ */
 for (const form of document.querySelectorAll<HTMLFormElement>('form[data-saves]')) {
   const shown = document.getElementById(form.dataset.saves ?? '')
   const show = (isSaved: boolean): void => {
@@ -70,7 +73,7 @@ for (const form of document.querySelectorAll<HTMLFormElement>('form[data-saves]'
   followForm(form)
 }
 
-/** Counts down the hours and minutes until a time. */
+/** Counts down the hours and minutes to the time in `data-until`. */
 for (const left of document.querySelectorAll<HTMLElement>('[data-until]'))
   setInterval(() => {
     left.textContent = leftText(Number(left.dataset.until) - Date.now())
@@ -79,7 +82,7 @@ for (const left of document.querySelectorAll<HTMLElement>('[data-until]'))
 /** How long to wait between two checks of the network. */
 const NETWORK_LOOK_MS = 20_000
 
-/** Shows when the network stops answering, and when it answers again. */
+/** Polls the desk, and updates the page whenever the network stops answering or answers again. */
 async function followNetwork(silence: HTMLElement, answers: HTMLElement): Promise<void> {
   for (;;) {
     await new Promise((resolve) => setTimeout(resolve, NETWORK_LOOK_MS))

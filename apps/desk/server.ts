@@ -1,7 +1,7 @@
 /**
- * The desk's server. It listens only on 127.0.0.1, admits only the browser that opened the printed address
- * (`session.ts`), and serves pages that need no scripts. The pages' content security policy forbids other
- * origins and inline scripts.
+ * The desk's HTTP server. It listens only on 127.0.0.1, and admits only the browser that opened the URL
+ * printed at start-up (`session.ts`). Its pages work without scripts. Their content security policy forbids
+ * inline scripts and content from other origins.
  */
 
 import { homedir } from 'node:os'
@@ -34,7 +34,7 @@ import { Work } from './work.ts'
 export interface DeskOptions {
   /** The desk's folder. Default: {@link defaultFolder}. */
   readonly folder?: string | undefined
-  /** The port of 127.0.0.1. Default: any free one. */
+  /** The port to listen on at 127.0.0.1. Default: any free port. */
   readonly port?: number | undefined
 }
 
@@ -50,12 +50,12 @@ export interface RunningDesk {
   stop(): Promise<void>
 }
 
-/** Returns the default folder: `psephos-desk` in the user's home. */
+/** Returns the default folder: `psephos-desk` in the user's home directory. */
 export function defaultFolder(): string {
   return join(homedir(), 'psephos-desk')
 }
 
-/** Opens the desk, or finds the one that is open for this folder. */
+/** Starts the desk. If a desk is already running for this folder, returns that desk instead. */
 export async function startDesk({ folder: path, port = 0 }: DeskOptions): Promise<RunningDesk> {
   const folder = await DeskFolder.open(path ?? defaultFolder())
   const session = createSession(systemRandom)
@@ -118,7 +118,7 @@ export async function startDesk({ folder: path, port = 0 }: DeskOptions): Promis
     await work.stop()
     await server.close()
     await connection.stop()
-    // Ignore a failure to remove the lock file, because the next desk replaces a stale one.
+    // Ignore a failure to remove the lock file, because the next desk to start replaces a stale lock file.
     await releaseLock(folder.path, own).catch(() => {})
   }
   return { url, isOther, closed, stop, folder: folder.path }
@@ -147,9 +147,9 @@ const HEADERS = {
 }
 
 /**
- * Turns the secret in the address into a cookie. Answers with a self-refreshing page instead of an HTTP
- * redirect. Browsers would not send the `SameSite=Strict` cookie after a redirect, because that navigation
- * did not start on a page of the desk.
+ * Swaps the secret in the URL for a session cookie. Responds with a self-refreshing page instead of an HTTP
+ * redirect. After a redirect, browsers would not send the `SameSite=Strict` cookie, because the navigation
+ * did not start on one of the desk's pages.
  */
 async function open(
   session: Session,
@@ -178,7 +178,10 @@ async function locked({ headers }: FastifyRequest, reply: FastifyReply): Promise
   await notice(reply.code(403), texts, texts.locked, texts.lockedStory)
 }
 
-/** Sends a page without the frame, for requests that reach no page of the desk. */
+/**
+ * Sends a bare page without the desk's usual layout. Used for requests that do not reach any of the desk's
+ * pages.
+ */
 async function notice(reply: FastifyReply, texts: Texts, title: string, story: string): Promise<void> {
   await reply.type('text/html; charset=utf-8').send(
     html`<!DOCTYPE html>
@@ -188,7 +191,7 @@ async function notice(reply: FastifyReply, texts: Texts, title: string, story: s
   )
 }
 
-/** The desk's connection to its network, which is made on first use. */
+/** The desk's connection to its network. The connection is opened on first use. */
 interface OpenNetwork {
   readonly current: () => Promise<NetworkCache | undefined>
   readonly stop: () => Promise<void>
@@ -247,8 +250,8 @@ function handlerOf(service: Service): (request: FastifyRequest, reply: FastifyRe
       return void (await reply.type(type).send(isWhole ? Buffer.from(content) : Readable.from(content)))
     }
     const status = page === undefined ? 404 : statusOf(answer)
-    // A change of language reloads `here`. The response to a POST cannot be reloaded, so use its back link
-    // instead.
+    // `here` is the URL that is reloaded when the clerk changes the language. The response to a POST cannot
+    // be reloaded, so use the page's back link in that case.
     const here =
       request.method === 'POST' ? (answer.back?.[0] ?? 'elections') : request.url.replace(/^\/[^/]*\//, '')
     const around = await surroundingsOf(visit, path, here)
@@ -265,7 +268,10 @@ async function textsOf({ settings }: DeskFolder, request?: FastifyRequest): Prom
   return textsFor(language, request?.headers['accept-language'])
 }
 
-/** Returns the HTTP status of a page. 202 tells the script that work is still running. */
+/**
+ * Returns the HTTP status of a page. Status 202 tells the browser script that background work is still
+ * running.
+ */
 function statusOf({ mistakes = {}, isWaiting = false }: Screen): number {
   if (isWaiting) return 202
   return Object.keys(mistakes).length > 0 ? 422 : 200
@@ -304,7 +310,7 @@ async function surroundingsOf(
     now,
     silentSince: network?.silentSince,
     network: network && (network.trust.genesis.network || toHex(network.trust.networkId).slice(0, 8)),
-    // Ignore a damaged key here, so that the page of keys can still be drawn and report the damage.
+    // Ignore a damaged key here, so that the "keys" page can still be drawn and can report the damage.
     offices: await heldOffices(folder).catch(() => []),
   }
 }

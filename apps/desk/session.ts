@@ -1,14 +1,15 @@
 /**
- * Controls access to the desk. Only the browser that opened the printed address may use the desk, and other
- * websites in that browser may not.
+ * Controls access to the desk. Only the browser that opened the URL printed at start-up may use the desk.
+ * Other websites that are open in that browser may not.
  *
- * The address contains a secret, which becomes a cookie at once and leaves the address bar. Browsers send a
- * cookie of 127.0.0.1 to every port of this machine, so another program that listens there could receive it.
- * Therefore the cookie is limited to a path that changes at each start.
+ * The URL contains a secret. On the first request the secret is swapped for a cookie, and disappears from the
+ * address bar. Browsers send a cookie for 127.0.0.1 to every port on this machine, so another local server
+ * could receive it. To prevent this, the cookie is limited to a path that changes each time the desk starts.
  *
- * Any website can send requests to local ports, even under its own host name if that name resolves to
- * 127.0.0.1. So each request must name the desk's own host. The headers `Origin` and `Sec-Fetch-Site` (Fetch
- * standard) let the desk refuse requests from other websites, and accept changes only from its own forms.
+ * Any website can send requests to local ports. It can even do so under its own host name, by making that
+ * name resolve to 127.0.0.1 (DNS rebinding). So the `Host` header of each request must name the desk itself.
+ * The desk also checks the headers `Origin` and `Sec-Fetch-Site` (Fetch standard), to refuse requests from
+ * other websites and to accept changes only from its own forms.
  */
 import { timingSafeEqual } from 'node:crypto'
 import type { IncomingHttpHeaders } from 'node:http'
@@ -19,26 +20,26 @@ const COOKIE = 'psephos-desk'
 
 export interface Session {
   /**
-   * The secret that gives access to the desk. The browser gets it from the printed address, and keeps it in
-   * the cookie.
+   * The secret that gives access to the desk. The browser gets it from the URL printed at start-up, and keeps
+   * it in the cookie.
    */
   readonly secret: string
   /** The random first segment of every page's path. The cookie is limited to this path. */
   readonly place: string
 }
 
-/** Creates the secret of one run of the desk. */
+/** Creates a new secret and a new random path for one run of the desk. */
 export function createSession(random: Random): Session {
   const text = (bytes: number): string => Buffer.from(random(bytes)).toString('base64url')
   return { secret: text(24), place: text(6) }
 }
 
-/** Returns the header that gives the browser its cookie. */
+/** Returns the value of the `Set-Cookie` header that gives the browser its session cookie. */
 export function cookieOf({ secret, place }: Session): string {
   return `${COOKIE}=${secret}; Path=/${place}/; HttpOnly; SameSite=Strict`
 }
 
-/** Whether a text is the secret. The comparison takes the same time for every wrong text. */
+/** Whether `given` is the session's secret. Compares in constant time. */
 export function isSecret({ secret }: Session, given: string): boolean {
   return timingSafeEqual(sha256(utf8(given)), sha256(utf8(secret)))
 }
@@ -49,8 +50,8 @@ export function isForHost({ host }: IncomingHttpHeaders, own: string): boolean {
 }
 
 /**
- * Whether the browser that opened the desk sent this request, from the address bar or from a page of the
- * desk.
+ * Whether this request comes from the browser that opened the desk. The request must also originate from the
+ * address bar or from one of the desk's own pages.
  */
 export function isAllowed(
   session: Session,

@@ -1,6 +1,6 @@
 /**
- * The page of one mailing. The clerk reads a warning if the mailing is risky, edits the text, checks an
- * example, sends the e-mails, and sees which of them failed.
+ * The page for one mailing. Here the clerk edits the text, checks a sample e-mail, sends the e-mails, and
+ * sees which of them failed. If the mailing is risky, the clerk must first accept a warning.
  */
 
 import { foreign, type Html, html } from '../../office/html.ts'
@@ -104,8 +104,8 @@ async function nextStep(
 ): Promise<Html> {
   const t = visit.texts.mail
   const { recipients, record, server, settings } = mails
-  // This reminder skips people who have voted, and their e-mails keep the state `waiting`. Ignore these
-  // people once the mailing is done.
+  // The `absent` reminder skips voters who have already voted, so their e-mails stay in the state `waiting`.
+  // Once the mailing is done, no longer count these voters as waiting.
   const isOver = mailing === 'absent' && record.isDone(mailing)
   const waiting = isOver ? [] : waitingAmong(recipients, mailing, record)
   const [first] = waiting
@@ -217,7 +217,8 @@ async function take(visit: Visit, election: ElectionVisit, sent: Form): Promise<
   const place = placeOf(mails, mailing)
   const goOn = { goTo: place }
   const does = sent.text('does')
-  // While e-mails are being sent, ignore every form but "pause", because it comes from an outdated page.
+  // While e-mails are being sent, the page only offers "pause". Any other form comes from an outdated page,
+  // so ignore it.
   if (work.at(place)?.state === 'running' && does !== 'pause') return goOn
   switch (does) {
     case 'agree':
@@ -263,8 +264,8 @@ async function send(visit: Visit, mails: MailVisit, mailing: Mailing, sent: Form
 }
 
 /**
- * Returns the password from the form, or else the remembered one. Undefined if the server needs a password
- * and none is known.
+ * Returns the mail server's password from the form, or else the remembered password. Returns undefined if the
+ * server needs a password and none is known.
  */
 export function passwordFrom({ folder }: Visit, { server }: MailVisit, sent: Form): string | undefined {
   const password = sent.exact('password') || (knownPassword(folder) ?? '')

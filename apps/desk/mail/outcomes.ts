@@ -183,7 +183,10 @@ function found({ texts }: Visit, { recipients, election }: MailVisit, mailing: M
   ])
 }
 
-/** Handles the buttons of {@link outcomes}. Returns mistakes to show, or undefined to reload the page. */
+/**
+ * Handles the buttons that {@link outcomes} draws. Returns the form errors to show, or undefined if the page
+ * should be reloaded.
+ */
 export async function decide(
   { texts }: Visit,
   mails: MailVisit,
@@ -227,8 +230,8 @@ export async function decide(
 }
 
 /**
- * Whether an address is the sender's or the reply address. Such an address appears in returned messages
- * without having failed.
+ * Whether `address` is the office's own From or Reply-To address. These addresses appear in bounce messages,
+ * but that does not mean that delivery to them failed.
  */
 function isOwn({ server }: MailVisit, address: string): boolean {
   return [server.from, server.replyTo].some((own) => addressKey(own) === addressKey(address))

@@ -100,8 +100,8 @@ function screenOf(visit: Visit, mails: MailVisit): Screen {
 }
 
 /**
- * The page that lists voters whose e-mail was refused or returned. The clerk marks a voter as reached after
- * telephoning or writing.
+ * The page that lists voters whose e-mail was refused or has bounced. After phoning or writing to a voter,
+ * the clerk marks the voter as reached.
  */
 export const unreachedPage: Page = electionPage({
   path: 'unreached',

@@ -15,12 +15,15 @@ import { withPassword } from './server.ts'
 import { bookOf } from './store.ts'
 import { isWebPage, type MailVisit, textOf } from './view.ts'
 
-/** Returns the address of a mailing's page. The address is also the key of the mailing's background work. */
+/** Returns the URL of a mailing's page. The URL also identifies the background job that sends the mailing. */
 export function placeOf({ election }: MailVisit, mailing: Mailing): string {
   return linkTo('mailing', { election: election.uuid, mailing })
 }
 
-/** The controllers that pause running mailings, by desk and by the address of the mailing's page. */
+/**
+ * The abort controllers that pause running mailings. The outer map has one entry for each desk. The inner map
+ * is keyed by the URL of the mailing's page.
+ */
 const pauses = new WeakMap<Work, Map<string, AbortController>>()
 
 export function pause(work: Work, place: string): void {
@@ -30,7 +33,7 @@ export function pause(work: Work, place: string): void {
 export interface Order {
   readonly mailing: Mailing
   readonly password: string
-  /** A voter who gets the e-mail again; undefined for the whole mailing. */
+  /** If set, the e-mail is resent to this voter only. Otherwise the whole mailing is sent. */
   readonly only?: Recipient
 }
 
@@ -74,16 +77,16 @@ async function recipientsOf(
 }
 
 /**
- * The invisible mark that precedes a voting code in right-to-left text. Without the mark, the groups of a
- * code would appear in the wrong order if the first group has only digits. The voting page ignores the mark,
- * and the desk's pages leave it out.
+ * An invisible Unicode character that goes before a voting code in right-to-left text. Without it, the code's
+ * hyphen-separated groups would appear in the wrong order whenever the first group has only digits. The
+ * voting page ignores the character, and the desk's pages leave it out.
  */
 export const LEFT_TO_RIGHT_MARK = '\u200e'
 const RIGHT_TO_LEFT = /[\p{Script=Arabic}\p{Script=Hebrew}]/u
 
 /**
- * Returns a function that writes the e-mail to a voter. The voting codes are read only for the mailing that
- * sends them.
+ * Returns a function that composes the e-mail for a given voter. Reads the voting codes only if this is the
+ * `codes` mailing.
  */
 export async function writerOf(
   mails: MailVisit,

@@ -20,7 +20,10 @@ import { codeOf } from '../problem.ts'
 import { passwordField } from './parts.ts'
 import { forgetPassword, knownPassword, rememberPassword, type ServerSettings, serverFile } from './store.ts'
 
-/** The settings apply to all elections. The parameter `election` is only used for the back link. */
+/**
+ * The page for the mail server's settings, which apply to all elections. The query parameter `election` is
+ * only used for the back link.
+ */
 export const mailServerPage: Page = {
   path: 'mail-server',
   show: async (visit) => {

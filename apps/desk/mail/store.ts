@@ -1,6 +1,8 @@
 /**
- * The files about e-mails: the office's mail server (`mail-server.json`), and for each election the texts
- * (`mail.json`) and the record of all e-mails (`mail.jsonl`). The password is kept only in memory.
+ * Stores the data about e-mails in these files:
+ * - `mail-server.json`: the settings of the office's mail server. Its password is kept only in memory.
+ * - `mail.json`, one per election: the texts of the e-mails.
+ * - `mail.jsonl`, one per election: the log of all e-mails.
  */
 import { join } from 'node:path'
 import * as z from 'zod'

@@ -1,6 +1,6 @@
 /**
- * Loads the data of the pages about e-mails: the voters, the states of their e-mails, the texts and the
- * server.
+ * Loads the data that the e-mail pages need: the voters, the state of each voter's e-mails, the texts and the
+ * mail server's settings.
  */
 
 import { parsePageAddress } from '../../../client/index.ts'
@@ -21,17 +21,23 @@ import type { Visit } from '../page.ts'
 import { type Obstacle, tasksOf } from '../tasks/index.ts'
 import { bookOf, type MailSettings, mailFile, type ServerSettings, serverFile } from './store.ts'
 
-/** The e-mails of one election. */
+/** The data that the e-mail pages need about one election. */
 export interface MailVisit {
   readonly election: ElectionVisit
-  /** Why nothing can be sent; `others` if the letters and e-mails come from another desk. */
+  /**
+   * The reason why no e-mail can be sent, if any. `others` means that another desk sends the letters and
+   * e-mails.
+   */
   readonly obstacle?: Obstacle | 'others' | undefined
-  /** The voters in the order of the register, with the addresses that the clerk has corrected. */
+  /** The voters, in the order of the register. Their e-mail addresses include the clerk's corrections. */
   readonly recipients: readonly Recipient[]
   readonly record: MailRecord
   readonly settings: MailSettings
   readonly server: ServerSettings
-  /** The address of the voters' page and the election office's contact details, as in the letters. */
+  /**
+   * The address of the voters' page, as printed in the letters. `contact` holds the election office's contact
+   * details, also as printed there.
+   */
   readonly page: string
   readonly contact: string
 }
@@ -46,7 +52,7 @@ export async function visitMail(visit: Visit, election: ElectionVisit): Promise<
     election,
     record,
     obstacle: task === undefined ? 'others' : task.obstacle,
-    // The list is empty once the register has been deleted after the election.
+    // This list is empty if the register has been deleted, which happens after the election.
     recipients: await readRecipients(folder.credentials, record.addresses),
     settings: await mailFile(folder).read(),
     server: await serverFile(visit.folder).read(),
@@ -55,7 +61,7 @@ export async function visitMail(visit: Visit, election: ElectionVisit): Promise<
   }
 }
 
-/** Returns the mailing of this name. */
+/** Returns the mailing with this name, or undefined if there is none. */
 export function mailingOf(name: string): Mailing | undefined {
   return MAILINGS.find((one) => one === name)
 }
@@ -67,8 +73,8 @@ export function isEarly({ election }: MailVisit): boolean {
 }
 
 /**
- * Whether a mailing may be sent now. All mailings may be sent while voting is open. The notice and the codes
- * may also be sent before voting opens.
+ * Whether a mailing may be sent now. Every mailing may be sent while voting is open. The `notice` and `codes`
+ * mailings may also be sent before voting opens.
  */
 export function isInTime(mails: MailVisit, mailing: Mailing): boolean {
   if (mails.election.reading.value?.record.phase === 'open') return true
@@ -93,7 +99,7 @@ export function obstacleText({ texts }: Visit, { obstacle }: MailVisit): string 
   return obstacle === 'others' ? texts.mail.ofOthers : texts.elections.obstacles[obstacle]
 }
 
-/** Returns the clerk's text of a mailing, or else the default text in the voters' language. */
+/** Returns the text that the clerk wrote for a mailing, or else the default text in the voters' language. */
 export async function textOf(visit: Visit, mails: MailVisit, mailing: Mailing): Promise<MailText> {
   const { election, settings, page, contact } = mails
   const written = settings.texts[mailing]

@@ -1,6 +1,6 @@
 /**
- * The page that sends a mailing's e-mail to one voter again, with the same text and optionally to a new
- * address.
+ * The page that resends a mailing's e-mail to one voter. The text stays the same, but the clerk can enter a
+ * new address.
  */
 
 import { foreign } from '../../office/html.ts'
@@ -37,8 +37,8 @@ interface Found {
 }
 
 /**
- * Finds a voter in the register; undefined if unknown. Callers must then stop, because sending without a
- * recipient would e-mail all voters.
+ * Finds a voter in the register. Returns undefined if the voter or the mailing is unknown. The caller must
+ * then stop, because a mailing without a specific recipient goes to all voters.
  */
 async function find(
   visit: Visit,

@@ -1,6 +1,6 @@
 /**
- * Reads certified answers from the network for the pages. If the network does not answer, the cache returns
- * the last answer. The connection stays open while the desk runs.
+ * Reads certified answers from the network and caches them for the desk's pages. If the network does not
+ * respond, the cache returns the last answer that it received. The connection stays open while the desk runs.
  */
 import { setTimeout as wait } from 'node:timers/promises'
 import type {
@@ -18,7 +18,7 @@ import type { ElectionSummary } from '../../../core/ledger/index.ts'
 import { genesisPeers, type NetworkOptions, openClient } from '../../office/network.ts'
 import { READING_FRESH_MS, READING_WAIT_MS, SILENT_WAIT_MS } from '../limits.ts'
 
-/** An answer of the network, with its age. */
+/** An answer from the network, with the time at which it was read. */
 export interface Reading<T> {
   /** Undefined if nothing was read yet, or if the network certifies that the item does not exist. */
   readonly value?: T
@@ -28,7 +28,9 @@ export interface Reading<T> {
   readonly problem?: Refusal
 }
 
-/** An entry in the network's list of elections, with its administrator's key in hexadecimal. */
+/**
+ * An entry in the network's list of elections, with the key of the election's administrator in hexadecimal.
+ */
 export type Listed = ElectionSummary & { readonly administrator: string; readonly hasSafeguards: boolean }
 
 type Question<T> = (client: Client) => Promise<Result<T, Refusal>>
@@ -40,7 +42,7 @@ type Entry = Reading<unknown> & {
 
 export class NetworkCache {
   readonly trust: Trust
-  /** The options with which the actions of `office/` find the network. */
+  /** The options that the functions in `office/` need to connect to the network. */
   readonly options: NetworkOptions
   readonly #peers: readonly string[]
   readonly #entries = new Map<string, Entry>()
@@ -50,7 +52,8 @@ export class NetworkCache {
   #isSilent = false
 
   /**
-   * `genesis` is the path of the genesis file. Without `peers`, the validators of the genesis file are asked.
+   * `genesis` is the path of the genesis file. If `peers` is empty, the cache asks the validators listed in
+   * the genesis file.
    */
   constructor(trust: Trust, genesis: string, peers: readonly string[]) {
     this.trust = trust
@@ -58,7 +61,10 @@ export class NetworkCache {
     this.#peers = peers.length === 0 ? genesisPeers(trust.genesis) : peers
   }
 
-  /** If the network is unreachable: when it last answered, in milliseconds since 1970, or 0 for never. */
+  /**
+   * When the network last answered, in milliseconds since 1970, or 0 if it has never answered. Undefined
+   * unless the network is currently unreachable.
+   */
   get silentSince(): number | undefined {
     return this.#isSilent ? this.#answeredAt : undefined
   }
@@ -93,7 +99,7 @@ export class NetworkCache {
     return this.#read(`voter ${uuid} ${toHex(credential)}`, (client) => client.voter(uuid, credential))
   }
 
-  /** Reads a poll: several groups that vote on the same questions. */
+  /** Reads a poll, in which several electorates vote on the same questions. */
   poll(id: string): Promise<Reading<CertifiedPoll>> {
     return this.#read(`poll ${id}`, (client) => client.poll(id))
   }
@@ -108,7 +114,7 @@ export class NetworkCache {
     return this.#read('governance', (client) => client.governance())
   }
 
-  /** Marks an election as outdated, so that the next read asks the network. */
+  /** Marks the cached answers about an election as outdated, so that the next read asks the network. */
   forget(uuid: string): void {
     for (const key of ['elections', `election ${uuid}`, `exchanges ${uuid}`]) {
       const { value, readAt } = this.#entries.get(key) ?? {}

@@ -1,6 +1,6 @@
 /**
- * The page on which the clerk chooses the network, by a web address or a genesis file. The desk checks the
- * network against the id that the clerk has on paper.
+ * The page on which the clerk chooses the network, by entering a web address or uploading a genesis file. The
+ * desk then checks that the network's id matches the id that the clerk has on paper.
  */
 
 import { parsePageAddress } from '../../../client/index.ts'
@@ -143,8 +143,8 @@ interface Found {
 }
 
 /**
- * Reads the network from a genesis file or a website. If both are given, the genesis comes from the file, and
- * the website supplies only addresses and contact details.
+ * Reads the network's details from a genesis file or a website. If both are given, the genesis comes from the
+ * file, and the website supplies only addresses and contact details.
  */
 async function find(
   file: Uint8Array | undefined,

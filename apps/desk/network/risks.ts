@@ -7,7 +7,10 @@ import { risksOf, versionIn } from '../../office/risks.ts'
 import { heading, largePanel, list, paragraph } from '../frame/components.ts'
 import type { NetworkCache } from './network-cache.ts'
 
-/** Shows the risks; nothing if there are none, or if the network has not answered. */
+/**
+ * Draws the warning about the risks. Returns undefined if there are no risks, or if the network has not
+ * answered.
+ */
 export async function risksHtml(texts: Texts, network: NetworkCache): Promise<Html | undefined> {
   const t = texts.network
   const { value } = await network.governance()

@@ -1,6 +1,6 @@
 /**
- * The files of the list of people who have voted: `who-voted.xlsx` has the names, and `attendance.json` has
- * the reason for the list and the day on which it must be deleted.
+ * Stores the list of people who have voted, in two files. `who-voted.xlsx` holds the names. `attendance.json`
+ * holds the reason for making the list, and the day on which the list must be deleted.
  */
 
 import { rm } from 'node:fs/promises'
@@ -13,12 +13,12 @@ import { ElectionFolder, electionsIn } from '../folder/election.ts'
 import type { DeskFolder } from '../folder/folder.ts'
 import { JsonFile } from '../folder/json-file.ts'
 
-/** The content of `attendance.json`. It has no names, and stays when the list is deleted. */
+/** The content of `attendance.json`. This file contains no names, and is kept when the list is deleted. */
 export interface Attendance {
   readonly version: 1
   /** The law or rule that requires the list. */
   readonly reason: string
-  /** The day on which the list must be deleted, such as `2027-06-14`. Empty before the first list. */
+  /** The day on which the list must be deleted, such as `2027-06-14`. Empty if no list has been made yet. */
   readonly until: string
   /** When the clerk deleted the list, in milliseconds since 1970. */
   readonly deletedAt?: number | undefined
@@ -48,7 +48,10 @@ export async function attendanceUntil(folder: Folder): Promise<string | undefine
   return (await attendanceFile(folder).read()).until
 }
 
-/** Makes the list with `write`, which gets a temporary path. Only a complete list gets the final name. */
+/**
+ * Creates the list. Calls `write` with a temporary path, and gives the file its final name only once it is
+ * complete.
+ */
 export async function makeAttendance(
   folder: Folder,
   about: Pick<Attendance, 'reason' | 'until'>,
@@ -67,12 +70,12 @@ export async function deleteAttendance(folder: Folder, now: number): Promise<voi
   await attendanceFile(folder).change((before) => ({ ...before, deletedAt: now }))
 }
 
-/** Whether the day has come on which a list must be deleted. */
+/** Whether a list is due for deletion. `until` is the day on which it must be deleted. */
 export function isDue(until: string, now: number): boolean {
   return now >= Date.parse(until)
 }
 
-/** Returns the elections whose list of people who have voted must be deleted now. */
+/** Returns the uuids of the elections whose attendance list (`who-voted.xlsx`) is due for deletion. */
 export async function dueLists(desk: DeskFolder, now: number): Promise<readonly string[]> {
   const uuids = await electionsIn(desk)
   const days = await Promise.all(uuids.map((uuid) => attendanceUntil(new ElectionFolder(desk, uuid))))

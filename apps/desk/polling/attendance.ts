@@ -1,7 +1,7 @@
 /**
- * The page for the list of people who have voted, which the law requires for some elections. Only a registrar
- * can make the list, and must give a reason and a day for its deletion. The desk reminds the clerk on that
- * day.
+ * The page for the list of people who have voted. The law requires such a list for some elections. Only a
+ * registrar can make the list. The clerk must give a reason for making it, and set a day for deleting it. The
+ * desk reminds the clerk on that day.
  */
 
 import { LANGUAGES } from '../../locales/index.ts'

@@ -5,7 +5,7 @@ import type { VoterStanding } from '../../../client/index.ts'
 export type VoterCase = 'not-on-roll' | 'on-paper' | 'ticked' | 'voted' | 'not-voted'
 
 /**
- * Returns the state of a voter. `isTicked` says whether this desk has ticked the voter off as a voter on
+ * Returns the state of a voter. `isTicked` says whether this desk has ticked the voter off for voting on
  * paper.
  */
 export function caseOf(

@@ -1,8 +1,11 @@
 /**
- * Decides whether this desk can check the owner of a credential before striking it off. The desk can if its
- * own register has the credential under the same name. It also can if it has itself scanned the code on the
- * voter's phone (`paper-codes.ts`). A scanned code in another registrar's file proves nothing, because the
- * registrar who made the credentials can make such a code for any credential.
+ * Decides whether this desk can verify who owns a credential before it strikes the credential off. The desk
+ * can verify the owner in two cases:
+ * - Its own register lists the credential under the same name.
+ * - It has itself scanned the code on the voter's phone (`paper-codes.ts`).
+ *
+ * A scanned code in another registrar's file proves nothing, because the registrar who made the credentials
+ * can forge such a code for any of them.
  */
 
 import { toHex } from '../../../core/base/index.ts'
@@ -14,7 +17,7 @@ import { readPaperCode } from '../../office/voters/paper-codes.ts'
 import { quiet } from '../frame/components.ts'
 import type { KnownVoter } from './search.ts'
 
-/** Returns the voters whose names come only from another registrar, so that this desk cannot check them. */
+/** Returns the voters that this desk cannot check, because their names come only from another registrar. */
 export function uncheckedAmong(
   voters: readonly KnownVoter[],
   people: readonly KnownVoter[] = [],
@@ -28,8 +31,9 @@ export function uncheckedAmong(
 }
 
 /**
- * Finds the owner of the credential in a scanned code. Tickets (credentials for an exchange) are ignored,
- * because a voter can hand in another person's public ticket as a new credential.
+ * Finds the voter who owns the credential in a scanned code. Never matches a ticket (a credential for an
+ * exchange). A voter can hand in the public key of someone else's ticket as their own new credential, so a
+ * matching ticket could point to the wrong person.
  */
 export function ownerOfCode(people: readonly KnownVoter[], credential: string): KnownVoter | undefined {
   return people.find((one) => one.credential === credential && !one.isTicket)
@@ -39,9 +43,11 @@ export function ownerOfCode(people: readonly KnownVoter[], credential: string): 
 export const NAMES_SHOWN = 8
 
 /**
- * Checks the lines of another registrar's file, and uses this desk's own names for voters that it knows.
- * Verifying a scanned code blocks the desk's only thread. So at most one code is verified for each
- * credential, and the check stops after `NAMES_SHOWN` contradictions.
+ * Checks the lines of another registrar's file against this desk's register. If the desk knows a voter, the
+ * result uses the desk's own name for that voter.
+ *
+ * Verifying a scanned code blocks the desk's only thread. To limit that cost, at most one code is verified
+ * for each credential, and the check stops after `NAMES_SHOWN` contradictions.
  */
 export function checkLines(
   texts: Texts,
@@ -81,16 +87,16 @@ export function checkLines(
 }
 
 /**
- * Returns up to two strings that identify a person: the name with the voter's number, and the name with the
- * e-mail address.
+ * Returns up to two strings that identify a person. One combines the name with the voter number, and the
+ * other combines the name with the e-mail address.
  */
 function marksOf({ name, id = '', email = '' }: Person): readonly string[] {
   return [id, email].filter((cell) => cell !== '').map((cell) => `${nameKey(name)}\n${nameKey(cell)}`)
 }
 
 /**
- * Whether the number or address in an imported line identifies a different person with the same name as
- * `holder`, the credential's owner.
+ * Whether an imported line refers to someone other than `holder` (the credential's owner) who has the same
+ * name. The voter number or e-mail address in the line tells the two apart.
  */
 function meansNamesake({ name, about }: KnownVoter, holder: Person, marks: ReadonlySet<string>): boolean {
   const told = about.split(', ').flatMap((id) => marksOf({ name, id }))

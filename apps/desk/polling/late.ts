@@ -1,4 +1,7 @@
-/** After the voting, finds voters on paper who were not struck off in time. They may have voted twice. */
+/**
+ * After voting has closed, finds the people who voted on paper but were not struck off in time. They might
+ * have voted twice.
+ */
 
 import { fromHex } from '../../../core/base/index.ts'
 import { type ElectionRecord, undecidedStrikes } from '../../../core/ledger/index.ts'
@@ -17,8 +20,8 @@ import { paperPeopleOf } from './people.ts'
 import type { KnownVoter } from './search.ts'
 
 /**
- * Returns this desk's voters on paper who are not struck off. Asks the network, because other registrars also
- * strike voters off.
+ * Returns the voters who are ticked off at this desk as having voted on paper, but who are not struck off.
+ * Asks the network, because other registrars also strike voters off.
  */
 async function lateIn(
   { network, work }: Visit,
@@ -43,7 +46,8 @@ export function isAmong(
   { credential, code, isTicket }: KnownVoter,
 ): boolean {
   if (isTicket) return tickets.has(credential)
-  // Earlier releases did not store `isTicket`, so a voter ticked off by name may have a ticket.
+  // Earlier releases did not store `isTicket`. So if the voter was ticked off by name, `credential` might
+  // hold a ticket even without that flag.
   return credentials.has(credential) || (code === undefined && tickets.has(credential))
 }
 
@@ -85,7 +89,7 @@ export async function lateHtml(
   ])
 }
 
-/** Finds the voters who have voted twice, and stores them. */
+/** Finds the voters who have voted both on paper and electronically, and saves them in `paper.json`. */
 export async function lookForTwice(
   visit: Visit,
   { uuid, folder }: ElectionVisit,

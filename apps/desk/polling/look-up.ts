@@ -1,8 +1,9 @@
 /**
- * Helps the clerk to answer a voter's telephone call: whether the caller is on the roll, whether a ballot has
- * arrived, and what to say. The answer reveals whether a person has voted, so the clerk first chooses one
- * person, and the desk asks the network about that person only. Names are posted in forms, to keep them out
- * of the browser's history.
+ * Helps the clerk when a voter phones. Shows whether the caller is on the roll, whether the caller's ballot
+ * has arrived, and what the clerk should say.
+ *
+ * This reveals whether a person has voted. So the clerk first selects one person, and the desk asks the
+ * network about that person only. Names are sent in POST requests, to keep them out of the browser's history.
  */
 
 import { fromHex } from '../../../core/base/index.ts'
@@ -32,7 +33,7 @@ import { aboutOf, findPeople, type KnownVoter, looksLikeCode } from './search.ts
 /** Maximum number of people that a search shows. */
 export const FOUND_MAX = 20
 
-/** The answer to a search: a part of the page, or mistakes. */
+/** The outcome of a search: either HTML to show, or form errors. */
 interface Help {
   readonly found?: Html
   readonly mistakes?: Mistakes
@@ -95,8 +96,8 @@ export async function takeHelp(visit: Visit, election: ElectionVisit, sent: Form
 }
 
 /**
- * Shows the matching people who are on the list of voters but in no register. Without this note, the clerk
- * could choose a namesake by mistake.
+ * Draws a note about people who match the search and are on the list of voters, but are in no register.
+ * Without this note, the clerk might mistakenly select another person with the same name.
  */
 export function absentHtml(
   { texts }: Visit,

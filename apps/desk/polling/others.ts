@@ -1,6 +1,6 @@
 /**
- * Exports and imports files of the voters who voted on paper, for elections in which several registrars must
- * strike off each such voter.
+ * Exports and imports files that list the people who voted on paper. Registrars pass these files to each
+ * other if the election requires several registrars to strike off each such voter.
  */
 
 import { csvLine, equalBytes, fromHex } from '../../../core/base/index.ts'
@@ -23,7 +23,9 @@ import { digestOf, type PaperFile, paperFileOf, sourcesIn, ticked } from './pape
 import type { DeskElectorate } from './people.ts'
 import type { KnownVoter } from './search.ts'
 
-/** Downloads the file of the voters that this registrar has struck off, for the other registrars. */
+/**
+ * Downloads a file for the other registrars. The file lists the voters that this registrar has struck off.
+ */
 export const paperFilePage: Page = electionPage({
   path: 'paper-file',
   show: async (_, election) => {
@@ -40,8 +42,8 @@ export const paperFilePage: Page = electionPage({
 })
 
 /**
- * Says which other registrars must strike off the same voters. Offers a file of these voters, and a message
- * for those registrars.
+ * Says which other registrars must strike off the same voters. Offers a file that lists these voters, and a
+ * message to send to those registrars.
  */
 export function othersHtml(
   { texts }: Visit,
@@ -112,8 +114,8 @@ export function sourcesHtml({ texts }: Visit, uuid: string, file: PaperFile): Ht
 }
 
 /**
- * Labels an imported file with its position in `sources` and its name. Drops the hash, which means nothing to
- * a clerk.
+ * Labels an imported file with its position in `sources` and its name. Leaves out the file's hash, which
+ * means nothing to a clerk.
  */
 export function sourceHtml({ paper }: Texts, sources: readonly string[], source: string): Html {
   const name = source.replace(/ ?\([0-9a-f ]+\)$/, '')
@@ -121,8 +123,9 @@ export function sourceHtml({ paper }: Texts, sources: readonly string[], source:
 }
 
 /**
- * Imports another registrar's file of voters on paper, and returns error messages for the form. Refuses the
- * whole file if a credential is on no roll, or if a line contradicts this desk's register (`people`).
+ * Imports another registrar's file of people who voted on paper, and returns error messages for the form.
+ * Rejects the whole file if it has a credential that is not on any roll, or if a line contradicts this desk's
+ * register (`people`).
  */
 export async function takeOver(
   { texts, network }: Visit,
@@ -158,8 +161,9 @@ export async function takeOver(
 }
 
 /**
- * Identifies a file by its name and hash, because all registrars' files have the same name. White space and
- * control characters are normalised, so that the id survives being sent in a form.
+ * Returns an id for an imported file, made of its name and its hash. The name alone is not enough, because
+ * every registrar's file has the same name. White space and control characters are normalised, so that the id
+ * stays the same when it is sent in a form.
  */
 function sourceOf(name: string, lines: readonly KnownVoter[]): string {
   const plainName = name.replace(/[\s\p{C}]+/gu, ' ')
@@ -186,7 +190,10 @@ async function kindOf(
   return 'unknown'
 }
 
-/** Parses another registrar's file of voters on paper; undefined if the bytes are not such a file. */
+/**
+ * Parses another registrar's file of people who voted on paper. Returns undefined if the bytes are not such a
+ * file.
+ */
 function votersIn(bytes: Uint8Array): readonly KnownVoter[] | undefined {
   const holders = readHolders(bytes)
   if (

@@ -1,13 +1,15 @@
 /**
- * The page that ticks off voters who give up their credential by showing a code on their telephone
- * (`core/election/paper-code.ts`). A scanner types each voter's code into the field.
+ * The page for scanning codes from voters' phones. A voter shows such a code to give up their credential and
+ * vote on paper instead (`core/election/paper-code.ts`). The scanner types the code into the input field, and
+ * the desk ticks the voter off.
  *
- * A voter can make a code for every polling station, and other desks learn of a used code only when the voter
- * is struck off. So codes are safe only if one desk hands out all paper ballots. The desk cannot check that,
- * so it asks the clerk.
+ * A voter can make a code for every polling station, and other desks learn that a code was used only when the
+ * voter is struck off. So codes are safe only if a single desk hands out all paper ballots. The desk cannot
+ * check this, so it asks the clerk to confirm it.
  *
- * If the desk does not know a code's owner, that owner could also be ticked off by name and get two ballots.
- * So after the first such code the desk refuses names, and after the first name it refuses such codes.
+ * If the desk does not know who owns a code, the owner could also be ticked off by name and so get two
+ * ballots. The desk therefore never mixes the two methods. Once it has accepted a code with an unknown owner,
+ * it refuses names. Once it has accepted a name, it refuses codes with an unknown owner.
  */
 
 import { toHex } from '../../../core/base/index.ts'
@@ -27,14 +29,14 @@ import { isStrikeable } from './strike.ts'
 
 export const paperCodesPage: Page = electionPage({ path: 'paper-codes', show: screenOf, take })
 
-/** Draws the link from the page of voters on paper to the page for scanning codes. */
+/** Draws the link to the page for scanning codes. The link appears on the page about voting on paper. */
 export function paperCodesLink({ texts }: Visit, uuid: string): Html {
   return paragraph(link(linkTo('paper-codes', { election: uuid }), texts.paperCodes.title))
 }
 
 /**
- * Whether a voter was ticked off by a code whose owner is not among `people`. Ticking off by name is then
- * unsafe, because any name could be that same voter.
+ * Whether the desk has accepted a scanned code whose owner is not among `people`. Ticking voters off by name
+ * is then unsafe, because any name could belong to that code's owner.
  */
 export function hasNamelessCodes({ waiting, sent }: PaperFile, people: readonly KnownVoter[]): boolean {
   return [...waiting, ...sent].some(
@@ -110,8 +112,8 @@ async function take(visit: Visit, election: ElectionVisit, sent: Form): Promise<
   if (value.isStruckOff) return refuse({ code: t.again })
   const credential = toHex(read.credential)
   const known = ownerOfCode((await paperPeopleOf(election)) ?? [], credential)
-  // Remove white space. A valid code can contain any amount of it, which could make the file for the other
-  // registrars unreadable.
+  // Remove white space. A valid code can contain any amount of it, which could make the exported file
+  // unreadable for the other registrars.
   const code = sent.text('code').replace(/\s+/g, '')
   const voter = known ?? { name: t.voter({ code: credential.slice(0, 8) }), about: station, credential, code }
   const hasTickets = situation.election!.record.tickets !== undefined
@@ -123,8 +125,8 @@ async function take(visit: Visit, election: ElectionVisit, sent: Form): Promise<
     return fault === undefined ? ticked(file, [voter]) : file
   })
   if (fault !== undefined) return refuse({ code: fault })
-  // Show the clerk the code's weight. The paper ballot must get that weight, because a voter could show the
-  // code of another voter who has fewer votes.
+  // Show the clerk the weight of the scanned credential. The paper ballot must get this weight and not the
+  // voter's own, because the voter might have shown the code of someone who has fewer votes.
   const weight = situation.election!.record.roll?.isWeighted ? { weight: `${value.weight}` } : {}
   return { goTo: `${linkTo('paper-codes', { election: uuid, station, only, taken: '1', ...weight })}#code` }
 }

@@ -1,6 +1,7 @@
 /**
- * Stores in `paper.json` the voters on paper that a registrar has ticked off. Ticking off is local and can be
- * undone. Striking off is a transaction on the network, and moves a voter from `waiting` to `sent`.
+ * Reads and writes `paper.json`, which lists the people that a registrar has ticked off as having voted on
+ * paper. Ticking a voter off is local and can be undone. Striking a voter off is a transaction on the
+ * network, and moves the voter from `waiting` to `sent`.
  */
 import { createHash } from 'node:crypto'
 import { join } from 'node:path'
@@ -15,19 +16,19 @@ import type { KnownVoter } from './search.ts'
 export interface PaperFile {
   readonly version: 1
   /**
-   * The voters that this registrar has not struck off yet. A voter can have several lines: one from this
-   * desk, and one from each imported file. {@link waitingIn} returns each voter once.
+   * The voters who are ticked off, but whom this registrar has not struck off yet. A voter can have several
+   * lines: one from this desk, and one from each imported file. {@link waitingIn} returns each voter once.
    */
   readonly waiting: readonly KnownVoter[]
   /** The voters that this registrar has struck off. */
   readonly sent: readonly KnownVoter[]
   /** The names from imported lists that could not be matched to exactly one voter. */
   readonly unclear: readonly string[]
-  /** An imported list of voters on paper that the clerk has not accepted yet. */
+  /** An imported list of people who voted on paper. It stays here while the clerk has not accepted it yet. */
   readonly offered?: { readonly file: string; readonly options: VoterOptions } | undefined
   /**
    * The voters who were not struck off in time and have also voted electronically. Undefined until the clerk
-   * has checked this after the voting.
+   * runs this check after voting has closed.
    */
   readonly twice?: readonly KnownVoter[] | undefined
 }
@@ -57,16 +58,17 @@ export function paperFileOf({ path }: Pick<ElectionFolder, 'path'>): JsonFile<Pa
 }
 
 /**
- * Returns the id of a tick, the mark that a voter has voted on paper. Scanned codes get a prefix, because a
- * code's credential can have the same public key as another voter's ticket.
+ * Returns the id of a tick, which is the mark that a voter has voted on paper. The id gets a prefix if the
+ * tick comes from a scanned code, because the code's credential can have the same public key as another
+ * voter's ticket.
  */
 export function tickOf({ credential, code }: KnownVoter): string {
   return code === undefined ? credential : `code-${credential}`
 }
 
 /**
- * Returns a function that says whether a voter is ticked off. Scanning a code does not tick off a ticket with
- * the same key.
+ * Returns a function that says whether a voter is ticked off. A scanned code does not count as a tick for the
+ * owner of a ticket, even if the code and the ticket have the same public key.
  */
 export function tickedIn({ waiting, sent }: PaperFile): (voter: KnownVoter) => boolean {
   const ticks = [...waiting, ...sent]
@@ -76,8 +78,9 @@ export function tickedIn({ waiting, sent }: PaperFile): (voter: KnownVoter) => b
 }
 
 /**
- * Returns a function that gives the same id to all lines about one voter. Lines with the same `credential`
- * are about one voter. The exception is a ticket and a scanned code, which count as two voters.
+ * Returns a function that maps each line to an id for its voter. Lines with the same `credential` normally
+ * get the same id. But a ticket and a scanned code count as two different voters, even if their `credential`
+ * is the same.
  */
 function voterKeyAmong(lines: readonly KnownVoter[]): (line: KnownVoter) => string {
   const tickets = new Set(lines.filter(({ isTicket }) => isTicket).map(({ credential }) => credential))
@@ -85,8 +88,8 @@ function voterKeyAmong(lines: readonly KnownVoter[]): (line: KnownVoter) => stri
 }
 
 /**
- * Returns one line for each voter who waits to be struck off. Prefers this desk's own line, or else takes the
- * first imported line.
+ * Returns one line for each voter who has yet to be struck off. Uses this desk's own line if there is one,
+ * and otherwise the first imported line.
  */
 export function waitingIn({ waiting }: PaperFile): readonly KnownVoter[] {
   const keyOf = voterKeyAmong(waiting)
@@ -97,7 +100,8 @@ export function waitingIn({ waiting }: PaperFile): readonly KnownVoter[] {
 }
 
 /**
- * Returns the imported files that name at least one waiting voter whom this desk has not ticked off itself.
+ * Returns the imported files that add at least one voter to `waiting`. Voters whom this desk has also ticked
+ * off itself do not count.
  */
 export function sourcesIn({ waiting }: PaperFile): readonly string[] {
   const keyOf = voterKeyAmong(waiting)
@@ -133,7 +137,7 @@ export function ticked(
   }
 }
 
-/** Keeps only the fields that `paper.json` stores of a voter. */
+/** Returns a copy of the voter with only the fields that `paper.json` stores. */
 function stored({ name, about, credential, code, source, isTicket }: KnownVoter): KnownVoter {
   return {
     name,
@@ -146,8 +150,8 @@ function stored({ name, about, credential, code, source, isTicket }: KnownVoter)
 }
 
 /**
- * Removes ticks ({@link tickOf}) of waiting voters, whether they came from this desk or from an imported
- * file.
+ * Removes from `waiting` the voters with the given tick ids ({@link tickOf}). Removes both this desk's own
+ * lines and imported lines for these voters.
  */
 export function unticked(file: PaperFile, ticks: readonly string[]): PaperFile {
   const keyOf = voterKeyAmong(file.waiting)
@@ -164,7 +168,7 @@ export function withoutSource(file: PaperFile, source: string): PaperFile {
   return { ...file, waiting: file.waiting.filter((voter) => voter.source !== source) }
 }
 
-/** Notes that these voters are struck off. */
+/** Records that these voters are struck off, by moving them from `waiting` to `sent`. */
 export function struckOff(file: PaperFile, voters: readonly KnownVoter[]): PaperFile {
   return { ...unticked(file, voters.map(tickOf)), sent: [...file.sent, ...voters] }
 }

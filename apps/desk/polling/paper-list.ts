@@ -1,6 +1,6 @@
 /**
- * Ticks off the voters on a polling station's list. A preview first shows which names match a voter, and
- * which are unclear.
+ * Imports a polling station's list and ticks off the voters on it. A preview first shows which names match a
+ * voter, and which are unclear.
  */
 
 import { utf8 } from '../../../core/base/index.ts'
@@ -34,7 +34,7 @@ import type { RegisteredVoter } from './search.ts'
 interface Matches {
   /** The matched voters, without duplicates. */
   readonly voters: readonly RegisteredVoter[]
-  /** The lines that do not clearly mean one voter. `name` includes the number or address. */
+  /** The lines that do not clearly identify one voter. `name` includes the voter number or address. */
   readonly unclear: readonly { readonly name: string; readonly doubt: Doubt }[]
 }
 
@@ -42,8 +42,8 @@ function matchesOf(electorate: DeskElectorate, list: VoterList | undefined): Mat
   const voters = new Set<RegisteredVoter>()
   const unclear: Matches['unclear'][number][] = []
   for (const row of list === undefined ? [] : matchPaperList(list, electorate)) {
-    // Treat a line as unclear if it has a voter's number but a different name. The clerk might not notice the
-    // difference, because the preview shows only a few names.
+    // Treat a line as unclear if its voter number matches a voter but its name does not. The clerk might not
+    // notice the mismatch, because the preview shows only a few names.
     if ('voter' in row && !row.isRenamed) voters.add(row.voter)
     else unclear.push({ name: labelOf(row.written), doubt: 'doubt' in row ? row.doubt : 'unknown' })
   }

@@ -1,6 +1,6 @@
 /**
- * The page for voters on paper: ticks them off by name or by list, and collects them until they are struck
- * off together (`strike.ts`).
+ * The page about voting on paper. The clerk ticks voters off here, by name or by importing a list. The
+ * ticked-off voters are collected and later struck off together (`strike.ts`).
  */
 
 import { undecidedStrikes } from '../../../core/ledger/index.ts'
@@ -51,11 +51,11 @@ import { findPeople, looksLikeCode, type RegisteredVoter } from './search.ts'
 import { rankingsHtml } from './strike.ts'
 
 /**
- * Minutes by which voting on paper should end before electronic voting. This leaves time to tick off the last
- * voters, and for a second registrar to strike them off.
+ * How many minutes earlier than electronic voting the voting on paper should end. This leaves time to tick
+ * off the last voters, and for a second registrar to strike them off.
  */
 const MARGIN_MINUTES = 30
-/** How long before voting closes the page begins to show a countdown. */
+/** How long the page shows a countdown before voting closes. */
 const COUNTDOWN_MS = 48 * 3_600_000
 /** Maximum number of recently ticked voters that the page shows. */
 const LATEST = 5
@@ -69,7 +69,7 @@ function isWorking({ work }: Visit, uuid: string): boolean {
   return WORKING_PAGES.some((path) => work.at(linkTo(path, { election: uuid }))?.state === 'running')
 }
 
-/** The answer to a form: search results, or mistakes. */
+/** The outcome of a submitted form: either search results or form errors. */
 interface Outcome {
   readonly found?: Html
   readonly mistakes?: Mistakes
@@ -183,7 +183,9 @@ function unclearHtml({ texts }: Visit, uuid: string, { unclear }: PaperFile): Ht
   ])
 }
 
-/** Removes the number or address from a voter's label, so that a search finds all people with that name. */
+/**
+ * Removes the voter number or address from a voter's label, so that a search finds all people with that name.
+ */
 function bareName(label: string): string {
   return label.replace(/ \([^()]*\)$/, '')
 }
@@ -233,9 +235,9 @@ async function take(visit: Visit, election: ElectionVisit, sent: Form): Promise<
   const paper = paperFileOf(folder)
   const electorate = (await paperElectorateOf(election)) ?? { people: [], absent: [] }
   const { people } = electorate
-  // Once the desk has accepted a scanned code whose owner it does not know, ticking off by name is barred.
-  // Unclear names from an imported list are exempt, because those voters already have a paper ballot and must
-  // be struck off.
+  // Once the desk has accepted a scanned code whose owner it does not know, the clerk can no longer tick
+  // voters off by name. Unclear names from an imported list are an exception, because those voters have
+  // already received a paper ballot and must be struck off.
   const isBarred = (file: PaperFile): boolean => sent.text('unclear') === '' && hasNamelessCodes(file, people)
   const barred = { mistakes: { name: visit.texts.paperCodes.afterCodes } }
   if (does === 'find' && isBarred(await paper.read())) return screenOf(visit, election, barred)
@@ -263,7 +265,7 @@ async function take(visit: Visit, election: ElectionVisit, sent: Form): Promise<
   return { goTo }
 }
 
-/** Finds people by a name. The clerk chooses the right one to tick them off. */
+/** Searches for people by name, so that the clerk can select the right person and tick that person off. */
 async function find(
   visit: Visit,
   { uuid, folder }: ElectionVisit,
@@ -280,8 +282,8 @@ async function find(
   if (found.length === 0) return others === undefined ? { mistakes: { name: t.nobody } } : { found: others }
   const file = await paperFileOf(folder).read()
   const isTicked = tickedIn(file)
-  // Let the clerk tick off a voter who is so far ticked off only in another registrar's file. That tick would
-  // vanish if the clerk removed the file.
+  // If a voter is ticked off only in another registrar's file, let the clerk tick the voter off here too. The
+  // imported tick would vanish if the clerk removed that file.
   const files = sourcesIn(file)
   const sources = new Map(waitingIn(file).map((voter) => [tickOf(voter), voter.source]))
   const rows = found.slice(0, FOUND_MAX).map((voter) => {

@@ -1,6 +1,6 @@
 /**
- * Reads the voters that this desk knows. The register gives each voter's public credential, and the list of
- * voters tells namesakes apart.
+ * Reads the voters that this desk knows. The register gives each voter's public credential. The list of
+ * voters adds details that distinguish people with the same name.
  */
 import { join } from 'node:path'
 import { toHex } from '../../../core/base/index.ts'
@@ -19,7 +19,8 @@ import { keptRegister } from '../voters/kept-register.ts'
 import { aboutOf, type RegisteredVoter } from './search.ts'
 
 /**
- * The voters in this desk's registers (`people`), and the listed voters who are in no register (`absent`).
+ * The voters that this desk knows. `people` are in one of the desk's registers. `absent` are on the list of
+ * voters, but in no register.
  */
 export type DeskElectorate = Electorate<RegisteredVoter>
 
@@ -27,8 +28,8 @@ export type DeskElectorate = Electorate<RegisteredVoter>
 const last = lastRead<DeskElectorate>()
 
 /**
- * Returns the path of the register. Undefined if the register is at another desk or deleted, or if the
- * accepted roll is not this desk's roll.
+ * Returns the path of the register. Returns undefined if the register is at another desk or has been deleted,
+ * or if the roll that the network has accepted is not this desk's roll.
  */
 export async function registerOf({ folder, situation }: ElectionVisit): Promise<string | undefined> {
   const accepted = situation.election?.record.roll
@@ -46,13 +47,13 @@ export async function peopleOf(election: ElectionVisit): Promise<DeskElectorate 
 }
 
 /**
- * Reads the voters that this desk can strike off. They come from the desk's own register, or from the
- * register that it stored when signing another registrar's roll.
+ * Reads the voters that this desk can strike off. They come from the desk's own register, or from the copy of
+ * a register that the desk stored when it signed another registrar's roll.
  *
- * If the roll comes from exchanges, the voters come from the registers of the exchanges that were held. A
- * voter's `credential` is then the ticket with which the voter entered the exchange, because the registrars
- * do not know the credential that the voter got for it. An exchange's register is used only if it belongs to
- * that exchange's accepted roll.
+ * If the election's roll was produced by exchanges, the voters come from the registers of the exchanges that
+ * were held. A voter's `credential` field then holds the voter's ticket, because the registrars do not know
+ * which credential the voter handed in with that ticket. An exchange's register is used only if it matches
+ * the roll that the network has accepted for that exchange.
  */
 export async function paperElectorateOf(election: ElectionVisit): Promise<DeskElectorate | undefined> {
   const own = (await registerOf(election)) ?? (await keptRegister(election))
@@ -61,7 +62,7 @@ export async function paperElectorateOf(election: ElectionVisit): Promise<DeskEl
   return peopleIn(election, hasExchanges ? await acceptedRegisters(election) : new Map(), true)
 }
 
-/** Returns the people of {@link paperElectorateOf} who are in a register. */
+/** Like {@link paperElectorateOf}, but returns only the people who are in a register. */
 export async function paperPeopleOf(
   election: ElectionVisit,
 ): Promise<readonly RegisteredVoter[] | undefined> {
@@ -98,9 +99,9 @@ async function peopleIn(
 }
 
 /**
- * Reads the voters who are in none of the given registers. They are listed in files next to each register. A
- * stored copy of a register has no such files, so this also looks next to the originals in the folder
- * `enrolment`.
+ * Reads the voters who are in none of the given registers. Such voters are listed in separate files next to
+ * each register. A stored copy of a register has no such files, so this function also looks next to the
+ * original registers in the `enrolment` folder.
  */
 async function othersOf(
   { folder }: ElectionVisit,
@@ -112,7 +113,10 @@ async function othersOf(
   return [...(await missingBeside(paths)), ...(await enrolledBeside(paths))]
 }
 
-/** Reads the voters of the accepted list; none if its file was deleted. */
+/**
+ * Reads the list of voters that the clerk has accepted. Returns an empty array if the list's file has been
+ * deleted.
+ */
 async function listOf({ folder, journal }: ElectionVisit): Promise<readonly Voter[]> {
   if (journal.voters === undefined) return []
   const { file, options } = journal.voters

@@ -1,4 +1,4 @@
-/** Searches voters by name, number or address. */
+/** Searches for voters by name, voter number or address. */
 import { nameKey } from '../../office/voters/names.ts'
 import type { Enrolled } from '../../office/voters/paper-list.ts'
 import type { Voter } from '../../office/voters/voter-list.ts'
@@ -6,7 +6,7 @@ import type { Voter } from '../../office/voters/voter-list.ts'
 /** A voter whose public credential is known. */
 export interface KnownVoter {
   readonly name: string
-  /** Details that tell namesakes apart, such as number and address. */
+  /** Details that distinguish people with the same name, such as the voter number and the address. */
   readonly about: string
   /** The public credential in hexadecimal. It cannot be used to vote. */
   readonly credential: string
@@ -16,8 +16,8 @@ export interface KnownVoter {
    */
   readonly code?: string | undefined
   /**
-   * The file of another registrar from which the voter was imported. Undefined if this desk ticked the voter
-   * off.
+   * Identifies the other registrar's file from which the voter was imported. Undefined if this desk ticked
+   * the voter off itself.
    */
   readonly source?: string | undefined
   /** Whether `credential` is a ticket from the register of an exchange. Never true for a scanned code. */
@@ -27,10 +27,13 @@ export interface KnownVoter {
 /** A voter in the register of this desk. */
 export interface RegisteredVoter extends KnownVoter, Enrolled {}
 
-/** Maximum number of details, such as number and address, that are shown to tell namesakes apart. */
+/**
+ * Maximum number of details, such as the voter number and the address, that are shown to distinguish people
+ * with the same name.
+ */
 const CELLS_SHOWN = 3
 
-/** Returns the details that tell a voter from namesakes. */
+/** Returns the details that distinguish a voter from other people with the same name. */
 export function aboutOf({ id = '', email = '', others = [] }: Omit<Voter, 'weight'>): string {
   const cells = [id, ...others, email].filter((cell) => cell !== '')
   return cells.slice(0, CELLS_SHOWN).join(', ')
@@ -56,8 +59,8 @@ export function findPeople<T extends Pick<KnownVoter, 'name' | 'about'>>(
 const CODE = /^[1-9A-HJ-NP-Za-km-z]{5}[-\s][1-9A-HJ-NP-Za-km-z]{6}(?=[-\s]|$)|^[1-9A-HJ-NP-Za-km-z]{22}$/
 
 /**
- * Whether a search text looks like a voting code, which a clerk must never type. Unlike a code, a name has no
- * digits, and no capital letter directly after a small one.
+ * Whether a search text looks like a voting code. A clerk must never type in a voting code. To tell a code
+ * from a name, this looks for a digit, or for a capital letter directly after a lower-case letter.
  */
 export function looksLikeCode(text: string): boolean {
   return /\d|[a-z][A-Z]/.test(CODE.exec(text.trim())?.[0] ?? '')

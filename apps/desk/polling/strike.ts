@@ -1,6 +1,6 @@
 /**
- * The page that strikes off all ticked-off voters, with the registrar's passphrase. An interrupted run can be
- * repeated, because it skips voters who are already struck off.
+ * The page that strikes off all ticked-off voters. It asks for the registrar's passphrase. If a run is
+ * interrupted, it can safely be repeated, because voters who are already struck off are skipped.
  */
 
 import { fromHex, toHex } from '../../../core/base/index.ts'
@@ -59,7 +59,9 @@ async function checking(visit: Visit, election: ElectionVisit, mistakes: Mistake
   }
 }
 
-/** Asks whether the clerk trusts the other registrar about the names that this desk cannot check. */
+/**
+ * Asks whether the clerk trusts the names that come from another registrar and that this desk cannot check.
+ */
 function trustHtml({ paper: t }: Texts, mistakes: Mistakes): Html {
   const options = [
     { value: 'yes', text: t.trust },
@@ -69,7 +71,10 @@ function trustHtml({ paper: t }: Texts, mistakes: Mistakes): Html {
   return stack([panel(t.uncheckedStory), question])
 }
 
-/** Warns that the result leaves out rankings and grades on paper; undefined if the election has none. */
+/**
+ * Warns that rankings and grades on paper ballots are not included in the result. Returns undefined if the
+ * election has no questions of these kinds.
+ */
 export function rankingsHtml(texts: Texts, { draft }: ElectionRecord): Html | undefined {
   return draft.questions.some(isNumbers) ? panel(texts.paper.rankings) : undefined
 }
@@ -92,7 +97,8 @@ async function take(visit: Visit, election: ElectionVisit, sent: Form): Promise<
   const people = await paperPeopleOf(election)
   const unchecked = uncheckedAmong(waiting, people)
   if (unchecked.length > 0 && trust === 'no') {
-    // Remove only the unchecked lines. A checked line for the same voter from another source stays.
+    // Remove only the lines that this desk cannot check. If the same voter also has a checked line from
+    // another source, that line stays.
     await paper.change((before) => {
       const gone = new Set(uncheckedAmong(before.waiting, people))
       return { ...before, waiting: before.waiting.filter((line) => !gone.has(line)) }

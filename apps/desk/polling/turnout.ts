@@ -1,4 +1,4 @@
-/** The certified turnout so far. */
+/** Computes the turnout so far from the network's certified figures. */
 import type { ElectionRecord } from '../../../core/ledger/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
 import { formatOf } from '../format.ts'
@@ -19,7 +19,7 @@ export function turnoutOf({
   return { electronic: voted, paper: paper?.struck ?? 0, voters: roll?.voters ?? 0 }
 }
 
-/** Returns `1,204 of 2,320 voters (51.9%)`. */
+/** Formats the turnout, for example as `1,204 of 2,320 voters (51.9%)`. */
 export function turnoutText(texts: Texts, { electronic, paper, voters }: TurnoutFigures): string {
   const voted = electronic + paper
   const percent = formatOf(texts).share(voted, voters)

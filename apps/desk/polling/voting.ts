@@ -1,6 +1,6 @@
 /**
- * The page while people vote: the turnout, a text for the website, and help for people whose code does not
- * work.
+ * The page that the clerk sees while voting is open. It shows the turnout, a text for the website, and help
+ * for voters whose code does not work.
  */
 
 import { type Html, html } from '../../office/html.ts'

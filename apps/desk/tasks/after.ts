@@ -12,17 +12,20 @@ import { paperStanding } from '../../office/records/paper-standing.ts'
 import { CONTEST_MS } from '../limits.ts'
 import { blocked, CLOSED, done, isRegistrar, type Rule, type Situation, type Task, todo } from './task.ts'
 
-/** Whether the result needs paper totals, because this desk knows of voters on paper. */
+/**
+ * Whether this desk knows that some people voted on paper. If so, the result needs the totals of the paper
+ * ballots.
+ */
 export function areTotalsDue(record: ElectionRecord, { files }: Situation): boolean {
-  // Count only voters whom enough registrars have struck off, and this desk's own voters on paper. A single
-  // registrar's claim must not make the result look unfinished at other desks.
+  // Count only the voters whom enough registrars have struck off, and the voters who are ticked off at this
+  // desk. One registrar's claim alone must not make the result look incomplete at other desks.
   const hasOwnVoters = (files.paper?.waiting ?? 0) + (files.paper?.sent ?? 0) > 0
   return votersOnPaper(record) > 0 || (record.paper !== undefined && hasOwnVoters)
 }
 
 /**
- * The task of stating the paper totals. It exists only if a voter voted on paper, or a registrar has stated
- * totals.
+ * The task of reporting the totals of the paper ballots. It exists only if someone voted on paper, or if a
+ * registrar has already reported totals.
  */
 const totals: Rule = (situation) => {
   const { election, registrar, nameOf } = situation
@@ -32,7 +35,7 @@ const totals: Rule = (situation) => {
   if (!CLOSED.includes(record.phase)) return blocked('totals', 'not-closed')
   const { agreed, silent, needed } = paperStanding(record)
   if (agreed !== undefined) return done('totals')
-  // If all registrars have stated totals without agreeing, every registrar must count the ballots again.
+  // If all registrars have reported totals but do not agree, every registrar must recount the paper ballots.
   const isOwn =
     isRegistrar(situation) && (silent.length === 0 || silent.some((key) => equalBytes(key, registrar!)))
   if (isOwn) return todo('totals')
@@ -48,11 +51,12 @@ const result: Rule = ({ election }) => {
   return { id: 'result', state: 'awaited', awaited: awaitedForResult(election) }
 }
 
-/** Returns the trustees that a closed election or exchange waits for. */
+/** Returns the trustees that a closed election or exchange is still waiting for. */
 export function awaitedForResult(election: ElectionWithCeremony): NonNullable<Task['awaited']> {
   const { record, ceremony } = election
   const isSorting = record.phase === 'sorting'
-  // While trustees shuffle rankings, the election waits for one of them at a time.
+  // The trustees shuffle ranked ballots in turn, so during this step the election waits for only one trustee
+  // at a time.
   if (!isSorting && (record.mixing?.turn ?? 0) !== 0)
     return { names: missingNames(election), needed: 1, until: 0 }
   const { mandatory, members, needed } = isSorting
@@ -67,13 +71,14 @@ const putAway: Rule = (situation) => {
   if (!files.hasDraft && !isRegistrar(situation)) return undefined
   const record = election?.record
   if (record === undefined || !CLOSED.includes(record.phase)) return blocked('put-away', 'not-closed')
-  // If the trustees never decrypt the result, the voters' data must still be deleted.
+  // The voters' data must be deleted even if the trustees never decrypt the result. So wait for the result
+  // only until `CONTEST_MS` after voting closes.
   if (record.phase !== 'tallied' && now < record.draft.closesAt + CONTEST_MS)
     return blocked('put-away', 'no-result')
   return files.isPutAway === true ? done('put-away') : todo('put-away')
 }
 
-/** The task of deleting the list of people who have voted. It exists only while the list exists. */
+/** The task of deleting the list of people who have voted. The task exists only as long as the list does. */
 const attendance: Rule = ({ files, now }) => {
   if (files.attendance === undefined) return undefined
   return now >= Date.parse(files.attendance) ? todo('attendance') : { id: 'attendance', state: 'awaited' }

@@ -44,9 +44,9 @@ export function rollsOf({ roll, rolls }: ElectionRecord): readonly SignedRoll[] 
 }
 
 /**
- * Returns the completely published rolls of other registrars that this clerk has not signed. If the clerk has
- * signed all such rolls, returns them all. Only one roll can be accepted, so the clerk may have to give up
- * this desk's own roll.
+ * Returns the rolls that other registrars have published in full and that this clerk has not signed yet. If
+ * the clerk has already signed every such roll, returns the signed ones instead. Only one roll can be
+ * accepted, so the clerk might have to give up this desk's own roll in favour of one of these.
  */
 export function foreignRolls({ election, registrar }: Situation): readonly SignedRoll[] {
   if (election === undefined || registrar === undefined) return []
@@ -86,7 +86,7 @@ function toSign(id: 'codes' | 'compare', situation: Situation): Omit<Task, 'part
   return hasSignedForeign(situation) ? { ...todo(id), isOptional: true } : todo(id)
 }
 
-/** Whether another registrar has published a roll, and this desk has not. */
+/** Whether another registrar has published a roll, but this desk has not published its own. */
 function hasOthersCodes(situation: Situation): boolean {
   const { election, files } = situation
   const hasPublished = election && rollsOf(election.record).some(({ hash }) => hash === files.roll)
@@ -94,7 +94,8 @@ function hasOthersCodes(situation: Situation): boolean {
 }
 
 /**
- * Whether a roll was published with this clerk's key from another desk. Only that desk has the voting codes.
+ * Whether another desk has published a roll with this clerk's key. In that case, only the other desk has the
+ * voting codes.
  */
 function hasCodesElsewhere({ election, files, registrar }: Situation): boolean {
   const rolls = election === undefined ? [] : rollsOf(election.record)
@@ -105,8 +106,8 @@ function hasCodesElsewhere({ election, files, registrar }: Situation): boolean {
 }
 
 /**
- * Whether the clerk can make codes although another registrar has published a roll. Without this option, one
- * false roll would block all desks.
+ * Whether the clerk may make voting codes even though another registrar has already published a roll. Without
+ * this option, a single bogus roll would block all desks.
  */
 export function mayMakeCodes(situation: Situation): boolean {
   const { election, files } = situation
@@ -115,7 +116,10 @@ export function mayMakeCodes(situation: Situation): boolean {
   return hasOthersCodes(situation) && !hasCodesElsewhere(situation)
 }
 
-/** Whether the clerk has made or published codes that a newer list of voters can still replace. */
+/**
+ * Whether the clerk has made or published voting codes, and can still replace them with codes for a newer
+ * list of voters.
+ */
 export function mayReplaceRoll(situation: Situation): boolean {
   const { election, files } = situation
   const isOpen = election?.record.phase === 'draft' && election.record.roll === undefined
@@ -143,8 +147,8 @@ const codes: Rule = (situation) => {
 }
 
 /**
- * Returns the task of making codes, for a clerk who is not a registrar. The task waits until any one
- * registrar has published a roll.
+ * Returns the task of making voting codes, as shown to a clerk who is not a registrar. The task waits until
+ * at least one registrar has published a roll.
  */
 function codesOfOthers({ nameOf }: Situation, record: ElectionRecord): Omit<Task, 'part'> {
   if (rollsOf(record).some(({ isComplete }) => isComplete)) return done('codes')
@@ -190,8 +194,8 @@ const signatures: Rule = (situation) => {
 }
 
 /**
- * The task of waiting for the trustees' keys. It shows the exchanges' keys before the election's key, because
- * voters cannot log in until the exchanges have keys.
+ * The task of waiting for the trustees to make the encryption keys. It shows the keys for the exchanges
+ * before the election key, because voters cannot log in until the exchanges have their keys.
  */
 const key: Rule = ({ election, exchanges = [] }) => {
   if (election === undefined) return undefined

@@ -12,8 +12,9 @@ const voting: Rule = ({ election, now }) => {
 }
 
 /**
- * The task of striking off voters on paper. It is optional until this desk has ticked off a voter, or another
- * registrar has struck off a voter who still needs this registrar's signature.
+ * The task of striking off the people who vote on paper. It is optional until one of two things happens:
+ * - This desk ticks a voter off.
+ * - Another registrar strikes a voter off, and the strike-off still needs this registrar's signature.
  */
 const paper: Rule = (situation) => {
   const { election, files } = situation

@@ -1,6 +1,6 @@
 /**
- * The tasks of an election whose voters log in. If there are exchanges, the registrars first sign the
- * exchanges' rolls, and the election's roll follows from the exchanges' results.
+ * The tasks of an election whose voters log in. If the election has exchanges, the registrars first sign each
+ * exchange's roll. The election's own roll is then derived from the results of the exchanges.
  */
 
 import type { ElectionWithCeremony } from '../../../client/index.ts'
@@ -16,8 +16,9 @@ export function logsIn({ files, exchanges = [] }: Situation): boolean {
 }
 
 /**
- * Whether this registrar's desk cannot know yet if voters log in. The desk learns that only from its own
- * draft, an exchange or imported evidence.
+ * Whether it is still unknown to this registrar's desk if the voters log in. The desk can only find out from
+ * a draft that it made itself, from an exchange, or from the evidence files that the clerk imports from the
+ * enrolment desks.
  */
 export function mayLogIn(situation: Situation): boolean {
   const { election, files } = situation
@@ -26,8 +27,9 @@ export function mayLogIn(situation: Situation): boolean {
 }
 
 /**
- * Returns the exchange in use for each group of voters: the first exchange, or its reserve if the first was
- * abandoned. A group is left out if it has no voters, although enrolment for it was possible.
+ * Returns the exchange in use for each group of voters. This is the group's first exchange, or the reserve
+ * exchange if the first one was abandoned. Leaves out any group in which enrolment was possible but no voter
+ * enrolled.
  */
 export function heldExchanges({
   exchanges = [],
@@ -54,24 +56,27 @@ export function heldExchanges({
 }
 
 /**
- * Returns the exchanges in use that are not abandoned. An abandoned exchange must not stop the election.
- * Otherwise a cheating enrolment desk could stop it with the help of one voter who is alone in a group. The
- * clerk is warned of abandoned exchanges before signing.
+ * Returns the exchanges that are in use and not abandoned. An abandoned exchange must not stop the election.
+ * If it did, a dishonest enrolment desk could stop the election with the help of a single voter who is alone
+ * in a group. The clerk is warned about abandoned exchanges before signing.
  */
 export function livingExchanges(situation: Situation): readonly ElectionWithCeremony[] {
   return heldExchanges(situation).filter(({ record }) => record.phase !== 'abandoned')
 }
 
 /**
- * Returns the elections whose rolls are made from the enrolment evidence: the exchanges in use or, without
- * exchanges, the election itself.
+ * Returns the records whose rolls are built from the enrolment desks' evidence files. These are the records
+ * of the exchanges in use. If there are no exchanges, returns the record of the election itself.
  */
 export function enrolledIn(situation: Situation): readonly ElectionRecord[] {
   const held = heldExchanges(situation).map(({ record }) => record)
   return held.length > 0 || situation.election === undefined ? held : [situation.election.record]
 }
 
-/** Returns the hashes of the accepted rolls of {@link enrolledIn} in hexadecimal, by uuid. */
+/**
+ * Maps the uuid of each record from {@link enrolledIn} to the hash of its accepted roll, in hexadecimal.
+ * Skips records without an accepted roll.
+ */
 export function acceptedRolls(situation: Situation): ReadonlyMap<string, string> {
   return new Map(
     enrolledIn(situation).flatMap(({ draft, roll }) =>
@@ -108,7 +113,7 @@ function signing(
   return { id, state: 'awaited', awaited: { names: others.map(nameOf), needed, until: opensAt } }
 }
 
-/** The task of signing the rolls of the voters who have logged in and enrolled. */
+/** The task of signing the rolls that list the voters who have logged in and enrolled. */
 const enrolment: Rule = (situation) => {
   if (!logsIn(situation) || !isRegistrar(situation)) return undefined
   const { election, files } = situation

@@ -1,7 +1,7 @@
 /**
- * The tasks of an election, from the draft to the archive. The tasks are derived only from the certified
- * record, this desk's files and the clerk's keys. So they are correct after any interruption, and at every
- * desk.
+ * Computes the tasks of an election, from the draft to the archive. The tasks are derived only from the
+ * election's certified record, this desk's files and the clerk's keys. They are therefore correct at every
+ * desk, even after an interruption.
  */
 import { AFTER } from './after.ts'
 import { BEFORE } from './before.ts'

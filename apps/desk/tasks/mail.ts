@@ -1,6 +1,6 @@
 /**
- * The tasks of sending e-mails. They are optional, except for contacting the voters whose e-mail was refused
- * or returned.
+ * The tasks of sending e-mails. All of them are optional except one: contacting the voters whose e-mail was
+ * refused or has bounced.
  */
 import { toHex } from '../../../core/base/index.ts'
 import { letters } from './before.ts'
@@ -9,7 +9,10 @@ import { CLOSED, done, type Rule, type Situation, todo } from './task.ts'
 const isOver = ({ election }: Situation): boolean => CLOSED.some((phase) => phase === election?.record.phase)
 const isOpen = ({ election }: Situation): boolean => election?.record.phase === 'open'
 
-/** E-mails announce or contain the voting codes, so whatever blocks the letters also blocks e-mails. */
+/**
+ * The task of sending e-mails to the voters. E-mails announce or contain the voting codes, so anything that
+ * blocks the letters also blocks this task.
+ */
 const mail: Rule = (situation) => {
   const letter = letters(situation)
   if (letter === undefined || (isOver(situation) && situation.files.mails?.isAnnounced !== true))

@@ -1,27 +1,36 @@
-/** The types of tasks, and of the situation from which the rules in this folder derive them. */
+/**
+ * Defines the types `Task` and `Situation`. The rules in this folder derive an election's tasks from its
+ * situation.
+ */
 
 import type { ElectionWithCeremony } from '../../../client/index.ts'
 import { equalBytes } from '../../../core/base/index.ts'
 import type { Phase } from '../../../core/ledger/index.ts'
 
-/** A summary of this desk's files of an election. */
+/** A summary of the files that this desk keeps for an election. */
 export interface DeskFiles {
   /** Whether the election was drafted at this desk. */
   readonly hasDraft: boolean
   /** Whether the draft has no mistakes. */
   readonly isDraftComplete: boolean
-  /** Whether several groups vote, each with a list and tasks of its own once the election is published. */
+  /**
+   * Whether the draft is for several electorates. Once the election is published, each electorate has its own
+   * list of voters and its own tasks.
+   */
   readonly isForGroups?: boolean
   /** Whether voters log in, instead of getting voting codes from this desk. */
   readonly logsIn?: boolean
   /**
-   * The uuids of the exchanges that have voters. Known once enrolment is over and the clerk has imported the
-   * evidence.
+   * The uuids of the exchanges that have voters. Undefined until enrolment is over and the clerk has imported
+   * the enrolment desks' evidence files.
    */
   readonly exchangesWithVoters?: readonly string[] | undefined
   /** Whether the draft has had a trial run on the voters' page. */
   readonly isTried?: boolean
-  /** The number of voters on the accepted list; undefined without a list. */
+  /**
+   * The number of people on the list of voters that the clerk has accepted. Undefined if there is no such
+   * list yet.
+   */
   readonly voters?: number | undefined
   /** The hash of the roll in hexadecimal, once the voting codes are made. */
   readonly roll?: string | undefined
@@ -32,35 +41,42 @@ export interface DeskFiles {
   /** The sent e-mails; undefined if there are none. */
   readonly mails?: MailsSent | undefined
   /**
-   * The voters on paper at this desk: how many wait to be struck off, and how many this registrar has struck
-   * off. `isChecked` is set once the clerk has looked for double votes.
+   * Counts of the people who are ticked off at this desk as having voted on paper. `waiting` have yet to be
+   * struck off, and `sent` have been struck off by this registrar. `isChecked` is set once the clerk has
+   * checked whether any of them voted twice.
    */
   readonly paper?: { readonly waiting: number; readonly sent: number; readonly isChecked: boolean }
   /**
-   * The day on which the list of who has voted must be destroyed, such as `2027-06-14`; undefined without a
-   * list.
+   * The day on which the list of people who have voted must be deleted, such as `2027-06-14`. Undefined if
+   * there is no such list.
    */
   readonly attendance?: string | undefined
 }
 
 export interface MailsSent {
-  /** Whether the mailing of the notice or of the codes is finished: each e-mail was sent or has failed. */
+  /**
+   * Whether the `notice` or the `codes` mailing is finished, meaning that each of its e-mails was sent or has
+   * failed.
+   */
   readonly isAnnounced: boolean
   /** Whether all voters got their codes by e-mail, so that no letter is needed. */
   readonly hasReplacedLetters: boolean
   readonly isReminded: boolean
-  /** The number of voters whose e-mail was refused or returned, and who were not reached in another way. */
+  /**
+   * The number of voters whose e-mail was refused or has bounced, and who have not been reached in another
+   * way.
+   */
   readonly unreached: number
 }
 
 export interface Situation {
-  /** Milliseconds since 1970. */
+  /** The current time, in milliseconds since 1970. */
   readonly now: number
   /**
    * The certified record; undefined if the election is not published, or if the network has not answered yet.
    */
   readonly election?: ElectionWithCeremony | undefined
-  /** The exchanges of the election, as certified; none if the network has none. */
+  /** The certified records of the election's exchanges, if it has any. */
   readonly exchanges?: readonly ElectionWithCeremony[]
   readonly files: DeskFiles
   /** The clerk's public keys as administrator and as registrar; undefined for a role that the clerk lacks. */
@@ -118,14 +134,15 @@ export interface Task {
   /** Whether the election can go on without this task. */
   readonly isOptional?: boolean
   /**
-   * The people that the task waits for, how many of them must act, and their deadline. `names` is empty if
-   * the task only waits until the time `until`.
+   * The people that the task is waiting for (`names`), how many of them must act (`needed`), and their
+   * deadline (`until`). `names` is empty if the task is only waiting for the time `until` to arrive.
    */
   readonly awaited?: {
     readonly names: readonly string[]
     readonly needed: number
     /**
-     * The number of people at the start of `names` who must all act. These people are included in `needed`.
+     * How many of the people are mandatory. They come first in `names`, must all act, and are included in
+     * `needed`.
      */
     readonly mandatory?: number
     readonly until: number
@@ -144,13 +161,13 @@ export const done = (id: TaskId): Omit<Task, 'part'> => ({ id, state: 'done' })
 export const todo = (id: TaskId): Omit<Task, 'part'> => ({ id, state: 'todo' })
 
 /**
- * Whether the clerk is one of the election's registrars. For an unpublished election, any registrar's key
- * counts.
+ * Whether the clerk is one of the election's registrars. If the election is not published yet, it is enough
+ * that the clerk has a registrar key.
  */
 export function isRegistrar({ election, registrar }: Situation): boolean {
   if (registrar === undefined) return false
   return election?.record.draft.registrars.some((one) => equalBytes(one, registrar)) ?? true
 }
 
-/** The phases after the voting. */
+/** The phases of an election after voting has closed. */
 export const CLOSED: readonly Phase[] = ['sorting', 'decrypting', 'tallied']

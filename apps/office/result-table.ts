@@ -1,11 +1,14 @@
 /**
- * Draws the votes of a question as a table for a terminal. This code is not in `text.ts`, because every
- * command loads `text.ts`, and most commands show no result.
+ * Formats the votes on a question as a table for a terminal. This code is not in `text.ts`, because every
+ * command loads `text.ts`, and most commands do not show results.
  */
 import { rowCells, rowName, type VoteColumn, type VotesResult } from '../../client/result/index.ts'
 import { indent, oneLine, table } from './text.ts'
 
-/** Formats the question, and below it a line for each row. Candidates are indented below their list. */
+/**
+ * Formats the question, followed by one line for each row of the result. Candidates are indented below their
+ * list.
+ */
 export function resultTable(
   { question, rows }: VotesResult,
   columns: readonly VoteColumn[] = ['votes'],

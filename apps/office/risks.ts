@@ -1,6 +1,7 @@
 /**
- * Lists the attacks that a single party can make in older protocol versions. Only newer rules of the ledger
- * prevent them. `psephos status`, the draft command and the clerk's desk all show this list.
+ * Lists the attacks that a single participant can carry out under older protocol versions. Only the ledger
+ * rules of newer versions prevent them. `psephos status`, the draft command and the clerk's desk all show
+ * this list.
  */
 import type { CertifiedGovernance } from '../../client/index.ts'
 import { NEWEST_VERSION } from '../../core/ledger/index.ts'
@@ -31,13 +32,14 @@ const RISKS: Readonly<Record<Risk, { readonly endsWith: number; readonly text: s
   },
 }
 
-/** Returns the risks of a protocol version, the gravest first. */
+/** Returns the risks of a protocol version, the most serious first. */
 export function risksOf(version: number): readonly Risk[] {
   return (Object.keys(RISKS) as Risk[]).filter((risk) => version < RISKS[risk].endsWith)
 }
 
 /**
- * Describes the risks of a protocol version and what to do, on several lines. Undefined if there are none.
+ * Returns a multi-line text that describes the risks of a protocol version and what to do about them. Returns
+ * undefined if the version has no risks.
  */
 export function risksText(version: number): string | undefined {
   const risks = risksOf(version)

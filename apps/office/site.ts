@@ -10,7 +10,7 @@ import { GENESIS_BYTES_MAX, SITE_BYTES_MAX, SITE_TIMEOUT_MS } from './limits.ts'
 
 /** A site's description of its network. It must not be trusted until a person has checked the network id. */
 export interface FoundSite {
-  /** The address of the site, with `/` at its end. */
+  /** The address of the site, with a trailing `/`. */
   readonly address: string
   readonly genesis: Uint8Array
   /** Web addresses of nodes, beginning with the site's own. */
@@ -18,7 +18,7 @@ export interface FoundSite {
   readonly office?: Site['office']
 }
 
-/** Reads the site at an address that a person typed. `https://` may be missing. */
+/** Reads the site at an address that a person typed. The `https://` prefix is optional. */
 export async function readSite(typed: string, signal: AbortSignal): Promise<FoundSite> {
   const text = typed.trim()
   const address = orFail(parsePageAddress(/^\w+:\/\//.test(text) ? text : `https://${text}`))

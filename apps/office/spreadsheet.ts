@@ -1,6 +1,6 @@
 /**
- * Writes tables as CSV or .xlsx. Spreadsheet programs open them in the right encoding, and never take a text
- * for a formula.
+ * Writes tables as CSV or .xlsx. The files are written so that spreadsheet programs detect the right encoding
+ * and never treat text as a formula.
  */
 
 import writeExcelFile from 'write-excel-file/node'

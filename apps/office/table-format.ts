@@ -1,10 +1,10 @@
 /**
- * The formats of tables. They are kept out of `spreadsheet.ts`, so that a command's help need not load the
- * library for workbooks.
+ * Defines the file formats for tables. This code is not in `spreadsheet.ts`, so that a command can show its
+ * help without loading the workbook library.
  */
 import { usageError } from './error.ts'
 
-/** The formats of tables, which are also the endings of their file names. */
+/** The file formats for tables. Each name is also the format's file extension. */
 export const TABLE_FORMATS = ['csv', 'xlsx'] as const
 export type TableFormat = (typeof TABLE_FORMATS)[number]
 

@@ -1,4 +1,4 @@
-/** Formats values as text for people, in columns of equal width, and as JSON. */
+/** Formats values as human-readable text, as aligned columns, and as JSON. */
 import { assert, toHex } from '../../core/base/index.ts'
 import type { Counts } from '../../core/election/index.ts'
 
@@ -16,7 +16,7 @@ export function toIntegers(counts: Counts): readonly (readonly number[])[] {
   return counts.map((row) => row.map(toInteger))
 }
 
-/** Replaces control and invisible characters by U+FFFD. Line feeds and tabs stay. */
+/** Replaces control characters and invisible characters with U+FFFD. Keeps line feeds and tabs. */
 export function printable(text: string): string {
   return text.replace(/[^\P{C}\n\t]/gu, '�')
 }
@@ -83,8 +83,8 @@ export function count(number: number, noun: string): string {
 }
 
 /**
- * Formats the network id as sixteen groups of four digits in two lines, so that people can read it to each
- * other.
+ * Formats the network id as sixteen groups of four hex digits on two lines, so that people can read it aloud
+ * to each other.
  */
 export function idText(networkId: Uint8Array): string {
   const groups = toHex(networkId).match(/.{4}/g) ?? []

@@ -13,18 +13,23 @@ import type { Connection } from './network.ts'
 const BUSY_ATTEMPTS = 20
 const BUSY_WAIT_MS = 500
 /**
- * Maximum number of attempts to send a transaction that only a minority of the peers refuse for the same
- * reason, while no peer takes it.
+ * Maximum number of attempts to send a transaction when no peer accepts it and the refusal is doubtful. A
+ * refusal is doubtful if at most half of the peers give the same reason.
  */
 const DOUBT_ATTEMPTS = 4
 
-/** A refusal that at most half of the peers give. These peers may be lying. */
+/**
+ * Thrown when a transaction is refused, but at most half of the peers give the same reason. Those peers may
+ * be lying.
+ */
 export class DoubtfulRefusal extends OfficeError {}
 
 /**
- * Submits transactions. One peer may lie, so a transaction is sent again until two peers have taken it, as
- * long as some peer is busy. Fails with the peers' reason if no peer takes a transaction. The peers' answers
- * prove nothing, so callers must read the outcome from the chain.
+ * Submits transactions. A single peer may lie about accepting a transaction. So while any peer is busy, the
+ * transaction is resent until two peers have accepted it or the attempts run out. If no peer accepts a
+ * transaction, fails with the reason that the peers gave.
+ *
+ * The peers' answers prove nothing, so callers must read the outcome from the chain.
  */
 export async function send(
   { client }: Pick<Connection, 'client'>,
@@ -70,8 +75,9 @@ export async function sendAndWait(
 }
 
 /**
- * Repeats a read until `isThere` accepts the value, for a few blocks at most. Another party may just have
- * seen its transaction become final, while the peers that this command asks still lag behind.
+ * Repeats a read until `isThere` accepts the value, but for no longer than a few blocks take. The wait is
+ * needed because peers can lag behind. Another user's transaction may already be final before the peers that
+ * this command asks have seen it.
  */
 export async function lookUntil<T>(read: () => Promise<T>, isThere: (value: T) => boolean): Promise<T> {
   const until = performance.now() + PROPAGATION_MS

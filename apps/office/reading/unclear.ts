@@ -1,6 +1,6 @@
 /**
- * Errors in reading a list that the user can resolve with an option. Commands name the option in their error
- * message, and pages show buttons instead.
+ * Defines the errors for a list that can be read in more than one way. The user resolves such an error by
+ * setting an option. Commands name the option in their error message, and pages show buttons instead.
  */
 import type { Refusal } from '../../../core/base/index.ts'
 

@@ -12,12 +12,12 @@ import { readXlsx } from './xlsx.ts'
 
 export type WorkbookRefusal = Refusal<'file-unreadable' | 'file-too-large'>
 
-/** Whether a file begins like a zip. */
+/** Whether the bytes begin with the signature of a zip file. */
 export function isZip(bytes: Uint8Array): boolean {
   return bytes[0] === 0x50 && bytes[1] === 0x4b && (bytes[2] === 3 || bytes[2] === 5)
 }
 
-/** Reads all visible sheets that have a cell. */
+/** Reads all visible sheets that are not empty. */
 export function readWorkbook(bytes: Uint8Array): Result<readonly Sheet[], WorkbookRefusal> {
   let packed = 0
   let unpacked = 0

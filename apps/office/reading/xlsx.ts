@@ -5,7 +5,7 @@ import { readXml } from './xml.ts'
 
 type Parts = Readonly<Record<string, Uint8Array>>
 
-/** Reads all visible sheets that have a cell. Throws if a part is malformed. */
+/** Reads all visible sheets that are not empty. Throws if a part is malformed. */
 export function readXlsx(parts: Parts): readonly Sheet[] {
   const { sheets, is1904 } = readBook(parts)
   const strings = readStrings(parts['xl/sharedStrings.xml'])

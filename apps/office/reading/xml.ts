@@ -1,6 +1,6 @@
 /**
- * Reads XML as a stream of events, without loading external entities. Names come without their namespace
- * prefix.
+ * Reads XML as a stream of events, without loading external entities. Namespace prefixes are removed from
+ * names.
  */
 import { SaxesParser } from 'saxes'
 
@@ -15,7 +15,7 @@ export interface XmlEvents {
  */
 const PIECE_BYTES = 1 << 18
 
-/** Parses a document. Throws if it is malformed, and passes on the errors of the event handlers. */
+/** Parses a document. Throws if the document is malformed or if an event handler throws. */
 export function readXml(bytes: Uint8Array, events: XmlEvents): void {
   const parser = new SaxesParser()
   parser.on('error', (error) => {

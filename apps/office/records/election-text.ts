@@ -96,8 +96,8 @@ export function electionJson(
 }
 
 /**
- * A hint for an election that was abandoned without a roll. The ledger's reason does not mention that a late
- * trustee may be the cause.
+ * A hint for an election that was abandoned without a roll. The cause may be a trustee that decrypted an
+ * exchange late, but the reason that the ledger records does not say so.
  */
 const LATE_EXCHANGE =
   'Registrars cannot make the roll before the exchanges are decrypted. ' +
@@ -161,8 +161,8 @@ export function electionText(
 }
 
 /**
- * Returns the winners of each ranked or graded question, and an empty list for other questions. `election
- * result` explains how they were counted.
+ * Returns the winners of each ranked or graded question, and an empty list for other questions. The command
+ * `election result` explains how the winners were determined.
  */
 function winnersOf(record: ElectionRecord): readonly (readonly string[])[] {
   const { isTallied, questions } = resultModel(recordFigures(record))

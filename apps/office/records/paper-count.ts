@@ -1,5 +1,6 @@
 /**
- * Reads and publishes the totals of the paper ballots, which registrars state after the election has closed.
+ * Reads and publishes the totals of the paper ballots. Registrars report these totals after the election has
+ * closed.
  */
 
 import * as z from 'zod'
@@ -65,8 +66,8 @@ export async function statePaperCount(
 }
 
 /**
- * Publishes a registrar's totals of the paper ballots. Does nothing if the registrar has already stated the
- * same totals, unless other totals were agreed since.
+ * Publishes a registrar's totals of the paper ballots. Does nothing if the registrar has already published
+ * the same totals, unless the registrars have since agreed on different ones.
  */
 export function statePaperTotals(
   uuid: string,

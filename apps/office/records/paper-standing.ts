@@ -35,14 +35,14 @@ export function lastTotals(
 
 /**
  * The status of a registrar's latest totals:
- * - `agreed`: they are the result on paper.
- * - `waiting`: no totals are agreed yet.
- * - `challenging`: other totals are agreed. These totals replace them once enough registrars have stated
- *   these totals after that agreement.
- * - `overruled`: other totals were agreed after this statement. The statement counts again only if the
- *   registrar repeats it.
- * - `over-roll`: they have more ballots or votes than the roll allows, so they never count. Only older
- *   networks have such statements.
+ * - `agreed`: the registrars have agreed on these totals as the result of the paper ballots.
+ * - `waiting`: the registrars have not agreed on any totals yet.
+ * - `challenging`: the registrars have agreed on different totals. The new totals will replace the agreed
+ *   ones if enough registrars state them. Only statements made after the agreement count.
+ * - `overruled`: the registrars agreed on different totals after these were stated. The registrar must state
+ *   these totals again for them to count.
+ * - `over-roll`: the totals have more ballots or votes than the roll allows, so they never count. Such totals
+ *   exist only on older networks.
  */
 export type Fate = 'agreed' | 'waiting' | 'challenging' | 'overruled' | 'over-roll'
 
@@ -61,7 +61,7 @@ export interface PaperStanding {
   readonly agreed?: PaperTotals | undefined
   /** Registrars who have stated no totals, or only totals that exceed the roll. */
   readonly silent: readonly Uint8Array[]
-  /** How many more registrars must state the best-supported totals before those totals are agreed. */
+  /** How many more registrars must state the totals with the most support to reach an agreement. */
   readonly needed: number
 }
 
@@ -95,8 +95,8 @@ export type Doubt =
   /** There are more votes than the ballots can contain. The network refuses such totals. */
   | { readonly kind: 'impossible'; readonly question: number }
   /**
-   * The ballots that are not blank have more or fewer votes than the question allows. Fewer can be right if
-   * some ballots were empty or invalid.
+   * The non-blank ballots contain more or fewer votes than the question allows. A total that is too low may
+   * still be correct if some ballots were empty or invalid.
    */
   | { readonly kind: 'too-many' | 'too-few'; readonly question: number }
   /** There are more ballots or votes than the roll allows. The network refuses such totals. */
@@ -105,8 +105,8 @@ export type Doubt =
   | { readonly kind: 'other-number'; readonly struck: number }
 
 /**
- * Returns the minimum and maximum number of votes on one ballot. In a question with lists, a ballot votes for
- * a list and at least one candidate.
+ * Returns the minimum and maximum number of votes on one ballot. If the question offers lists of candidates,
+ * a ballot has one vote for a list and at least one for a candidate.
  */
 function boundsOf(question: AnyQuestion): Pick<Question, 'blank' | 'min' | 'max'> {
   if (isNumbers(question)) return { blank: false, min: 0, max: 0 }
@@ -114,8 +114,8 @@ function boundsOf(question: AnyQuestion): Pick<Question, 'blank' | 'min' | 'max'
 }
 
 /**
- * Checks totals against the rules of the questions and the number of voters struck off. The rules are checked
- * only if the roll has no weights, because only then does each ballot count once.
+ * Checks totals against the rules of each question and against the number of voters who were struck off. The
+ * rules are checked only if the roll has no weights, because only then does each ballot count once.
  */
 export function doubtsAbout(record: ElectionRecord, totals: PaperTotals): readonly Doubt[] {
   const { draft, roll } = record

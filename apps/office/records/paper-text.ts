@@ -66,8 +66,8 @@ export function paperText(record: ElectionRecord): string | undefined {
 }
 
 /**
- * Describes the voters whose tickets the registrars have named, but who are not struck off. Either the
- * trustees have yet to open the ticket, or the voter never got a credential.
+ * Describes the voters who are not struck off even though the registrars have asked for their tickets to be
+ * opened. Either the trustees have yet to open the ticket, or the voter never got a credential.
  */
 function ticketsText({ tickets, phase }: ElectionRecord): string {
   const { waiting = 0, absent = 0 } = tickets ?? {}

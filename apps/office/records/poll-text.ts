@@ -1,4 +1,4 @@
-/** Reads polls over several electorates, and describes each electorate and the sum of their results. */
+/** Reads polls that span several electorates. Describes each electorate and the sum of their results. */
 
 import { loneRegistrarLines } from '../../../client/custody/index.ts'
 import type { CertifiedGenesis, CertifiedPoll, Client, Electorate } from '../../../client/index.ts'
@@ -19,8 +19,8 @@ import { tiesText } from './ties.ts'
 import { countsJson, votesText } from './votes-text.ts'
 
 /**
- * Reads the poll with this id. Undefined if the id belongs to an election; an election's uuid can look like a
- * poll's id.
+ * Reads the poll with this id. Returns undefined if the id belongs to an election instead. An election's uuid
+ * can look like a poll's id.
  */
 export async function pollOf(client: Client, id: string): Promise<CertifiedPoll | undefined> {
   if (!isPollId(id)) return undefined
@@ -30,8 +30,8 @@ export async function pollOf(client: Client, id: string): Promise<CertifiedPoll 
 }
 
 /**
- * Groups elections by the poll that their uuids suggest, in the order of the list. Only {@link pollOf}
- * verifies that a poll is genuine.
+ * Groups elections into polls by their uuids, keeping the order of the list. This does not verify that a poll
+ * is genuine; only {@link pollOf} does.
  */
 export function pollsAmong(
   elections: readonly ElectionSummary[],
@@ -41,8 +41,8 @@ export function pollsAmong(
   const owners = new Map(elections.map(({ uuid }, i) => [uuid, administrators[i]]))
   for (const [uuid, owner] of owners) {
     const id = pollIdIn(uuid)
-    // Any administrator can draft an election under an electorate's uuid. So include an election only if it
-    // has the same administrator as the poll's first electorate.
+    // Any administrator can draft an election with a uuid that looks like part of this poll. So include an
+    // election only if it has the same administrator as the poll's first electorate.
     if (id === undefined || owners.get(electorateUuid(id, 0)) !== owner) continue
     polls.set(id, [...(polls.get(id) ?? []), uuid])
   }
@@ -66,7 +66,7 @@ function descriptionWarnings(poll: CertifiedPoll): readonly string[] {
   return descriptionMessages(poll).map((message) => textOf(message))
 }
 
-/** Warns a registrar if this election is part of a poll with different descriptions. */
+/** Warns a registrar if this election is part of a poll whose electorates have different descriptions. */
 export async function warnOfDescriptions(client: Client, uuid: string, prompter: Prompter): Promise<void> {
   const id = pollIdIn(uuid)
   const poll = id === undefined ? undefined : await client.poll(id)
@@ -110,8 +110,8 @@ export function pollJson(poll: CertifiedPoll, genesis: CertifiedGenesis): object
 }
 
 /**
- * Describes the sum of a poll, the results that the sum still lacks, and the result of each electorate. Fails
- * if no electorate has a result.
+ * Describes a poll's overall result, lists the results that are still missing from it, and shows the result
+ * of each electorate. Fails if no electorate has a result.
  */
 export function pollResultText(poll: CertifiedPoll, genesis: CertifiedGenesis): string {
   const { name, electorates } = poll
@@ -140,7 +140,7 @@ export function pollResultJson(poll: CertifiedPoll): object {
   }
 }
 
-/** Returns the sum of all electorates. Their rankings and grades are counted together. */
+/** Returns the combined result of all electorates as JSON. Their rankings and grades are counted together. */
 function sumJson(poll: CertifiedPoll): object {
   const figures = pollFigures(poll)
   return { ...resultJson(poll.sum, poll.paper), ...(figures && countsJson(figures)) }

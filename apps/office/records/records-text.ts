@@ -1,6 +1,6 @@
 /**
- * Formats the records of an election as text and as JSON. The records list its acts, the steps from the draft
- * to the result, with who took each step and in which block.
+ * Formats the history of an election as text and as JSON. The history is a list of acts. Each act is one step
+ * between the draft and the result, and says who took the step and in which block.
  */
 
 import {
@@ -75,7 +75,7 @@ export function recordsText({ read, genesis, acts, blocks, days }: ElectionRecor
   ].join('\n')
 }
 
-/** Formats a period, for example `2027-03-01 to 2027-03-02 08:00`. Midnight is shown as the day alone. */
+/** Formats a period, for example `2027-03-01 to 2027-03-02 08:00`. The time is omitted if it is midnight. */
 export function daysText({ from, to }: BallotDays): string {
   const text = (time: number): string => isoTime(time).slice(0, 16).replace('T', ' ').replace(' 00:00', '')
   return `${text(from)} to ${text(to)}`
@@ -85,7 +85,7 @@ export function actText({ by, text }: Act): string {
   return by === undefined ? text : `${by.name} (${by.office}) ${text}`
 }
 
-/** Names the block of an act. If the exact block is unknown, says "by block N" or "after block N". */
+/** Says which block contains an act. If the exact block is unknown, says "by block N" or "after block N". */
 export function placeText({ height, bound }: Act): string {
   if (bound === undefined) return `block ${height}`
   return bound === 'latest' ? `by block ${height}` : `after block ${height}`

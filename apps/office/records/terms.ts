@@ -41,7 +41,10 @@ export function showTerms(draft: ElectionDraft, prompter: Prompter): void {
     prompter.progress(`Voters have LESS THAN A DAY: it is open for ${durationText(closesAt - opensAt)}.`)
 }
 
-/** Shows the terms to a registrar who is about to sign a roll. At a terminal, asks for confirmation. */
+/**
+ * Shows an election's terms to a registrar who is about to sign its roll. At a terminal, also asks for
+ * confirmation.
+ */
 export async function confirmTerms({ draft, roll }: ElectionRecord, prompter: Prompter): Promise<void> {
   showTerms(draft, prompter)
   if (roll !== undefined) return

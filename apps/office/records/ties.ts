@@ -3,12 +3,12 @@ import { PLAIN_ENGLISH, tieRules } from '../../../client/counting/index.ts'
 import type { AnyQuestion } from '../../../core/election/index.ts'
 import { oneLine } from '../text.ts'
 
-/** Returns a question's rules for ties as indented lines, to print below the question. */
+/** Returns a question's tie-breaking rules as indented lines, to print below the question. */
 export function tieLines(question: AnyQuestion): readonly string[] {
   return tieRules(question, PLAIN_ENGLISH).map((line) => `   ${oneLine(line)}`)
 }
 
-/** Returns each question that has rules for ties, with these rules. */
+/** Returns lines that show each question with its tie-breaking rules. Skips questions that have none. */
 export function tiesText(questions: readonly AnyQuestion[]): readonly string[] {
   return questions.flatMap((question, i) => {
     const lines = tieLines(question)

@@ -1,4 +1,4 @@
-/** Draws the result of an election or a poll, question by question, as text and as JSON. */
+/** Formats the result of an election or a poll, question by question, as text and as JSON. */
 
 import { explainResult, numbersView, PLAIN_ENGLISH } from '../../../client/counting/index.ts'
 import { type Figures, resultModel } from '../../../client/index.ts'
@@ -6,7 +6,10 @@ import { partsText } from '../counting/parts-text.ts'
 import { resultTable } from '../result-table.ts'
 import { indent, oneLine } from '../text.ts'
 
-/** Formats each question's result as a table, or as an explanation for rankings and grades. */
+/**
+ * Formats each question's result as a table. A ranked or graded question gets an explanation of the count
+ * instead.
+ */
 export function votesText(figures: Figures): string {
   const { questions, columns } = resultModel(figures)
   return questions

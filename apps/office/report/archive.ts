@@ -1,6 +1,6 @@
 /**
- * Reads an archive for reports: everything about the election except ballots and result. It does not verify
- * the archive; the audit does.
+ * Reads the facts that a report needs from an archive: everything about the election except the ballots and
+ * the result. This module does not verify the archive; the audit does.
  */
 import { createHash } from 'node:crypto'
 import { fromUtf8, toHex } from '../../../core/base/index.ts'
@@ -33,8 +33,8 @@ export interface ArchiveFacts {
 }
 
 /**
- * Maximum number of events that are searched backwards for the encrypted tally. The tally is followed by at
- * most 256 shuffles, 256 decryptions and the result.
+ * Maximum number of events to search for the encrypted tally, going backwards from the end of the archive.
+ * The tally is followed by at most 256 shuffles, 256 decryptions and the result.
  */
 const LAST_EVENTS = 520
 

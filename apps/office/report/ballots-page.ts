@@ -1,7 +1,7 @@
 /**
- * The ballots of a ranked or graded question as an HTML file that people print and count by hand.
- * Instructions come first, then each ballot on a page of its own. As in reports, a content security policy
- * forbids the file to load anything.
+ * Renders the ballots of a ranked or graded question as an HTML file that people can print and count by hand.
+ * Instructions come first, then each ballot on its own page. As in reports, a content security policy
+ * prevents the file from loading anything.
  */
 import type { Method } from '../../../core/election/counting/index.ts'
 import type { Rankings } from '../counting/rankings.ts'
@@ -18,8 +18,8 @@ export interface BallotsContent extends Pick<Rankings, 'answers' | 'ballots' | '
   /** The number of the question, from 1. Needed only if several questions are ranked or graded. */
   readonly number?: number
   /**
-   * The counting method. Missing if the question names no method that psephos knows; the printed ballots then
-   * show the numbers as voters gave them.
+   * The counting method. Missing if the question does not name a method that psephos knows. In that case, the
+   * printed ballots show the raw numbers that the voters entered.
    */
   readonly method?: Method
   /** SHA-256 of the election's archive, in hexadecimal. */
@@ -27,8 +27,8 @@ export interface BallotsContent extends Pick<Rankings, 'answers' | 'ballots' | '
 }
 
 /**
- * Yields the pieces of a file with the ballots from index `from` up to, but excluding, `upTo`. Only the first
- * file has the instructions.
+ * Yields an HTML file piece by piece. The file contains the ballots from index `from` (inclusive) to `upTo`
+ * (exclusive). Only the file that starts at index 0 includes the instructions.
  */
 export function* ballotsFile(content: BallotsContent, from: number, upTo: number): Generator<string> {
   const { election, ballots } = content
@@ -88,7 +88,10 @@ const COUNT_BY_HAND: Readonly<Record<Method, readonly string[]>> = {
   approval: ['Count the ballots that name each answer. The greatest number wins.'],
 }
 
-/** Maximum number of answers that fit on a page in large print (`large`), and in one column (`column`). */
+/**
+ * Maximum number of answers that fit on a page: `large` is the limit for large print, and `column` the limit
+ * for a single column of small print.
+ */
 const ROWS_MAX = { large: 12, column: 28 }
 
 function ballotPage(content: BallotsContent, ballot: readonly number[], place: number): Html {
@@ -112,11 +115,11 @@ ${marks}
 }
 
 interface Rows {
-  /** For each row, a place, grade or number, and the answers to which the ballot gives it. */
+  /** Each row holds a rank, grade or number, and the answers that received it on this ballot. */
   readonly rows: readonly (readonly [mark: string, names: readonly string[]])[]
   /** Answers that the ballot does not rank. */
   readonly rest: readonly string[]
-  /** Whether the rows are the answers in the order of the question, each with its grade or points. */
+  /** Whether there is one row per answer, in the question's order, showing that answer's grade or points. */
   readonly isByAnswer: boolean
 }
 

@@ -73,7 +73,7 @@ async function copyTo(path: string, archive: ByteSource): Promise<void> {
   })
 }
 
-/** Writes the report of a poll. Returns the first problem that an audit finds. */
+/** Writes the report of a poll. Audits each electorate, and returns the first problem found. */
 export async function reportPoll(
   poll: CertifiedPoll,
   file: string,
@@ -98,7 +98,8 @@ export async function reportPoll(
 }
 
 /**
- * Reads and audits an election. `keep` is called with the temporary archive before the archive is deleted.
+ * Reads and audits an election. The archive is downloaded to a temporary file and passed to `keep` before
+ * that file is deleted.
  */
 function contentOf(
   uuid: string,
@@ -125,14 +126,14 @@ function contentOf(
 }
 
 /**
- * Maximum number of attempts to read the acts and the archive from the same state of the election. An attempt
- * fails only if the phase changes or a decryption arrives between the two reads.
+ * Maximum number of attempts to read an election's acts and its archive so that both show the same state. An
+ * attempt fails only if the phase changes or a decryption arrives between the two reads.
  */
 const TRIES_MAX = 5
 
 /**
- * Reads the acts of an election, and writes the archive of the same state to a file. Before the election
- * opens, there is no archive, and only the acts are returned.
+ * Reads the acts of an election and writes its archive to a file, making sure that both show the same state.
+ * Before the election opens, there is no archive, and only the acts are returned.
  */
 async function readAtOnce(
   client: Client,

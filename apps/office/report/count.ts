@@ -51,8 +51,8 @@ function dividedTable({ caption, head, rows, texts }: TablePart): readonly Html[
 }
 
 /**
- * Draws a bar for each answer, with a numbered segment for each grade. The best grade is darkest, and a line
- * marks the median.
+ * Draws a bar for each answer, with one segment per grade, labelled with the grade's number. The best grade
+ * is darkest, and a line marks the median.
  */
 function pictureHtml({ caption, rows }: PicturePart): Html {
   const bars = rows.map(({ answer, counts }) => {
@@ -74,5 +74,5 @@ function pictureHtml({ caption, rows }: PicturePart): Html {
   return html`<table class="count"><caption>${caption}</caption><tbody>${bars}</tbody></table>`
 }
 
-/** Minimum width of a segment, in percent, for showing its number. */
+/** Minimum width, in percent, that a segment needs for its number to be shown. */
 const NUMBERED_MIN = 5

@@ -1,4 +1,4 @@
-/** The report's sections about the trustees and about the course of events. */
+/** Renders the report's sections about the trustees and about the election's history. */
 
 import { holderText } from '../../../client/custody/index.ts'
 import type { Act, ElectionRecords } from '../../../client/index.ts'
@@ -42,8 +42,8 @@ export function trusteesSection({ read, genesis }: ElectionRecords, words: Words
 }
 
 /**
- * Translates what a trustee has published, as `partText` describes it in English. Each phrase is looked up
- * among the English messages to find its key.
+ * Translates the English text from `partText`, which says what a trustee has published. Each phrase is looked
+ * up among the English messages to find its translation key.
  */
 function translatedParts(text: string, { texts, format }: Words): string {
   const english = ENGLISH.texts.parts

@@ -1,4 +1,4 @@
-/** Says who can decrypt an election, as HTML for reports and for the pages of the desk. */
+/** Says who can decrypt an election's ballots, as HTML for reports and for the clerk's desk. */
 import { type CustodyWords, custodyLines, ENGLISH_CUSTODY } from '../../../client/custody/index.ts'
 import type { Custody } from '../../../client/index.ts'
 import { foreign, type Html, html, visible } from '../html.ts'
@@ -13,8 +13,8 @@ export function custodyHtml(custody: Custody, words: CustodyWords = ENGLISH_CUST
 }
 
 /**
- * Replaces the Unicode isolation marks around names by `<bdi>` tags. Otherwise the `html` template would show
- * the marks as U+FFFD.
+ * Converts a line of text to HTML, replacing the Unicode isolation marks around names with `<bdi>` tags.
+ * Otherwise the `html` template would show the marks as U+FFFD.
  */
 export function lineHtml(line: string): Html {
   return html`${line.split(/[\u2068\u2069]/).map((part, i) => (i % 2 === 1 ? foreign(part) : part))}`

@@ -1,6 +1,6 @@
 /**
- * The section of a report that lets readers verify the report later. It has hashes, commands, keys, certified
- * blocks, and one complete certificate.
+ * Renders the section of a report that lets readers verify the report later. The section shows hashes,
+ * commands, keys, certified blocks, and one complete certificate.
  */
 
 import type { ElectionRecords } from '../../../client/index.ts'
@@ -95,8 +95,8 @@ function blocks({ blocks: all }: ElectionRecords, { texts }: Words): Html {
 }
 
 /**
- * Shows the complete certificate of the last block, which covers the state of the election after all reported
- * acts.
+ * Shows the complete certificate of the last block. That block proves the state of the election after all the
+ * acts in the report.
  */
 function lastCertificate({ blocks: all }: ElectionRecords, t: Texts): Html | undefined {
   const last = all.at(-1)

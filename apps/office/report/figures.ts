@@ -1,4 +1,4 @@
-/** The content of a report, from the network's records or from an archive. */
+/** Defines the content of a report, which comes either from the network's records or from an archive. */
 import {
   claimedResult,
   type ElectionRecords,
@@ -20,13 +20,16 @@ export interface ReportContent {
   /** The content of the archive, and its audit. Undefined before the election opens. */
   readonly board?: { readonly facts: ArchiveFacts; readonly audit: AuditReport }
   /**
-   * A description of the first fault found, if any. It can be a fault that the archive alone does not show,
-   * such as a difference from the certified record.
+   * Describes the first problem found, if any. Some problems cannot be seen in the archive alone, such as a
+   * mismatch between the archive and the certified record.
    */
   readonly problem?: string
 }
 
-/** Returns the figures that the validators certified, or the archive's figures if no network was asked. */
+/**
+ * Returns the figures that the validators certified. If the report is made from an archive alone, returns the
+ * archive's figures.
+ */
 export function figuresOf({ chain, board }: ReportContent, { texts }: Words): Figures {
   if (chain !== undefined) return recordFigures(chain.records.read.record)
   const { audit, facts } = board ?? {}

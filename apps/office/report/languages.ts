@@ -1,6 +1,6 @@
 /**
- * The languages of reports. This module is separate, so that the command line can list them without loading
- * their texts.
+ * Lists the languages in which reports are available. This is a separate module so that the command line can
+ * list the languages without loading their texts.
  */
 import { LANGUAGES } from '../../locales/index.ts'
 

@@ -1,7 +1,7 @@
 /**
- * The report of an election as one HTML file for long-term storage. The file has no script, no link and no
- * external font or picture, and its content security policy forbids them. It prints on A4 and Letter in black
- * and white, with page numbers and repeated headings.
+ * Renders the report of an election as one HTML file for long-term storage. The file has no scripts, links,
+ * external fonts or external images, and its content security policy forbids them. It prints on A4 and Letter
+ * in black and white, with page numbers and repeated headings.
  */
 import { type Figures, resultModel } from '../../../client/index.ts'
 import type { AuditReport } from '../../../core/election/audit/index.ts'
@@ -92,7 +92,8 @@ function questionTitle(
 }
 
 /**
- * Summarises the state of the election and the outcome of the audit. If something is wrong, says only that.
+ * Summarises the state of the election and the outcome of the audit. If there is a problem, reports only the
+ * problem.
  */
 function verdict({ chain, board, problem }: ReportContent, { result }: Figures, words: Words): Html {
   if (board !== undefined && !board.audit.ok) return html`<strong>${outcomeText(board.audit, words)}</strong>`

@@ -1,6 +1,6 @@
 /**
- * The report of a poll over several electorates: the sum first, then each electorate. Like the report in
- * `page.ts`, it is one self-contained HTML file.
+ * Renders the report of a poll that spans several electorates: first the overall result, then each
+ * electorate. Like the report in `page.ts`, it is one self-contained HTML file.
  */
 
 import { addFigures, custodyOf, type Figures, lacksPaperTotals, resultModel } from '../../../client/index.ts'
@@ -77,7 +77,7 @@ psephos records IDENTIFIER --html report.html --genesis genesis.json --peer ADDR
   )
 }
 
-/** Draws the result, if there is one, and the turnout. */
+/** Renders the result, if there is one, and the turnout. */
 function figuresHtml(figures: Figures, words: Words): Html {
   const result = resultModel(figures)
   return html`${result.isTallied ? questionSection(result, words) : undefined}${turnoutSection(result.turnout, figures.paper, words)}`

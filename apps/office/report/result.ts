@@ -1,4 +1,4 @@
-/** Draws a result and its turnout as sections of a report. */
+/** Renders a result and its turnout as sections of a report. */
 
 import { methodText } from '../../../client/counting/index.ts'
 import {
@@ -20,8 +20,8 @@ import { pair } from './figures.ts'
 import { ENGLISH, type Words } from './words.ts'
 
 /**
- * Draws each question's result as a table, or as an explanation for rankings and grades. Before there is a
- * result, only lists the answers.
+ * Renders each question's result as a table. A ranked or graded question gets an explanation of the count
+ * instead. If there is no result yet, only the answers are listed.
  */
 export function questionSection(result: ElectionResult, words: Words = ENGLISH): Html {
   const t = words.texts.result
@@ -94,7 +94,10 @@ function rowHtml(row: ResultRow, whole: bigint | undefined, words: Words): Html 
   return html`<tr><th scope="row">${labelHtml(row, words.texts.result.blank)}</th>${cells}${share}</tr>`
 }
 
-/** Returns the label of a result's row. A party list's name is bold, to stand out from its candidates. */
+/**
+ * Returns the label for a row of a result table. The name of a party list is bold, so that it stands out from
+ * the list's candidates.
+ */
 export function labelHtml(row: ResultRow, blank: string): Html {
   if (row.kind === 'blank') return html`${blank}`
   return row.kind === 'list' ? html`<strong>${foreign(row.name)}</strong>` : foreign(row.name)
@@ -122,7 +125,10 @@ function notesOn(
   return notes
 }
 
-/** Draws the numbers of voters and ballots. `paper` is `unknown` for a report that has only an archive. */
+/**
+ * Renders the numbers of voters and ballots. `paper` is `unknown` if the report is made from an archive
+ * alone.
+ */
 export function turnoutSection(
   turnout: ResultTurnout,
   paper: PaperFigures | 'unknown' | undefined,

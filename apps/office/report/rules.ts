@@ -1,6 +1,6 @@
 /**
- * The report's texts about the rules that were fixed before the first ballot, who fixed them, and the state
- * of the election.
+ * Renders the parts of a report that say which rules were set before voting began, who set them, and what
+ * state the election is in.
  */
 
 import { holderText } from '../../../client/custody/index.ts'

@@ -1,19 +1,19 @@
 /**
- * The style of reports, made for paper: dark text on white, and lines instead of colours, so that a
- * black-and-white printer loses nothing.
+ * Defines the style sheet for reports. It is designed for paper, with dark text on white and lines instead of
+ * colours, so that nothing is lost on a black-and-white printer.
  */
 import type { Texts } from '../../locales/compiled/report.ts'
 
-/** The common style of everything that is printed. */
+/** The base CSS that all printed documents share. */
 export const BASE_STYLE = `* { box-sizing: border-box }
 html { background: #fff; color: #111; font: 10.5pt/1.45 "Liberation Sans", Arial, Helvetica, sans-serif }
 body { margin: 0 }
 `
 
 /**
- * Returns the style sheet. Each page shows the election's uuid at its foot. A table cell may break inside any
- * word, so that tables fit a phone. On paper and wider screens, a column of names is as wide as its longest
- * word, up to a limit.
+ * Returns the style sheet. The footer of each page shows the election's uuid. Text in a table cell may wrap
+ * in the middle of a word, so that tables fit on a phone. On paper and on wider screens, a column of names is
+ * as wide as its longest word, up to a limit.
  */
 export function styleOf(uuid: string, texts: Texts): string {
   const pages = quoted(texts.page({ page: '{page}', pages: '{pages}' })).replace(

@@ -1,4 +1,4 @@
-/** The texts and formats of a report in one language. */
+/** Provides the texts and formats that a report needs in one language. */
 import { type CountWords, PLAIN_ENGLISH } from '../../../client/counting/index.ts'
 import { type CustodyWords, ENGLISH_CUSTODY } from '../../../client/custody/index.ts'
 import { createFormat, type Format } from '../../../client/format/index.ts'
@@ -42,17 +42,23 @@ export async function loadWords(language: Language = 'en'): Promise<Words> {
   }
 }
 
-/** Marks a name in a message, so that `lineHtml` isolates its direction of writing. */
+/**
+ * Wraps a name in Unicode isolation marks. `lineHtml` turns the marks into `<bdi>` tags, so that a
+ * right-to-left name does not reorder the text around it.
+ */
 export function isolated(name: string): string {
   return `\u2068${visible(name)}\u2069`
 }
 
-/** Writes a time in words, in this machine's time zone. */
+/** Formats a time for the report's language, in this machine's time zone. */
 export function timeText({ texts }: Words, ms: number): string {
   return localTimeText(ms, machineTimeZone(), `${localeOf(texts.tag, [])}-u-nu-latn`)
 }
 
-/** Escapes a technical text that has no translation. In other languages, marks it as English. */
+/**
+ * Escapes a technical text that has no translation. If the report is in another language, also marks the text
+ * as English.
+ */
 export function inEnglish({ texts }: Words, text: string): Html {
   return texts.tag === 'en' ? html`${text}` : html`<bdi lang="en">${text}</bdi>`
 }

@@ -1,8 +1,10 @@
 /**
- * Runs the trustee of a home without a validator (`psephos trustee run`), with data from peers. Like a
- * daemon, the trustee locks the home's database, so that only one process runs in a home. A second database
- * stores the newest verified block header. A new validator set is accepted only with signatures from a quorum
- * of the known set (T22).
+ * Runs a trustee on its own, without a validator (`psephos trustee run`). The trustee gets its data from
+ * peers.
+ *
+ * Like a daemon, the trustee locks the home's database, so that only one process runs in a home. A second
+ * database stores the newest verified block header. The trustee accepts a new validator set only if a quorum
+ * of the set that it already knows has signed the change (T22).
  */
 
 import { mkdir } from 'node:fs/promises'
@@ -112,8 +114,8 @@ async function run(
   const publicKey = trusteePublicKey(seed)
   let closing: Promise<void> | undefined
   /**
-   * Stops in the reverse order of starting, with one exception: the transport stops before the trustee, in
-   * order to end requests to silent peers.
+   * Stops the components in the reverse of their start order, with one exception. The transport stops before
+   * the trustee does, to abort any requests to peers that do not answer.
    */
   const close = async (): Promise<void> => {
     stopPolling()

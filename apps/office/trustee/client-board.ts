@@ -1,13 +1,15 @@
 /**
- * Gives a trustee without a validator access to the bulletin board. Each request goes to two peers, and the
- * peers change with each request (T24). Only data that a quorum certified is accepted, so peers can delay the
- * trustee but not mislead it. The trustee recounts the tally itself (`recount.ts`, T22).
+ * Provides access to the bulletin board for a trustee that runs without a validator. Each request goes to two
+ * peers, and the peers change with each request (T24). Only data that a quorum has certified is accepted, so
+ * peers can delay the trustee but not mislead it. The trustee recounts the tally itself (`recount.ts`, T22).
  *
- * The trustee polls the network in passes. The list of elections may come from a peer that is behind. So the
- * trustee keeps reading its own elections, even if the list lacks them, until their end is certified. If the
- * list is long, most passes fetch only its newest part. Each administrator's elections have their own queue
- * of reads (`reads.ts`), and the queues take turns. So many or large drafts from one administrator cannot
- * block the elections of another.
+ * The trustee polls the network; each round of polling is called a pass. A pass begins by fetching the list
+ * of elections, or usually only its newest part if the list is long. The list may come from a peer that is
+ * behind, and so may lack some of this trustee's elections. The trustee therefore keeps reading each of its
+ * elections until a certified answer shows that the election is over.
+ *
+ * Reads are queued separately for each administrator (`reads.ts`), and the queues take turns. This way, an
+ * administrator with many or large drafts cannot hold up another administrator's elections.
  */
 
 import {
@@ -52,7 +54,7 @@ export function createClientBoard(
   publicKey: Uint8Array,
   { client, clock, onPeers, checkTally }: Dependencies,
 ): TrusteeBoard {
-  /** This trustee's elections that are not over, each in its newest state. */
+  /** The latest known state of each unfinished election in which this trustee takes part. */
   const own = new Map<string, CertifiedElection>()
   /**
    * Whether each election got its roll from an exchange. Until such an election closes, registrars can strike
@@ -60,7 +62,10 @@ export function createClientBoard(
    */
   const hasExchange = new Map<string, boolean>()
   const settled = new RecentMap<true>(MAX_SETTLED_ELECTIONS)
-  /** Maps each listed election that is not over and has not been read yet to its administrator. */
+  /**
+   * The listed elections that are not over and have not been read yet. Maps each election's uuid to its
+   * administrator.
+   */
   const unread = new Map<string, string>()
   const list = listInPasses(client)
   const [ownReads, newReads] = [new Reads(clock), new Reads(clock)]
@@ -75,8 +80,8 @@ export function createClientBoard(
   }
 
   /**
-   * Whether an error means that no peer answers. Throws for a fork or an outdated release, because the
-   * trustee must then stop. All other errors are temporary.
+   * Whether an error means that no peer answers. Throws if the chain has forked or this software is outdated,
+   * because the trustee must then stop. All other errors are temporary.
    */
   const isAlone = (error: ClientError): boolean => {
     if (error.code === 'fork' || error.code === 'upgrade-needed')
@@ -157,7 +162,7 @@ export function createClientBoard(
     if (known !== undefined) return known
     const read = await client.election(uuid)
     if (!read.ok) isAlone(read.error)
-    // Do not cache an exchange without a result, which may come from a peer that is behind.
+    // Do not cache an exchange that has no result yet. The answer may have come from a peer that is behind.
     if (!read.ok || read.value.record.phase !== 'tallied') return undefined
     exchanges.set(uuid, read.value)
     return read.value
@@ -179,8 +184,8 @@ export function createClientBoard(
     return isCounting
   }
   /**
-   * For each exchange with struck-off tickets that wait to be opened: the exchange's record, and whether it
-   * is a valid exchange of its election.
+   * Holds each exchange whose struck-off tickets are waiting to be opened. The value is the exchange's
+   * record, and whether the exchange is valid for its election.
    */
   const ofBatches = new Map<string, Pick<OpenBatch, 'exchange' | 'isCounting'>>()
   const readBatches = async (election: ElectionRecord): Promise<boolean> => {
@@ -213,8 +218,8 @@ export function createClientBoard(
     },
     checkTally,
     transaction: async (id) => {
-      // Ask several times, because some peers may be one block behind the peer that named the transaction.
-      // Each request goes to different peers.
+      // Ask several times, because some peers may be one block behind the peer that gave us the transaction's
+      // id. Each request goes to different peers.
       for (let question = 0; question < MAX_TRANSACTION_QUESTIONS; question++) {
         const read = await client.transaction(id)
         if (!read.ok) return undefined
@@ -233,8 +238,8 @@ export function createClientBoard(
         refusals.find(({ code }) => code !== 'busy') ?? { code: 'busy', detail: 'all peers are too busy' }
       )
     },
-    // This board cannot tell whether the peers' pools still have the transaction, so the trustee resubmits it
-    // after a while.
+    // A client cannot tell whether the transaction is still in the peers' pools. Return false, so that the
+    // trustee resubmits the transaction after a while.
     isWaiting: () => false,
   }
 }
@@ -247,8 +252,8 @@ function readsFor(
 }
 
 /**
- * Returns an election's batches of struck-off tickets that wait to be opened, each with the id of its
- * exchange.
+ * Returns an election's batches of struck-off tickets that are waiting to be opened. Each batch comes with
+ * the uuid of its exchange.
  */
 function batchesOf(election: ElectionRecord): (Pick<OpenBatch, 'election' | 'batch'> & { uuid: string })[] {
   const { draft, tickets } = election
@@ -275,7 +280,8 @@ function listInPasses(client: Pick<Client, 'elections'>): () => ReturnType<Clien
   let [total, passes] = [0, 0]
   return async () => {
     const isWhole = total <= ELECTIONS_PIECE_MIN || passes >= WHOLE_LIST_PASSES
-    // Start at the last known election, because peers refuse a start beyond the end of the list.
+    // Start at the last known election rather than after it, because peers refuse a start index beyond the
+    // end of the list.
     const listed = await client.elections(isWhole ? 0 : total - 1)
     passes = isWhole && listed.ok ? 0 : passes + 1
     if (listed.ok) total = listed.value.total
@@ -284,8 +290,8 @@ function listInPasses(client: Pick<Client, 'elections'>): () => ReturnType<Clien
 }
 
 /**
- * Returns a function that picks at most `most` elections at each call. Administrators take turns, and so do
- * the elections of each administrator.
+ * Returns a function that picks up to `most` elections per call. It picks round-robin: administrators take
+ * turns, and so do the elections of each administrator.
  */
 function inTurn(
   most: number,

@@ -1,7 +1,8 @@
 /**
- * Creates the home of a trustee that is not a validator, such as a notary, and moves a trustee to another
- * machine. Two machines with the same seed would both act as this trustee, so `psephos trustee restore` asks
- * the operator to confirm that the old machine has stopped for good.
+ * Creates the home of a trustee that is not a validator, such as a notary. Also backs up and restores a
+ * trustee, so that it can move to another machine. Two machines with the same seed would both act as this
+ * trustee, so `psephos trustee restore` asks the operator to confirm that the old machine has stopped for
+ * good.
  */
 
 import { readFile } from 'node:fs/promises'
@@ -34,7 +35,7 @@ import { isKeystore, type Protection } from '../../../node/keys/keystore.ts'
 import { encodeBackup, type TrusteeBackup } from '../../../node/keys/trustee-backup.ts'
 import { systemRandom } from '../../../node/random.ts'
 
-/** The content of a trustee's home. Without a seed, a new one is created. */
+/** The content of a trustee's home. If `seed` is omitted, a new seed is created. */
 export interface TrusteeHomeContent {
   readonly genesisFile: Uint8Array
   readonly name: string
@@ -63,8 +64,8 @@ export async function createTrusteeHome(
 }
 
 /**
- * Makes a backup of a home's trustee, encrypted with a separate passphrase. Fails with `trustee-missing` if
- * the home has no trustee.
+ * Makes a backup of the trustee in a home. The backup is encrypted with its own passphrase. Fails with
+ * `trustee-missing` if the home has no trustee.
  */
 export async function backupTrustee(
   { directory, settings, networkId, keys }: Home,

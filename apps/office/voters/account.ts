@@ -1,11 +1,16 @@
-/** Describes how a list of voters was understood, so that the user can check this before the list is used. */
+/**
+ * Describes how a list of voters was parsed, so that the user can check the result before the list is used.
+ */
 import { count } from '../text.ts'
 import type { VoterList } from './voter-list.ts'
 
 /** Maximum number of skipped lines that the description quotes. */
 const LEFT_OUT_MAX = 5
 
-/** Returns sentences without a full stop, such as `heading in line 3` and `1204 voters, 1204 votes`. */
+/**
+ * Describes the list in short phrases, such as `heading in line 3` and `1204 voters, 1204 votes`. The phrases
+ * have no full stop.
+ */
 export function accountOf(list: VoterList): readonly string[] {
   const { layout, voters, encoding, leftOut, otherColumns } = list
   const { sheet, heading, columns } = layout

@@ -1,7 +1,7 @@
 /**
- * Writes the list of people who have voted, for places where the law requires such a list. The list has their
- * names and ways of voting, but no times. It could be used to put pressure on people who have not voted, so
- * it is only made on request.
+ * Writes the list of people who have voted, for jurisdictions that require one. The list shows each name and
+ * whether the person voted electronically or on paper, but not when. It could be used to put pressure on
+ * people who have not voted, so it is only made on request.
  */
 
 import { orFail } from '../error.ts'
@@ -22,7 +22,7 @@ export interface AttendanceOptions extends NetworkOptions {
   readonly out: string
 }
 
-/** The column headings of the list, and the words for the ways of voting. */
+/** The column headings of the list, and the labels for electronic and paper voting. */
 export interface AttendanceTexts {
   readonly name: string
   readonly number: string
@@ -48,8 +48,8 @@ export interface Attendance {
 }
 
 /**
- * Fails if the register differs from the register that the holder of `key` used when signing the roll. Warns
- * if this cannot be checked.
+ * Fails unless the given register is the one that the registrar used when signing the roll. `key` is that
+ * registrar's key. Warns if the register cannot be checked.
  */
 export async function checkAttendanceRegister(
   uuid: string,
@@ -78,7 +78,7 @@ export async function checkAttendanceRegister(
   if (!isChecked) warn(prompter, (t) => t.registerUnchecked)
 }
 
-/** Writes the people who have voted so far into a new file that only its owner can read. */
+/** Writes the list of people who have voted so far to a new file that only its owner can read. */
 export async function writeAttendance(
   uuid: string,
   { register, out, ...network }: AttendanceOptions,
@@ -94,7 +94,10 @@ export async function writeAttendance(
   return { voters: voters.length, electronic: count('electronic'), paper: count('paper') }
 }
 
-/** Returns a table of the people who voted. A column of numbers or e-mail addresses tells namesakes apart. */
+/**
+ * Returns a table of the people who voted. A column of voter numbers or e-mail addresses distinguishes people
+ * with the same name.
+ */
 function attendanceTable(
   all: readonly Participant[],
   { name, number, email, way, ways }: AttendanceTexts,

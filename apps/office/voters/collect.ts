@@ -1,10 +1,10 @@
 /**
  * Builds the roll from the entries that voters handed in (`psephos credentials enrol`). The same entries and
- * voters give the same roll on every machine, so each registrar can build the roll alone and sign only that
- * roll.
+ * the same list of voters give the same roll on every machine. Each registrar can therefore build the roll
+ * independently, and sign only the roll that it built.
  *
- * One run reports every refused entry, with its file, its line and what to do. A voter without an entry is
- * also reported, unless the option `missing` says what happens to such voters.
+ * A single run reports every refused entry, with its file, its line and how to fix it. A voter without an
+ * entry is also reported, unless the `missing` option says how to treat such voters.
  */
 import { equalBytes, toHex } from '../../../core/base/index.ts'
 import type { Enrolment, RollEntry } from '../../../core/election/index.ts'
@@ -34,7 +34,9 @@ import { votersIn } from './voters-in.ts'
 import type { WeightReport } from './weight-report.ts'
 
 export interface CollectOptions extends CredentialsOptions {
-  /** How to treat voters who handed in no entry. By default, each such voter is reported as a fault. */
+  /**
+   * How to treat voters who did not hand in an entry. By default, each such voter is reported as an error.
+   */
   readonly missing?: 'omit' | 'issue'
 }
 
@@ -45,9 +47,9 @@ export interface CollectedRoll {
   readonly issued: number
   readonly omitted: number
   readonly roll: string
-  /** The voter whom each entry enrols, in the order of the files. */
+  /** Says which voter each entry belongs to, in the order of the input files. */
   readonly matches: readonly Match[]
-  /** The path of the table with the matches. */
+  /** The path of the table that lists `matches`. */
   readonly matchesFile: string
   /** The files with the credentials that were made for voters without an entry. */
   readonly files?: IssuedFiles
@@ -126,8 +128,8 @@ interface Accepted {
 }
 
 /**
- * The valid entry of each voter, the faults of the invalid entries, and all voters who are named in any
- * entry.
+ * The result of checking the entries: each voter's valid entry, the errors in the invalid entries, and every
+ * voter whom an entry names.
  */
 interface Judgement {
   readonly accepted: ReadonlyMap<Voter, Accepted>
@@ -144,7 +146,7 @@ function judge(
 ): Judgement {
   const known = new Directory(voters)
   const accepted = new Map<Voter, Accepted>()
-  /** Names of voters by their public credentials. */
+  /** Maps each public credential to its voter's name. */
   const owners = new Map<string, string>()
   const faults: string[] = []
   const named = new Set<Voter>()
@@ -186,8 +188,8 @@ function judge(
 }
 
 /**
- * Returns a fault if the entry would look different to a clerk who opens the file: its row is hidden, or its
- * name has reversed text.
+ * Returns an error message if the entry could mislead a clerk who opens the file. That is the case if its row
+ * is hidden, or if its name contains a character that reverses the text direction.
  */
 function hiddenEntryFault(name: string, isHidden: boolean): string | undefined {
   if (isHidden)
@@ -203,8 +205,8 @@ function hiddenEntryFault(name: string, isHidden: boolean): string | undefined {
 }
 
 /**
- * Says what is wrong with an entry of a voter on the list. `earlier` is another entry of the same voter;
- * `owner` is another voter with the same credential.
+ * Says what is wrong with an entry whose voter is on the list. `earlier` is a previous entry from the same
+ * voter, and `owner` names another voter with the same credential.
  */
 function faultOf(
   uuid: string,

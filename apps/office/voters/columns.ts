@@ -1,4 +1,7 @@
-/** Finds the heading of a list, and which column has the names, votes, numbers and e-mail addresses. */
+/**
+ * Finds the heading row of a list, and the columns that hold names, weights, voter numbers and e-mail
+ * addresses.
+ */
 import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
 import { type ColumnKind, headingKey, isHeading, kindOf } from '../reading/headings.ts'
 import type { List } from '../reading/read.ts'
@@ -7,8 +10,8 @@ import { unclear } from '../reading/unclear.ts'
 import { readVotes } from './votes.ts'
 
 /**
- * The sheet and columns that the user has chosen. A column is given by its heading, its number from 1, or its
- * spreadsheet letter (A, B, C).
+ * The sheet and columns that the user has chosen. A column is given by its heading, its number (starting at
+ * 1), or its spreadsheet letter (A, B, C).
  */
 export interface ColumnOptions {
   readonly sheet?: string
@@ -19,13 +22,14 @@ export interface ColumnOptions {
 /** Columns of a sheet, counted from 0. */
 export interface Columns {
   /**
-   * The column of the names. If first and last names are separate, two columns: first name, then last name.
+   * The column with the names. If first and last names are separate, this lists two columns: first name, then
+   * last name.
    */
   readonly name: readonly number[]
   readonly weight?: number
   readonly id?: number
   readonly email?: number
-  /** All remaining columns, by heading. Letters and e-mails to voters can use their cells. */
+  /** All remaining columns, by heading. Their values can be inserted into letters and e-mails to voters. */
   readonly others: ReadonlyMap<string, number>
 }
 
@@ -42,8 +46,8 @@ type LayoutRefusal = Refusal<'voters-invalid'>
 const TITLE_ROWS_MAX = 10
 
 /**
- * Finds the sheet with the voters, and its columns. If they are ambiguous, the error names the option with
- * which the user can choose.
+ * Finds the sheet with the voters, and its columns. If the sheet or a column is ambiguous, the error names
+ * the option that lets the user choose.
  */
 export function layoutOf(list: List, options: ColumnOptions): Result<Layout, LayoutRefusal> {
   const sheet = sheetOf(list.sheets, options.sheet)
@@ -78,7 +82,10 @@ function sheetOf(sheets: readonly Sheet[], name: string | undefined): Result<She
   return unclear('voters-invalid', 'sheet', `several sheets can be the list; ${known}: name it with --sheet`)
 }
 
-/** Finds the heading: among the first rows, the one with the most known column names. */
+/**
+ * Finds the heading row. Among the first few rows, picks the one that contains the most recognised column
+ * names.
+ */
 function headingOf(rows: readonly Row[], { nameColumn, weightColumn }: ColumnOptions): Row | undefined {
   const given = [nameColumn, weightColumn].filter((one) => one !== undefined && !/^\d+$/.test(one))
   let best: Row | undefined
@@ -122,7 +129,7 @@ function columnsOf({ number, cells }: Row, options: ColumnOptions): Result<Colum
     )
   const ids = at('id').filter((i) => !name.includes(i) && i !== weights[0])
   const emails = at('email').filter((i) => !name.includes(i))
-  // If the list has no column of names, use the numbers or e-mail addresses as names.
+  // If the list has no name column, use the voter numbers or e-mail addresses as names.
   const names = name.length > 0 ? name : (ids.length > 0 ? ids : emails).slice(0, 1)
   if (name.length > 2 || (name.length === 2 && at('name').length === 2))
     return unclear(
@@ -146,9 +153,9 @@ function columnsOf({ number, cells }: Row, options: ColumnOptions): Result<Colum
 }
 
 /**
- * Finds the columns with names: one column for whole names, or two for first and last names. "Nom" and
- * "Nombre" usually mean the whole name. But beside "Prénom" or "Apellidos", they mean only the other half of
- * the name.
+ * Finds the columns with names: one column for full names, or two for first and last names. The headings
+ * "Nom" (French) and "Nombre" (Spanish) usually mean the full name. But next to "Prénom", "Nom" means the
+ * last name, and next to "Apellidos", "Nombre" means the first name.
  */
 function namesAmong(at: (kind: ColumnKind) => readonly number[]): readonly number[] {
   const [first, last, whole] = [at('first'), at('last'), at('name')]
@@ -166,7 +173,7 @@ function quoted(cells: readonly string[]): string {
     .join(', ')
 }
 
-/** Finds a column by its heading, its number from 1, or its spreadsheet letter. */
+/** Finds a column by its heading, its number (starting at 1), or its spreadsheet letter. */
 function columnNamed(given: string, cells: readonly string[]): number | undefined {
   const exact = cells.findIndex((cell) => cell.trim() === given.trim())
   const similar =
@@ -181,7 +188,8 @@ function columnNamed(given: string, cells: readonly string[]): number | undefine
 }
 
 /**
- * Finds the columns of a list without a heading. Only e-mail addresses can be recognised by their content.
+ * Finds the columns of a list that has no heading row. Only e-mail addresses can be recognised by their
+ * content.
  */
 function columnsWithout(rows: readonly Row[], options: ColumnOptions): Result<Columns, LayoutRefusal> {
   const width = Math.max(0, ...rows.slice(0, 1000).map(({ cells }) => cells.length))

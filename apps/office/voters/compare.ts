@@ -1,7 +1,7 @@
 /**
- * Compares a roll with a registrar's own list of voters. A roll has no names, so people can only be compared
- * through a register. The register must have exactly the credentials of the roll, and exactly the people of
- * the list, with their weights.
+ * Compares a roll with a registrar's own list of voters. A roll has no names, so the comparison needs a
+ * register to link credentials to people. The register must contain exactly the credentials on the roll and
+ * exactly the people on the list, and the weights must match.
  *
  * The comparison does not prove that each person has received the credential that the register lists for
  * them.
@@ -16,17 +16,17 @@ import { nameKey } from './names.ts'
 import type { Registered } from './register.ts'
 import type { Voter } from './voter-list.ts'
 
-/** The names in which a register and a list of voters differ. */
+/** The differences between a register and a list of voters, as lists of names. */
 export interface PeopleDifferences {
   /** People in the register who are not on the list, or who have a second credential. */
   readonly strangers: readonly string[]
-  /** Voters of the list without a credential. */
+  /** Voters on the list who have no credential. */
   readonly missing: readonly string[]
   /** Voters whose weight on the roll differs from their weight in the list. */
   readonly reweighted: readonly string[]
 }
 
-/** The error for a roll whose people are not those of the list. */
+/** Thrown when the people on a roll differ from the people on the list of voters. */
 export class PeopleDiffer extends OfficeError {
   readonly differences: PeopleDifferences
   constructor(differences: PeopleDifferences) {
@@ -63,22 +63,23 @@ export interface ComparedVoter extends Voter {
 export interface ComparedPeople {
   readonly voters: readonly ComparedVoter[]
   /**
-   * For the roll of an exchange, the voters who have that exchange's weight but no ticket on it. Empty for
-   * other rolls.
+   * The voters who have the weight that this exchange is for, but no ticket on its roll. Empty unless the
+   * roll belongs to an exchange.
    */
   readonly withoutTicket: readonly string[]
   /** Voters who are not on the roll, if the roll may leave people out. */
   readonly omitted: readonly string[]
   /**
-   * Voters for whom the register has a number or e-mail address that their row in the list of voters lacks.
+   * Voters whose line in the register has a voter number or e-mail address that is not in their row of the
+   * list.
    */
   readonly aliased: readonly string[]
 }
 
 /**
- * Compares the people of a register with the list of voters, and throws if they differ. Voters may be missing
- * if `mayOmit` is set. They may also be missing from the roll of an exchange, which has only the voters who
- * enrolled for that exchange.
+ * Compares the people in a register with the list of voters, and throws if they differ. Voters are allowed to
+ * be missing from the register in two cases: if `mayOmit` is set, or if the roll belongs to an exchange. An
+ * exchange's roll has only the voters who enrolled for that exchange.
  */
 export function comparePeople(
   entries: readonly RollEntry[],
@@ -140,8 +141,8 @@ export function comparePeople(
 }
 
 /**
- * Returns a voter's cells, normalised with `nameKey`. A polling station can identify the voter by any of
- * these cells.
+ * Returns the values in a voter's row of the list, normalised with `nameKey`. A polling station can identify
+ * the voter by any of these values.
  */
 export function cellsOf({
   name,
@@ -153,23 +154,23 @@ export function cellsOf({
 }
 
 /**
- * Returns the number and the e-mail address from a register's line, if they are not in the voter's row of the
- * list.
+ * Returns the voter number and the e-mail address from a line of the register, each only if it is missing
+ * from the voter's row of the list.
  */
 function aliasesOf({ id = '', email = '' }: Person, voter: Voter): readonly string[] {
   const own = cellsOf(voter)
   return [id, email].filter((text) => nameKey(text) !== '' && !own.includes(nameKey(text)))
 }
 
-/** Returns a person's name, number and e-mail address, normalised with `nameKey`. */
+/** Returns a person's name, voter number and e-mail address, normalised with `nameKey`. */
 function marksOf(person: Person): readonly string[] {
   return cellsOf({ ...person, others: [] })
 }
 
 /**
- * Whether the number or e-mail address in a register's line is another voter's name, number or e-mail
- * address. It makes no difference if `voter` has the same text in an unrelated column, such as the house
- * number.
+ * Whether a line of the register gives `voter` a number or e-mail address that identifies another voter, by
+ * matching that voter's name, number or e-mail address. The result is true even if `voter` has the same text
+ * in an unrelated column, such as the house number.
  */
 function hasMarkOfAnother(
   { id = '', email = '' }: Person,
@@ -179,7 +180,7 @@ function hasMarkOfAnother(
   return [id, email].map(nameKey).some((key) => marks.has(key) && !marksOf(voter).includes(key))
 }
 
-/** Fails unless the register has each credential of the roll once, and no other. */
+/** Fails unless the register contains each credential on the roll exactly once, and no other credentials. */
 function requireWhole(credentials: readonly string[], roll: ReadonlyMap<string, bigint>): void {
   const named = new Set(credentials.filter((credential) => roll.has(credential))).size
   if (named === roll.size && named === credentials.length) return
@@ -192,8 +193,9 @@ function requireWhole(credentials: readonly string[], roll: ReadonlyMap<string, 
 }
 
 /**
- * Returns a function that finds the voter for a line of a register. The name must agree, and so must the
- * number, or else the e-mail address, if both sides have one.
+ * Returns a function that finds the voter for a line of a register. The names must match. If both the line
+ * and the voter have a voter number, the numbers must match too. Otherwise, if both have an e-mail address,
+ * the addresses must match.
  */
 export function finderOf<T extends Person>(
   list: readonly T[],
@@ -223,7 +225,7 @@ export function labelOf({ name, id = '', email = '' }: Person): string {
 }
 
 /**
- * Fails unless the roll and the list have the same number of voters of each weight. Without a register,
+ * Fails unless, for each weight, the roll and the list have the same number of voters. Without a register,
  * nothing more can be compared.
  */
 export function compareNumbers(

@@ -1,7 +1,8 @@
 /**
  * Reads the files that say who has which credential: `credentials.csv` with private credentials, and
- * `register.csv` with public credentials. A file may have been saved again by a spreadsheet program. The
- * heading names the columns. Without a heading, the first two columns are the name and the credential.
+ * `register.csv` with public credentials. A file might have been opened and saved in a spreadsheet program,
+ * so columns are found by their headings. If there is no heading row, the first two columns are the name and
+ * the credential.
  */
 import { access } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -28,8 +29,8 @@ export type PrivateCredential = Pick<Holder, 'name' | 'credential'> & Partial<Pi
 type CredentialsRefusal = Refusal<'credentials-invalid'>
 
 /**
- * Reads names with private or public credentials. An error names the line but never quotes it, because the
- * line may have a private credential.
+ * Reads a table of names and their private or public credentials. An error gives the line number but never
+ * quotes the line, because it may contain a private credential.
  */
 export function readHolders(bytes: Uint8Array): Result<readonly Holder[], CredentialsRefusal> {
   const list = readList(bytes)
@@ -45,8 +46,9 @@ export function readHolders(bytes: Uint8Array): Result<readonly Holder[], Creden
     if (cells.slice(width).some(hasCredential)) return refuse('credentials-invalid', unreadText(number))
     const credential = cells[credentialAt] ?? ''
     const text = cells.join()
-    // In a row with a private credential, look for a public credential in all cells. A voter's number can
-    // look like one, and `faultOfUnread` would then report the row as missed.
+    // If the row has a private credential, search all its cells for text that looks like a public credential.
+    // A voter number can look like one. Unless that text is added to `read`, `faultOfUnread` wrongly reports
+    // that the parser missed this row.
     const [visible = ''] = credentialsOf(isCredential(credential) ? text : credential)
     read.push({ credential: visible, proof: proofsOf(text)[0] })
     const name = cleanName(cells[nameAt] ?? '')
@@ -58,14 +60,15 @@ export function readHolders(bytes: Uint8Array): Result<readonly Holder[], Creden
       credential,
       ...(id >= 0 && cells[id] !== undefined && { id: cells[id] }),
       ...(email >= 0 && cells[email] !== undefined && { email: cells[email] }),
-      // Compute the columns on demand. With a wide heading above many short rows, storing them would fill the
-      // memory.
+      // Compute the columns on demand. Storing them could exhaust memory if a file has a very wide heading
+      // and many short rows.
       get columns() {
         return Object.fromEntries(heading.map((column, i) => [column, cells[i] ?? '']))
       },
     })
   }
-  // If a row has no credential, leave the error to the caller, which names the line.
+  // If a row has no credential, skip the check for missed rows. The caller reports that row with its line
+  // number.
   const isWhole = holders.every(({ credential }) => hasCredential(credential))
   const fault = isWhole ? faultOfUnread(bytes, read) : undefined
   return fault === undefined ? ok(holders) : refuse('credentials-invalid', fault)
@@ -93,8 +96,8 @@ const HEADING_ROWS_MAX = 10
 function layoutIn(sheets: readonly Sheet[]): Layout {
   for (const { rows } of sheets)
     for (const [i, { cells: heading }] of rows.slice(0, HEADING_ROWS_MAX).entries()) {
-      // Stop at the first row with a credential. That row is a voter, even if the name is "credential", and
-      // the heading cannot come after it.
+      // Stop at the first row that contains a credential. That row describes a voter, even if the voter's
+      // name is "credential", and the heading cannot come after it.
       if (heading.some(hasCredential)) break
       const credentialAt = heading.findIndex((cell) => headingKey(cell) === 'credential')
       if (credentialAt === -1) continue
@@ -121,7 +124,7 @@ export function readCredentials(bytes: Uint8Array): Result<readonly Holder[], Cr
   return holders.value.length === 0 ? refuse('credentials-invalid', 'there is no credential in it') : holders
 }
 
-/** Returns the path of the private credentials in a directory of `credentials generate`. */
+/** Returns the path of the private credentials file in a directory that `credentials generate` wrote. */
 export async function credentialsIn(directory: string): Promise<string> {
   const workbook = join(directory, 'credentials.xlsx')
   return access(workbook).then(

@@ -1,11 +1,11 @@
 /**
- * Makes voters' private credentials and the public roll. All private files have mode 0600, in a directory of
- * mode 0700:
- * - `credentials.csv` has voter, credential and weight, and with `--page` the link that opens the voters'
- *   page with this credential.
- * - `voters/` has a file for each voter, with only the credential.
- * - `register.csv` says which voter has which public credential. Nobody can vote with it; registrars need it
- *   to strike off voters who vote on paper.
+ * Makes the voters' private credentials and the public roll. The private files have mode 0600, and are in a
+ * directory with mode 0700:
+ * - `credentials.csv` lists each voter's name, credential and weight. With `--page`, it also has a link that
+ *   opens the voters' page with that credential.
+ * - `voters/` has one file per voter, which contains only the credential.
+ * - `register.csv` says which voter has which public credential. Nobody can vote with this file. Registrars
+ *   need it to strike off voters who vote on paper.
  *
  * `roll.json` is public. It is sorted, so its order does not reveal which credential belongs to which voter.
  */
@@ -37,9 +37,9 @@ export interface CredentialsOptions extends VoterOptions {
   readonly reserve?: string
   /** The directory into which the files are written. */
   readonly out: string
-  /** The format of the lists with names. */
+  /** The file format of the tables that contain voters' names. */
   readonly format?: TableFormat
-  /** The addresses of the voters' page. The first address is used for a column of links. */
+  /** The addresses of the voters' page. The voting links in the credentials file use the first address. */
   readonly page?: readonly string[]
   /** Whether to write only the tables, and no separate file for each voter in `voters/`. */
   readonly listOnly?: boolean
@@ -48,11 +48,11 @@ export interface CredentialsOptions extends VoterOptions {
 /** Returns the link that opens the voters' page with this private credential. */
 type LinkOf = (credential: string) => string
 
-/** The voters of a list, and the headings of the list's further columns. */
+/** The voters on a list, and the headings of the list's extra columns. */
 export interface VoterTable {
   readonly voters: readonly Voter[]
   readonly isWeighted: boolean
-  /** The headings of the columns with numbers and e-mail addresses. */
+  /** The headings of the columns with voter numbers and e-mail addresses. */
   readonly headings: { readonly id?: string; readonly email?: string }
   readonly otherColumns: readonly string[]
 }
@@ -71,7 +71,7 @@ export interface IssuedFiles {
   readonly register: string
   /** The register of the reserve exchange, where the same voters have different tickets. */
   readonly reserveRegister?: string
-  /** The directory with a file for each voter. Undefined with `listOnly`, or if there are too many voters. */
+  /** The directory with one file per voter. Undefined if `listOnly` is set or there are too many voters. */
   readonly letters?: string
 }
 
@@ -115,7 +115,8 @@ export async function generateCredentials(
 }
 
 /**
- * Checks the address of the voters' page, and returns a function that makes links; undefined without a page.
+ * Validates the address of the voters' page, and returns a function that makes voting links. Returns
+ * undefined if no page is given.
  */
 export function linksFor({ page, election }: CredentialsOptions): LinkOf | undefined {
   if (page === undefined) return undefined
@@ -128,7 +129,8 @@ async function tableIn(options: CredentialsOptions, prompter: Prompter): Promise
 }
 
 /**
- * Returns the parts of a list that the voters' files need. It drops the raw cells, which take much memory.
+ * Returns the parts of a list that are needed to write the credential files. Drops the raw cells, which use a
+ * lot of memory.
  */
 export function tableOf({ voters, isWeighted, otherColumns, layout }: VoterList): VoterTable {
   const { id, email } = layout.columns
@@ -173,12 +175,12 @@ function pointAt(points: Uint8Array, i: number): Uint8Array {
   return points.subarray(i * POINT_BYTES, (i + 1) * POINT_BYTES)
 }
 
-/** Refuses a text that cannot be the uuid of an election. */
+/** Throws a usage error unless the text has the format of an election's uuid. */
 export function requireUuid(uuid: string): void {
   if (!isUuid(uuid)) throw usageError(`"${uuid}" is not an election's uuid (14 or more base58 characters)`)
 }
 
-/** Writes the public roll into a directory, and returns its path. */
+/** Writes the public roll into a directory, and returns the path of the file. */
 export async function writeRoll(
   directory: string,
   entries: readonly RollEntry[],
@@ -191,8 +193,8 @@ export async function writeRoll(
 }
 
 /**
- * Writes private credentials and the register into a directory, in files that only their owner can read.
- * Further columns from the list of voters are copied after the credentials.
+ * Writes the private credentials and the register into a directory, in files that only their owner can read.
+ * Extra columns from the list of voters are appended to the credentials file.
  */
 export async function writeIssued(
   directory: string,
@@ -206,7 +208,7 @@ export async function writeIssued(
     election,
     reserve,
   }: Pick<CredentialsOptions, 'format' | 'listOnly'> & {
-    /** The uuid of the election or exchange. Without it, the register gets no seal (`seal.ts`). */
+    /** The uuid of the election or exchange. If omitted, the register gets no seal (see `seal.ts`). */
     readonly election?: string
     readonly reserve?: string | undefined
     readonly linkOf?: LinkOf | undefined
@@ -271,7 +273,7 @@ export async function writeIssued(
   return { ...files, letters: await writeSingleFiles(join(directory, 'voters'), voters, credentials) }
 }
 
-/** Writes a file for each voter into the directory `letters`, and returns its path. */
+/** Writes one file per voter into the directory `letters`, and returns the directory's path. */
 async function writeSingleFiles(
   letters: string,
   voters: readonly Voter[],
@@ -287,8 +289,9 @@ async function writeSingleFiles(
 }
 
 /**
- * Computes the seal of a register. The seal covers the voters' numbers or e-mail addresses only if `kindOf`
- * knows their column's heading. Readers of the register could not find the column otherwise.
+ * Computes the seal of a register (see `seal.ts`). The seal covers the voter numbers or e-mail addresses only
+ * if `kindOf` recognises their column's heading. Otherwise, the code that later checks the seal could not
+ * find that column.
  */
 function sealOf(
   uuid: string,

@@ -1,6 +1,6 @@
 /**
- * Finds people on a list by their name, number or e-mail address. Ignores case, spacing and similar
- * differences (`nameKey`).
+ * Finds people on a list by their name, voter number or e-mail address. Ignores case, spacing and similar
+ * differences (see `nameKey`).
  */
 import { nameKey } from './names.ts'
 
@@ -21,8 +21,8 @@ export class Directory<T extends Person> {
   }
 
   /**
-   * Finds a person, or returns `several` if more than one person fits. A number or an e-mail address has
-   * priority over the name.
+   * Finds a person, or returns `several` if more than one person matches. A voter number or e-mail address
+   * takes priority over the name.
    */
   find({ name, id = '', email = '' }: Person): T | 'several' | undefined {
     const found = [id, email, name]

@@ -1,6 +1,6 @@
 /**
- * Finds people who voted on paper but were not struck off in time, so that their electronic ballot counts,
- * too.
+ * Finds people who voted on paper but were not struck off in time, which means that their electronic ballot
+ * also counts.
  */
 
 import type { Client } from '../../../client/index.ts'
@@ -18,9 +18,7 @@ export interface StruckKeys {
   readonly tickets: ReadonlySet<string>
 }
 
-/**
- * Returns the credentials and tickets, in hexadecimal, that enough registrars have named to strike them off.
- */
+/** Returns the credentials and tickets that enough registrars have asked to strike off, in hexadecimal. */
 export async function struckKeys(client: Client, uuid: string): Promise<StruckKeys> {
   const struck = { credentials: new Set(orFail(await client.struckOff(uuid))), tickets: new Set<string>() }
   if (orFail(await client.election(uuid)).record.tickets === undefined) return struck

@@ -1,4 +1,7 @@
-/** Packs files into a zip, piece by piece, so that they need not fit into memory. They are not compressed. */
+/**
+ * Packs files into a zip archive as a stream, so that they need not fit into memory. The files are not
+ * compressed.
+ */
 import { Zip, ZipPassThrough } from 'fflate'
 
 export interface ZippedFile {

@@ -1,7 +1,9 @@
 /**
- * Reads the entries that voters hand in for the roll, as `psephos credentials enrol` writes them: CSV (name,
- * public credential, proof), or JSON with an object per line or a list. Files of single voters can be
- * concatenated.
+ * Reads the entries that voters hand in for the roll. `psephos credentials enrol` writes each entry with a
+ * name, a public credential and a proof.
+ *
+ * A file is CSV, a JSON array, or one JSON object per line. It may be a concatenation of several voters'
+ * files.
  */
 import * as z from 'zod'
 import {
@@ -29,10 +31,10 @@ import { credentialsOf, faultOfUnread } from './unread.ts'
 
 /** An entry and its position in the file. `enrolment` is undefined if the entry is malformed. */
 export interface EnrolmentEntry {
-  /** `line 3`, or `entry 3` in a JSON list. */
+  /** The position as text, such as `line 3`, or `entry 3` if the file is a JSON array. */
   readonly place: string
   readonly enrolment: Enrolment | undefined
-  /** Whether a workbook hides the row. */
+  /** Whether the entry is in a hidden row of a workbook. */
   readonly isHidden?: boolean
 }
 
@@ -48,8 +50,8 @@ export function enrolmentLine(enrolment: Enrolment): string {
 }
 
 /**
- * Verifies an entry's proof. The proof covers the name, and a spreadsheet program may have changed the blanks
- * in the name. So the name is tried both as written and with normalised blanks.
+ * Verifies an entry's proof. The proof covers the voter's name, but a spreadsheet program may have changed
+ * the whitespace in the name. So the name is tried both as written and with normalised whitespace.
  */
 export function isProven(uuid: string, enrolment: Enrolment): boolean {
   const names = [enrolment.name, cleanName(enrolment.name)]
@@ -72,8 +74,8 @@ export function readEnrolments(
   const read = entries.value.flatMap(({ enrolment }) =>
     enrolment ? [{ credential: toHex(enrolment.credential), proof: toHex(enrolment.proof) }] : [],
   )
-  // Search for missed lines only if no entry is malformed, because callers refuse a file with a malformed
-  // entry anyway.
+  // Check whether the parser has overlooked an entry. Skip this check if an entry is malformed, because
+  // callers refuse such a file anyway.
   const fault = read.length === entries.value.length ? faultOfUnread(bytes, read) : undefined
   return fault === undefined ? entries : refuse('enrolments-invalid', fault)
 }
@@ -95,8 +97,8 @@ function entriesInJson(text: string): readonly EnrolmentEntry[] {
 }
 
 /**
- * Splits a text into JSON objects without nesting, and the text between the objects. Drops the brackets and
- * commas of a list.
+ * Splits a text into pieces. Each piece is a flat (not nested) JSON object, or the text between two objects.
+ * Drops the brackets and commas of an enclosing array.
  */
 function objectsIn(text: string): readonly { readonly text: string; readonly line: number }[] {
   let line = 1
@@ -146,8 +148,8 @@ function isHeadingOfEntries(cells: readonly string[]): boolean {
 }
 
 /**
- * Reads a row. The row is malformed if it has a second credential or a second name, because a clerk might
- * then read it differently from the program.
+ * Reads the entry in a row. Returns undefined if the row also has a second credential or a second name,
+ * because a clerk and the program might then see different entries in that row.
  */
 function ofRow(cells: readonly string[], nameAt: number): Enrolment | undefined {
   const entry = ofCells(cells, nameAt)
@@ -165,8 +167,9 @@ function ofRow(cells: readonly string[], nameAt: number): Enrolment | undefined 
 const WHOLE_ENTRY = /,[\da-f]{64},[\da-f]{128}$/i
 
 /**
- * Finds the credential and the proof by their lengths. Without a heading, the name is the only remaining
- * cell, or else the cell before the credential.
+ * Reads an entry from a row's cells. The credential and the proof are recognised by their lengths. If there
+ * is no name column, the name is the one other non-empty cell. If there are several such cells, it is the
+ * cell before the credential.
  */
 function ofCells(cells: readonly string[], nameAt: number): Enrolment | undefined {
   const line = cells.find((cell) => WHOLE_ENTRY.test(cell))
@@ -191,7 +194,8 @@ function jsonOf(text: string): unknown {
 }
 
 /**
- * Parses one piece of JSON. Skips a text that is too short for a proof, because each failed parse is slow.
+ * Parses one piece of JSON as an entry. Returns undefined without parsing if the text is too short to hold a
+ * proof, because a failing `JSON.parse` is slow.
  */
 function ofPiece(text: string): Enrolment | undefined {
   return text.length < 2 * PROOF_BYTES ? undefined : ofJson(jsonOf(text))

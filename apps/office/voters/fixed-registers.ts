@@ -1,11 +1,11 @@
 /**
  * Remembers which register a registrar used when signing a roll on the command line, so that paper voters are
- * later struck off with the same register. A register that arrives later could put a paper voter's name
- * beside another voter's credential.
+ * later struck off with the same register. Otherwise, a register that is supplied later could pair a paper
+ * voter's name with another voter's credential.
  *
- * The notes are in the file `KEY.registers`, where KEY is the path of the registrar's key. Each line has an
- * election, the hash of its roll and the fingerprint of a register. The fingerprint is an HMAC under the key,
- * so the file reveals nothing about voters.
+ * The notes are saved in the file `KEY.registers`, where KEY is the path of the registrar's key. Each line
+ * has an election's uuid, the roll's hash and a register's fingerprint. The fingerprint is an HMAC made with
+ * the registrar's key, so the file reveals nothing about voters.
  */
 import { createHmac } from 'node:crypto'
 import { access, constants, stat } from 'node:fs/promises'
@@ -24,16 +24,17 @@ import { personKey } from './directory.ts'
 import type { Registered } from './register.ts'
 
 /**
- * Whether a register's fingerprint can still be saved, which is possible until the election opens. Striking
- * off a voter does not end this period, or a single registrar could end it early for all others.
+ * Whether a register's fingerprint can still be saved. This is possible until the election opens, even after
+ * a voter has been struck off. Otherwise, one registrar could block all the others by striking off a voter
+ * early.
  */
 export function mayFixRegister({ phase }: ElectionRecord): boolean {
   return phase === 'draft' || phase === 'frozen'
 }
 
 /**
- * Whether notes can be saved in the folder of a registrar's key. Keys are often on read-only media. A folder
- * without write permission counts as read-only even for root.
+ * Whether the file `KEY.registers` can be written in the folder of a registrar's key. Keys are often on
+ * read-only media. A folder without write permission counts as read-only even for root.
  */
 export function canNote(key: string): Promise<boolean> {
   return Promise.all([stat(dirname(key)), access(dirname(key), constants.W_OK)]).then(
@@ -43,8 +44,8 @@ export function canNote(key: string): Promise<boolean> {
 }
 
 /**
- * Returns a fingerprint that stays the same if a spreadsheet program sorts the register or saves it in
- * another way.
+ * Returns a register's fingerprint. It stays the same if a spreadsheet program sorts the register or saves it
+ * in another format.
  */
 export function fingerprintOf(register: readonly Registered[], { privateKey }: SigningKey): string {
   const lines = register.map((person) => `${toHex(person.credentialOf())}\n${personKey(person)}\n`)
@@ -87,8 +88,9 @@ export async function fixRegisters(
 }
 
 /**
- * Returns each group's first exchange, or its reserve if the first was abandoned. Unused exchanges are left
- * out, because their registers could list the same voters with different tickets.
+ * Returns one exchange for each group of voters: the first exchange, or the reserve exchange if the first was
+ * abandoned. Unused exchanges are left out, because their registers could list the same voters with different
+ * tickets.
  */
 export function heldExchanges<T extends Pick<ElectionRecord, 'phase'>>(
   exchanges: readonly (Exchange & { readonly read: { readonly record: T } })[],
@@ -97,7 +99,7 @@ export function heldExchanges<T extends Pick<ElectionRecord, 'phase'>>(
   return live.filter((one) => !live.some((first) => isReserveOf(one, first))).map(({ read }) => read.record)
 }
 
-/** Returns the saved fingerprints of the registers for the accepted rolls of these elections. */
+/** Returns the register fingerprints that were saved for these elections' accepted rolls. */
 export async function fixedRegisters(
   key: string,
   records: readonly ElectionRecord[],

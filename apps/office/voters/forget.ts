@@ -1,6 +1,7 @@
 /**
- * Deletes the private files in a directory once the letters are posted: the files from `credentials.ts` and
- * `matches.ts`, and the letters themselves. The public roll and all other files stay.
+ * Deletes the private files in a directory once the letters have been mailed. These are the letters
+ * themselves and the files that `credentials.ts` and `matches.ts` write. The public roll and all other files
+ * stay.
  */
 import { open, readdir, rm, rmdir } from 'node:fs/promises'
 import { basename, join } from 'node:path'
@@ -57,8 +58,8 @@ export async function forgetCredentials(
 ): Promise<{ readonly files: number; readonly done: boolean }> {
   const places = await placesIn(directory)
   const found = await Promise.all(places.map((place) => privateFilesOf(place, keepRegister)))
-  // Delete the lists last, after the files of single voters. If the work is interrupted, the next run finds
-  // the files that are left.
+  // Delete the per-voter files first and the lists last. If the deletion is interrupted, the next run finds
+  // the remaining files.
   const files = [...found.flatMap(({ single }) => single), ...found.flatMap(({ lists }) => lists)]
   if (files.length === 0)
     throw new OfficeError('nothing-to-forget', `there are no private credentials in ${directory}`)
@@ -75,7 +76,9 @@ export async function forgetCredentials(
   return { files: files.length, done: true }
 }
 
-/** Returns the directory itself, and its subdirectories for exchanges, which `tickets.ts` has made. */
+/**
+ * Returns the directory itself and the subdirectories that `tickets.ts` has created in it, one per exchange.
+ */
 async function placesIn(directory: string): Promise<readonly string[]> {
   const entries = await readdir(directory, { withFileTypes: true }).catch((error: unknown) => {
     throw unreadable(directory, error)
@@ -97,8 +100,8 @@ export async function deletePrivate(paths: readonly string[]): Promise<void> {
 }
 
 /**
- * Finds the private files in a directory. `lists` has the lists and letters, with the list of credentials
- * last. `single` has the files in `voters/`.
+ * Finds the private files in a directory. `lists` has the CSV files, workbooks and letters, with
+ * `credentials.csv` or `credentials.xlsx` last. `single` has the per-voter files in `voters/`.
  */
 async function privateFilesOf(
   directory: string,
@@ -126,7 +129,7 @@ async function privateFilesOf(
   }
 }
 
-/** Whether an HTML file is a file of letters that psephos wrote. */
+/** Whether an HTML file contains letters that psephos generated. */
 async function isLetters(path: string): Promise<boolean> {
   const file = await open(path, 'r').catch((error: unknown) => {
     throw unreadable(path, error)

@@ -1,4 +1,4 @@
-/** A thread that makes credentials: it answers each task with a batch. */
+/** Runs in a worker thread and answers each task with a batch of new credentials. */
 import { parentPort } from 'node:worker_threads'
 import { type IssueTask, issueHere } from './issue.ts'
 

@@ -1,4 +1,4 @@
-/** Makes private credentials on all cores. */
+/** Generates private credentials in parallel on all CPU cores. */
 
 import type { Worker } from 'node:worker_threads'
 import type { Random } from '../../../core/crypto/index.ts'
@@ -20,8 +20,8 @@ export interface IssueTask {
   readonly uuid: string
   readonly count: number
   /**
-   * Set if the voters are split into several groups. Only credentials whose public part falls into `group`
-   * (see `groupOf`) are kept.
+   * Set if the voters are split into several groups. A generated credential is then kept only if `groupOf`
+   * assigns its public credential to `group`.
    */
   readonly among?: {
     readonly group: number
@@ -36,8 +36,8 @@ export const POINT_BYTES = 32
 /** Maximum number of credentials that a thread generates before it sends them. */
 const BATCH = 1000
 /**
- * Minimum number of credentials for which worker threads are started. Fewer credentials would be finished
- * before a thread had started.
+ * Minimum number of credentials for which worker threads are started. For fewer, the main thread finishes the
+ * work before a worker could start.
  */
 const THREADS_FROM = 4 * BATCH
 /**
@@ -71,7 +71,7 @@ export function pointsFor(uuid: string, credentials: readonly string[]): NewCred
   return { credentials, points: publicCredentials(credentials.map((one) => credentialSecret(uuid, one))) }
 }
 
-/** Wraps a source of random bytes, so that it is asked for `size` bytes at a time. */
+/** Buffers a source of random bytes: the returned function fetches at least `size` bytes at a time. */
 export function inAdvance(random: Random, size: number): Random {
   let bytes: Uint8Array = new Uint8Array()
   return (length) => {
@@ -83,7 +83,8 @@ export function inAdvance(random: Random, size: number): Random {
 }
 
 /**
- * Makes `count` credentials of the wanted group. Uses several threads if many credentials must be generated.
+ * Makes `count` credentials, all in the group that the task asks for, if any. Uses several threads if many
+ * credentials must be generated.
  */
 export async function issueOnThreads(
   { count, ...task }: IssueTask,
@@ -118,7 +119,7 @@ export async function issueOnThreads(
   return { credentials, points }
 }
 
-/** Returns how many random credentials must be generated, on average, to get one of the wanted group. */
+/** Returns how many random credentials must be generated, on average, to get one in the requested group. */
 function drawsFor({ among }: Pick<IssueTask, 'among'>): number {
   if (among === undefined) return 1
   return among.reserve === undefined ? among.groups : among.groups ** 2

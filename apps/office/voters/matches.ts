@@ -1,7 +1,7 @@
 /**
  * Reports which voter each entry has enrolled. An entry does not prove who made it, so a clerk checks that
- * the enrolled voter is the person who sent the file. A voter's file can display one name but contain
- * another, so the report takes all names from the registrar's list.
+ * the enrolled voter is the person who sent the file. The report takes all names from the registrar's list,
+ * because a voter's file can be crafted to display one name while it contains another.
  */
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -14,7 +14,7 @@ import type { Person } from './directory.ts'
 /** The file and position of an entry, with the entry's voter from the registrar's list. */
 export interface Match extends Person {
   readonly file: string
-  /** `line 3`, or `entry 3` in a JSON list. */
+  /** The position as text, such as `line 3`, or `entry 3` if the file is a JSON array. */
   readonly place: string
 }
 
@@ -23,7 +23,7 @@ const TABLE_NAME = 'entries-matched'
 /** The possible file names of the table of matches. */
 export const MATCHES_FILES: readonly string[] = TABLE_FORMATS.map((format) => `${TABLE_NAME}.${format}`)
 
-/** Maximum number of voters that are named on the screen. The file with the table lists all voters. */
+/** Maximum number of voters that are named on the screen. The saved table lists all of them. */
 export const MATCHES_SHOWN_MAX = 50
 
 /** Returns a heading and a row for each entry. */
@@ -31,7 +31,8 @@ export function matchRows(matches: readonly Match[]): readonly (readonly string[
   const kinds = (['id', 'email'] as const).filter((kind) => matches.some((match) => match[kind]))
   return [
     ['name', ...kinds.map((kind) => (kind === 'id' ? 'number' : kind)), 'place', 'file'],
-    // Put the file's name last. Its sender may have chosen it, and it must not shift the other columns.
+    // Put the file name last. The sender may have chosen it, so it must not be able to push the other columns
+    // out of place.
     ...matches.map((match) => [
       match.name,
       ...kinds.map((kind) => match[kind] ?? ''),
@@ -59,8 +60,8 @@ export async function writeMatches(
 }
 
 /**
- * Warns about each file with more than one entry. Does not warn if all entries are in one file, because that
- * is the clerk's own collection.
+ * Warns about each file with more than one entry. Does not warn if all entries are in one file, because the
+ * clerk has then collected them into that file.
  */
 export function warnOfSharedFiles(matches: readonly Match[], prompter: Pick<Prompter, 'warn'>): void {
   const files = new Map<string, Match[]>()

@@ -31,9 +31,11 @@ export async function missingBeside(registers: readonly string[]): Promise<reado
 }
 
 /**
- * Reads the people from the registers of other exchanges, which are in neighbouring directories. A voter with
- * a ticket only for the reserve is not in the list of missing voters, nor in the register of the exchange
- * that took place. Without this step, that voter could be mistaken for a namesake in that register.
+ * Reads the people in the registers of other exchanges, whose directories are next to those of `registers`.
+ *
+ * A voter may have a ticket only for the reserve exchange. That voter is neither in the list of missing
+ * voters nor in the register of the exchange that took place. Without the other registers, the voter could be
+ * mistaken for another voter with the same name.
  */
 export async function enrolledBeside(registers: readonly string[]): Promise<readonly Voter[]> {
   const given = registers.map((path) => resolve(path))
@@ -43,7 +45,7 @@ export async function enrolledBeside(registers: readonly string[]): Promise<read
     for (const uuid of (await readdir(parent)).filter(isUuid))
       for (const path of [join(parent, uuid, 'register.csv'), join(parent, uuid, 'register.xlsx')]) {
         if (given.includes(path) || !(await exists(path))) continue
-        // The user did not name this file, so a fault in it must not stop the command.
+        // The user did not ask for this file, so an error in it must not stop the command.
         const people = await readRegister(uuid, path).catch(() => [])
         for (const { name, id = '', email = '' } of people)
           voters.set(personKey({ name, id, email }), { name, id, email, weight: 1n })

@@ -1,21 +1,22 @@
-/** Compares and cleans the names of voters as people and programs write them. */
+/** Cleans and compares voters' names, which different people and programs write in different ways. */
 import { normalised } from '../../../core/base/index.ts'
 import { VOTER_NAME_LENGTH_MAX } from '../limits.ts'
 
 /**
- * Matches invisible marks that programs put into cells, such as direction marks and byte-order marks. Joiners
- * are not matched, because they belong to the spelling of names.
+ * Matches invisible marks that programs put into cells, such as direction marks and byte-order marks. The
+ * zero-width joiner and non-joiner are not matched, because they are part of the spelling of some names.
  */
 const UNSEEN = /[\u061c\u200b\u200e\u200f\u202a-\u202e\u2060\u2066-\u2069\ufeff\u00ad]/g
 
-/** Writes a name with single blanks, composed accents and no invisible marks. */
+/** Normalises a name: trims and collapses whitespace, composes accents (NFC) and removes invisible marks. */
 export function cleanName(name: string): string {
   return normalised(name, 'NFC').replace(UNSEEN, '').replace(/\s+/gu, ' ').trim()
 }
 
 /**
- * Whether a name has a direction override that displays its characters in reverse order. A left-to-right
- * override is reported only in a name with right-to-left script, because phones put that mark around numbers.
+ * Whether a name contains a Unicode direction override that displays its characters in reverse order. A
+ * left-to-right override counts only if the name has right-to-left script, because phones also put that
+ * override around numbers.
  */
 export function hasReversedText(name: string): boolean {
   const hasRightToLeft = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]/.test(name)
@@ -23,8 +24,8 @@ export function hasReversedText(name: string): boolean {
 }
 
 /**
- * Returns a key for comparing names. The key ignores blanks, case, character width, joiners, the way accents
- * are encoded, and the style of apostrophes and dashes.
+ * Returns a key for comparing names. The key ignores whitespace, case, character width, zero-width joiners,
+ * the way accents are encoded, and the style of apostrophes and dashes.
  */
 export function nameKey(name: string): string {
   return normalised(cleanName(name), 'NFKC')

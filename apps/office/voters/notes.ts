@@ -11,7 +11,7 @@ const TOTALS: ReadonlySet<string> = new Set(
     .map(headingKey),
 )
 
-/** Whether a cell is the label of a sum, perhaps with the sum: "Total", "Total: 204". */
+/** Whether a cell is the label of a total, with or without the figure: "Total", "Total: 204". */
 export function isTotal(text: string): boolean {
   return TOTALS.has(headingKey(text.replace(/(?<![\d\s.,:='])[\d\s.,:=']+$/u, '')))
 }
@@ -19,7 +19,7 @@ export function isTotal(text: string): boolean {
 const DATE =
   /\d{1,4}[./-]\d{1,2}[./-]\d{1,4}|\b(?:19|20)\d\d\b|[12]\d{3}年|令和|\b(?:page|seite|pagina|página|стр|страница|sida|side|strona|strana|oldal|sayfa|sivu)\.? ?\d|\d ?(?:\/|of|von|de|sur|из) ?\d+$|ページ|第\d+页/iu
 
-/** Whether a text has a date or a page number, which titles and footers have, but names do not. */
+/** Whether a text contains a date or a page number. These occur in titles and footers, but not in names. */
 export function isDated(text: string): boolean {
   return DATE.test(text)
 }

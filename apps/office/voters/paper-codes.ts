@@ -1,6 +1,6 @@
 /**
- * Reads the codes with which voters give up their credentials at a polling station
- * (`core/election/paper-code.ts`). The voter's phone shows the code, and the station scans it.
+ * Reads paper codes (`core/election/paper-code.ts`). With such a code, a voter gives up the electronic ballot
+ * in order to vote on paper. The voter's phone shows the code, and the polling station scans it.
  */
 import { isPaperCode, parsePaperCode, plainStation, verifyPaperCode } from '../../../core/election/index.ts'
 
@@ -15,7 +15,7 @@ export interface PaperPlace {
 /** The public credential in a code, or why the code is refused. */
 export type ReadCode = { readonly credential: Uint8Array } | { readonly fault: string }
 
-/** Reads and verifies a code. Undefined if the text is no code at all. */
+/** Reads and verifies a paper code. Returns undefined if the text does not look like one. */
 export function readPaperCode(text: string, { uuid, station = '' }: PaperPlace): ReadCode | undefined {
   if (!isPaperCode(text)) return undefined
   if (plainStation(station) === '')

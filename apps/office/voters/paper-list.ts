@@ -1,7 +1,9 @@
 /**
- * Matches the rows of a polling station's list with voters, for both the command line and the clerk's desk. A
- * wrong match removes another person's ballot, and a lost row lets a voter vote twice. So each row that may
- * refer to a voter is either matched to exactly one voter or reported as doubtful.
+ * Matches the rows of a polling station's list with voters. Both the command line and the clerk's desk use
+ * this module.
+ *
+ * A wrong match removes another person's ballot, and an overlooked row lets a voter vote twice. So each row
+ * that might refer to a voter is either matched to exactly one voter or reported as doubtful.
  */
 import { fromHex } from '../../../core/base/index.ts'
 import type { Row } from '../reading/table.ts'
@@ -17,16 +19,16 @@ export interface Enrolled extends Person {
 }
 
 /**
- * Everyone who may vote on paper. `people` are the people in the registers. If voters had to enrol, the
- * registers lack the voters who did not.
+ * Everyone who may vote on paper. `people` are the people in the registers. If the election required
+ * enrolment, voters who did not enrol are in no register.
  */
 export interface Electorate<T extends Enrolled> {
   readonly people: readonly T[]
-  /** The voters of the list who are in no register. */
+  /** The people who are in the list of voters but in no register. */
   readonly absent: readonly Voter[]
 }
 
-/** Joins the people of registers with the list of voters. */
+/** Builds an `Electorate` by matching the people in the registers with the list of voters. */
 export function electorateOf<T extends Person>(
   registered: readonly T[],
   list: readonly Voter[],
@@ -41,17 +43,19 @@ export function electorateOf<T extends Person>(
 }
 
 /**
- * Joins the people of registers with the list of voters who did not enrol (`missing.csv`). No registrar has
- * compared that list with the roll, so its data is never attached to people in a register. A voter is removed
- * from that list only if a register shows that the voter has since got a credential.
+ * Builds an `Electorate` from the people in the registers and the voters who did not enrol (`missing.csv`).
+ * No registrar has compared `missing.csv` with the roll, so its data is never attached to a person in a
+ * register. A voter in `missing.csv` counts as absent unless a register shows that the voter got a credential
+ * later.
  */
 export function electorateWithMissing<T extends Person>(
   registered: readonly T[],
   missing: readonly Voter[],
 ): Electorate<T & Enrolled> {
   const find = finderOf(missing)
-  // Require the same number and e-mail address, because a register of letters copies both from `missing.csv`.
-  // A weaker match is unsafe: namesakes can share an address, or differ only by a number.
+  // Require the same voter number and e-mail address. If missing voters later get their credentials by
+  // letter, the new register copies both from `missing.csv`. A weaker match is unsafe: two people with the
+  // same name can share an address, or differ only in their voter number.
   const marksOf = ({ id, email }: Person): string => keysOf([id, email]).join('\n')
   const isSame = (person: Person, voter: Voter | undefined): boolean =>
     voter !== undefined && marksOf(person) === marksOf(voter)
@@ -61,16 +65,17 @@ export function electorateWithMissing<T extends Person>(
 
 /**
  * Why a row was not matched with a voter:
- * - `unknown`, `several`: no voter fits the row, or more than one does.
- * - `differs`: the voter with the row's name has another number or e-mail address.
+ * - `unknown`: no voter fits the row.
+ * - `several`: more than one voter fits the row.
+ * - `differs`: the voter with the row's name has a different voter number or e-mail address.
  * - `absent`: the voter is in no register.
- * - `note`: the row looks like a title, heading or sum, but also names a voter.
+ * - `note`: the row looks like a title, heading or total, but also names a voter.
  */
 export type Doubt = 'unknown' | 'several' | 'differs' | 'absent' | 'note'
 
 /**
- * The voter that a row refers to, or the reason why that is in doubt. `isRenamed` is true if only the row's
- * number or e-mail address matches, and no voter has the row's name.
+ * The voter that a row refers to, or the reason why the row was not matched. `isRenamed` is true if no voter
+ * has the row's name, and the row was matched by its voter number or e-mail address.
  */
 type Meaning<T> =
   | { readonly voter: T; readonly isRenamed: boolean }
@@ -80,16 +85,17 @@ type Meaning<T> =
 export type PaperRow<T> = { readonly line: number; readonly written: Person } & Meaning<T>
 
 /**
- * Maximum number of comparisons between rows and people for one list. A row is slow to match if it has a text
- * that many voters share. Beyond the limit, such rows are reported as doubtful.
+ * Maximum number of comparisons between rows and people for one list. A row needs many comparisons if many
+ * voters share its name or another of its values. Once the limit is reached, such rows are reported as
+ * doubtful.
  */
 const LOOKS_MAX = 10_000_000
 const FEW_PEOPLE = 30
 
 /**
- * Looks up all rows of a list, in their order. Titles, headings and sums that name no voter are left out. Set
- * `isWhole` if `electorate` contains every voter: a unique name then matches even if the row has an unknown
- * number.
+ * Looks up the voter for each row of a polling station's list, and returns the rows in order. Titles,
+ * headings and totals are left out unless they name a voter. Set `isWhole` if `electorate` contains every
+ * voter: a unique name then matches even if the row has an unknown voter number.
  */
 export function matchPaperList<T extends Enrolled>(
   list: VoterList,
@@ -120,7 +126,7 @@ export function matchPaperList<T extends Enrolled>(
   return [...rows, ...notes].sort((a, b) => a.line - b.line)
 }
 
-/** A person, with all their texts from the register and the list of voters, normalised with `nameKey`. */
+/** A person and their details from the register and the list of voters, normalised with `nameKey`. */
 interface Candidate<T> {
   readonly person: Person
   /** Undefined if the person is in no register. */
@@ -135,7 +141,7 @@ type Lookup<T> = (text: string) => readonly Candidate<T>[]
 
 interface Index<T> {
   readonly byName: Lookup<T>
-  /** Looks people up by name, number or e-mail address. */
+  /** Looks people up by name, voter number or e-mail address. */
   readonly byAny: Lookup<T>
   /** Looks people up by the other columns of the list of voters. */
   readonly byCell: Lookup<T>
@@ -206,16 +212,16 @@ function meaningOf<T>(
     const owner = owners.find((all) => !has(all, group[0]!))?.[0]?.person
     return { doubt: 'differs', ...(owner && { owner }) }
   }
-  // Choose one of several namesakes only if a cell of the row matches that voter. It is not enough that no
-  // cell contradicts the voter.
+  // If several voters share the name, choose one only if another cell of the row positively identifies that
+  // voter. It is not enough that no cell contradicts the choice.
   const told = new Set(keysOf([id, email, ...others]))
   const isTold = ({ ids, emails, cells }: Candidate<T>): boolean =>
     [ids, emails, cells].some((keys) => keys.some((key) => told.has(key)))
   const isClear = group.length === 1 || (owners.length > 0 && possible.length === 1)
   const [only, second] = isClear ? possible : possible.filter(isTold)
   if (only === undefined || second !== undefined) return { doubt: 'several' }
-  // Voters' numbers may have changed since the register was made. So report a doubt if another cell of the
-  // row fits a namesake instead of the chosen voter.
+  // Voter numbers may have changed since the register was made. So report a doubt if another cell of the row
+  // points to a different voter with the same name.
   const foreignCells = new Set(keysOf(others).filter((key) => !only.cells.includes(key)))
   if (group.length > 1 && foreignCells.size > 0) {
     const isMeant = ({ cells }: Candidate<T>): boolean => cells.some((key) => foreignCells.has(key))
@@ -226,8 +232,8 @@ function meaningOf<T>(
 }
 
 /**
- * Returns the text in a title, heading or sum that names a voter; undefined if there is none. Considers only
- * voters for whom `isLost` is true, that is, voters whom no other row names.
+ * Searches a title, heading or total row for text that names a voter. Returns that text, or undefined if
+ * there is none. Considers only voters that no other row names (`isLost`).
  */
 function voterTextIn<T>(
   { cells }: Row,
@@ -239,8 +245,8 @@ function voterTextIn<T>(
   if (byAny(name).some(isLost) || fromHex(name, CREDENTIAL_BYTES) !== undefined) return name
   const worded = [...cells, cells.join(' ')].find((text) => /\p{L}/u.test(text) && byAny(text).some(isLost))
   if (worded !== undefined) return worded
-  // A sum can equal a voter's number by chance. So take a number for a voter only if the register has that
-  // number in place of the voter's name.
+  // A total can equal a voter number by chance. So a number counts as naming a voter only if the register has
+  // that number in place of the voter's name.
   const id = columns.id === undefined ? '' : (cells[columns.id] ?? '')
   const isNameless = (one: Candidate<T>): boolean => isLost(one) && new Set(one.names).size === 1
   return id !== `${voters.length}` && byName(id).some(isNameless) ? id : undefined

@@ -1,6 +1,9 @@
 /**
- * Reads a polling station's list of voters who voted on paper. Each line has one voter: a name or id from the
- * list of voters, a public credential, or the code with which the voter's telephone gives up the credential.
+ * Reads a polling station's list of voters who voted on paper. Each line identifies one voter by one of
+ * these:
+ * - a name or id from the list of voters
+ * - a public credential
+ * - a paper code, scanned from the voter's phone (`paper-codes.ts`)
  */
 import { fromHex, toHex } from '../../../core/base/index.ts'
 import { OfficeError } from '../error.ts'
@@ -27,16 +30,17 @@ import { votersIn } from './voters-in.ts'
 
 /** A voter who voted on paper. */
 export interface PaperVoter {
-  /** The name in the file. */
+  /** The name as written in the polling station's list. */
   readonly name: string
   /** The public credential, or a ticket. */
   readonly credential: Uint8Array
-  /** The voter's tickets in other registers, such as a reserve's register. Absent if there are none. */
+  /** The voter's tickets in other registers, such as that of a reserve exchange. Absent if there are none. */
   readonly others?: readonly Uint8Array[]
-  /** The voter's name in the register. Set if the file has another name, or if `isUnconfirmed` is set. */
+  /** The voter's name in the register. Set if it differs from `name`, or if `isUnconfirmed` is set. */
   readonly registered?: string
   /**
-   * The matched voter's name, with their number or e-mail address. Missing if the line has only a credential.
+   * The matched voter's name, with their voter number or e-mail address. Absent if the line has only a
+   * credential.
    */
   readonly label?: string
   /** Whether the file has only a public credential or a scanned code, and no register says whose it is. */
@@ -62,15 +66,15 @@ export interface PaperOptions extends VoterOptions {
    */
   readonly station?: string | undefined
   /**
-   * The path of the list of all voters. If it is missing, the lists of missing voters beside the registers
-   * are used.
+   * The path of the list of all voters. Without this option, the lists of voters who did not enrol
+   * (`missing.csv`, next to the registers) are used instead.
    */
   readonly voters?: string | undefined
 }
 
 /**
- * Reads the voters of a file, each once, and looks them up in the registers by number, e-mail address or
- * name.
+ * Reads the voters in a polling station's list, and looks them up in the registers by voter number, e-mail
+ * address or name. Returns each voter once.
  */
 export async function readPaperVoters(
   uuid: string,
@@ -94,8 +98,8 @@ export async function readPaperVoters(
   const people = await readRegisters(uuid, registers)
   const holderOf = holdersAmong(people)
   const all = await listedVoters(registers, options)
-  // A register with private credentials contains every voter, so no list of voters is needed to rule out
-  // unregistered namesakes.
+  // A register with private credentials contains every voter. With such registers, a name cannot also belong
+  // to an unregistered voter, so no list of voters is needed to check that.
   const isWhole = all.length > 0 || people.every(({ isSecret }) => isSecret)
   const electorate =
     options.voters === undefined
@@ -149,7 +153,7 @@ async function listedVoters(
   { voters }: PaperOptions,
 ): Promise<readonly Voter[]> {
   if (voters === undefined) return missingBeside(registers)
-  // Do not pass on the options for columns: they describe the polling station's list, not this file.
+  // Do not pass on the column options: they describe the polling station's list, not the list of voters.
   const read = (bytes: Uint8Array): ReturnType<typeof readVoterList> =>
     readVoterList(bytes, { hiddenRows: 'keep' })
   return (await readBytesAs(voters, VOTERS_BYTES_MAX, read)).voters
@@ -181,10 +185,12 @@ function personIn(row: PaperRow<Found & Enrolled>, options: PaperOptions): Paper
   const { voter: found, written: line } = row
   const isNamed = nameKey(found.name) === nameKey(line.name)
   const marks = [line.id ?? '', line.email ?? ''].map(nameKey).filter((key) => key !== '')
-  // The line could mean a namesake who was left out of `missing.csv`, so the match is flagged unless further
-  // data supports it. With `--voters`, the voter's row in that file must have the line's number or e-mail
-  // address (or its name, if it has neither). Without `--voters`, the register must have every number and
-  // address of the line, or the voter's private credential.
+  // The line could refer to another person with the same name who was left out of `missing.csv`. So the match
+  // is unconfirmed unless other data supports it:
+  // - With `--voters`, the voter's row in that file must contain the line's voter number or e-mail address.
+  //   If the line has neither, the row must contain the line's name.
+  // - Without `--voters`, the register must contain the voter's private credential, or else whatever voter
+  //   number and e-mail address the line gives.
   const isUnconfirmed =
     options.voters === undefined
       ? found.isSecret !== true && marks.some((key) => !cellsOf({ ...found, others: [] }).includes(key))
@@ -220,7 +226,7 @@ function holdersAmong(people: readonly Found[]): (credential: Uint8Array) => Per
   }
 }
 
-/** Joins the first few faults into one text, and adds the number of remaining faults. */
+/** Joins the first few faults into one text, and says how many more there are. */
 export function listed(faults: readonly string[]): string {
   const more = faults.length > PAPER_FAULTS_MAX ? `; and ${faults.length - PAPER_FAULTS_MAX} more` : ''
   return `${faults.slice(0, PAPER_FAULTS_MAX).join('; ')}${more}`
@@ -233,8 +239,8 @@ interface Found extends Registered {
 }
 
 /**
- * Reads all registers. Lines of different registers are one person if their name, number and e-mail address
- * are equal, and at least a number or an address is given.
+ * Reads all registers. Lines in different registers count as the same person if their name, voter number and
+ * e-mail address are equal. Lines with only a name are never merged.
  */
 async function readRegisters(uuid: string, files: readonly string[]): Promise<readonly Found[]> {
   const people: Found[] = []

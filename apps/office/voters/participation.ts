@@ -1,7 +1,7 @@
 /**
- * Finds who has taken part in an election, and how. The module joins a register with the certified board and
- * the registrars' lists of paper voters. The result has no times. Because the result names people, only the
- * office that keeps the register may have it.
+ * Finds out who has voted in an election, and whether electronically or on paper. The module combines a
+ * register with the certified board and the registrars' lists of paper voters. The result does not say when
+ * anyone voted. It does name people, so only the office that keeps the register may have it.
  */
 
 import { archivedBallots, type Client } from '../../../client/index.ts'
@@ -19,7 +19,7 @@ import { readRegister } from './register.ts'
 /** How a voter has taken part: with an electronic ballot that counts, on paper, or not at all. */
 export type Way = 'electronic' | 'paper' | 'none'
 
-/** A voter of a register. */
+/** A voter in a register, and how that voter has taken part. */
 export interface Participant extends Person {
   /** The public credential in hexadecimal. */
   readonly credential: string
@@ -27,8 +27,8 @@ export interface Participant extends Person {
 }
 
 /**
- * Reads how each voter of a register has taken part until now, in the order of the register. `register` is
- * the path of its file.
+ * Returns how each voter in a register has taken part so far, in register order. `register` is the path of
+ * the register file.
  */
 export async function readParticipation(
   uuid: string,
@@ -59,8 +59,8 @@ export async function readParticipation(
 }
 
 /**
- * How long to wait for a closed election to remove the ballots of paper voters from its board. The removal
- * takes a few blocks.
+ * How long to wait, after an election has closed, until the ballots of paper voters are removed from the
+ * board. The removal takes a few blocks.
  */
 const SORTING_TIMEOUT_MS = 60_000
 

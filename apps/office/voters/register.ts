@@ -1,7 +1,8 @@
 /**
- * A *register* says which voter has which credential. It is the `register.csv` or `credentials.csv` of
- * `credentials generate`, or the entries that voters handed in (`credentials enrol`); each has a name and a
- * credential per line.
+ * Reads registers. A *register* says which voter has which credential: each line has a name and a credential.
+ * It is one of these files:
+ * - `register.csv` or `credentials.csv`, written by `credentials generate`
+ * - a file of entries, which voters made with `credentials enrol` and handed in
  */
 import { fromHex } from '../../../core/base/index.ts'
 import {
@@ -22,21 +23,21 @@ import { openSeal, SEAL_COLUMN, type SealedFor, sealedLine } from './seal.ts'
 /** A voter in a register. */
 export interface Registered extends Person {
   /**
-   * Returns the public credential. If the file has the private credential, the public one is derived only on
-   * this call, because that is slow.
+   * Returns the public credential. If the file has the private credential, the public one is derived from it.
+   * Deriving is slow, so it is put off until this method is called.
    */
   credentialOf(): Uint8Array
   /** Whether the file has the private credential. */
   readonly isSecret?: boolean
 }
 
-/** A register that was read. */
+/** The parsed content of a register file. */
 export interface RegisterFile {
   readonly people: readonly Registered[]
   /**
-   * Checks that the holders of the private credentials wrote every line, as shown by a seal (`seal.ts`) or by
-   * the proofs in the voters' entries. Returns the election and roll that the file was made for, or undefined
-   * if nothing proves who wrote the file.
+   * Checks that every line was written by someone who holds its private credential. The evidence is either a
+   * seal (`seal.ts`) or the proofs in the voters' entries. Returns the election and roll that the file was
+   * made for, or undefined if there is no such evidence.
    */
   proven(): Partial<SealedFor> | undefined
 }
@@ -56,8 +57,8 @@ export async function readRegisterFile(uuid: string, file: string): Promise<Regi
   const text = readTextBytes(bytes)
   const isJson = text.ok && /^\s*[[{]/.test(text.value.text)
   const entries = readEnrolments(bytes)
-  // Read a voter's file exactly as `credentials collect` does. A different parser could find a different name
-  // or key in it.
+  // Parse a file of voters' entries exactly as `credentials collect` does. A different parser could find a
+  // different name or credential in the same file.
   const isEntry = ({ enrolment }: EnrolmentEntry): boolean =>
     enrolment !== undefined && (uuid === '' || isProven(uuid, enrolment))
   if (isJson || (entries.ok && isEntry(entries.value[0]!))) {

@@ -1,14 +1,14 @@
 /**
- * A roll in which every voter has one vote can be written in two forms with different hashes: without
- * weights, or with weights of 1. Any registrar can publish either form, and the same voting codes work with
- * both forms.
+ * Recognises the two forms of a roll. If every voter has one vote, the roll can be written without weights or
+ * with a weight of 1 on each entry. The two forms have different hashes. Any registrar can publish either
+ * form, and the same voting codes work with both.
  */
 import { toHex } from '../../../core/base/index.ts'
 import { payloadHash } from '../../../core/election/index.ts'
 
 /**
- * Returns the hash of a roll file in hexadecimal. If the same roll in its other form (with or without weights
- * of 1) has the hash `wanted`, returns `wanted` instead.
+ * Returns the hash of a roll file in hexadecimal. Returns `wanted` instead if that is the hash of the same
+ * roll in its other form (with or without weights of 1).
  */
 export function formHash(text: string, wanted?: string): string {
   const json = text.trimEnd()
@@ -20,7 +20,7 @@ export function formHash(text: string, wanted?: string): string {
   return toHex(payloadHash(other)) === wanted ? wanted : hash
 }
 
-/** Whether a roll file has the credentials and weights of the roll with this hash. */
+/** Whether a roll file has the same credentials and weights as the roll whose hash is `hash`. */
 export function isRollOf(text: string, hash: string): boolean {
   return formHash(text, hash) === hash
 }

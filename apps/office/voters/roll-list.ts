@@ -1,4 +1,4 @@
-/** Reads a registrar's own list of voters and the registers of a roll, and compares the roll with them. */
+/** Compares a roll with a registrar's own list of voters and with the roll's registers. */
 
 import type { Client } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
@@ -33,11 +33,11 @@ export interface ListOptions extends VoterOptions {
   /** The path of the registrar's own list of voters. */
   readonly voters?: string
   /**
-   * The files that say who has which credential of the roll. Without them, only numbers and weights are
-   * compared.
+   * The paths of the registers, which say who holds each credential on the roll. Without them, only the
+   * number of voters and their weights are compared.
    */
   readonly register?: readonly string[]
-  /** With `omit`, a roll may leave out voters of the list, and a warning names them. */
+  /** If set to `omit`, the roll may lack some people from the list of voters. A warning names them. */
   readonly missing?: 'omit'
   /**
    * How to treat a register without a valid seal (`seal.ts`): `refuse` throws, and `trust` accepts it. The
@@ -49,13 +49,15 @@ export interface ListOptions extends VoterOptions {
 /** The result of a comparison with the list of voters. */
 export interface Comparison {
   readonly compared: 'nothing' | 'numbers' | 'people'
-  /** The voters on the roll, if the people were compared. */
+  /** The voters on the roll, if `compared` is `people`. */
   readonly people: readonly ComparedVoter[]
   /** The content of each register. */
   readonly registers: readonly (readonly Registered[])[]
 }
 
-/** The election or exchange of a roll, and the registrar if the roll is to be signed. */
+/**
+ * The election or exchange that a roll belongs to. `signer` is the registrar who is about to sign, if any.
+ */
 export interface RollPlace {
   readonly client: Client
   readonly record: ElectionRecord
@@ -70,12 +72,14 @@ interface ComparedRoll {
   readonly hash: Uint8Array
 }
 
-/** The voters read from the file that the option `voters` names; undefined without that option. */
+/** Options with `listed`: the voters read from the `voters` file, or undefined if that option is not set. */
 export interface WithList {
   readonly listed: VoterList['voters'] | undefined
 }
 
-/** Adds the list of voters to the options, so that it is read and shown only once. */
+/**
+ * Reads the list of voters and adds it to the options, so that later steps need not read and show it again.
+ */
 export async function withList<T extends ListOptions>(options: T, prompter: Prompter): Promise<T & WithList> {
   const list = options.voters === undefined ? undefined : await votersIn(options.voters, options, prompter)
   return { ...options, listed: list?.voters }
@@ -147,9 +151,9 @@ export async function compareWithList(
 }
 
 /**
- * Fails if a sealed register was made for another election. If `comparesForm` is set, also fails if the
- * register was made for a roll with the same credentials, but with other weights or in the other form
- * (`roll-forms.ts`).
+ * Fails if a sealed register was made for another election. If `comparesForm` is set, also fails if the roll
+ * has changed since the register was sealed. A change is a different weight, or a switch between no weights
+ * and weights of 1 (`roll-forms.ts`).
  */
 function requireOwnRoll(
   { file, entries, isWeighted }: ComparedRoll,
@@ -191,8 +195,8 @@ async function judgeParts(
 }
 
 /**
- * Warns about registers without a valid seal, which anybody could have written. Asks before a registrar signs
- * a roll that was checked with such a register.
+ * Warns about registers without a valid seal, because anybody could have written them. Asks for confirmation
+ * before a registrar signs a roll that was checked against such a register.
  */
 async function judgeUnproven(
   files: readonly string[],
@@ -224,7 +228,10 @@ async function requireNoExchanges({ client, record: { draft } }: RollPlace, vote
   )
 }
 
-/** Asks before a registrar signs a roll that lacks people, because an accepted roll cannot be changed. */
+/**
+ * Asks for confirmation before a registrar signs a roll that leaves out some voters, because an accepted roll
+ * cannot be changed.
+ */
 async function requireConsent({ withoutTicket, omitted }: ComparedPeople, prompter: Prompter): Promise<void> {
   const what = 'You are about to sign a roll without these voters. Nobody can add them once it is accepted.'
   if (omitted.length + withoutTicket.length === 0) return
@@ -237,13 +244,14 @@ async function requireConsent({ withoutTicket, omitted }: ComparedPeople, prompt
 }
 
 /**
- * Warns about voters without a ticket or credential, and about numbers and e-mail addresses that are in the
- * register but not in the list.
+ * Warns about voters without a ticket or credential. Also warns about voter numbers and e-mail addresses that
+ * are in the register but not in the list of voters.
  */
 function warnOfGaps({ withoutTicket, omitted, aliased }: ComparedPeople, prompter: Prompter): void {
   if (withoutTicket.length > 0)
     warn(prompter, (t) => t.withoutTicket({ count: withoutTicket.length, names: quotedNames(withoutTicket) }))
-  // Name all omitted voters, so that the maker of the roll cannot hide one name in a shortened list.
+  // Name every omitted voter. If the warning were cut short, the roll's author could hide an omission in the
+  // part that is not shown.
   if (omitted.length > 0)
     warn(prompter, (t) =>
       t.omitted({ count: omitted.length, names: omitted.map((name) => `"${name}"`).join(', ') }),

@@ -1,4 +1,4 @@
-/** A registrar's work on a roll file: checks it, publishes it, or co-signs it. */
+/** Checks, publishes or co-signs a roll file on behalf of a registrar. */
 
 import { type Custody, custodyOf } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
@@ -40,20 +40,23 @@ export interface SignedRoll {
   readonly registrarThreshold: number
   readonly weights?: WeightReport
   readonly compared: Comparison['compared']
-  /** Whether the roll was checked to be the roll that the election's exchanges produce. */
+  /** Whether the roll was compared with the result of the election's exchanges, and matches it. */
   readonly isExchanged: boolean
 }
 
 /** Options of {@link publishRollFile} and {@link signRollFile}. */
 export interface SigningOptions extends OfficeOptions, ListOptions {
   /**
-   * How to treat the roll of a reserve exchange while its first exchange is not abandoned. By default, the
-   * registrar is asked.
+   * What to do with the roll of a reserve exchange if the first exchange has not been abandoned. By default,
+   * the registrar is asked.
    */
   readonly earlyReserve?: 'refuse' | 'sign'
   /** Whether to sign a roll without checking it against the election's exchanges. */
   readonly despiteExchange?: boolean
-  /** Whether to go on without the voters of exchanges that were abandoned together with their reserve. */
+  /**
+   * Whether to leave out a group of voters if both their first exchange and their reserve exchange were
+   * abandoned.
+   */
   readonly withoutAbandoned?: boolean
 }
 
@@ -135,9 +138,9 @@ export async function signRollFile(
 }
 
 /**
- * Shows the election's terms and who can decrypt, before a registrar signs a roll. Then compares the roll
- * with the election's exchanges. Returns false if there are no exchanges, or if the options skip that
- * comparison.
+ * Runs before a registrar signs a roll. Shows the election's terms and who can decrypt, then checks that the
+ * roll is the result of the election's exchanges. Returns true if it is, and false if there are no exchanges
+ * or the options skip that check.
  */
 async function checkBeforeSigning(
   { client }: Connection,
@@ -172,7 +175,7 @@ function signedRoll(roll: RollFile, record: ElectionRecord): Omit<SignedRoll, 'c
 }
 
 export interface RollCheckOptions extends NetworkOptions, ListOptions {
-  /** The uuid of the election on the chain with which the roll is compared. */
+  /** The uuid of an election on the chain. The roll is checked against that election. */
   readonly election?: string
   /** See {@link SigningOptions}. */
   readonly withoutAbandoned?: boolean
@@ -182,7 +185,7 @@ export interface RollCheckOptions extends NetworkOptions, ListOptions {
 export interface CheckedRoll extends Comparison {
   readonly roll: RollFile
   readonly weights: WeightReport
-  /** Whether the roll was checked to be the roll that the election's exchanges produce. */
+  /** Whether the roll was compared with the result of the election's exchanges, and matches it. */
   readonly isExchanged?: boolean
   /** Who can decrypt the election. */
   readonly custody?: Custody
@@ -196,8 +199,8 @@ export interface CheckedRoll extends Comparison {
 }
 
 /**
- * Checks a roll as a registrar does before signing: the file itself, then against the list of voters and the
- * chain.
+ * Runs the checks that a registrar makes before signing a roll. Validates the file, then compares the roll
+ * with the list of voters and with the chain.
  */
 export async function checkRoll(
   file: string,

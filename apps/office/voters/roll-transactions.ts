@@ -15,8 +15,8 @@ import { send } from '../transact.ts'
 import type { RollFile } from './roll.ts'
 
 /**
- * Maximum number of a roll's chunks that are sent before waiting until they are final. The peers' pools have
- * room for that many.
+ * Maximum number of roll chunks to send before waiting for them to become final. The peers' transaction pools
+ * have room for that many.
  */
 const CHUNKS_AT_ONCE = 16
 
@@ -73,7 +73,7 @@ export async function publishRoll(
   }
 }
 
-/** Sends chunks, and skips any that an earlier, interrupted publication has sent. */
+/** Sends chunks. Ignores the error for a chunk that an earlier, interrupted run has already sent. */
 async function sendChunks(
   connection: Pick<Connection, 'client'>,
   chunks: readonly Transaction[],
@@ -111,7 +111,7 @@ export async function signRoll(
   return orFail(await connection.client.waitFor(uuid, hasSigned, timeoutS * 1000)).record
 }
 
-/** A published roll on the chain. */
+/** The status of a published roll on the chain. */
 export interface Standing {
   /** Whether the election has accepted the roll. */
   readonly accepted: boolean
@@ -119,8 +119,8 @@ export interface Standing {
 }
 
 /**
- * Finds a roll on the chain. Undefined if no registrar has published the whole roll; a partly published roll
- * is ignored, because it can claim any hash.
+ * Returns a roll's status on the chain, or undefined if no registrar has published the whole roll. A partly
+ * published roll is ignored, because its publisher can claim any hash for it.
  */
 export function standingOf(
   { roll: accepted, rolls }: ElectionRecord,

@@ -20,11 +20,11 @@ import { type WeightReport, weightReport, weightWarning } from './weight-report.
 export interface RollFile {
   readonly entries: readonly RollEntry[]
   readonly isWeighted: boolean
-  /** The Belenios credentials hash. */
+  /** The roll's hash, computed as Belenios hashes its public credentials. */
   readonly hash: Uint8Array
 }
 
-/** Reads the entries of a roll file; an error names the entry. */
+/** Reads and checks a roll file. If an entry is invalid, the error says which one. */
 export async function readRoll(file: string): Promise<RollFile> {
   const json = (await readText(file, ROLL_BYTES_MAX)).trimEnd()
   const { entries, weighted } = ofFile(file, parsePublicCredentials(json))
@@ -39,8 +39,8 @@ export async function readRoll(file: string): Promise<RollFile> {
 }
 
 /**
- * Returns the roll in the form that the election has accepted (with or without weights of 1), if the accepted
- * roll has the same voters.
+ * Converts the roll to the form that the election has accepted (with or without weights of 1). Returns the
+ * roll unchanged if the election has not accepted a roll with the same voters.
  */
 export function asAccepted(roll: RollFile, { roll: accepted }: ElectionRecord): RollFile {
   if (accepted === undefined || accepted.isWeighted === roll.isWeighted) return roll
@@ -48,7 +48,7 @@ export function asAccepted(roll: RollFile, { roll: accepted }: ElectionRecord): 
   return isSame ? { ...roll, isWeighted: accepted.isWeighted, hash: accepted.hash } : roll
 }
 
-/** Warns if the voters' weights can reveal votes, and returns the figures. */
+/** Warns if the voters' weights could reveal how someone voted, and returns the `WeightReport`. */
 export function warnOfWeights(
   voters: readonly { readonly weight: bigint }[],
   prompter: Pick<Prompter, 'warn'>,

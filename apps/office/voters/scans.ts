@@ -1,6 +1,7 @@
 /**
- * Reads the file into which a polling station scans the codes of voters. Voters control what a scanner reads,
- * so the file is not parsed as a table. Each line is verified by itself, and only line 1 can be a heading.
+ * Reads the file of paper codes that a polling station has scanned. A voter can show the scanner any text, so
+ * the file is not parsed as a table. Each line is verified on its own, and only the first line can be a
+ * heading.
  */
 import { isPaperCode } from '../../../core/election/index.ts'
 import { OfficeError, ofFile } from '../error.ts'
@@ -50,8 +51,8 @@ export async function readScans(file: string, place: PaperPlace): Promise<readon
 
 async function scansIn(file: string): Promise<readonly { readonly line: number; readonly text: string }[]> {
   const bytes = await readInput(file, VOTERS_BYTES_MAX)
-  // Check the file's extension as well as its first bytes, because a voter could show a code that begins with
-  // the bytes of a workbook.
+  // Check the file's extension as well as its first bytes. A voter could craft a code that makes the file
+  // start like a workbook.
   if (!(/\.(?:xlsx|ods)$/i.test(file) && isZip(bytes)))
     return rawLines(bytes).map((text, i) => ({ line: i + 1, text }))
   return ofFile(file, readWorkbook(bytes)).flatMap(({ rows }) =>
@@ -59,7 +60,7 @@ async function scansIn(file: string): Promise<readonly { readonly line: number; 
   )
 }
 
-/** Whether a text is only a word such as "name" or "code", which cannot hide a voter's code. */
+/** Whether a text is just a heading such as "name" or "code". Such a text cannot contain a voter's code. */
 function isHeadingOfScans(text: string): boolean {
   return /^[a-z ]+$/i.test(text) && kindOf(text) !== undefined
 }

@@ -1,6 +1,6 @@
 /**
- * Writes and checks the column `seal` of a register. One cell in that column proves that the holder of the
- * private credentials wrote the register. The chain cannot show who made a roll, because a roll is public and
+ * Writes and checks a register's `seal` column. One cell in that column holds a proof that the register's
+ * author knows the private credentials. The chain cannot show who made a roll, because a roll is public and
  * any registrar can publish it.
  */
 import { fromBase64, toBase64 } from '../../../core/base/index.ts'
@@ -24,14 +24,17 @@ const CELL = /^seal:([^:]+):([01]):([\da-f]{64}):([^:]+)$/
 export type SealedFor = Omit<SealedRegister, 'lines'>
 
 /**
- * Returns the part of a register's line that a seal covers: the credential, and the voter's name, number and
+ * Returns the data that a seal covers for one line of a register: the credential, name, voter number and
  * e-mail address.
  */
 export function sealedLine(person: Person, credential: Uint8Array): SealedLine {
   return { credential, owner: personKey(person) }
 }
 
-/** Returns the cell with the seal. `credentials` are the private ones, in the order of the lines. */
+/**
+ * Creates a register's seal and returns it as the text of a cell. `credentials` are the private credentials,
+ * in the order of the register's lines.
+ */
 export function sealCell(register: SealedRegister, credentials: readonly string[]): string {
   const { uuid, isWeighted, roll } = register
   const seal = createSeal(register, (i) => credentialSecret(uuid, credentials[i]!), systemRandom)

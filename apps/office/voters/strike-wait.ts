@@ -6,8 +6,10 @@ import type { Connection } from '../network.ts'
 import { DoubtfulRefusal, send } from '../transact.ts'
 
 /**
- * Waits until `isDone` accepts the record, or until most peers say that the lists contain no new voter. The
- * second condition is needed because a list that peers have taken may never become final. That happens if
+ * Waits until `isDone` returns true for the election's record, or until most peers say that all voters in the
+ * lists are already struck off.
+ *
+ * The second condition is needed because peers can accept a list that never becomes final. That happens if
  * other registrars' lists with the same tickets become final first.
  */
 export async function waitForLists(

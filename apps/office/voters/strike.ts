@@ -1,6 +1,6 @@
 /**
- * Strikes off voters who voted on paper. A registrar can repeat the strike with a longer list or after an
- * interruption, because voters who are already struck off are skipped.
+ * Strikes off voters who voted on paper. Voters who are already struck off are skipped, so a registrar can
+ * run the command again with a longer list or after an interruption.
  *
  * If the roll comes from an exchange, registers contain only tickets, and nobody knows which credential
  * belongs to which voter. The trustees then open each struck-off ticket: they decrypt the credential that was
@@ -36,15 +36,18 @@ import type { VoterOptions } from './voter-list.ts'
 export interface StrikeOptions extends OfficeOptions, VoterOptions {
   readonly register?: readonly string[]
   /**
-   * The path of the list of all voters. It shows whether a name also belongs to a voter who is in no
-   * register.
+   * The path of the list of all voters. The list is used to detect that a registered voter shares a name with
+   * a voter who is in no register.
    */
   readonly voters?: string
   /** Whether to accept a register other than the one that this registrar used to sign the roll. */
   readonly despiteRegister?: boolean
 }
 
-/** The number of sent strike lists that had new voters, and the election's record afterwards. */
+/**
+ * The outcome of striking voters off. `lists` counts the sent lists that had a voter who was not yet struck
+ * off. `record` is the election's record afterwards.
+ */
 interface Struck {
   readonly lists: number
   readonly record: ElectionRecord
@@ -103,7 +106,8 @@ export function requireAllStruck(struck: Struck | undefined): void {
 }
 
 /**
- * Asks the user, and then strikes off `voters`. `source` is the name of their file, which the question shows.
+ * Strikes off `voters` if the user agrees. `source` is the name of the file that they were read from, and is
+ * shown in the prompt.
  */
 export function strikePaperVoters(
   uuid: string,
@@ -142,8 +146,8 @@ const STRIKE_ADVICE =
   'so no voter was struck off. Give that register. If you know why this one differs, add --despite-register'
 
 /**
- * Fails if a register differs from the register used to sign the roll. Returns a warning if no fingerprint of
- * that register was saved, or if `despiteRegister` skips the check.
+ * Fails if a register is not one that the registrar used when signing the roll. Skips the check and returns a
+ * warning if no fingerprint was saved at signing, or if `despiteRegister` is set.
  */
 export async function checkRegisters(
   { client }: Pick<Connection, 'client'>,
@@ -211,7 +215,7 @@ async function weightsText(
   return lines.length === 0 ? [] : ['For each code, hand out a paper ballot of its weight only:', ...lines]
 }
 
-/** The voters whose credentials are known, and the voters of whom only tickets are known. */
+/** The voters to strike off, split into those identified by a credential and those identified by a ticket. */
 interface Named {
   readonly credentials: readonly PaperVoter[]
   readonly tickets: readonly PaperVoter[]
@@ -249,11 +253,11 @@ async function splitByKind(
         if (orFail(await client.voter(where, credential)).isOnRoll) return credential
       return undefined
     }
-    // After an exchange, the keys in a register are tickets. So search the election's roll only for a key
-    // that the file gives directly, without a name.
+    // After an exchange, a name in the file leads to a ticket, not to a credential. So search the election's
+    // roll only if the file has a bare public key instead of a name.
     const credential = isExchanged && name !== toHex(first) ? undefined : await onRollOf(uuid)
-    // A key that the file gives without a name can be both this voter's ticket and a credential that another
-    // voter handed in. Strike it off both as a ticket and as a credential.
+    // A bare public key can be both this voter's ticket and a credential that another voter handed in. In
+    // that case, strike it off both as a ticket and as a credential.
     let ticket: Uint8Array | undefined
     if (credential !== undefined || others.length > 0)
       for (const { draft } of held) ticket ??= await onRollOf(draft.uuid)
@@ -312,8 +316,8 @@ async function strikeOff(
   let pending: List[] = []
   let record = before
   let doubt: DoubtfulRefusal | undefined
-  // Peers cannot prove which voters a single registrar has named, so a minority's `already-struck` may be a
-  // lie. Go on with the other lists, and throw this refusal at the end.
+  // Peers cannot prove which voters a particular registrar has listed. So an `already-struck` refusal may be
+  // a lie unless most peers give it. Send the remaining lists anyway, and throw this refusal at the end.
   const noteDoubt = (error: unknown): Awaited<ReturnType<typeof sendKnown>> => {
     if (!(error instanceof DoubtfulRefusal && error.code === 'already-struck')) throw error
     doubt = error
@@ -372,7 +376,7 @@ function exchangesFor(ticket: Uint8Array, held: readonly ElectionRecord[]): read
   })
 }
 
-/** Signs and sends a list. Returns false if it has no new voter. */
+/** Signs and sends a list. Returns false if all its voters are already struck off. */
 async function sendList(
   connection: Pick<Connection, 'client' | 'trust'>,
   list: List,

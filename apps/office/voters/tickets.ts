@@ -1,12 +1,12 @@
 /**
- * Makes the letters for an election with exchanges. A letter has a ticket for an exchange whose weight is the
- * voter's number of votes. If there are several such exchanges, one is chosen at random. Tickets are then
- * generated until one's hash falls into that exchange's group (`groupOf`), as the ledger requires. The same
- * letter is valid for the reserve exchange.
+ * Makes the letters for an election with exchanges. Each letter has a ticket for an exchange whose weight
+ * equals the voter's number of votes. If there are several such exchanges, one is chosen at random. The
+ * ledger requires that a ticket's hash falls into the exchange's group (`groupOf`), so tickets are generated
+ * until one fits. The same letter is valid for the reserve exchange.
  *
- * Each exchange gets a directory named by its id. The directory has the files of `generateCredentials`, and
- * `exchange.json`, from which letters are printed. A reserve's directory has only the roll; its register is
- * `reserve-register.csv` in the first exchange's directory.
+ * Each exchange gets a directory named after its uuid. The directory has the files that `generateCredentials`
+ * writes, plus `exchange.json`, which is used to print the letters. A reserve exchange's directory has only
+ * the roll. Its register is `reserve-register.csv` in the first exchange's directory.
  */
 import { join } from 'node:path'
 import * as z from 'zod'
@@ -32,7 +32,7 @@ import { issueOnThreads, type NewCredentials, pointsFor } from './issue.ts'
 import { votersIn } from './voters-in.ts'
 
 export type TicketsOptions = Omit<CredentialsOptions, 'election' | 'reserve' | 'listOnly'> & {
-  /** The ids (UUID) of full exchanges. Their groups get no letters. */
+  /** The uuids of exchanges that are full. No letters are made for their groups. */
   readonly skip?: readonly string[]
 }
 
@@ -53,7 +53,7 @@ const FILE = z.object({
 
 type Listed = z.infer<typeof LISTED>
 
-/** The files from which the letters for one exchange are printed, and its roll. */
+/** The files written for one exchange: its roll, and the files from which its letters are printed. */
 export interface ExchangeLetters extends IssuedFiles {
   /** The id (UUID) of the exchange. */
   readonly election: string
@@ -65,7 +65,7 @@ export interface ExchangeLetters extends IssuedFiles {
 }
 
 /**
- * Makes a ticket for each voter, and the rolls of all exchanges that have voters. `file` has the output of
+ * Makes a ticket for each voter, and a roll for each exchange that has voters. `file` contains the output of
  * `election show --json`.
  */
 export async function generateTickets(
@@ -120,8 +120,8 @@ export async function generateTickets(
 }
 
 /**
- * Returns the exchanges that can get letters: each group's first exchange, unless `skip` names it or its
- * reserve.
+ * Returns the exchanges for which letters can be made. These are the first exchange of each group, unless
+ * `skip` names that exchange or its reserve.
  */
 function withRoom(exchanges: readonly Listed[], skip: readonly string[]): readonly Listed[] {
   const full = skip.map((uuid) => {
@@ -135,14 +135,17 @@ function withRoom(exchanges: readonly Listed[], skip: readonly string[]): readon
   )
 }
 
-/** Chooses one of the exchanges of a weight at random. */
+/** Picks a random exchange among those with the given weight. */
 function randomExchange(exchanges: readonly Listed[], weight: bigint): Listed {
   const own = exchanges.filter((one) => one.weight === weight)
   if (own.length === 0) throw usageError(`no exchange is left for voters with weight ${weight}`)
   return own[Number(bigEndian(systemRandom(8)) % BigInt(own.length))]!
 }
 
-/** Returns `exchange.json` for an exchange. It uses the election's name, because voters know that name. */
+/**
+ * Returns the content of an exchange's `exchange.json`. It uses the election's name, because voters know that
+ * name.
+ */
 function draftText(name: string, election: string, exchange: Listed): string {
   const { uuid, opensAt, closesAt } = exchange
   const questions = [exchangeQuestion({ ...exchange, election })]
@@ -159,7 +162,10 @@ async function readElection(path: string): Promise<z.infer<typeof FILE>> {
   )
 }
 
-/** Makes credentials whose tickets belong to the group of an exchange, and of its reserve. */
+/**
+ * Generates tickets that fall into the exchange's group. If there is a reserve exchange, they fall into the
+ * same group there, too.
+ */
 function issueTickets(
   { uuid, group, groups }: Listed,
   reserve: string | undefined,
@@ -175,7 +181,10 @@ function issueTickets(
   ).catch(interrupted)
 }
 
-/** Returns the roll's entries, all of weight 1. The voters' credentials get the exchange's weight later. */
+/**
+ * Returns the entries for an exchange's roll, all with weight 1. The exchange's weight is applied later, to
+ * the credentials that voters hand in.
+ */
 function ticketsOf(tickets: NewCredentials): readonly RollEntry[] {
   const voters = tickets.credentials.map(() => ({ name: '', weight: 1n }))
   return entriesOf(voters, tickets)

@@ -17,14 +17,17 @@ export function proofsOf(text: string): readonly string[] {
   return text.match(/(?<=[\da-f]{64}(?:,|","proof":"))[\da-f]{128}/gi) ?? []
 }
 
-/** Names the first line with a credential or proof that is not in `read`; undefined if there is none. */
+/**
+ * Returns an error message for the first line with a credential or proof that is not in `read`, or undefined
+ * if there is no such line.
+ */
 export function faultOfUnread(bytes: Uint8Array, read: readonly ReadEntry[]): string | undefined {
   const lines = rawLines(bytes)
   const credentials = read.map(({ credential }) => credential.toLowerCase())
   const known = new Set(credentials)
   const credentialIn = (line: string): readonly string[] => {
-    // A voter's number can look like a credential. So accept a line if the parser found any one of the
-    // credential-like texts in it.
+    // A voter number can look like a credential. So if a line has several values that look like credentials,
+    // it is enough that the parser found one of them.
     const all = credentialsOf(line)
     return all.length === 0 ? [] : [all.find((one) => known.has(one.toLowerCase())) ?? all[0]!]
   }

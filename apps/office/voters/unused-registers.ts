@@ -29,8 +29,9 @@ export async function withoutUnusedRegisters(
     for (const file of files) {
       const { entries, hash } = rollOfRegister(await readRegister(uuid, file))
       let isUsed = !unused.some((one) => equalBytes(one, hash))
-      // Keep the register if its first ticket is on the roll of an exchange that took place. A matching hash
-      // is no proof that it is unused, because a single registrar can publish the same tickets in a reserve.
+      // Keep the register if its first ticket is on the roll of an exchange that took place. Do so even if
+      // its hash matches the roll of an unused exchange, because any one registrar can publish the same
+      // tickets in a reserve exchange.
       for (const { credential } of entries.slice(0, 1))
         for (const { draft } of held) isUsed ||= orFail(await client.voter(draft.uuid, credential)).isOnRoll
       if (isUsed) kept.push(file)

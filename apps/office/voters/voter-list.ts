@@ -1,6 +1,6 @@
 /**
- * Reads the list of voters in the forms that registry offices, clubs and town halls use. The reader records
- * how it understood the list, so that the user can check this before the list is used.
+ * Reads the list of voters in the formats that registry offices, clubs and town halls use. The result records
+ * how the list was interpreted, so that the user can check the interpretation before the list is used.
  */
 import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
 import { MAX_TOTAL_WEIGHT, MAX_VOTERS } from '../../../core/ledger/index.ts'
@@ -16,7 +16,7 @@ import { readVotes, withoutExponent } from './votes.ts'
 export interface Voter {
   readonly name: string
   readonly weight: bigint
-  /** A number or other text that tells namesakes apart. */
+  /** A voter number or other text that distinguishes voters with the same name. */
   readonly id?: string
   readonly email?: string
   /** The cells of all other columns, in the order of {@link VoterList.otherColumns}. */
@@ -38,12 +38,12 @@ export interface VoterList {
   readonly voters: readonly Voter[]
   /** The line number of each voter, from 1. */
   readonly lines: readonly number[]
-  /** Whether a column has the numbers of votes. */
+  /** Whether the list has a column with each voter's number of votes. */
   readonly isWeighted: boolean
-  /** The headings of the columns that are neither name, votes, id nor e-mail address. */
+  /** The headings of all columns other than name, votes, id and e-mail address. */
   readonly otherColumns: readonly string[]
   readonly layout: Layout
-  /** The encoding of a text file that is not UTF-8. */
+  /** The file's encoding. Set only for a text file that is not UTF-8. */
   readonly encoding?: string
   readonly leftOut: readonly LeftOut[]
 }
@@ -58,7 +58,10 @@ export interface LineFault {
 
 export type VoterRefusal = (Refusal<'voters-invalid'> & { readonly fault?: LineFault }) | ListRefusal
 
-/** Reads the voters of a file in any form that `readList` knows. An error names the line, and what to do. */
+/**
+ * Reads the voters from a file in any format that `readList` supports. An error names the line and says how
+ * to fix it.
+ */
 export function readVoterList(
   bytes: Uint8Array,
   options: VoterOptions = {},
@@ -160,8 +163,9 @@ function isSum(row: Row, columns: Columns): boolean {
 }
 
 /**
- * Returns an error message if a line above the heading may be a voter. The supposed heading could then be a
- * voter whose name looks like a heading. `top` is the index of the heading, or -1.
+ * Returns an error message if a line above the heading row might be a voter. In that case, the supposed
+ * heading might really be a voter whose name looks like a column title. `top` is the heading's index in
+ * `rows`, or -1 if there is none.
  */
 function doubtOf(rows: readonly Row[], top: number, { email }: Columns): string | undefined {
   const titles = rows.slice(0, Math.max(top, 0))
@@ -181,7 +185,7 @@ function doubtOf(rows: readonly Row[], top: number, { email }: Columns): string 
   )
 }
 
-/** Returns the first text of a row. */
+/** Returns the first non-empty cell of a row. */
 function labelOf({ cells }: Row): string {
   return cells.find((cell) => cell !== '') ?? ''
 }
@@ -190,8 +194,8 @@ function labelOf({ cells }: Row): string {
 const FOOTER_ROWS_MAX = 3
 
 /**
- * Returns the name in a row. If it has two columns, joins them, with the family name first for Chinese,
- * Japanese and Korean names.
+ * Returns the name in a row. If the name is split over two columns, joins the parts. The family name comes
+ * first in Chinese, Japanese and Korean names.
  */
 export function nameIn(cells: readonly string[], { name }: Columns): string {
   const parts = name.map((i) => cells[i] ?? '')
@@ -237,7 +241,7 @@ function voterOf(
   })
 }
 
-/** Recognises the errors that spreadsheet programs and wrong encodings leave instead of a text. */
+/** Returns an error message if a spreadsheet program or a wrong encoding has corrupted a cell's text. */
 function faultOfCell(text: string): string | undefined {
   if (/^#(?:NAME\?|REF!|N\/A|VALUE!|DIV\/0!|NUM!|NULL!|#+)/.test(text))
     return `the cell has the error ${text}; repair its formula`
@@ -268,8 +272,8 @@ function faultOfAll(voters: readonly Voter[]): string | undefined {
 }
 
 /**
- * Finds a person who is on the list twice, perhaps in two spellings. Numbers and e-mail addresses tell
- * namesakes apart.
+ * Finds a person who is on the list twice, perhaps in two spellings. Voter numbers and e-mail addresses
+ * distinguish different people with the same name.
  */
 function twice(
   voters: readonly Voter[],
@@ -296,7 +300,8 @@ function twice(
       )
     }
     seen.set(full, i)
-    // Also remember the name alone, because a later line without a number could mean any voter of this name.
+    // Also remember the name alone, because a later line without a voter number could mean any voter with
+    // this name.
     if (!seen.has(key)) seen.set(key, i)
   }
   return undefined

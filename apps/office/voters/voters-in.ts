@@ -1,4 +1,4 @@
-/** Reads a list of voters, and lets a person check how it was understood. */
+/** Reads a list of voters, and lets the user check that it was interpreted correctly. */
 
 import { OfficeError } from '../error.ts'
 import { readBytesAs } from '../files.ts'

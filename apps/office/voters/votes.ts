@@ -1,9 +1,9 @@
-/** Reads the number of votes of a voter as people and spreadsheets write it. */
+/** Parses a voter's number of votes, in the various notations that people and spreadsheets use. */
 import { normalised, ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
 
 /**
- * Rewrites a number such as 2E+00 or 1.001E+03, as spreadsheets sometimes write it, without the exponent.
- * Returns undefined if digits were lost, as in 1.2E+11. Other texts are returned unchanged.
+ * Converts scientific notation, such as 2E+00 or 1.001E+03, to a plain number. Spreadsheets sometimes write
+ * numbers that way. Returns undefined if digits were lost, as in 1.2E+11. Returns any other text unchanged.
  */
 export function withoutExponent(text: string): string | undefined {
   const [, whole, fraction = '', exponent] = /^(\d)(?:[.,](\d+))?E\+?(\d{1,2})$/i.exec(text) ?? []

@@ -1,6 +1,6 @@
 /**
- * Reports how much the weights of a roll reveal about individual votes, in numbers and in words, for the
- * commands and pages that make rolls.
+ * Reports how much a roll's weights reveal about individual votes, both as figures and as a warning text. The
+ * commands and pages that make rolls use this report.
  */
 import { coarserWeights, isTooReadable, readableVotes, weightGroups } from '../../../core/election/index.ts'
 import type { Message } from '../message.ts'
@@ -29,8 +29,8 @@ export interface WeightReport {
     readonly distinctWeights: number
     readonly readableVotes: number
     /**
-     * For each weight: its rounded value, and its voters' percentage of all votes before and after rounding.
-     * The largest changes come first.
+     * The effect of rounding on each weight, largest change first. An item has the rounded weight, and the
+     * percentage of all votes that voters with this weight hold before and after rounding.
      */
     readonly changes: readonly {
       readonly weight: number

@@ -4,13 +4,14 @@ import { LANGUAGES, type Language } from '../../locales/index.ts'
 
 const RIGHT_TO_LEFT = /[\u0590-\u08ff\ufb1d-\ufefc]/
 
-/** Returns the texts together with the language's formatters for numbers and names. */
+/** Bundles `texts` with the language's formatters for numbers and names. */
 export function custodyWords(language: Language, texts: CustodyTexts): CustodyWords {
   const isRightToLeft = LANGUAGES[language].direction === 'rtl'
   return {
     texts,
     number: String,
-    // The Unicode isolates keep a name in the opposite direction of writing from reordering the sentence.
+    // Wrap the name in Unicode directional isolates. Otherwise, a right-to-left name in a left-to-right
+    // sentence (or vice versa) could reorder the words around it.
     name: (name) => (isRightToLeft || RIGHT_TO_LEFT.test(name) ? `\u2068${name}\u2069` : name),
     all: (names) => new Intl.ListFormat(language === 'en' ? 'en-GB' : language).format(names),
   }

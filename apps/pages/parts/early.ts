@@ -1,7 +1,6 @@
 /**
- * Sends the page's first requests while the client's script is still loading. On a phone, the script takes
- * longer to load than the network takes to answer. The client later receives the responses, and verifies them
- * as usual.
+ * Sends the page's first requests while the client library is still loading. On a phone, loading the library
+ * takes longer than these requests do. The client later receives the responses, and verifies them as usual.
  */
 
 import type { Site } from '../../../client/site.ts'
@@ -9,7 +8,7 @@ import { type Fetch, post, questionPath, webAddress } from '../../../network/que
 
 /** The number of hosts that get the early request. The client asks the same number of hosts. */
 const HOSTS = 2
-/** The request body that asks for the list of elections from its start. */
+/** The request body that asks for the first page of the list of elections. */
 const FIRST_ELECTIONS = new Uint8Array(8)
 
 /** A request that was sent early, with its answer and the controller that aborts it. */
@@ -20,8 +19,8 @@ interface Asked {
 }
 
 /**
- * Requests an election, or the list of elections if no id is given. Returns a `fetch` for the client that
- * reuses these answers.
+ * Requests an election, or the list of elections if no id is given. Returns a `fetch` function for the
+ * client, which answers the same requests with these early responses.
  */
 export function askEarly(
   { network, hosts }: Site,

@@ -36,8 +36,8 @@ export function present(children: readonly Child[]): readonly (Node | string)[] 
 }
 
 /**
- * Shows a text that an administrator wrote, preceded by its certified translation if there is one. The text
- * has its own direction of writing, and browsers do not translate it.
+ * Creates an element for a text that an administrator wrote, preceded by its certified translation if there
+ * is one. The browser detects the text's writing direction on its own, and is told not to translate the text.
  */
 export function foreign(text: string): HTMLElement {
   const original = element('span', { dir: 'auto', translate: 'no' }, inOrder(text))

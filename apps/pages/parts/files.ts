@@ -1,4 +1,4 @@
-/** Saves and reads files on the reader's device. Nothing leaves the device. */
+/** Saves and reads files on the user's device. Nothing leaves the device. */
 import { element } from './element.ts'
 
 /** Makes the browser save a text as a file. */

@@ -1,7 +1,8 @@
 /**
- * The frame of every page: the election office's name, the language menu, one screen at a time, and the help
- * section. A new screen sets the title and moves the focus to its heading. Screens are functions, so that a
- * change of language can redraw them without losing the voter's choices.
+ * Draws the frame that all pages share: the election office's name, the language menu and the help section.
+ * The frame shows one screen at a time. Showing a new screen sets the document's title and moves the focus to
+ * the screen's heading. Screens are functions, so that they can be redrawn in another language without losing
+ * the voter's choices.
  */
 import type { Site } from '../../../client/site.ts'
 import { LANGUAGES, type Language } from '../../locales/index.ts'
@@ -22,13 +23,13 @@ export type Draw = () => Screen
 
 /** The frame of a page. */
 export interface Frame {
-  /** Shows a screen from its top, with the focus on its heading. */
+  /** Shows a screen, scrolls to the top, and focuses the screen's heading. */
   show(draw: Draw): void
   /** Redraws the current screen. If the focused element has an id, it keeps the focus and its position. */
   redraw(): void
   /**
-   * Announces a text to screen readers without moving the focus. The text is invisible, so the screen must
-   * show it, too.
+   * Announces a text to screen readers without moving the focus. The announcement is invisible, so the caller
+   * must also display the text for sighted users.
    */
   say(text: string): void
 }

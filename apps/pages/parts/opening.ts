@@ -17,7 +17,7 @@ export async function loadSite(): Promise<Site> {
   return site
 }
 
-/** Returns the options with which a client asks the hosts of a site. */
+/** Returns the options for a client that queries the site's hosts. */
 export async function clientOptions({ network, hosts }: Site): Promise<OpenOptions> {
   const genesis = new Uint8Array(await (await fetched('genesis.json')).arrayBuffer())
   return { genesis, network, peers: hosts.map((host) => new URL(host, document.baseURI).href), store: STORE }
@@ -32,8 +32,8 @@ export function connectEarly({ hosts }: Site): void {
 }
 
 /**
- * Returns a function that loads a part of the page once. If the function is called again after a failure, it
- * reloads the page, because browsers do not retry a failed import.
+ * Returns a function that lazily loads a part of the page, at most once. If that function is called again
+ * after a failure, it reloads the whole page, because browsers do not retry a failed import.
  */
 export function laterPart<T>(load: () => Promise<T>): () => Promise<T> {
   let loading: Promise<T> | undefined

@@ -1,6 +1,6 @@
 /**
- * Translations of the texts that administrators wrote, such as questions. The page shows a certified
- * translation if there is one, and always the original.
+ * Holds the translations of texts that administrators wrote, such as questions. The page always shows the
+ * original, and adds a certified translation if there is one.
  */
 import type { Translations } from '../../../client/index.ts'
 

@@ -1,4 +1,4 @@
-/** The error class for the work of clerks, registrars and auditors. */
+/** Defines the error class for the tools that clerks, registrars and auditors use. */
 import type { Refusal, Result } from '../../core/base/index.ts'
 
 export class OfficeError extends Error {
@@ -26,7 +26,7 @@ export function ofFile<T>(file: string, read: Result<T, Refusal>): T {
   throw new OfficeError(read.error.code, `${file}: ${read.error.detail}`)
 }
 
-/** Rethrows an error. If an aborted signal caused it, throws `interrupted` instead. */
+/** Rethrows an error, but replaces an `AbortError` with an `OfficeError` that has the code `interrupted`. */
 export function interrupted(error: unknown): never {
   if (!(error instanceof Error && error.name === 'AbortError')) throw error
   throw new OfficeError('interrupted', 'stopped on request before it was done')

@@ -1,6 +1,6 @@
 /**
- * Reads and writes the files that users name. Reading has a size limit, new files never overwrite existing
- * ones, and each error is one line.
+ * Reads and writes the files that users specify. Reads have a size limit, and each error message is one line.
+ * Only the `replaceFile` functions overwrite an existing file.
  */
 import { type FileHandle, mkdir, open, stat, unlink } from 'node:fs/promises'
 import { join, parse } from 'node:path'
@@ -10,7 +10,8 @@ import { OfficeError, ofFile } from './error.ts'
 import { readTextBytes } from './reading/text.ts'
 
 /**
- * Reads a file of at most `bytesMax` bytes. If the size of the file is known, `allocate` provides the memory.
+ * Reads a file, and fails if it is larger than `bytesMax` bytes. If the file's size is known in advance,
+ * `allocate` provides the buffer.
  */
 export async function readInput(
   path: string,
@@ -54,7 +55,7 @@ async function readWhole(file: FileHandle, bytes: Uint8Array): Promise<Uint8Arra
   return bytes.subarray(0, length)
 }
 
-/** Reads a text file in any usual encoding. */
+/** Reads a text file and detects its encoding. */
 export async function readText(path: string, bytesMax: number): Promise<string> {
   return (await readBytesAs(path, bytesMax, readTextBytes)).text
 }
@@ -75,12 +76,17 @@ export async function readAs<T>(
   return ofFile(path, parse(await readText(path, bytesMax)))
 }
 
-/** Creates a directory that only its owner can read. An existing one keeps its files and permissions. */
+/**
+ * Creates a directory that only its owner can read. An existing directory keeps its files and permissions.
+ */
 export async function makePrivateDirectory(path: string): Promise<void> {
   await mkdir(path, { recursive: true, mode: 0o700 }).catch(unwritable(path))
 }
 
-/** Turns a name into a readable part of a file name. The caller adds a number that makes it unique. */
+/**
+ * Turns a name into readable text that is safe in a file name. The result is not unique, so callers add a
+ * number.
+ */
 export function fileName(name: string): string {
   return name.replace(/[^\p{L}\p{N}]+/gu, '-').slice(0, 40) || 'unnamed'
 }
@@ -90,7 +96,10 @@ export async function replaceFile(path: string, content: Uint8Array | string, mo
   await replaceFileBy(path, (draft) => draft.write(content), mode)
 }
 
-/** Writes a file piece by piece under a temporary name. The file replaces `path` only if `write` succeeds. */
+/**
+ * Lets `write` fill a temporary file piece by piece. The temporary file replaces `path` only if `write`
+ * succeeds.
+ */
 export async function replaceFileBy<T>(
   path: string,
   write: (draft: Draft) => Promise<T>,
@@ -99,7 +108,7 @@ export async function replaceFileBy<T>(
   return writeAtomically(path, { mode, failed: unwritable(path) }, write)
 }
 
-/** Fails if the file exists. Commands call it before they do anything that cannot be undone. */
+/** Fails if the file exists. Commands run this check before they do anything that cannot be undone. */
 export async function requireFree(path: string): Promise<void> {
   const isTaken = await stat(path).then(
     () => true,
@@ -125,8 +134,8 @@ export async function writeNewFileOf(
 
 /**
  * Writes a document to `out`. A document with more than `most` pages is split into files numbered 001, 002
- * and so on. `piecesOf` returns the pages with the indexes `from` to `upTo - 1`. If writing one file fails,
- * all files are deleted.
+ * and so on. `piecesOf` returns the pages from index `from` up to but excluding `upTo`. If writing one file
+ * fails, the files already written are deleted.
  */
 export async function writeStacks(
   out: string,
@@ -170,7 +179,7 @@ export function unreadable(path: string, error: unknown): OfficeError {
   }
 }
 
-/** Returns a function that throws the reason why a file cannot be written. */
+/** Returns an error handler that throws an `OfficeError` saying why `path` cannot be written. */
 export function unwritable(path: string): (error: unknown) => never {
   return (error) => {
     if (codeOf(error) === 'EEXIST') throw fileExists(path)

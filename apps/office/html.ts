@@ -1,6 +1,6 @@
 /**
- * Builds HTML from untrusted values. The `html` template escapes every value, unless the value is itself
- * `Html`. So other files need no escaping of their own.
+ * Builds HTML from untrusted values. The `html` template tag escapes every value that is not already `Html`,
+ * so other modules do not need to escape anything themselves.
  */
 import { toBase64 } from '../../core/base/index.ts'
 import { sha256 } from '../../core/crypto/index.ts'
@@ -27,9 +27,9 @@ function written(part: Part): string {
 }
 
 /**
- * Replaces control characters and direction marks by U+FFFD, because they change how other characters are
- * shown. With a direction mark, a name could make a number beside it read backwards. Soft hyphens stay, and
- * so do joiners, which some scripts need.
+ * Replaces control characters and text direction marks with U+FFFD, because they change how other characters
+ * are shown. For example, a direction mark in a name could make the number beside it read backwards. Soft
+ * hyphens are kept, and so are zero-width joiners and non-joiners, which some writing systems need.
  */
 export function visible(text: string): string {
   return text.replace(/[^\P{C}\n\t\u00ad\u200c\u200d]/gu, '\ufffd')
@@ -55,7 +55,10 @@ export function typed(text: string): Html {
   return new Html(escaped(text.replace(/[^\P{Cc}\n\t]/gu, '\ufffd')))
 }
 
-/** Escapes untrusted text, and isolates its direction of writing from the text around it. */
+/**
+ * Escapes untrusted text, and wraps it in `<bdi>` so that its writing direction cannot affect the surrounding
+ * text.
+ */
 export function foreign(text: string): Html {
   return html`<bdi>${text}</bdi>`
 }
@@ -87,8 +90,8 @@ export function pageHead({ language, direction, title, style }: Head): Html {
 }
 
 /**
- * Returns a content security policy that forbids the page to load, send or run anything. Only the page's own
- * style is allowed, by its hash.
+ * Returns a content security policy that forbids the page to load, send or run anything. The only exception
+ * is the page's own style sheet, which the policy identifies by its hash.
  */
 function policyOf(style: string): string {
   const hash = toBase64(sha256(style))

@@ -1,4 +1,7 @@
-/** The work of founders, clerks, registrars, trustees and auditors, independent of terminal and pages. */
+/**
+ * Exports the operations that founders, clerks, registrars, trustees and auditors perform. They do not depend
+ * on the user interface, whether terminal or web pages.
+ */
 
 export { draftPreview } from './drafts/preview.ts'
 export { OfficeError } from './error.ts'

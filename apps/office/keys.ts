@@ -1,6 +1,6 @@
 /**
- * Makes the keys of administrators and registrars, each with its card beside it: `clerk.key` and
- * `clerk.card.json`.
+ * Creates the keys of administrators and registrars. Each key file has a card file beside it, such as
+ * `clerk.card.json` for `clerk.key`.
  */
 import { toHex } from '../../core/base/index.ts'
 import { PRIVATE_KEY_BYTES, publicKeyOf } from '../../core/crypto/index.ts'

@@ -1,6 +1,6 @@
 /**
- * Caches the last result of reading some files, because a page of the clerk's desk requests the same result
- * repeatedly.
+ * Caches the latest result that was computed from a set of files, because a page of the clerk's desk asks for
+ * the same result repeatedly.
  */
 import { stat } from 'node:fs/promises'
 

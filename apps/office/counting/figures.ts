@@ -1,11 +1,11 @@
-/** Writes tables of figures, and lists of names. */
+/** Formats tables of figures and lists of names as text. */
 import { PLAIN_ENGLISH } from '../../../client/counting/index.ts'
 import { indent, table } from '../text.ts'
 
 /** Maximum length of a name in a table. Answers can be whole sentences. */
 const NAME_WIDTH = 32
 
-/** Cuts a long name, so that a table with it fits a terminal. */
+/** Truncates a long name, so that the table that shows it fits in a terminal. */
 export function shortName(name: string): string {
   const letters = [...name]
   return letters.length > NAME_WIDTH ? `${letters.slice(0, NAME_WIDTH - 1).join('')}…` : name
@@ -43,5 +43,5 @@ function widthsOf(rows: readonly (readonly string[])[]): readonly number[] {
   return (rows[0] ?? []).map((_, i) => Math.max(...rows.map((row) => [...(row[i] ?? '')].length)))
 }
 
-/** Joins names as in a sentence: "Ann, Bob and Cy". Names with commas get semicolons between them. */
+/** Joins names as in a sentence: "Ann, Bob and Cy". Uses semicolons if a name contains a comma. */
 export const listText: (names: readonly string[]) => string = PLAIN_ENGLISH.all

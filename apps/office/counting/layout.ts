@@ -1,4 +1,4 @@
-/** Finds the layout of a sheet with ballots: its title, its heading and its columns. */
+/** Finds the title, the heading row and the columns of a spreadsheet of ballots. */
 import type { Row, Sheet } from '../reading/table.ts'
 import { count } from '../text.ts'
 import type { CellReader } from './places.ts'
@@ -39,7 +39,7 @@ export function withDividedCells({ rows }: Sheet): readonly Row[] {
   return rows
 }
 
-/** Splits rankings that begin with their number of ballots: "12: Ann > Bob". */
+/** Splits rankings that begin with the number of ballots that have this ranking: "12: Ann > Bob". */
 function withCounts(rows: readonly Row[]): readonly Row[] | undefined {
   if (!rows.some(({ cells }) => cells[0]!.includes('>'))) return undefined
   const divided: Row[] = []
@@ -58,7 +58,7 @@ function withCounts(rows: readonly Row[]): readonly Row[] | undefined {
 /** Finds the heading and the columns, and skips a title above them. */
 export function tableOf(rows: readonly Row[], reader: CellReader): Table {
   const width = rows.reduce((most, { cells }) => Math.max(most, cells.length), 0)
-  // A title is a row with a single cell above a wider table.
+  // In a sheet with three or more columns, leading rows with at most one non-empty cell are the title.
   const top = width < 3 ? 0 : rows.findIndex(({ cells }) => cells.filter((cell) => cell !== '').length > 1)
   const [first, ...below] = rows.slice(top)
   const isHeading = first !== undefined && hasNoData(first, below, reader)
@@ -90,8 +90,9 @@ export function tableOf(rows: readonly Row[], reader: CellReader): Table {
 }
 
 /**
- * Whether a row is a heading. Its texts must not occur in the rows below, and must not all be places or
- * grades. The numbers 1, 2, 3... are a heading if no row below has a number.
+ * Whether a row is a heading. The row 1, 2, 3... is a heading if no row below it contains a number.
+ * Otherwise, a row is a heading if none of its texts occurs in the rows below, and at least one is not a
+ * place or a grade.
  */
 function hasNoData({ cells }: Row, below: readonly Row[], { key, number }: CellReader): boolean {
   const written = cells.filter((cell) => cell !== '')

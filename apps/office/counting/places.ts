@@ -12,8 +12,8 @@ const MARK = /^(?:x|✓|✔|☑|yes|true|ja|oui|sí|si|sim)$/i
 const NO_MARK = /^(?:[-–—]*|no|false|nein|non|não|☐)$/i
 
 /**
- * Returns the number in a cell: 0 if the cell is empty, 1 for a mark such as "x". `grades` are words, best
- * first, that stand for 1, 2, 3 and so on. Returns undefined for other texts.
+ * Returns the number that a cell stands for, or undefined if its text is not recognised. An empty cell is 0,
+ * and a mark such as "x" is 1. The words in `grades`, best first, stand for 1, 2, 3 and so on.
  */
 function numberIn(cell: string, grades: readonly string[] = []): number | undefined {
   const text = cell.normalize('NFKC').trim()
@@ -27,7 +27,7 @@ function numberIn(cell: string, grades: readonly string[] = []): number | undefi
   return ordinal !== -1 && new RegExp(`^\\S+(?:\\s+${CHOICE})?$`, 'i').test(text) ? ordinal + 1 : undefined
 }
 
-/** Returns a key that is equal for names and grades that differ only in case and spacing. */
+/** Returns a key for comparing names or grades that ignores case and extra spaces. */
 export function wordKey(text: string): string {
   return text.normalize('NFKC').toLowerCase().replace(/\s+/g, ' ').trim()
 }

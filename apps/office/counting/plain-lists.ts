@@ -1,4 +1,4 @@
-/** Reads ballots in JSON, as `belenios-tool method` reads them, and the tally sheets of Debian's votes. */
+/** Reads two formats: ballots in the JSON that `belenios-tool method` accepts, and Debian's tally sheets. */
 import { ok, refuse } from '../../../core/base/index.ts'
 import type { Ballot } from '../../../core/election/counting/index.ts'
 import { COLUMNS_MAX, ROWS_MAX } from '../limits.ts'
@@ -40,16 +40,16 @@ export function rowsOf(json: unknown): readonly Ballot[] | undefined {
 const TALLY_LINE = /^V: ([-0-9A-Z]+)\s+\S+\s*$/gm
 
 /**
- * Whether a text is a tally sheet of Debian: lines such as `V: 21-3 <hash>`, with a character for the place
- * of each answer.
+ * Whether a text is the tally sheet of a Debian vote. Such a sheet has lines like `V: 21-3 <hash>`, in which
+ * each character of `21-3` gives the place of one answer.
  */
 export function isTallySheet(text: string): boolean {
   return text.search(TALLY_LINE) !== -1
 }
 
 /**
- * Reads a tally sheet of Debian. Places after the ninth are written as A, B, C and so on. Lines above the
- * ballots name the answers: `Option 2--->: Ann`.
+ * Reads the tally sheet of a Debian vote. Places after the ninth are written as A, B, C and so on. Lines
+ * above the ballots name the answers: `Option 2--->: Ann`.
  */
 export function readTallySheet(text: string): ReadRankings {
   const rows = [...text.matchAll(TALLY_LINE)].map(([, places = '']) =>

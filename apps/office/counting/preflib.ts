@@ -1,18 +1,18 @@
 /**
- * The formats of the library PrefLib (www.preflib.org): .soc, .soi, .toc, .toi with rankings, and .cat with
- * grades.
+ * Reads the file formats of PrefLib (www.preflib.org), a collection of preference data. Files ending in .soc,
+ * .soi, .toc and .toi contain rankings, and .cat files contain grades.
  *
  *     # ALTERNATIVE NAME 1: Ann
- *     12: 1,{2,3}          12 ballots rank Ann first, and answers 2 and 3 in the second place
+ *     12: 1,{2,3}          12 ballots rank Ann first, and answers 2 and 3 in joint second place
  *
- * Files from before 2022 have the number of answers, a line `1,Ann` for each, a line with three sums, and
- * lines such as `12,1,{2,3}`.
+ * Files from before 2022 have another layout: the number of answers, a line such as `1,Ann` for each answer,
+ * a line with three sums, and then rankings such as `12,1,{2,3}`.
  */
 import { ok, refuse } from '../../../core/base/index.ts'
 import { COLUMNS_MAX, ROWS_MAX } from '../limits.ts'
 import { ballotsOf, type CountedRanking, type ReadRankings } from './rankings.ts'
 
-/** Whether a text is in a format of PrefLib. */
+/** Whether a text is in one of PrefLib's formats. */
 export function isPrefLib(text: string): boolean {
   return (
     /^# (?:FILE NAME|TITLE|DATA TYPE|NUMBER ALTERNATIVES|ALTERNATIVE NAME \d+):/m.test(text.slice(0, 4096)) ||
@@ -24,7 +24,7 @@ function isOld(text: string): boolean {
   return /^\s*\d+\s*\n1,[^\n]*\n(?:\d+,[^\n]*\n)+/.test(text.slice(0, 4096))
 }
 
-/** Reads a file of PrefLib. An error names the line. */
+/** Reads a PrefLib file. An error message says which line is at fault. */
 export function readPrefLib(text: string): ReadRankings {
   const lines = text.split('\n').map((line, i) => ({ number: i + 1, line: line.trim() }))
   const { names, title, grades, data } = isOld(text) ? oldHeader(lines) : newHeader(lines)

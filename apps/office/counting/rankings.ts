@@ -1,4 +1,4 @@
-/** Rankings, grades or points as read from a file. */
+/** Types and helpers for the rankings, grades or points that are read from a file. */
 import type { Refusal, Result } from '../../../core/base/index.ts'
 import type { Ballot, CountSettings } from '../../../core/election/counting/index.ts'
 import type { ReadOptions } from '../reading/read.ts'
@@ -10,7 +10,7 @@ export interface Rankings {
   readonly ballots: readonly Ballot[]
   /** The line or row number of each ballot. Missing if the format has no separate line for each ballot. */
   readonly lines?: readonly number[]
-  /** How many answers win, if the file says it. */
+  /** The number of answers that win, if the file specifies it. */
   readonly seats?: number
   /** Names of the grades, best first, if the file has them. */
   readonly grades?: readonly string[]
@@ -37,8 +37,8 @@ export interface CountedRanking {
 }
 
 /**
- * Repeats each ranking as often as it was cast. The repeated ballots share one array, so that millions fit
- * into memory.
+ * Returns one ballot for each voter, by repeating each ranking `count` times. The copies of a ranking share
+ * one array, so that millions of ballots fit in memory.
  */
 export function ballotsOf(rankings: readonly CountedRanking[], answers: number): readonly Ballot[] {
   return rankings.flatMap(({ count, places }) => {

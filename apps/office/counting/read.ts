@@ -1,6 +1,6 @@
 /**
- * Reads rankings in all supported formats: lists from spreadsheet programs, the formats BLT and PrefLib,
- * JSON, tally sheets of Debian, and Belenios archives.
+ * Reads rankings in any supported format: spreadsheets, BLT, PrefLib, JSON, Debian's tally sheets and
+ * Belenios archives.
  */
 import type { Result } from '../../../core/base/index.ts'
 import { readList } from '../reading/read.ts'
@@ -14,7 +14,7 @@ import type { RankingOptions, RankingsRefusal } from './rankings.ts'
 import { readTable } from './table.ts'
 
 export interface ReadRankingsOptions extends RankingOptions {
-  /** The number of a question in an archive, from 1. */
+  /** Selects a question in an archive by its number, counting from 1. */
   readonly question?: number
 }
 

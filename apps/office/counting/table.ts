@@ -1,7 +1,9 @@
 /**
- * Reads rankings from a spreadsheet or CSV file with a row for each ballot. The columns are either the
- * answers, with places, grades or points in their cells, or the places, with answers in their cells. Other
- * columns, such as timestamps, are left out and reported to the user.
+ * Reads rankings from a spreadsheet or CSV file with a row for each ballot. There are two layouts:
+ * - Each column is an answer, and its cells contain places, grades or points.
+ * - Each column is a place, and its cells contain answers.
+ *
+ * Other columns, such as timestamps, are ignored and reported to the user.
  */
 import { ok, refuse } from '../../../core/base/index.ts'
 import { ROWS_MAX } from '../limits.ts'
@@ -13,7 +15,10 @@ import { type Column, isRunning, isWritten, tableOf, withDividedCells } from './
 import { type CellReader, createCellReader } from './places.ts'
 import type { RankingOptions, Rankings, ReadRankings } from './rankings.ts'
 
-/** Reads the rankings of a sheet. An error names the faulty line, or the option that solves the problem. */
+/**
+ * Reads the rankings in a sheet. An error message names the faulty line, or the command-line option that
+ * solves the problem.
+ */
 export function readTable(list: List, options: RankingOptions): ReadRankings {
   const sheets = list.sheets.filter(
     ({ name }) => options.sheet === undefined || name?.trim() === options.sheet.trim(),
@@ -57,7 +62,7 @@ export function readTable(list: List, options: RankingOptions): ReadRankings {
   })
 }
 
-/** Whether a column says how many equal ballots a row stands for. */
+/** Whether a column gives the number of identical ballots that each row stands for. */
 function isNumberOfBallots({ heading, cells }: Column): boolean {
   return (
     (kindOf(heading) === 'weight' || /^(?:count|(?:number of )?(?:ballots|papers|copies))$/i.test(heading)) &&
@@ -65,7 +70,7 @@ function isNumberOfBallots({ heading, cells }: Column): boolean {
   )
 }
 
-/** Repeats each ballot as often as its cell in the column `copies` says. */
+/** Repeats each ballot by the count in its row of the `copies` column. */
 function repeat(rankings: Rankings, copies: Column | undefined): Rankings {
   if (copies === undefined) return rankings
   const counts = copies.cells.map(Number)
@@ -81,7 +86,8 @@ function repeat(rankings: Rankings, copies: Column | undefined): Rankings {
 }
 
 /**
- * Whether a column describes the voter and not the vote: e-mail addresses, names, serial numbers or times.
+ * Whether a column holds data about the voters, such as e-mail addresses, names, serial numbers or times,
+ * rather than their choices.
  */
 function isAboutVoters(column: Column, rows: number, columns: number): boolean {
   const { heading, cells } = column
@@ -92,8 +98,8 @@ function isAboutVoters(column: Column, rows: number, columns: number): boolean {
   if (isRunning(column) && (/^(?:ballot|paper|row|line|response|entry|#)/i.test(heading) || rows > columns))
     return true
   const different = new Set(written).size
-  // A column of names has a different text in each row. It has the same text in all rows if an online form
-  // wrote "anonymous".
+  // A column of names has a different text in each row, or the same text in every row if an online form
+  // filled in "anonymous".
   return kind !== undefined && kind !== 'weight' && rows > 1 && (different === rows || different === 1)
 }
 

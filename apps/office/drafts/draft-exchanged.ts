@@ -1,7 +1,7 @@
 /**
  * Drafts an election together with its exchanges. The exchanges are sent first, so that no voter's device
- * ever sees the election without its exchanges. Such a device would skip the exchange, and hand in a
- * credential whose owner the registrars know.
+ * ever sees the election without them. Otherwise a device would skip the exchange and hand in a credential
+ * that the registrars can link to its voter.
  */
 import { equalBytes, type Refusal, type Result } from '../../../core/base/index.ts'
 import { anyQuestionsJson } from '../../../core/election/index.ts'
@@ -34,7 +34,10 @@ export interface ExchangedDraft {
 /** The content of a draft file with exchanges. */
 export interface ExchangedFile {
   readonly draft: ElectionDraft
-  /** Whether the file gives the election's uuid. If not, the uuid is derived from the file's contents. */
+  /**
+   * Whether the file specifies the election's uuid. If it does not, the uuid is derived from the file's
+   * contents.
+   */
   readonly isNamed: boolean
   readonly exchange: ExchangeFields
 }
@@ -95,8 +98,8 @@ async function requireMixnet({ client }: Connection): Promise<void> {
 }
 
 /**
- * Returns the times of the exchange with this `number`, if an interrupted command has already drafted it. The
- * remaining exchanges must use the same times.
+ * Returns the times of the exchange with this `number`, if an earlier, interrupted run of the command has
+ * already drafted it. The remaining exchanges must use the same times.
  */
 async function draftedTimes(
   { client }: Connection,
@@ -112,8 +115,8 @@ async function draftedTimes(
 }
 
 /**
- * Drafts the exchanges and the election unless they exist, and waits until all drafts are final. Returns a
- * height at which the election's draft is final.
+ * Drafts the exchanges and then the election, skipping any that already exist, and waits until all drafts are
+ * final. Returns a height at which the election's draft is final.
  */
 export async function draftExchanged(
   connection: Connection,
@@ -153,8 +156,8 @@ export async function draftExchanges(
   const missing: ElectionDraft[] = []
   for (const { election, exchanges } of all) {
     const open = exchanges.filter(({ uuid }) => !known.has(uuid))
-    // Refuse to add exchanges to an existing election. Devices may already have handed in credentials whose
-    // owners the registrars know.
+    // Refuse to add exchanges to an existing election. Devices may already have handed in credentials that
+    // the registrars can link to their voters.
     if (open.length > 0 && known.has(election.uuid))
       throw new OfficeError(
         'election-exists',

@@ -1,7 +1,7 @@
 /**
- * The file of `psephos election draft FILE`: YAML or JSON that a person writes, with names instead of keys
- * and with times as people type them. Every optional field has a default, and an error names each unknown
- * field.
+ * Parses the draft file that `psephos election draft FILE` takes. The file is hand-written YAML or JSON, so
+ * it uses names instead of public keys, and everyday formats for times. Every optional field has a default.
+ * An unknown field causes an error that names it.
  */
 import * as z from 'zod'
 import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
@@ -49,11 +49,11 @@ export interface DraftSurroundings {
    * election must open after it.
    */
   readonly now: number
-  /** Makes a uuid for a draft that has none. */
+  /** Generates a uuid if the file does not specify one. */
   readonly newUuid: () => string
 }
 
-/** Parses the JSON value of a draft file, and checks every limit of the ledger. */
+/** Parses the JSON value of a draft file, and checks the draft against the ledger's limits. */
 export function readDraft(
   json: unknown,
   { genesis, now, newUuid }: DraftSurroundings,
@@ -138,7 +138,7 @@ export function readTime(
   return time.ok ? time : refuse('draft-invalid', `"${field}": ${time.error.detail}`)
 }
 
-/** Returns the time zone that a file names. */
+/** Returns the `timeZone` field of a draft file, if it has one. */
 export function timeZoneOf(json: unknown): string | undefined {
   const named = z.looseObject({ timeZone: z.string() }).safeParse(json)
   return named.success ? named.data.timeZone : undefined

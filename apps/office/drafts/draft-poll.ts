@@ -1,6 +1,6 @@
 /**
- * Drafts a poll over several electorates. Each electorate can have its own exchanges, and the exchanges of
- * all electorates take place at the same times.
+ * Drafts a poll that has several electorates. Each electorate can have its own exchanges, and the exchanges
+ * of all electorates take place at the same times.
  */
 import { equalBytes, type Refusal, type Result } from '../../../core/base/index.ts'
 import type { ElectionDraft, IdentifiedPoll } from '../../../core/ledger/index.ts'
@@ -66,8 +66,8 @@ export function pollPreview({ names, exchanged }: PlannedPoll, timeZone: string)
 }
 
 /**
- * Returns the lines of all electorates, each prefixed with its electorate's name. A line that all electorates
- * share appears once, without a name.
+ * Calls `linesOf` for each electorate, and prefixes each returned line with the electorate's name. A line
+ * that all electorates share appears once, without a name.
  */
 function byElectorate(
   names: readonly string[],
@@ -85,9 +85,9 @@ function byElectorate(
 }
 
 /**
- * Drafts the exchanges that do not exist yet, and then the electorates that do not exist yet. All uuids are
- * derived from the content of the file, so an interrupted command can be repeated. Repeating needs absolute
- * times in the file: "+10m" would give a different time on each run, and so a different poll.
+ * Drafts the exchanges and then the electorates, skipping any that already exist. All uuids are derived from
+ * the contents of the file, so an interrupted command can be run again. This works only if the file has
+ * absolute times: "+10m" would give a different time on each run, and so a different poll.
  */
 export async function draftPoll(
   connection: Connection,

@@ -1,8 +1,10 @@
 /**
- * Reads the trustees of a draft file. Trustees of the network are given by name. Outside trustees are given
- * by their card: `{"name", "publicKey"}` as `psephos trustee init` prints it, or the signed card of `psephos
- * init`. If the file has no `trustees`, the default is all trustees of the network that are not mandatory.
- * Naming a trustee in both `trustees` and `mandatoryTrustees` is an error.
+ * Reads the trustees in a draft file. The file lists a trustee of the network by name, and an outside trustee
+ * by its card. The card is either the `{"name", "publicKey"}` object that `psephos trustee init` prints, or
+ * the signed card that `psephos init` creates.
+ *
+ * If the file has no `trustees` field, it defaults to all the network's trustees except those in
+ * `mandatoryTrustees`. Listing a trustee in both fields is an error.
  */
 
 import { quorum } from '../../../consensus/index.ts'
@@ -12,7 +14,8 @@ import type { ElectionDraft, Genesis, Party } from '../../../core/ledger/index.t
 import { type TrusteeCard, trusteeOf } from '../../../node/home/card.ts'
 
 /**
- * A network trustee's name, or an outside trustee's card. The signature of a signed card is not verified yet.
+ * The name of one of the network's trustees, or an outside trustee's card. If the card is signed, its
+ * signature has not been verified yet.
  */
 export type TrusteeItem = string | TrusteeCard | { readonly office: 'validator' }
 
@@ -26,7 +29,10 @@ export interface TrusteeFields {
 type DraftTrustees = Pick<ElectionDraft, 'mandatoryTrustees' | 'trustees' | 'trusteeThreshold'>
 type DraftRefusal = Refusal<'draft-invalid'>
 
-/** Reads the trustees of a file and fills in defaults. `checkDraft` checks the limits. */
+/**
+ * Reads the trustees in a draft file and fills in defaults. Checking the ledger's limits is left to
+ * `checkDraft`.
+ */
 export function readTrustees(file: TrusteeFields, genesis: Genesis): Result<DraftTrustees, DraftRefusal> {
   const mandatory = partiesOf('mandatoryTrustees', file.mandatoryTrustees ?? [], genesis)
   if (!mandatory.ok) return mandatory
@@ -124,7 +130,7 @@ function cardParty(field: string, item: Exclude<TrusteeItem, string>): Result<Pa
       )
 }
 
-/** Says which name or key appears twice. */
+/** Returns an error message if a name or a key appears twice. */
 function repeated(parties: readonly Party[]): string | undefined {
   const names = new Set<string>()
   const keys = new Map<string, string>()

@@ -1,5 +1,5 @@
 /**
- * Drafts an election with its exchanges, or a poll over several electorates, from a file that an
+ * Drafts an election with its exchanges, or a poll with several electorates, from a file that an
  * administrator wrote.
  */
 
@@ -34,7 +34,8 @@ import { saveTranslations } from './translations.ts'
 
 export interface DraftOptions extends OfficeOptions, VoterOptions {
   /**
-   * The path of the list of voters. Its weights are checked before drafting, while they can still be changed.
+   * The path to the list of voters. The voters' weights are checked before drafting, while there is still
+   * time to change them.
    */
   readonly voters?: string
   /** Whether to only show the draft, without sending it. */
@@ -55,7 +56,10 @@ export interface Drafted {
   readonly poll?: DraftedPoll
 }
 
-/** A placeholder for the uuid of a draft with exchanges, until the uuid is derived from the contents. */
+/**
+ * A placeholder uuid for a draft with exchanges. It is used until the real uuid is derived from the draft's
+ * contents.
+ */
 const UNNAMED = '11111111111111'
 
 /**

@@ -11,14 +11,17 @@ import type { ExchangeFields } from './exchange-field.ts'
 import type { ExchangePlan, ExchangeSize } from './exchange-plan.ts'
 import { durationText } from './preview.ts'
 
-/** Maximum length of the election's name inside an exchange's name, which must fit the ledger's limit. */
+/**
+ * Maximum number of characters that an exchange's name copies from the election's name. It keeps the
+ * exchange's name within the ledger's limit.
+ */
 const NAME_CHARACTERS_MAX = 200
 /** The length of a uuid in Belenios. */
 const UUID_LENGTH = 14
 
 /**
- * Derives the uuid of an election with exchanges from the contents of its file, if the file names no uuid.
- * Repeating an interrupted command therefore drafts the same exchanges, as long as the file has absolute
+ * Derives a uuid from the contents of a draft file, for an election that has exchanges and no explicit uuid.
+ * Running an interrupted command again therefore drafts the same exchanges, as long as the file has absolute
  * times.
  */
 export function uuidOfContents(
@@ -31,7 +34,7 @@ export function uuidOfContents(
   return base58Digits(bigEndian(sha256(`psephos/exchanged/1|${text}`)), UUID_LENGTH)
 }
 
-/** Returns a whole draft as text, for comparing it with another one. */
+/** Serialises all fields of a draft, so that two drafts can be compared as strings. */
 export function contentOf({ questions, ...draft }: ElectionDraft): string {
   const isBytes = (value: unknown): value is Uint8Array => value instanceof Uint8Array
   const fields = Object.entries(draft).sort(([a], [b]) => (a < b ? -1 : 1))
@@ -85,7 +88,7 @@ function exchangeName(
   return `${name} (${parts.join(', ')})`
 }
 
-/** Returns preview lines with the steps before the election opens, in chronological order. */
+/** Returns preview lines that list, in chronological order, what happens before the election opens. */
 export function exchangePreview(
   { first, reserve }: ExchangePlan,
   { opensAt }: ElectionDraft,
@@ -125,7 +128,7 @@ function sizeText({ weight, voters, groups }: ExchangeSize, isWeighted: boolean)
   return `${who}: ${how}`
 }
 
-/** Returns warnings about a plan that the ledger accepts, but that can go wrong. */
+/** Returns warnings about the risks of a plan that the ledger would accept. */
 export function exchangeWarnings(plan: ExchangePlan): readonly string[] {
   const { sizes, safeOpensAt, safeExchangeAt, signingMs } = plan
   const few = sizes.filter(({ voters }) => voters !== undefined && voters < EXCHANGE_VOTERS_MIN)

@@ -1,7 +1,7 @@
 /**
- * Reads the field `exchange` of a draft file. It says whether voters exchange their tickets for credentials
- * before the election, so that nobody learns who voted. In a poll, each electorate has its own exchanges, and
- * can say how many voters it has.
+ * Reads the `exchange` field of a draft file. This field says whether voters exchange their tickets for
+ * credentials before the election, which hides who votes. In a poll, each electorate has its own exchanges,
+ * and the file can give the number of voters for each electorate.
  */
 import * as z from 'zod'
 import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
@@ -33,7 +33,7 @@ interface Sizes {
   readonly weights?: readonly number[] | Readonly<Record<string, number>> | undefined
 }
 
-/** The field `exchange` of a draft file, after its form is checked. */
+/** The `exchange` field of a draft file, after validation against its schema. */
 export interface ExchangeFields extends WrittenTimes, Sizes {
   readonly reserve?: boolean | WrittenTimes | undefined
 }
@@ -78,8 +78,8 @@ export function withoutExchange(json: unknown): Result<DividedFile, FieldRefusal
 }
 
 /**
- * Removes `exchange` from an electorate, and returns its settings. An electorate may override the poll's
- * numbers of voters, but not the poll's times.
+ * Removes the `exchange` field from an electorate, and returns the electorate's exchange settings. An
+ * electorate may override the poll's `voters` and `weights`, but not its times.
  */
 function ofElectorate(
   electorate: unknown,

@@ -1,6 +1,7 @@
 /**
- * Plans the exchanges of an election from its draft file (`exchange-field.ts`). Each weight and group of
- * voters gets one exchange, and by default a reserve exchange. See `core/election/exchange/exchange.ts`.
+ * Plans the exchanges of an election from the settings in its draft file (see `exchange-field.ts`). Voters
+ * are split by weight, and then into groups of limited size. Each group gets one exchange, and by default
+ * also a reserve exchange. See `core/election/exchange/exchange.ts`.
  */
 
 import { EXCHANGES_MAX } from '../../../client/index.ts'
@@ -19,19 +20,19 @@ import { EXCHANGE_SIGNING_MS, EXCHANGE_VOTERS_MAX, HAND_SIGNING_MS } from '../li
 import { readTime } from './draft-file.ts'
 import type { ExchangeFields, WrittenTimes } from './exchange-field.ts'
 
-/** The period in which exchanges take ballots, in milliseconds since 1970. */
+/** The period during which exchanges accept ballots. Times are in milliseconds since 1970. */
 export interface ExchangeTimes {
   readonly opensAt: number
   readonly closesAt: number
 }
 
 /**
- * The number and the groups of the voters with one weight. Voters with different weights are never shuffled
- * together.
+ * How many voters have a given weight, and how many groups they are split into. Voters with different weights
+ * are never shuffled together.
  */
 export interface ExchangeSize {
   readonly weight: bigint
-  /** The number of voters; undefined if the file does not say it. */
+  /** The number of voters; undefined if the file does not specify it. */
   readonly voters?: number
   readonly groups: number
 }
@@ -41,8 +42,8 @@ export interface ExchangePlan {
   readonly first: ExchangeTimes
   readonly reserve?: ExchangeTimes
   /**
-   * A suggested later opening time for the election. Set if unresponsive trustees could prevent the planned
-   * opening.
+   * A suggested later opening time for the election. Set if unresponsive trustees could prevent the election
+   * from opening as planned.
    */
   readonly safeOpensAt?: number
   /**
@@ -51,8 +52,8 @@ export interface ExchangePlan {
    */
   readonly safeExchangeAt?: number
   /**
-   * The time that registrars have to sign the election's roll if trustees are slow. Set only if this time is
-   * too short for signing by hand.
+   * How long registrars have to sign the election's roll if trustees are slow. Set only if this is too short
+   * for signing by hand.
    */
   readonly signingMs?: number
 }
@@ -64,7 +65,7 @@ export interface ElectionWithExchange {
 }
 
 /**
- * The part of a refused draft that the administrator must change. The clerk's desk uses this code to explain
+ * The part of a refused draft that the administrator must change. The clerk's desk uses this value to explain
  * the refusal in the clerk's language.
  */
 type Obstacle = 'weights' | 'size' | 'times'
@@ -82,16 +83,16 @@ export interface ExchangeSurroundings {
   readonly parameters: Parameters
   /** The weight of each voter, if a list of voters was given. */
   readonly listed?: readonly bigint[] | undefined
-  /** The times of an exchange that an interrupted command has drafted. */
+  /** The times of an exchange that an earlier, interrupted run of the command has already drafted. */
   readonly drafted?: ExchangeTimes | undefined
-  /** The times of a reserve that an interrupted command has drafted. */
+  /** The times of a reserve exchange that an earlier, interrupted run of the command has already drafted. */
   readonly draftedReserve?: ExchangeTimes | undefined
 }
 
 /**
- * Plans the exchanges of an election. Refuses times that are too tight for the shuffles, or for registrars to
- * sign the election's roll. Default times also allow for trustees who miss their turns, unless the election
- * opens too soon.
+ * Plans the exchanges of an election. Refuses a schedule that leaves too little time for trustees to shuffle,
+ * or for registrars to sign the election's roll. The default times also leave room for trustees to miss their
+ * turns, unless the election opens too soon for that.
  */
 export function planExchange(
   exchange: ExchangeFields,
@@ -182,25 +183,26 @@ function planTimes(
     : refusePlan('times', `"exchange": ${fault}; choose other times, or say reserve: false`)
 }
 
-/** Round lengths of time in seconds, longest first. `defaultFirst` measures default times in one of them. */
+/** Convenient durations in seconds, longest first. `defaultFirst` picks one of them as its unit of time. */
 const UNITS_S: readonly number[] = [
   86_400, 43_200, 21_600, 10_800, 3600, 1800, 900, 600, 300, 120, 60, 30, 10,
 ]
 const MINUTE_MS = 60_000
 /**
- * The time for two key ceremonies, as a multiple of a step's minimum length. In each of the first ceremony's
- * four steps, a late trustee can use up a third of the remaining time. So (2/3)^4 of the time is left for the
- * second ceremony, which needs four steps of minimum length. The total is 4 / (2/3)^4, rounded up.
+ * The time needed for two key ceremonies, as a multiple of the minimum length of one ceremony step. A
+ * ceremony has four steps. In each step of the first ceremony, a late trustee can use up a third of the
+ * remaining time. That leaves (2/3)^4 of the total for the second ceremony, which needs four steps of minimum
+ * length. So the total is 4 / (2/3)^4, rounded up.
  */
 const TWO_CEREMONIES_STEPS = 21
 
 /**
- * Returns the default times of the first exchange. The exchange opens three units before the election. A unit
- * is a day, or less if the election opens soon.
+ * Returns the default times of the first exchange. The exchange normally opens three days before the
+ * election. If the election opens soon, a shorter unit from `UNITS_S` replaces the day.
  *
- * The exchange opens earlier than that if it or its reserve would otherwise close after `closesBy`. It moves
- * only if voters still have a quarter of the time until the election to log in, and trustees still have time
- * for a second key ceremony.
+ * The exchange is moved earlier if it or its reserve would otherwise close after `closesBy`. The move has two
+ * conditions. Voters must keep at least a quarter of the time between now and the election to log in, and
+ * trustees must still have time for a second key ceremony.
  */
 function defaultFirst(
   fields: ExchangeFields,
@@ -220,8 +222,8 @@ function defaultFirst(
 }
 
 /**
- * Returns the default times of the reserve. The reserve opens a third of the way from the first exchange to
- * the election, or earlier if it would otherwise close after `closesBy`.
+ * Returns the default times of the reserve exchange. It opens a third of the way between the openings of the
+ * first exchange and the election, or earlier if it would otherwise close after `closesBy`.
  */
 function defaultReserve(first: ExchangeTimes, { opensAt }: ElectionDraft, closesBy: number): ExchangeTimes {
   const length = first.closesAt - first.opensAt
@@ -232,8 +234,9 @@ function defaultReserve(first: ExchangeTimes, { opensAt }: ElectionDraft, closes
 }
 
 /**
- * Returns the time needed for a key ceremony, its repetition without a late trustee, and then for logging in
- * and signing the rolls. Zero if the threshold needs all trustees, because no trustee can then be left out.
+ * Returns the time needed to run a key ceremony, to repeat it without a trustee who was late, and then for
+ * voters to log in and registrars to sign the rolls. Returns zero if the threshold requires all trustees,
+ * because no trustee can then be left out.
  */
 function ceremoniesMs(election: ElectionDraft, parameters: Parameters): number {
   const size = election.trustees.length
@@ -259,8 +262,8 @@ function withSafeOpening(
   const rounded = (time: number): number => Math.ceil((time + HAND_SIGNING_MS) / MINUTE_MS) * MINUTE_MS
   const safeExchangeAt = isEarly && exchange.opensAt ? rounded(now + keysMs) : undefined
   const delay = safeExchangeAt === undefined ? 0 : safeExchangeAt - plan.first.opensAt
-  // Default times for the exchanges move with the election's opening. They are safe if the time from now
-  // until the opening is at least twice `safeMs` and at least three times `keysMs`.
+  // The exchanges' default times shift when the election's opening time does. They are safe if the time from
+  // now until the election opens is at least twice `safeMs` and at least three times `keysMs`.
   const safeOpensAt = rounded(Math.max(closesAt + delay + safeMs, now + 2 * safeMs, now + 3 * keysMs))
   return { ...plan, safeOpensAt, ...(safeExchangeAt !== undefined && { safeExchangeAt }) }
 }
@@ -352,9 +355,9 @@ export function mixingTimes(
 }
 
 /**
- * Returns how long before the election an exchange must close. The time is enough even if only the threshold
- * of trustees take part, and all other trustees miss their turns to shuffle. Zero if the threshold needs all
- * trustees.
+ * Returns how long before the election an exchange must close to be safe from absent trustees. In the worst
+ * case, only the threshold number of trustees take part, and all others miss their turns to shuffle. Returns
+ * zero if the threshold requires all trustees.
  */
 function safeRoomMs(election: ElectionDraft, sizes: readonly ExchangeSize[], parameters: Parameters): number {
   const missed = election.trustees.length - election.trusteeThreshold

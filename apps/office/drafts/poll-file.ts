@@ -1,7 +1,7 @@
 /**
- * Reads the draft file of a poll: the draft of an election with a list of `electorates`. Each electorate is a
- * name, or an object with a name and its own registrars, trustees and thresholds. Questions, texts and times
- * are the same for all electorates.
+ * Reads the draft file of a poll. It looks like an election's draft file, with an added `electorates` list.
+ * Each item in the list is either a name, or an object with a name and the electorate's own registrars,
+ * trustees and thresholds. Questions, texts and times are the same for all electorates.
  */
 import * as z from 'zod'
 import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
@@ -33,18 +33,23 @@ const POLL = z.looseObject({
   ),
 })
 
-/** A poll whose elections have no uuids yet. The uuids also depend on the administrator and the network. */
+/**
+ * A poll whose elections have no uuids yet. The uuids are computed later, because they depend on the
+ * administrator and the network as well as on the file.
+ */
 export interface PollDraft {
   readonly names: PollNames
   readonly drafts: readonly ElectionDraft[]
 }
 
-/** Whether a file drafts a poll. */
+/** Whether a draft file describes a poll. */
 export function isPollFile(json: unknown): boolean {
   return typeof json === 'object' && json !== null && 'electorates' in json
 }
 
-/** Parses the JSON value of a poll file. An error names the electorate that it concerns. */
+/**
+ * Parses the JSON value of a poll's draft file. An error about an electorate includes that electorate's name.
+ */
 export function readPollDraft(
   json: unknown,
   surroundings: DraftSurroundings,

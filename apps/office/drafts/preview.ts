@@ -40,7 +40,10 @@ function gradeLines(question: AnyQuestion): readonly string[] {
   return grades.map((grade, i) => `   grade ${i + 1} of ${grades.length}: ${oneLine(grade)}`)
 }
 
-/** Returns a line for each answer. The candidates of a list are indented below it. */
+/**
+ * Returns a line for each answer. If the answers are lists of candidates, each list's candidates are indented
+ * below its name.
+ */
 export function answerLines(question: AnyQuestion): readonly string[] {
   if (exchangeIn([question]) !== undefined) return []
   if (!isLists(question)) return question.answers.flat().map((answer) => `   - ${oneLine(answer)}`)
@@ -63,7 +66,9 @@ const METHOD_NAMES: Readonly<Record<Method, string>> = {
   approval: 'approval',
 }
 
-/** Says what voters do with the answers, and how their ballots are counted. */
+/**
+ * Says how voters fill in a question that takes a number for each answer, and how their ballots are counted.
+ */
 function countingText(question: NumbersQuestion): string {
   if (exchangeIn([question]) !== undefined) return 'each voter hands in one, which nobody can link to a name'
   const stated = statedMethod(question)
@@ -81,7 +86,7 @@ function countingText(question: NumbersQuestion): string {
     : `rank the answers; ${counted}`
 }
 
-/** Returns the notes that an administrator must read before drafting rankings or grades. */
+/** Returns the notes that an administrator must read before drafting questions with rankings or grades. */
 function notesOn(questions: readonly AnyQuestion[]): readonly string[] {
   return questions.some(isNumbers)
     ? [

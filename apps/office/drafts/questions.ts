@@ -1,9 +1,10 @@
 /**
- * Reads the questions of a draft file. Besides Belenios' own form, it takes these shorter ones:
+ * Reads the questions in a draft file. A question can be in Belenios' own format, or in one of these short
+ * forms:
  * - `{ question, answers, min, max, blank }`: voters choose some of the answers.
- * - `{ question, answers, method, ... }`: voters rank or grade them. `method` is one of `psephos count`, and
- *   needs its seats, grades or points.
- * - `{ question, lists: [{ name, candidates }] }`: voters choose a list, and candidates of it.
+ * - `{ question, answers, method, ... }`: voters rank or grade the answers. `method` is one of the counting
+ *   methods of `psephos count`. Some methods also take `seats`, `grades` or `points`.
+ * - `{ question, lists: [{ name, candidates }] }`: voters choose a list, and then candidates from that list.
  */
 import * as z from 'zod'
 import { type Refusal, type Result, refuse } from '../../../core/base/index.ts'
@@ -31,7 +32,7 @@ const LISTS = z.strictObject({
   lists: z.array(z.strictObject({ name: z.string(), candidates: z.array(z.string()).min(1) })).min(2),
 })
 
-/** The default for the maximum points that a voter can give an answer. */
+/** Maximum points that a voter can give an answer, unless the question sets `points`. */
 const SCORE_POINTS = 10
 const SEATED: readonly string[] = ['stv', 'scottish-stv']
 /** Methods whose ballots have a grade for each answer. */
@@ -53,7 +54,7 @@ export function readQuestions(
   return fault === undefined ? questions : refuse('draft-invalid', fault)
 }
 
-/** Converts a question to Belenios' form, or returns a text that says what is wrong. */
+/** Converts a question to Belenios' format. Returns an error message if its short form is invalid. */
 function beleniosForm(question: unknown): object | string | undefined {
   if (typeof question !== 'object' || question === null) return question as undefined
   if ('method' in question) {

@@ -1,6 +1,6 @@
 /**
- * Signs drafts and sends them. Callers use `knownUuids` to leave out the drafts that already exist, so that
- * an interrupted command can be repeated.
+ * Signs drafts and sends them. Callers use `knownUuids` to skip drafts that already exist, so that an
+ * interrupted command can be run again.
  */
 
 import type { CertifiedElection } from '../../../client/index.ts'
@@ -28,7 +28,7 @@ export function signDraft(
   return signTransaction(trust.networkId, body, privateKey) as SignedDraft
 }
 
-/** Returns the uuids of all elections of the network. */
+/** Returns the uuids of all elections on the network. */
 export async function knownUuids({ client }: Pick<Connection, 'client'>): Promise<ReadonlySet<string>> {
   return new Set(orFail(await client.elections()).elections.map(({ uuid }) => uuid))
 }
@@ -68,8 +68,8 @@ async function requireUntaken({ client }: Connection, drafts: readonly SignedDra
 }
 
 /**
- * Fails unless the record has the draft that was sent. Another draft with the same uuid may have reached the
- * ledger first.
+ * Fails unless the ledger's record contains the draft that was sent. Another draft with the same uuid might
+ * have reached the ledger first.
  */
 function requireOwn(record: ElectionRecord, sent: SignedDraft): void {
   const { draft, administrator } = record

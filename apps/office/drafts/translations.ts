@@ -1,6 +1,7 @@
 /**
- * Handles the translations in a draft file: for each language, a map from original to translated texts. The
- * draft's description contains the hash of the translations (`client/questions/translations.ts`).
+ * Handles the translations in a draft file. For each language, the file maps original texts to translated
+ * ones. A hash of the translations is added to the draft's description (see
+ * `client/questions/translations.ts`).
  */
 
 import { mkdir } from 'node:fs/promises'

@@ -53,15 +53,15 @@ export async function requireExchanged(
 }
 
 /**
- * Whether some ticket holders cast no ballot in an exchange that was open for less than `EXCHANGE_FAIR_MS`.
+ * Whether an exchange was open for less than `EXCHANGE_FAIR_MS` and some ticket holders cast no ballot in it.
  */
 export function isShortExchange({ draft, roll, voted }: ElectionRecord): boolean {
   return voted < (roll?.voters ?? 0) && draft.closesAt - draft.opensAt < EXCHANGE_FAIR_MS
 }
 
 /**
- * Asks the registrar before signing if an exchange was open so briefly that voters may be missing from the
- * roll.
+ * Asks the registrar to confirm before signing, if an exchange was open so briefly that voters might be
+ * missing from the roll.
  */
 export async function confirmShortExchanges(client: Client, uuid: string, prompter: Prompter): Promise<void> {
   const election = orFail(await client.election(uuid))
@@ -81,8 +81,8 @@ export async function confirmShortExchanges(client: Client, uuid: string, prompt
 }
 
 /**
- * Warns and asks before a registrar signs the roll of a reserve exchange that is not needed, because the
- * first exchange was not abandoned. If `refuses` is true, fails instead of asking.
+ * Warns and asks for confirmation before a registrar signs the roll of an unneeded reserve exchange. A
+ * reserve is needed only if the first exchange was abandoned. If `refuses` is true, fails instead of asking.
  */
 export async function confirmReserve(
   client: Client,
@@ -100,7 +100,7 @@ export async function confirmReserve(
   throw new OfficeError('not-confirmed', 'nothing was signed. Sign when the first exchange is abandoned')
 }
 
-/** Shows each exchange's numbers of tickets and ballots. Warns if some tickets were not exchanged. */
+/** Shows how many tickets and ballots each exchange has. Warns if some tickets were not exchanged. */
 function showExchanges({ exchanges }: ExchangedRoll, prompter: Prompter): void {
   for (const { uuid, weight, tickets, ballots } of exchanges) {
     prompter.progress(
@@ -114,8 +114,8 @@ function showExchanges({ exchanges }: ExchangedRoll, prompter: Prompter): void {
 }
 
 /**
- * Checks the roll of an exchange. Fails if the exchange is not a valid exchange of its election, or if the
- * roll has a ticket of another group. Warns if the group is too small to hide its voters.
+ * Checks the roll of an exchange. Fails if the exchange does not count for its election, or if the roll
+ * contains a ticket that belongs to another group. Warns if the group is too small to hide who votes.
  */
 async function requireSoundExchange(
   client: Client,
@@ -143,7 +143,7 @@ async function requireSoundExchange(
     warn(prompter, (t) => t.smallGroup({ exchange: uuid, tickets: entries.length, groups: stated.groups }))
 }
 
-/** Fails if the roll is for an exchange, and has a ticket of another group. */
+/** Fails if the roll is for an exchange and contains a ticket that belongs to another group. */
 export function requireOwnTickets(record: ElectionRecord, { file, entries }: Omit<OtherRoll, 'hash'>): void {
   const { uuid, questions } = record.draft
   const stated = exchangeIn(questions)

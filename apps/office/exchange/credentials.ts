@@ -1,6 +1,7 @@
 /**
- * Computes the roll that the exchanges of an election produce. No private key is needed. The module reads the
- * archives of the exchanges, whose last events a quorum has certified, and verifies every proof in them.
+ * Computes the roll that an election's exchanges produce. No private key is needed. The module reads each
+ * exchange's archive and verifies every proof in it. The archive is authentic because a quorum has certified
+ * its last event.
  */
 
 import type { CertifiedExchange } from '../../../client/index.ts'
@@ -29,7 +30,7 @@ export interface ExchangeOptions extends VerifyOptions {
   readonly withoutAbandoned?: boolean
 }
 
-/** The options, with the people on the registrar's list of voters if that list was given. */
+/** Adds the people on the registrar's list of voters to the options, if that list was given. */
 export interface ListedExchangeOptions extends ExchangeOptions {
   readonly listed?: Listed | undefined
 }
@@ -53,7 +54,8 @@ export interface ExchangedRoll {
 }
 
 /**
- * Computes the roll of an election from its exchanges. Fails if one of them has no result yet, or no ballots.
+ * Computes the roll of an election from its exchanges. Fails if an exchange has no result yet, or has no
+ * ballots.
  */
 export async function exchangedRoll(
   uuid: string,
@@ -82,9 +84,9 @@ export async function exchangedRoll(
       ballots: certified.record.voted,
       credentials: exchanged.length,
     })
-    // A voter in a reserve exchange can hand in a copy of a public credential from an earlier exchange. So
-    // keep the weight from the exchange that closes first. If the credential got the copying voter's weight,
-    // the result could reveal the true owner's vote.
+    // The same public credential can come out of two exchanges, because a voter in a reserve exchange can
+    // copy one from an earlier exchange. In that case, keep the weight from the exchange that closes first.
+    // If the credential got the copying voter's weight, the result could reveal the true owner's vote.
     const { closesAt } = draft
     for (const credential of exchanged) {
       const key = toHex(credential)
@@ -94,7 +96,8 @@ export async function exchangedRoll(
     }
   }
   const credentials = [...claims.values()].map(({ credential, weight }) => ({ credential, weight }))
-  // If no exchange produced a credential, skip this check: its advice, --without-abandoned, would not help.
+  // Skip this check if no exchange produced a credential. Its error suggests --without-abandoned, which would
+  // not help then.
   if (credentials.length > 0) requireBallots(held, options, prompter)
   const entries = credentials.sort((a, b) => compareCredentials(a.credential, b.credential))
   return { entries, isWeighted: all.some(({ weight }) => weight !== 1n), exchanges: held }
@@ -128,7 +131,7 @@ export function rollHash({ entries, isWeighted }: Pick<ExchangedRoll, 'entries' 
 }
 
 /**
- * Returns the tallied exchange of each weight and group: the first exchange, or its reserve if the first was
+ * Returns one tallied exchange for each weight and group: the first exchange, or its reserve if the first was
  * abandoned.
  */
 function heldAmong(

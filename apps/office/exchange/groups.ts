@@ -1,14 +1,16 @@
 /**
- * Compares the people of an exchange with the people of the election's other exchanges, so that no person has
- * tickets in two groups. An exchange and its reserve are one group.
+ * Checks that no person has tickets in two groups, by comparing the ticket holders of one exchange with those
+ * of the election's other exchanges. An exchange and its reserve count as one group.
  *
- * The people of another exchange come from its register, if the registrar supplies it, or from notes saved
- * when this registrar signed its roll. The notes are in the folder `KEY.people`, where KEY is the path of the
- * registrar's key. For each signed roll, one file has an HMAC of each person under that key, and another file
- * has the tickets. The file `compared` has a line for each set of rolls in which this registrar found no
- * person twice.
+ * The ticket holders of another exchange come from its register, if the registrar supplies it. They can also
+ * come from notes that were saved when this registrar signed that exchange's roll. The notes are in the
+ * folder `KEY.people`, where KEY is the path to the registrar's key:
+ * - For each signed roll, one file lists an HMAC of each person, keyed with the registrar's private key. A
+ *   second file lists the tickets.
+ * - The file `compared` has a line for each set of rolls that this registrar compared without finding a
+ *   person twice.
  *
- * An exchange counts as compared only once its roll is accepted, because a published roll can still be
+ * An exchange counts as compared only once its roll is accepted, because until then the roll can still be
  * replaced.
  */
 import { createHmac } from 'node:crypto'
@@ -38,7 +40,7 @@ export interface Signer {
   readonly signingKey: SigningKey
 }
 
-/** The people of the registrar's list who have a ticket for an exchange. */
+/** The people on the registrar's list of voters who have a ticket for an exchange. */
 export interface Holders {
   readonly uuid: string
   /** The hash of the exchange's roll. */
@@ -51,7 +53,10 @@ export interface Holders {
 
 type Register = readonly Registered[]
 
-/** Returns the other exchanges of the same election; none if the record is not that of an exchange. */
+/**
+ * Given an exchange, returns the other exchanges of the same election. Returns an empty list if the record is
+ * not an exchange.
+ */
 export async function otherExchanges(
   client: Client,
   { draft }: ElectionRecord,
@@ -62,7 +67,10 @@ export async function otherExchanges(
   return all.filter(({ read }) => read.record.draft.uuid !== draft.uuid)
 }
 
-/** Returns the hash of the accepted roll, or else the hashes of the rolls that can still be accepted. */
+/**
+ * Returns the hash of the accepted roll. If no roll is accepted yet, returns the hashes of all rolls that
+ * could still be accepted.
+ */
 export function hashesOf({ roll, rolls }: ElectionRecord): readonly Uint8Array[] {
   return (roll === undefined ? rolls : [roll]).map(({ hash }) => hash)
 }
@@ -82,10 +90,13 @@ function isVouched({ roll, rolls }: ElectionRecord, hash: Uint8Array, signer: Si
 }
 
 /**
- * Splits the registers into those of this roll (`own`) and those of other exchanges (`given`, with their
- * people). A register belongs to another exchange if it has exactly the tickets of that exchange's roll. A
- * single registrar can publish a copy of any roll in another exchange. Such a copy is ignored, and {@link
- * requireOneGroupEach} then warns that the other exchange was not compared.
+ * Sorts registers by the roll that they belong to. `own` holds the registers of this roll, and `given` holds
+ * the ticket holders from the registers of other exchanges.
+ *
+ * A register belongs to another exchange if it has exactly the tickets on that exchange's roll. Such a match
+ * can mislead, because a single registrar can publish a copy of any roll in another exchange. A match with
+ * such a copy is ignored, and {@link requireOneGroupEach} then warns that the other exchange was not
+ * compared.
  */
 export function splitRegisters(
   registers: readonly Register[],
@@ -168,8 +179,8 @@ export async function noteHolders(
 }
 
 /**
- * Reads the saved ticket holders of these exchanges. `isWhole` is false if a saved holder is no longer found
- * on the list of voters.
+ * Reads the ticket holders of these exchanges from the registrar's saved notes. `isWhole` is false if a
+ * holder in the notes is no longer on the list of voters.
  */
 async function notedHolders(
   signer: Signer,
@@ -193,20 +204,21 @@ async function notedHolders(
   return noted
 }
 
-/** The other groups with which a roll's people are compared. */
+/** The data needed to compare a roll's ticket holders with those of other groups. */
 export interface OtherGroups {
   readonly others: readonly CertifiedExchange[]
   /** The ticket holders of other exchanges, from the registers that the registrar supplied. */
   readonly given: readonly Holders[]
   readonly list: readonly Voter[]
   readonly signer: Signer | undefined
-  /** Whether a person in two groups only causes a warning, instead of an error. */
+  /** If true, a person in two groups causes a warning instead of an error. */
   readonly despiteExchange: boolean
 }
 
 /**
- * Fails if a person or a ticket is in two groups. Warns of each exchange whose people could not be compared.
- * Returns the names of the compared rolls; none if a person or ticket was found twice.
+ * Fails if a person or a ticket is in two groups. Warns about each exchange whose ticket holders could not be
+ * compared. Returns the names of the compared rolls, or an empty list if a duplicate was found and
+ * `despiteExchange` is set.
  */
 export async function requireOneGroupEach(
   own: Holders,
@@ -236,7 +248,10 @@ export async function requireOneGroupEach(
   return twice === undefined ? compared : []
 }
 
-/** Warns a registrar who signs an election's roll without having compared the people of all its exchanges. */
+/**
+ * Warns if the registrar is signing an election's roll without having compared the ticket holders of all its
+ * exchanges.
+ */
 export async function warnOfUncomparedGroups(
   client: Client,
   uuid: string,
@@ -252,7 +267,7 @@ export async function warnOfUncomparedGroups(
   warn(prompter, (t) => t.uncomparedGroups({ exchanges: quotedNames(uuids), first: uuids[0] ?? '' }))
 }
 
-/** Names the people who have tickets in two groups; undefined if there are none. */
+/** Returns a message that names the people who have tickets in two groups; undefined if there are none. */
 function twiceText(all: readonly Holders[]): string | undefined {
   const first = new Map<string, Holders>()
   const names = new Set<string>()
@@ -274,8 +289,9 @@ function twiceText(all: readonly Holders[]): string | undefined {
 }
 
 /**
- * Names a ticket that is in two groups. Striking off that ticket would affect the voter in the first group,
- * even if the registrars meant the voter in the second group.
+ * Returns a message that names a ticket that is in two groups; undefined if there is none. Striking off such
+ * a ticket would affect the voter in the first group, even if the registrars meant the voter in the second
+ * group.
  */
 function sharedText(all: readonly Holders[]): string | undefined {
   const first = new Map<string, Holders>()

@@ -1,5 +1,5 @@
 /**
- * Makes the warnings about voters who cannot get onto the roll because their exchange is missing or was
+ * Builds warnings about voters who cannot get onto the roll because their exchange is missing or was
  * abandoned.
  */
 import type { CertifiedExchange } from '../../../client/index.ts'
@@ -7,7 +7,7 @@ import { isReserveOf } from '../../../core/election/internal.ts'
 import type { Message } from '../message.ts'
 import { groupsWithoutExchange, weightsWithoutExchange } from './weights.ts'
 
-/** The people on a registrar's own list. */
+/** The people on a registrar's own list of voters. */
 export type Listed = readonly { readonly weight: bigint }[]
 
 /** Describes each group whose exchange and reserve were both abandoned. */

@@ -1,4 +1,4 @@
-/** Writes the roll that follows from the exchanges of an election. */
+/** Writes the roll that an election's exchanges produce. */
 
 import { OfficeError, orFail } from '../error.ts'
 import { withNetwork } from '../network.ts'
@@ -11,14 +11,17 @@ import { type ExchangedRoll, type ExchangeOptions, exchangedRoll, rollHash } fro
 export interface ExchangeRollOptions extends ExchangeOptions, VoterOptions {
   /** The directory for roll.json. */
   readonly out: string
-  /** The path of the list of voters. Its numbers of people and votes are compared with the roll. */
+  /**
+   * The path to the list of voters. The number of people on it, in total and for each weight, is compared
+   * with the number of tickets.
+   */
   readonly voters?: string
 }
 
 export interface WrittenRoll extends ExchangedRoll {
   readonly file: string
   readonly hash: Uint8Array
-  /** How many people the list of voters has. */
+  /** The number of people on the list of voters. */
   readonly eligible?: number
 }
 
@@ -54,8 +57,8 @@ export async function writeExchangedRoll(
 }
 
 /**
- * Describes an excess of tickets over people on the list, in total or for one weight. If there is no excess,
- * the roll's total weight cannot exceed the list's total weight.
+ * Checks whether there are more tickets than people on the list of voters, in total or for any one weight. If
+ * so, returns both counts as text. If not, the roll's total weight cannot exceed the list's total weight.
  */
 function excessOver(
   voters: readonly { readonly weight: bigint }[],

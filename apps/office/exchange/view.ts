@@ -20,7 +20,9 @@ export function exchangeView({ weight, group, groups, isReserve }: Exchange): Ex
   return { weight: toInteger(weight), group, groups, isReserve }
 }
 
-/** Says which election and voters an exchange serves. Undefined if the draft is no exchange. */
+/**
+ * Says which election and which voters an exchange is for. Returns undefined if the draft is not an exchange.
+ */
 export function exchangeText({ questions }: Pick<ElectionDraft, 'questions'>): string | undefined {
   const exchange = exchangeIn(questions)
   if (exchange === undefined) return undefined
@@ -34,7 +36,7 @@ export function exchangeText({ questions }: Pick<ElectionDraft, 'questions'>): s
   return `${parts.join(', ')}. Nobody votes here`
 }
 
-/** Returns the state of an exchange, with the numbers of its tickets and ballots. */
+/** Returns the state of an exchange, including how many tickets and ballots it has. */
 export function standingView({ read, ...exchange }: CertifiedExchange): ListedExchange & {
   readonly phase: string
   readonly tickets: number
@@ -75,7 +77,7 @@ export interface ListedExchange extends ExchangeView {
   readonly closesAt: string
 }
 
-/** Lists the exchanges among some drafts. */
+/** Picks out the drafts that are exchanges, and returns a summary of each. */
 export function listedExchanges(drafts: readonly ElectionDraft[]): readonly ListedExchange[] {
   return drafts.flatMap(({ uuid, questions, opensAt, closesAt }) => {
     const exchange = exchangeIn(questions)

@@ -1,9 +1,9 @@
-/** Finds voters for whose number of votes the election has no exchange. */
+/** Finds the weights and groups of voters for which an election has no exchange. */
 import type { Exchange } from '../../../core/election/internal.ts'
 
 /**
- * Returns the weights for which there is no exchange, the smallest first. None if the election has no
- * exchange at all.
+ * Returns the voters' weights that have no exchange, smallest first. Returns an empty list if the election
+ * has no exchanges at all.
  */
 export function weightsWithoutExchange(
   exchanges: readonly Pick<Exchange, 'weight'>[],
@@ -16,7 +16,7 @@ export function weightsWithoutExchange(
     .sort((a, b) => (a < b ? -1 : 1))
 }
 
-/** Returns each weight for which some groups have no exchange, with the number of these groups. */
+/** Returns each weight for which some groups have no exchange. `missing` is the number of such groups. */
 export function groupsWithoutExchange(
   exchanges: readonly Exchange[],
 ): readonly { readonly weight: bigint; readonly groups: number; readonly missing: number }[] {

@@ -1,6 +1,6 @@
 /**
- * Creates the home of an institution that founds or joins a network. The home has keys and a card before
- * there is a genesis file.
+ * Creates the home of an institution that founds or joins a network. The home gets its keys and its card
+ * first, and the genesis file later.
  */
 
 import { readFile } from 'node:fs/promises'
@@ -30,7 +30,7 @@ import { differenceTo } from './founding.ts'
 
 export interface Founder {
   readonly settings: NodeSettings
-  /** Public addresses of the node, with or without its peer id. */
+  /** The node's public addresses. Each may include the node's peer id or omit it. */
   readonly addresses: readonly string[]
   /** The time written on the founder's card, in milliseconds since 1970. */
   readonly now: number
@@ -81,8 +81,8 @@ function withPeerId(addresses: readonly string[], peerId: string): readonly stri
 }
 
 /**
- * Stores the genesis file in a home. The file must contain the home's card unchanged, unless `isNewcomer`
- * says that the network already runs.
+ * Stores the genesis file in a home. The file must contain the home's card unchanged. That check is skipped
+ * if `isNewcomer` is set, which means that the institution joins a network that is already running.
  */
 export async function joinNetwork(
   directory: string,

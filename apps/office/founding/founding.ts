@@ -1,7 +1,8 @@
 /**
- * Makes a genesis file from the founders' cards. The file depends only on the network's name, parameters and
- * protocol version, and on the set of cards. So every founder gets the same bytes from the same cards, in any
- * order, and no single founder has to be trusted. The genesis time is that of the newest card.
+ * Builds a genesis file from the founders' cards. The file depends only on the set of cards and on the
+ * network's name, parameters and protocol version. So all founders get the same bytes from the same cards,
+ * whatever their order, and no single founder has to be trusted. The genesis time is the time on the newest
+ * card.
  */
 import { fromHex, ok, type Refusal, type Result, refuse, toHex } from '../../../core/base/index.ts'
 import {
@@ -83,7 +84,8 @@ export function checkAge(
 }
 
 /**
- * Describes how a genesis file differs from a validator's card. Undefined if it contains the card unchanged.
+ * Describes how a genesis file differs from a validator's card. Returns undefined if the file contains the
+ * card unchanged.
  */
 export function differenceTo({ validators, trustees }: Genesis, card: ValidatorCard): string | undefined {
   const { name, publicKey, addresses, trustee } = card
@@ -105,8 +107,8 @@ const party = (name: string, publicKey: string): Party => ({
 const equal = ({ publicKey }: Party, key: string): boolean => toHex(publicKey) === key
 
 /**
- * Compares cards by name, and numbers in names by value: node-2 comes before node-10. The order does not
- * depend on the locale.
+ * Orders cards by name. Numbers within names are compared by value, so node-2 comes before node-10. The order
+ * does not depend on the locale.
  */
 function byName(a: Card, b: Card): number {
   const [x, y] = [a, b].map(({ name }) =>

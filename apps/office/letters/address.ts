@@ -32,7 +32,10 @@ const PARTS: ReadonlyMap<string, AddressPart> = new Map(
 /** Maps each part of an address to the heading of its column. */
 export type AddressColumns = ReadonlyMap<AddressPart, string>
 
-/** Finds the address columns. Returns undefined if they are not enough to deliver a letter. */
+/**
+ * Finds the columns that hold the address. Returns undefined if they do not give enough of an address to
+ * deliver a letter.
+ */
 export function addressColumns(headings: readonly string[]): AddressColumns | undefined {
   const columns = new Map<AddressPart, string>()
   for (const heading of headings) {
@@ -67,8 +70,8 @@ export function addressLines(
 }
 
 /**
- * Returns a Japanese address: the postcode first, and the name with an honorific last. The parts between them
- * keep the order of the list, and are joined without spaces if they contain kanji.
+ * Returns a Japanese address: the postcode first, and the name with an honorific last. The parts in between
+ * keep the order of their columns in the list of voters, and are joined without spaces if they contain kanji.
  */
 function japaneseLines(
   name: string,

@@ -1,8 +1,9 @@
 /**
- * The fields of a letter's template. They are in a separate module because the commands' help imports them.
+ * Defines the fields that a letter template can use. They are in a separate module because the command-line
+ * help imports them.
  */
 
-/** The fields that a template may have in braces, and their meaning. */
+/** The fields that a template can use, such as `{voter}`, each with its description. */
 export const FIELDS = {
   voter: "the voter's name or id",
   credential: 'the private credential',
@@ -17,8 +18,8 @@ export const FIELDS = {
 } as const
 
 /**
- * Fields that were added in later releases. If the list of voters has a column with such a name, the template
- * gets the column's value instead, so that older templates keep their meaning.
+ * Fields that were added in later releases. If the list of voters has a column with the same name as one of
+ * these fields, the column takes precedence, so that older templates keep their meaning.
  */
 export const LATER_FIELDS = ['page', 'contact'] as const
 

@@ -1,4 +1,4 @@
-/** The language of a letter, with its direction of writing and its format for times. */
+/** Describes the language of a letter, including its writing direction and how it formats times. */
 import { calendarTime } from '../../../core/base/index.ts'
 import { OfficeError } from '../error.ts'
 import { LETTER_TEXTS } from './texts.ts'

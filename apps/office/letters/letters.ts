@@ -1,9 +1,9 @@
 /**
- * Prints voters' private credentials as letters. Each credential is first checked against the public roll,
- * because a credential for another election could not vote.
+ * Writes printable letters that give voters their private credentials. Each credential is first checked
+ * against the public roll, because a credential from another election would not let its holder vote.
  *
- * The file is written one voter at a time, so the HTML is never in memory as a whole. The file is as secret
- * as the credentials.
+ * The output file is written one voter at a time, so the whole HTML is never in memory. The file must be kept
+ * as secret as the credentials.
  */
 import { join } from 'node:path'
 import * as z from 'zod'
@@ -103,12 +103,14 @@ export async function writeLetters(
 }
 
 /**
- * The kinds of default letter. `plain` says where to vote in free text (`--where`). `page` has a QR code that
- * opens the voters' page. `exchange` has a ticket that the voter exchanges for a credential.
+ * The kinds of default letter:
+ * - `plain` says where to vote, using the text of `--where`.
+ * - `page` has a QR code that opens the voters' page.
+ * - `exchange` has a ticket that the voter exchanges for a credential.
  */
 export type LetterKind = 'plain' | 'page' | 'exchange'
 
-/** Returns the default template of a kind. Throws if the language has none. */
+/** Returns the language's default template for this kind of letter. Throws if there is none. */
 export function templateIn({ tag, text, pageText, exchangeText }: Language, kind: LetterKind): string {
   const chosen = { plain: text, page: pageText, exchange: exchangeText }[kind]
   if (chosen !== undefined) return chosen
@@ -175,7 +177,10 @@ function textOf(options: Omit<LettersOptions, 'out'>, name: keyof typeof LENGTHS
   return text
 }
 
-/** Fails if the template needs an option that is missing, or if it has no field for a given option. */
+/**
+ * Fails if the template needs an option that was not given, or if an option was given but the template has no
+ * field for it.
+ */
 function requireFields(
   { where, page, contact }: Omit<LettersOptions, 'out'>,
   template: readonly Block[],
@@ -250,8 +255,8 @@ async function readElection(path: string): Promise<
   const uuid = file.uuid ?? file.election
   if (uuid === undefined || !isUuid(uuid)) throw wrong('it has no uuid of an election, or a wrong one')
   const timeOf = (field: 'opensAt' | 'closesAt'): number => {
-    // Refuse a relative time such as "+10m": it counts from the time of drafting, which this file does not
-    // record.
+    // Refuse a relative time such as "+10m". It is relative to the moment of drafting, which the `--draft`
+    // file does not record.
     const time = readTime(field, file[field], Number.NaN, file.timeZone)
     if (!time.ok || Number.isNaN(time.value)) throw wrong(`"${field}" is not a date with a time`)
     return time.value

@@ -1,7 +1,8 @@
 /**
- * Letters as one HTML file, each on a page of its own. The file has no script, no link and no external
- * content, and its content security policy forbids them. Names are untrusted text and are escaped. On a
- * screen, a notice above the letters warns that they are private; it is not printed.
+ * Renders letters as one HTML file, with each letter on its own page. The file has no scripts and no external
+ * content, and its content security policy forbids both. Only a trial letter has a link. Names are untrusted
+ * text and are escaped. A notice above the letters warns that they are private. The notice appears on screen
+ * but is not printed.
  */
 import { encodeQR } from 'qr'
 import { letterLink } from '../../../client/index.ts'
@@ -14,7 +15,9 @@ import type { Language } from './language.ts'
 import type { Block, Part } from './template.ts'
 import type { VotersPages } from './voters-page.ts'
 
-/** The notice above the letters: a heading and a paragraph, possibly in another language than the letters. */
+/**
+ * The notice above the letters: a heading and a paragraph. Its language can differ from that of the letters.
+ */
 export interface Notice {
   readonly language: Pick<Language, 'tag' | 'direction'>
   readonly heading: Html | string
@@ -44,15 +47,19 @@ export interface LetterContent {
    * private.
    */
   readonly notice?: Notice
-  /** The heading that marks a file with one sample letter as a trial. If set, the QR code is also a link. */
+  /**
+   * Set if the file is a trial with one sample letter. The value is a heading that says so. In a trial, the
+   * QR code is also a link.
+   */
   readonly trial?: string
 }
 
 /**
- * The text that identifies a file of letters. It occurs within the first {@link LETTERS_HEAD_BYTES} bytes.
+ * A marker that identifies a file as containing letters. It occurs within the first {@link
+ * LETTERS_HEAD_BYTES} bytes.
  */
 export const LETTERS_MARK = '<body class="letters">'
-/** Maximum size of the HTML head with its style, including the longest possible election name. */
+/** Maximum size of the HTML head, including its style sheet and the longest possible election name. */
 export const LETTERS_HEAD_BYTES = 16_384
 
 /** Returns the HTML before the first letter. `part` names the range of letters if there are several files. */
@@ -210,8 +217,9 @@ code { font: 9.5pt "Liberation Mono", Consolas, monospace }
 `
 
 /**
- * Further CSS for letters that name a voters' page. It keeps a web address on one line if possible. If a QR
- * code is alone in its paragraph, the following paragraphs flow beside it, up to the next heading.
+ * Extra CSS for letters that give the address of a voters' page. It keeps a web address on one line if
+ * possible. If a QR code is alone in its paragraph, the following paragraphs flow beside it, up to the next
+ * heading.
  */
 const PAGES_STYLE = `.page { display: inline-block; max-width: 100%; font-weight: bold }
 svg:only-child { float: left; margin-inline-end: 2mm }
@@ -219,7 +227,7 @@ svg:only-child { float: left; margin-inline-end: 2mm }
 h2 { clear: both }
 `
 
-/** The style of a trial letter. Its heading is printed, too. */
+/** The CSS for a trial letter. The heading that marks the trial appears in print as well as on screen. */
 const TRIAL_STYLE = `
 .trial { padding: 2mm 4mm; border: 1.5pt dashed #111; font-size: 15pt; text-align: center }
 a { float: inline-start }

@@ -1,8 +1,10 @@
 /**
- * The template of a letter, which a city can write itself. A template is plain text. Braces enclose the name
- * of a field or of a column in the list of voters. A line that begins with `# ` is a heading, an empty line
- * ends a paragraph, and other line breaks stay. There is no markup, so a template cannot load or run
- * anything.
+ * Parses letter templates, which a city can write for itself. A template is plain text:
+ * - A name in braces stands for a field, or for a column in the list of voters.
+ * - A line that begins with `# ` is a heading.
+ * - An empty line ends a paragraph. Other line breaks are kept.
+ *
+ * There is no other markup, so a template cannot load or run anything.
  */
 import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
 import { headingKey } from '../reading/headings.ts'
@@ -17,7 +19,8 @@ export interface Block {
 }
 
 /**
- * Parses a template into blocks. `columns` are the headings of the list of voters. An error names the line.
+ * Parses a template into blocks. `columns` are the column headings in the list of voters. An error message
+ * says which line is at fault.
  */
 export function readTemplate(
   text: string,
@@ -47,7 +50,7 @@ export function hasField(blocks: readonly Block[], field: Field): boolean {
   return blocks.some(({ lines }) => lines.flat().some((part) => 'field' in part && part.field === field))
 }
 
-/** Removes the lines with this field. */
+/** Removes every line that contains this field. */
 export function withoutLinesOf(blocks: readonly Block[], field: Field): readonly Block[] {
   return blocks
     .map(({ kind, lines }) => ({

@@ -1,9 +1,11 @@
-/** The default letters. They have the same languages and use the same terms as the voters' page. */
+/**
+ * Provides the default letters. They come in the same languages as the voters' page, and use the same terms.
+ */
 import { ALL_TEXTS } from '../../locales/compiled/letters.ts'
 import { FIELDS, type Field } from './fields.ts'
 
 /**
- * The templates of a language. `psephos credentials template` prints them, so that a city can change them.
+ * The templates for one language. `psephos credentials template` prints them, so that a city can adapt them.
  */
 export interface LetterTexts {
   /** The basic letter, in which `--where` says where to vote. */
@@ -15,8 +17,8 @@ export interface LetterTexts {
 }
 
 /**
- * Maps each field to its own placeholder, such as `voter` to `{voter}`. Filling a translated message with
- * these values gives a template that still has its fields.
+ * Maps each field to its own placeholder, such as `voter` to `{voter}`. Filling in a translated message with
+ * these values leaves the placeholders in the text, which turns the message into a template.
  */
 const UNFILLED = Object.fromEntries(Object.keys(FIELDS).map((field) => [field, `{${field}}`])) as Record<
   Field,

@@ -1,6 +1,6 @@
 /**
- * The interfaces and plain data of `psephos/client`. They use no types of other packages. All times are
- * milliseconds since 1970, by the validators' clocks.
+ * The interfaces and plain data types of `psephos/client`. They do not depend on types from other packages.
+ * All times are in milliseconds since 1970, according to the validators' clocks.
  */
 export type * from './api/ballots.ts'
 export type * from './api/elections.ts'

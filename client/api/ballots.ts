@@ -26,8 +26,8 @@ export interface Choice {
 }
 
 /**
- * A step of casting a ballot, to show to the voter. Without trouble, the steps are `sent`,
- * `accepted` for each peer that accepts the ballot, and `final`.
+ * A step in casting a ballot, to be shown to the voter. If all goes well, the steps are `sent`, then one
+ * `accepted` for each peer that accepts the ballot, and then `final`.
  */
 export type CastProgress =
   /**
@@ -43,8 +43,8 @@ export type CastProgress =
    */
   | { readonly step: 'refused'; readonly peer: string; readonly code: string; readonly detail: string }
   /**
-   * An earlier ballot of this credential is not final yet. The earlier ballot is sent first, because
-   * otherwise it could replace the new ballot.
+   * An earlier ballot with the same credential is not final yet. The client sends that ballot first, because
+   * otherwise it could arrive later and replace the new one.
    */
   | { readonly step: 'earlier'; readonly tracker: string }
   /** The earlier ballot is final. The new ballot is sent next. */
@@ -54,7 +54,7 @@ export type CastProgress =
 
 /** Options for casting a ballot. */
 export interface CastOptions {
-  /** Receives each step of the casting. */
+  /** Called at each step of casting the ballot. */
   readonly onProgress?: ((progress: CastProgress) => void) | undefined
   /**
    * Casts this ballot even if an earlier ballot of the same credential is not final yet. The earlier ballot
@@ -70,8 +70,8 @@ export interface Order extends Choice, CastOptions {
 }
 
 /**
- * A ballot that is encrypted, but not signed or sent. Either cast it, or challenge it to check this device.
- * Asking for both throws.
+ * A ballot that is encrypted, but not signed or sent. You can either cast it, or challenge it to check that
+ * this device encrypted the right answers. If you try both, the second call throws.
  */
 export interface PreparedBallot {
   /**
@@ -80,14 +80,14 @@ export interface PreparedBallot {
    */
   readonly commitment: string
   /**
-   * Signs the ballot, sends it to several peers and waits until it is final. After a failure, call it again:
-   * it sends the same ballot.
+   * Signs the ballot, sends it to several peers and waits until it is final. If it fails, call it again to
+   * resend the same ballot.
    */
   cast(timeoutMs?: number, options?: CastOptions): Promise<CastBallot>
   /**
    * Returns the text of a file that reveals what was encrypted. `psephos challenge check` verifies the file
-   * on another device. Throws, and reveals nothing, if no peer has sent the changes of the validator set that
-   * the file must contain.
+   * on another device. The file must include the changes to the validator set. If no peer has sent those
+   * changes, this method throws and reveals nothing.
    */
   challenge(): string
 }
@@ -100,8 +100,8 @@ export interface Enrolment {
    */
   readonly credential: string
   /**
-   * The public credential, in a line of JSON for the registrar, who builds the roll from the lines of all
-   * voters with `psephos credentials collect`.
+   * A line of JSON with the public credential, to be sent to the registrar. The registrar runs `psephos
+   * credentials collect` on all voters' lines to build the roll.
    */
   readonly entry: string
 }
@@ -109,27 +109,27 @@ export interface Enrolment {
 /** A new credential that replaces the code in a voter's letter. It has not been sent to the exchange yet. */
 export interface PreparedExchange {
   /**
-   * The id (UUID) of the exchange that accepts the letter now: the exchange named in the letter, or the
-   * reserve exchange if the named one was abandoned.
+   * The id (UUID) of the exchange that currently accepts the letter's code. This is the exchange named in the
+   * letter, or the reserve exchange if the named one was abandoned.
    */
   readonly exchange: string
-  /** The id (UUID) of the election in which the voter votes with the credential. */
+  /** The id (UUID) of the election that the new credential is for. */
   readonly election: string
   /**
-   * The private credential. Nobody else has a copy. Store it before you call `cast`: afterwards the code in
-   * the letter cannot recover it.
+   * The private credential. Nobody else has a copy. Store it before you call `cast`, because it cannot be
+   * recovered later from the code in the letter.
    */
   readonly credential: string
   /** The deadline for exchanging the letter's code, in milliseconds since 1970. */
   readonly closesAt: number
   /**
-   * Whether this letter has already been exchanged. If somebody else exchanged it, the voter should tell the
-   * registrars and exchange it again now, because only the last exchange counts.
+   * Whether this letter's code has already been exchanged. If somebody else did that, the voter should tell
+   * the registrars and exchange the code again now, because only the latest submission counts.
    */
   readonly wasExchanged: boolean
   /**
-   * Sends the encrypted credential to the exchange, and waits until it is final. After a failure, call this
-   * method again.
+   * Sends the encrypted credential to the exchange, and waits until the submission is final. If this method
+   * fails, call it again.
    */
   cast(timeoutMs?: number, options?: CastOptions): Promise<CastBallot>
 }
@@ -153,8 +153,8 @@ export interface ReceiptContent extends ReadAt {
   readonly election: string
   readonly tracker: string
   /**
-   * Whether this ballot counted for its credential at the receipt's height. A later ballot may have replaced
-   * it since.
+   * Whether this ballot was the one that counted for its credential at the receipt's height. A later ballot
+   * may have replaced it since.
    */
   readonly counts: boolean
 }
@@ -166,11 +166,11 @@ export interface Standing extends ReadAt {
   readonly tracker: string
   readonly phase: Phase
   readonly isOnBoard: boolean
-  /** Whether this ballot counts for its credential. At most one ballot of a credential counts. */
+  /** Whether this ballot counts. At most one ballot counts per credential. */
   readonly counts: boolean
   /**
-   * Whether the voter was struck off the roll after voting on paper. No ballot of this credential counts
-   * then.
+   * Whether the voter was struck off the roll for voting on paper. If so, no ballot cast with this credential
+   * counts.
    */
   readonly isStruckOff: boolean
   /**
@@ -185,11 +185,11 @@ export interface VoterStatus extends ReadAt {
   /** The id (UUID) of the election. */
   readonly election: string
   readonly phase: Phase
-  /** Whether the credential is on the accepted roll. False as long as no roll is accepted. */
+  /** Whether the credential is on the election's roll. False until the network has accepted a roll. */
   readonly isOnRoll: boolean
   /**
-   * Whether the voter was struck off the roll after voting on paper. No ballot of this credential counts
-   * then.
+   * Whether the voter was struck off the roll for voting on paper. If so, no ballot cast with this credential
+   * counts.
    */
   readonly isStruckOff: boolean
   /** The tracker of the ballot that counts for this credential. Missing if no ballot counts. */

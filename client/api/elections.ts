@@ -12,11 +12,14 @@ export interface Question {
   /** The voter chooses at most this many answers. */
   readonly max: number
   /**
-   * How voters answer; absent for an ordinary choice. `lists`: they choose one list, and at least one
-   * candidate of it. `numbers`: they give each answer a number, such as a rank or a grade.
+   * How voters answer the question. Absent for an ordinary question. With `lists`, voters choose one list and
+   * at least one candidate on it. With `numbers`, they give each answer a number, such as a rank or a grade.
    */
   readonly kind?: 'lists' | 'numbers'
-  /** For kind `lists`: the number of answers that belong to each list. A list's first answer is its name. */
+  /**
+   * For kind `lists`: how many entries of `answers` belong to each list. The first entry of each list is the
+   * list's name.
+   */
   readonly lists?: readonly number[]
   /** For kind `numbers`: the counting method, in the JSON format that Belenios defines. */
   readonly extra?: string
@@ -33,16 +36,22 @@ export interface ListedElection {
   /** The id of the poll that the election claims to belong to. `Voter.poll` verifies the claim. */
   readonly poll?: string
   /**
-   * If this election claims to be an exchange of credentials: the id of the election that it serves.
-   * `Voter.exchanges` verifies the claim.
+   * Set if this election claims to be an exchange of credentials. It is the id of the election that the
+   * exchange is for. `Voter.exchanges` verifies the claim.
    */
   readonly exchangeFor?: string
 }
 
-/** Votes for each answer of each question. If a question allows a blank vote, the blank votes come first. */
+/**
+ * The number of votes for each answer of each question. If a question allows a blank vote, the number of
+ * blank votes comes first.
+ */
 export type Votes = readonly (readonly number[])[]
 
-/** The count of the paper ballots. Enough registrars agree on it, but the network cannot verify it. */
+/**
+ * The result of counting the paper ballots. The required number of registrars agree on it, but the network
+ * cannot verify it.
+ */
 export interface PaperCount {
   /** Number of ballots in the box, including invalid ones. */
   readonly ballots: number
@@ -81,15 +90,15 @@ export interface Election extends ReadAt {
   /** Number of voters struck off the roll after voting on paper. */
   readonly struckOff: number
   /**
-   * The count of the paper ballots, as soon as enough registrars agree on it. Add its votes to those of
-   * `result`.
+   * The result of counting the paper ballots, set once enough registrars agree on it. To get the totals, add
+   * its votes to those in `result`.
    */
   readonly paper?: PaperCount
   /** The id of the poll that the election claims to belong to. `Voter.poll` verifies the claim. */
   readonly poll?: string
   /**
-   * If this is an exchange of credentials, the id of the election that it serves. Nobody votes in an
-   * exchange.
+   * Set if this election is an exchange of credentials. It is the id of the election that the exchange is
+   * for. Nobody votes in an exchange.
    */
   readonly exchangeFor?: string
 }
@@ -109,9 +118,9 @@ export interface Poll {
   readonly name: string
   /** The electorates are read one by one, so they may be certified at different block heights. */
   readonly electorates: readonly Electorate[]
-  /** The sum of the results so far, without paper ballots. */
+  /** The sum of the electorates' results that are available so far, excluding paper ballots. */
   readonly result?: Votes
-  /** The sum of the counts of paper ballots so far. */
+  /** The sum of the electorates' paper counts that are available so far. */
   readonly paper?: PaperCount
   /** The names of the electorates whose description or translations differ from the first electorate's. */
   readonly otherDescriptions?: readonly string[]

@@ -5,16 +5,17 @@ export interface OpenOptions {
   /** The bytes of the genesis file, exactly as published. All trust starts from this file. */
   readonly genesis: Uint8Array
   /**
-   * The expected network id: 64 hexadecimal digits, as psephos prints them. A genesis file of another network
-   * is refused. Do not take the id from the server that supplies the genesis file; use a printed letter or
-   * another site.
+   * The expected network id: 64 hexadecimal digits, as psephos prints them. The client refuses a genesis file
+   * that belongs to another network. Do not take the id from the server that supplies the genesis file. Take
+   * it from a printed letter or from another site.
    */
   readonly network?: string
   /**
-   * Addresses of peers: the web addresses of nodes that serve pages, such as `https://vote.example.org/`, or
-   * multiaddrs, such as `/dns4/vote.example.org/tcp/443/wss/p2p/PEER`. Name several, because any of them may
-   * lie. Default: the validators' addresses in the genesis file. Addresses that this platform cannot dial are
-   * ignored; of the multiaddrs, web pages can dial only WebSockets.
+   * Addresses of peers. Each is either the web address of a node that serves pages, such as
+   * `https://vote.example.org/`, or a multiaddr, such as `/dns4/vote.example.org/tcp/443/wss/p2p/PEER`. List
+   * several peers, because any of them may lie. Default: the validators' addresses in the genesis file. The
+   * client ignores addresses that this platform cannot dial. For example, a web page can dial a multiaddr
+   * only if it uses WebSockets.
    */
   readonly peers?: readonly string[]
   /**
@@ -29,10 +30,13 @@ export interface OpenOptions {
    * limit, because trust begins with the genesis file.
    */
   readonly trustingPeriodMs?: number
-  /** Receives a sentence about each peer that lied, or that did not answer while others did. */
+  /**
+   * Called with a one-sentence warning about each peer that lied, or that did not answer while others did.
+   */
   readonly onWarning?: (warning: string) => void
   /**
-   * Sends the requests to web addresses, for example through a proxy. Default: the platform's own `fetch`.
+   * The function that sends requests to web addresses. Supply your own to use a proxy, for example. Default:
+   * the platform's own `fetch`.
    */
   readonly fetch?: (address: string, request: RequestInit) => Promise<Response>
 }
@@ -54,7 +58,7 @@ export interface Head extends ReadAt {
   /** The block id, 64 hexadecimal digits. */
   readonly block: string
   /**
-   * Public keys of the validators of the next height, in hexadecimal and in the order of the validator set.
+   * Public keys of the validators for the next block, in hexadecimal and in the order of the validator set.
    */
   readonly validators: readonly string[]
 }
@@ -69,8 +73,8 @@ export interface Followed {
 }
 
 /**
- * A light client. From the genesis file on, it trusts only headers that a quorum of the validators signed,
- * and it follows every change of the validator set. Its methods fail with a `PsephosError`.
+ * A light client. It starts from the genesis file, follows every change to the validator set, and trusts only
+ * headers signed by a quorum of the validators. Its methods fail with a `PsephosError`.
  */
 export interface LightClient {
   /** The network id, 64 hexadecimal digits: the hash of the genesis file. */
@@ -81,10 +85,10 @@ export interface LightClient {
    */
   head(): Head
   /**
-   * Follows the chain to the newest block that the peers show, and stores its header. At least two peers are
-   * asked. Fails with `fork` if there are two certified blocks at one height. A fork means that more than a
-   * third of the validators are faulty, so all later calls fail. If the signal is aborted, the promise
-   * rejects.
+   * Follows the chain to the newest block that the peers report, and stores that block's header. Asks at
+   * least two peers. Fails with `fork` if there are two certified blocks at one height. A fork means that
+   * more than a third of the validators are faulty, so all later calls fail too. If the signal is aborted,
+   * the promise rejects.
    */
   sync(options?: { readonly signal?: AbortSignal }): Promise<Followed>
   /** Disconnects from all peers and closes the store. */

@@ -1,4 +1,4 @@
-/** The voter's client of `psephos/client`. */
+/** The types of `psephos/client` for the client that voters use. */
 import type { Custody } from '../custody/types.ts'
 import type { LogInVoter } from '../enrolment/types.ts'
 import type {
@@ -20,7 +20,7 @@ import type { LightClient } from './light-client.ts'
 export interface Voter extends LogInVoter {
   /** The network id, 64 hexadecimal digits: the hash of the genesis file. */
   readonly network: string
-  /** The light client that certifies all answers. */
+  /** The light client that verifies every answer from the network. */
   readonly light: LightClient
   /**
    * Lists all elections of the network, and verifies that none is missing. If there are more than 12,288,
@@ -35,32 +35,36 @@ export interface Voter extends LogInVoter {
   exchanges(uuid: string): Promise<readonly Election[]>
   /**
    * Generates a credential offline, for an election in which voters make their own credentials. `name` is the
-   * voter's name or number in the registrar's list. Store the credential before you hand in the entry.
+   * voter's name or number in the registrar's list. Store the returned `credential` before you send the
+   * returned `entry` to the registrar.
    */
   enrol(voter: { readonly election: string; readonly name: string }): Enrolment
   /**
-   * Prepares to exchange the code in a voter's letter for a new credential, so that not even the people who
-   * printed the letter learn who votes. `election` and `credential` are taken from the letter. Fails with
-   * `not-open` if letters cannot be exchanged now; the message says what the voter can do instead.
+   * Prepares to exchange the code in a voter's letter for a new credential. The exchange hides who votes,
+   * even from the people who printed the letter. Take `election` and `credential` from the letter. Fails with
+   * `not-open` if codes cannot be exchanged at this time; the error message says what the voter can do
+   * instead.
    */
   prepareExchange(letter: {
     readonly election: string
     readonly credential: string
   }): Promise<PreparedExchange>
   /**
-   * Whether a credential is on the accepted roll. False as long as no roll is accepted. Check this before the
-   * election opens.
+   * Whether a credential is on the election's roll. False until the network has accepted a roll. Check this
+   * before the election opens.
    */
   isOnRoll(voter: { readonly election: string; readonly credential: string }): Promise<boolean>
   /**
    * Encrypts the choices on this device, sends the ballot to several peers and waits until it is final. A
    * voter can cast again: the new ballot replaces the old one.
    *
-   * If the ballot is not final in time, `cast` fails with `not-final-in-time`, and the message names the
-   * peers that accepted it. In that case, cast again through other peers. The store keeps the ballot, and the
-   * next `cast` with this credential first waits until the old ballot is final. Otherwise a peer could hold
-   * the old ballot back and publish it after the new one. If the old ballot does not become final in time,
-   * `cast` fails with `earlier-not-final` and does not cast the new one.
+   * If the ballot is not final in time, `cast` fails with `not-final-in-time`, and the error message names
+   * the peers that accepted the ballot. In that case, cast again through other peers.
+   *
+   * The unfinished ballot stays in the client's store. The next `cast` with the same credential first waits
+   * until that old ballot is final. Without this wait, a peer could hold the old ballot back and publish it
+   * after the new one, which it would then replace. If the old ballot does not become final in time, `cast`
+   * fails with `earlier-not-final` and does not cast the new one.
    */
   cast(order: Order): Promise<CastBallot>
   /** Encrypts the choices but sends nothing yet. The voter can then challenge this device before casting. */
@@ -99,7 +103,8 @@ export interface Voter extends LogInVoter {
    */
   poll(id: string): Promise<Poll>
   /**
-   * Reads who can decrypt an election. Trustees of the network are recognised by their keys, never by names.
+   * Reads who can decrypt an election's ballots. The client recognises the network's trustees by their keys,
+   * never by their names.
    */
   custody(uuid: string): Promise<Custody>
   /** Verifies a receipt offline and returns what it proves. */

@@ -1,7 +1,7 @@
 /**
- * Decides which screen comes next, and keeps the browser's history. The history holds screen names, the
+ * Decides which screen comes next, and maintains the browser's history. The history holds screen names, the
  * election's id and a hash of the voting code, but never the voter's answers or the code itself. If a
- * screen's data is gone, as after a reload, an earlier screen is shown instead.
+ * screen's data is gone, for example after a reload, an earlier screen is shown instead.
  */
 import type { Election } from '../../../client/pages.ts'
 import type { Screen } from '../parts/frame.ts'
@@ -48,7 +48,7 @@ const START: Step = { name: 'start' }
 /** The screens that a voter sees before the ballot has arrived. Reloading one of them interrupts the vote. */
 const BEFORE_CASTING: ReadonlySet<Step['name']> = new Set(['question', 'check', 'casting'])
 
-/** Creates a visit, and follows the browser's Back and Forward buttons. */
+/** Creates the page's state (a `Visit`), and handles the browser's Back and Forward buttons. */
 export function createVisit(dependencies: Dependencies): Visit {
   const { frame } = dependencies
   const entryOf = (step: Step): Entry => ({ step, election: visit.election?.uuid, owner: visit.owner })
@@ -98,7 +98,8 @@ export function createVisit(dependencies: Dependencies): Visit {
 }
 
 /**
- * Loads the election `wanted` or, without one, the only open election. Then shows its start screen or `step`.
+ * Loads the election `wanted`, then shows its start screen or `step`. If `wanted` is omitted, loads the open
+ * election, provided that there is exactly one.
  */
 async function begin(visit: Visit, wanted?: Wanted, step: Step = START): Promise<void> {
   const { frame, memory } = visit
@@ -138,8 +139,8 @@ async function begin(visit: Visit, wanted?: Wanted, step: Step = START): Promise
 const loadKinds = laterPart(() => import('./kinds/kinds.ts'))
 
 /**
- * Reads an election, and loads the code for rankings, grades, points and lists if it has such questions. If
- * `uuid` names an exchange, reads the election that the exchange belongs to.
+ * Reads an election. If it has questions with rankings, grades, points or lists, also loads the script for
+ * those questions. If `uuid` names an exchange, reads the election that the exchange belongs to.
  */
 export async function readElection(visit: Visit, voter: VotersClient, uuid: string): Promise<Election> {
   const named = await voter.election(uuid)
@@ -150,7 +151,10 @@ export async function readElection(visit: Visit, voter: VotersClient, uuid: stri
   return { ...election, questions: questions.map(visit.kinds.allowed) }
 }
 
-/** Lists the open elections, or else the upcoming ones. Returns the id if there is exactly one. */
+/**
+ * Sets `visit.elections` to the open elections, or to the upcoming ones if none is open. Returns the
+ * election's id if that list has exactly one.
+ */
 async function onlyElection(visit: Visit, voter: VotersClient): Promise<string | undefined> {
   const listed = await voter.elections()
   const all = listed
@@ -163,7 +167,7 @@ async function onlyElection(visit: Visit, voter: VotersClient): Promise<string |
     listed.filter(({ phase }) => phase === 'open').flatMap(({ exchangeFor }) => exchangeFor ?? []),
   )
   const open = all.filter(({ phase, uuid }) => phase === 'open' || exchanged.has(uuid))
-  // With enrolment desks, list drafts too, because voters enrol before the election opens.
+  // If the site has enrolment desks, list drafts too, because voters enrol before the election opens.
   if (visit.enrolments?.hasDesks === true) visit.elections = inPhase('draft', 'frozen', 'open')
   else visit.elections = open.length > 0 ? open : inPhase('frozen')
   return visit.elections.length === 1 ? visit.elections[0]?.uuid : undefined

@@ -13,9 +13,9 @@ import { openOwnBallots } from './receipts.ts'
 import type { Visit, VotersClient } from './visit.ts'
 
 /**
- * Removes a letter's link, with its voting code, from the address and the tab's history, and returns the
- * link. The election's id is kept for a reload. The browser's list of visited pages still has the whole link,
- * because pages cannot edit that list.
+ * Takes the link from the voter's letter out of the address bar and the tab's history, because it contains
+ * the voting code. Returns the link. The election's id stays in the history, so that a reload still works.
+ * The browser's list of visited pages still has the whole link, because pages cannot edit that list.
  */
 function takeLink(): string {
   const { hash, pathname, search } = location
@@ -35,7 +35,7 @@ const isDrawn = (): Promise<unknown> =>
   })
 /** Loads the client. */
 const loaded = laterPart(() => isDrawn().then(() => import('./network.ts')))
-/** Loads the part for enrolment. */
+/** Loads the enrolment module. */
 const loadedEnrolment = laterPart(() => import('./enrolment/enrolment.ts'))
 /**
  * The id of the election from the link or the history. Undefined if the id cannot be read without the client.
@@ -43,8 +43,8 @@ const loadedEnrolment = laterPart(() => import('./enrolment/enrolment.ts'))
 const named = namedElection(link) ?? (history.state as { election?: string } | null)?.election
 const loadingSite = loadSite()
 /**
- * The `fetch` for the client. It reuses the responses to the requests that were sent before the client
- * loaded.
+ * The `fetch` function that the client will use. Some requests are sent before the client has loaded, and
+ * this function reuses their responses.
  */
 const asking = loadingSite.then((loaded) => askEarly(loaded, named)).catch(() => undefined)
 const [site, translation] = await Promise.all([
@@ -52,7 +52,7 @@ const [site, translation] = await Promise.all([
   openTranslation(TEXTS, loadTexts),
 ])
 const { language, texts } = translation
-// The first formatting of a date is slow, so do it now, while the page is idle waiting for the client.
+// Formatting a date is slow the first time, so do it now, while the page is only waiting for the client.
 void isDrawn().then(() => writeTime(language(), Date.now()))
 
 const open = async (): Promise<VotersClient> => {
@@ -94,13 +94,13 @@ const visit: Visit = createVisit({
   },
 })
 
-/** Opens the election of a link, with the voting code filled in. */
+/** Opens the election that a link names, with the voting code filled in. */
 function follow(hash: string): Promise<void> {
   return visit.begin(async () => {
     if (isFromLogIn(hash)) return (await loadedEnrolment()).takeLogIn(hash)
     const parsed = (await loaded()).parseLetterLink(hash)
     // If the link's code is incomplete, still open the link's election. Copy the incomplete code into the
-    // field only if it has the groups of a voting code, because anybody can make a link with any text.
+    // field only if it looks like the start of a voting code, because anybody can put any text in a link.
     const [, code = ''] = /^#[^/]*\/((?:\w{5,6}-){0,3}\w{0,6})$/.exec(hash) ?? []
     visit.memory.typed = parsed.ok ? parsed.value.code : code
     visit.memory.isFromLink = visit.memory.typed !== ''
@@ -108,7 +108,8 @@ function follow(hash: string): Promise<void> {
   })
 }
 
-// Handles a letter that is scanned while the page is already open in the same window.
+// Handles the case in which the voter scans a letter's QR code while the page is already open in the same
+// window.
 addEventListener('hashchange', () => {
   if (location.hash !== '') void follow(takeLink())
 })

@@ -1,4 +1,6 @@
-/** The client with all cryptography. The page loads this part after it has drawn the first screen. */
+/**
+ * The client, including all the cryptography. The page loads this module after it has drawn the first screen.
+ */
 
 import { doubtsIn, methodOf, parseLetterLink } from '../../../client/index.ts'
 import { type LogInVoter, type OpenOptions, Voter } from '../../../client/pages.ts'
@@ -12,17 +14,21 @@ import type { VotersClient } from './visit.ts'
 
 export { parseLetterLink }
 
-/** The client of the real voters' page. It has more methods than the stand-in client of a trial. */
+/**
+ * The client that the real voters' page uses. It has more methods than the stand-in client that is used to
+ * try out the page.
+ */
 export type NetworkClient = VotersClient &
   LogInVoter &
   Pick<Voter, 'exchanges' | 'prepareExchange'> & {
     /**
-     * `doubtsIn` is passed through the client, because importing it in `enrolment/` would split the client's
-     * script into two files.
+     * The client exposes `doubtsIn` so that `enrolment/` need not import it directly. A direct import would
+     * make the bundler split the client's script into two files.
      */
     readonly doubtsIn: typeof doubtsIn
     /**
-     * Makes the code with which a voter gives up the credential at a polling station, to vote on paper there.
+     * Makes the code that a voter shows at a polling station in order to vote on paper there. With this code,
+     * the voter gives up the credential.
      */
     paperCode(voter: {
       readonly election: string

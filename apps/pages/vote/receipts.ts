@@ -1,9 +1,10 @@
 /**
- * Stores receipts on the device. For each election and voter, it keeps the receipt of the last ballot, and
- * the tracker of any ballot that may still arrive. It never stores the voting code, a choice or randomness.
+ * Stores receipts on the device. For each election and voter, the store keeps the receipt of the last ballot,
+ * and the tracker of any ballot that may still arrive. It never stores the voting code, the voter's choices
+ * or the encryption randomness.
  */
 
-/** A ballot that has arrived. */
+/** A ballot that has arrived on the bulletin board. */
 export interface Arrival {
   readonly tracker: string
   /**
@@ -15,7 +16,7 @@ export interface Arrival {
   readonly time: number
 }
 
-/** The voter's ballots in one election. */
+/** The record of one voter's ballots in one election. */
 export interface OwnBallot {
   readonly election: string
   /**
@@ -29,18 +30,17 @@ export interface OwnBallot {
 }
 
 /**
- * The ballots that were cast on this device. If the browser allows no storage, they are kept until the page
- * closes.
+ * The records of the ballots that were cast on this device. If the browser does not allow storage, the
+ * records last only until the page closes.
  */
 export interface OwnBallots {
   /**
-   * Returns the ballots of this owner. Without an owner, returns the election's most recently stored ballots.
+   * Returns this owner's record. If `owner` is omitted, returns the most recently stored record for the
+   * election.
    */
   of(election: string, owner?: string): OwnBallot | undefined
   keep(ballot: OwnBallot): void
-  /**
-   * Removes the ballots of this owner. Without an owner, removes the ballots of all owners in the election.
-   */
+  /** Removes this owner's record. If `owner` is omitted, removes all records for the election. */
   remove(election: string, owner?: string): void
 }
 

@@ -1,6 +1,6 @@
 /**
- * Searches several elections for a ballot, because a voter who comes back later may open another election's
- * page.
+ * Searches several elections for a ballot, because a voter who comes back later might open the page of a
+ * different election than the one they voted in.
  */
 import type { Visit, VotersClient } from './visit.ts'
 

@@ -1,11 +1,14 @@
 /**
- * Finds typing errors in a voting code before the network is asked, so that the page can describe the errors
- * in its own language. `parseCredential` in `core/election/` defines what a valid code is; a test checks that
- * this file agrees with it.
+ * Finds typing errors in a voting code before the page asks the network, so that the page can describe the
+ * errors in the voter's language. `parseCredential` in `core/election/` defines what a valid code is, and a
+ * test checks that this file agrees with that function.
  */
 import type { Texts } from '../../locales/compiled/vote.ts'
 
-/** A typing error in a voting code. `group` is the number of the printed group, from 1. */
+/**
+ * A typing error in a voting code. A code is printed in four groups of characters, and `group` says which of
+ * them has the error, counting from 1.
+ */
 export type Typo =
   | { readonly kind: 'empty' }
   | { readonly kind: 'character'; readonly character: string; readonly group: number }
@@ -17,7 +20,10 @@ const GROUP_STARTS: readonly number[] = [0, 5, 11, 16]
 export const CODE_LENGTH = 22
 /** Matches spaces, hyphens and other characters that a keyboard may add. */
 const IGNORED = /[\p{Z}\p{P}\p{C}\p{S}\u30fc]/gu
-/** Matches a character of a code. Codes have no 0, I or l; a capital O is read as a small one. */
+/**
+ * Matches one valid character of a voting code. Codes never contain 0, I or l. A capital O is read as a
+ * lowercase o.
+ */
 const POSSIBLE = /^[1-9A-HJ-Za-km-z]$/
 
 /** Normalises a typed code: removes spaces and punctuation, and reads a capital O as a small o. */

@@ -1,6 +1,6 @@
 /**
- * The state of a visit: the current step, the voting code and the choices. It is kept only in memory, so it
- * is gone when the page is closed.
+ * The state of a voter's visit to the page: the current step, the voting code and the choices. This state is
+ * kept only in memory, so it is gone when the page is closed.
  */
 import type { Election, ListedElection, PreparedBallot, Voter } from '../../../client/pages.ts'
 import type { Texts as CommonTexts } from '../../locales/compiled/pages.ts'
@@ -18,14 +18,15 @@ import type { OwnBallot, OwnBallots } from './receipts.ts'
 export type Step =
   | { readonly name: 'start' | 'code' | 'standing' | 'check' | 'casting' | 'done' | 'receipt' }
   /**
-   * `isChange` is set if the voter came from the check screen to change this answer, and returns there next.
+   * `isChange` is set if the voter came from the check screen to change this answer. The voter then goes back
+   * to the check screen instead of on to the next question.
    */
   | { readonly name: 'question'; readonly place: number; readonly isChange?: boolean }
   | { readonly name: 'enrolment'; readonly view: View }
 
 /**
- * Picks a text from the current language's texts. Screens keep this function instead of a string, so that the
- * text follows a change of language.
+ * A function that picks one text from the current language's texts. Screens store this function instead of a
+ * string, so that the text changes when the voter switches language.
  */
 export type Say = (texts: Texts) => string
 
@@ -44,9 +45,9 @@ export interface Memory {
   isFromLink: boolean
   /** The receipt or the tracking number that the voter wants to check, as typed. */
   receipt?: string
-  /** Whether the page was loaded again before the ballot was cast, so that the choices are gone. */
+  /** Whether the page was reloaded before the ballot was cast, which lost the voter's choices. */
   isInterrupted?: boolean
-  /** Whether the code is on the roll, so that the questions can be answered. */
+  /** Whether the voting code was found on the roll. Only then can the voter answer the questions. */
   isAdmitted: boolean
   /** Set if somebody has already voted with this code, on paper or online. */
   standing?: 'struck-off' | 'voted' | undefined
@@ -56,7 +57,7 @@ export interface Memory {
   /** Resolves to a function that shows who can decrypt. */
   custody?: Promise<() => readonly Child[]> | undefined
   casting?: Casting | undefined
-  /** The tracker of this ballot, once it was sent. */
+  /** The ballot's tracker, set once the ballot has been sent. */
   sent?: string | undefined
   /** Whether the network has just certified that the ballot counts, and no screen has said so yet. */
   hasJustArrived?: boolean
@@ -73,7 +74,8 @@ export type VotersClient = Pick<
   Voter,
   'elections' | 'election' | 'ballotOf' | 'prepare' | 'resume' | 'find' | 'check' | 'verify'
 > &
-  // These methods are missing in the trial of a draft, which has no trustees or exchanges yet.
+  // These methods are missing when a draft is being tried out, because a draft has no trustees or exchanges
+  // yet.
   Partial<Pick<Voter, 'custody' | 'exchanges'>> & {
     readonly methodOf: MethodOf
     /** Returns the hash under which this device stores the ballots of a voting code. */
@@ -85,7 +87,7 @@ export interface Visit {
   readonly language: () => Language
   readonly texts: () => Texts
   readonly common: () => CommonTexts
-  /** Adds the texts of a part that is loaded later. */
+  /** Adds the texts of a module that the page loads on demand. */
   readonly addTexts: Translation<Texts>['add']
   readonly frame: Frame
   readonly ownBallots: OwnBallots
@@ -102,25 +104,25 @@ export interface Visit {
   go(step: Step): void
   /** Shows a step in place of the current one in the history. */
   replace(step: Step): void
-  /** Reads an election, or looks for the open one, and shows its start. */
+  /** Loads the given election, or looks for the open one, and shows its start screen. */
   begin(election?: Wanted): Promise<void>
-  /** Shows the step that the browser's history names, as after a reload. */
+  /** Shows the step that is saved in the current history entry, for example after a reload. */
   restore(): Promise<void>
   /** Whether the network has answered, so that `election` or `elections` is set. */
   isBegun: boolean
   election?: Election | undefined
   /** The handlers for rankings, grades, points and lists. Loaded only if the election has such a question. */
   kinds?: Kinds
-  /** Loads the part for enrolment if it is needed. */
+  /** Loads the enrolment module if it is needed. */
   readonly enrolments?: Enrolments | undefined
-  /** The part for enrolment, if the election needs it. */
+  /** Handles enrolment. Set only if the election needs it. */
   enrolment?: Enrolment | undefined
   /** The elections to choose from, if there are several. */
   elections: readonly ListedElection[]
   memory: Memory
 }
 
-/** Returns the memory of a voter who has not entered anything yet. */
+/** Returns the `Memory` for a voter who has not entered anything yet. */
 export function emptyMemory(): Memory {
   return { typed: '', isFromLink: false, isAdmitted: false, choices: [] }
 }
@@ -142,7 +144,7 @@ export function ownBallot({ ownBallots, election, owner }: Visit): OwnBallot | u
   return election === undefined || owner === undefined ? undefined : ownBallots.of(election.uuid, owner)
 }
 
-/** Returns the election of the visit. Throws on screens that come before it is known. */
+/** Returns the visit's election. Throws if called before an election has been chosen. */
 export function electionOf({ election }: Visit): Election {
   if (election === undefined) throw new Error('no election is chosen yet')
   return election

@@ -1,4 +1,4 @@
-/** The in-memory state of the part for enrolment. */
+/** The in-memory state of enrolment on the voters' page. */
 import type {
   DeskFailure,
   DeskNotice,
@@ -13,12 +13,12 @@ import type { Visit } from '../visit.ts'
 import type { Key, Keys } from './keys.ts'
 
 /**
- * The page's knowledge of the enrolment desks. `away` means that a desk that may serve this election has not
- * answered.
+ * What the page knows about the enrolment desks. `away` means that a desk has not answered, and that this
+ * desk might serve the election.
  */
 export type Desks =
   | { readonly kind: 'asking' | 'away' }
-  /** No enrolment desk serves this election, so its voters have letters. */
+  /** No enrolment desk serves this election, so voters get their voting codes by letter. */
   | { readonly kind: 'none' }
   /** The voter logs in through the desk at `address`. The entry is sent to the desks in `all`. */
   | {
@@ -28,7 +28,7 @@ export type Desks =
       readonly all: readonly string[]
     }
 
-/** The state of the exchanges in which voters swap their letters for keys. */
+/** The state of the exchanges, in which voters swap the tickets from their letters for keys. */
 export type Letters =
   | { readonly kind: 'asking' }
   | { readonly kind: 'unknown'; readonly error: unknown }
@@ -38,7 +38,7 @@ export type Letters =
       readonly kind: 'early' | 'open' | 'over'
       readonly opensAt: number
       readonly closesAt: number
-      /** The exchanges to which a letter can belong. */
+      /** The exchanges that a voter's letter may be for. */
       readonly exchanges: readonly string[]
     }
 
@@ -62,17 +62,17 @@ export interface State {
   readonly election: Election
   readonly keys: Keys
   readonly texts: () => Texts
-  /** Web addresses of the enrolment desks that the site names. */
+  /** Web addresses of the enrolment desks, as listed by the site. */
   readonly addresses: readonly string[]
   desks: Desks
-  /** A new key, which is stored when the voter goes to log in. */
+  /** A newly made key. It is stored only when the voter leaves the page to log in. */
   prepared?: PreparedLogIn | undefined
   /** The error from making a key, or from looking the key up on the roll. */
   failure?: unknown
   arrival?: Arrival | undefined
   /** The log-in with which this page sent an entry. The entry may be resent only with the same log-in. */
   sent?: { readonly nonce: string; readonly token: string }
-  /** Waits for some milliseconds. */
+  /** Waits for `ms` milliseconds. */
   readonly pause: (ms: number) => Promise<void>
   /** The network's answer about the key on this device. */
   status?: VoterStatus | undefined
@@ -81,9 +81,9 @@ export interface State {
    * roll.
    */
   earlierKey?: Key
-  /** Whether voters with letters get keys in an exchange. */
+  /** Whether the election has an exchange, in which voters swap the tickets from their letters for keys. */
   readonly hasExchange: boolean
-  /** The uuid of the exchange that the link in the voter's letter names. */
+  /** The uuid of the exchange, taken from the link in the voter's letter. */
   readonly exchange?: string | undefined
   /** The state of the exchanges. Set only while the election is a draft and has an exchange. */
   letters?: Letters | undefined
@@ -96,8 +96,8 @@ export interface State {
    */
   hasJustEnrolled?: boolean
   /**
-   * The person in whose name the enrolment desks stored the key, and that key's nonce. Kept only in memory,
-   * because others may use the device.
+   * The person under whose name the enrolment desks stored the key, and the key's nonce. This is kept only in
+   * memory, because other people may use the device.
    */
   named?: { readonly nonce: string; readonly person: HandedIn['enrolledAs'] }
 }
@@ -107,19 +107,22 @@ export function keyOf({ keys, election }: Pick<State, 'keys' | 'election'>): Key
   return keys.of(election.uuid)
 }
 
-/** Returns this device's key, unless it was sent without success or all its exchanges are abandoned. */
+/**
+ * Returns this device's key. Returns undefined if the key was sent but not accepted, or if all its exchanges
+ * were abandoned.
+ */
 export function usableKey(state: State): Key | undefined {
   const key = keyOf(state)
-  // A key that was sent without success must not be sent again. A desk that has seen its entry could submit
-  // that entry with an earlier token than the voter's, and later replace it
-  // (`apps/enrolment/entries/book.ts`).
+  // Never resend a key that was sent but not accepted. A desk that has seen the key's entry could submit it
+  // with a log-in token older than the voter's, and later replace the entry (see
+  // `apps/enrolment/entries/book.ts`).
   const isSpent = (key?.isSpent ?? key?.contested !== undefined) && key?.receipts.length === 0
   return state.isVoid === true || isSpent ? undefined : key
 }
 
 /**
- * Whether the key counts as enrolled: it has receipts from most enrolment desks, was found on the roll, or
- * was sent to an exchange in return for a letter.
+ * Whether the key counts as enrolled: it has receipts from a majority of the enrolment desks, was found on
+ * the roll, or was sent to an exchange with the ticket from the voter's letter.
  */
 export function isEnrolled(key: Key | undefined): key is Key {
   return key !== undefined && (key.receipts.length > 0 || key.isFound === true || key.letter !== undefined)

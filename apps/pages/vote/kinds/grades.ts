@@ -30,7 +30,7 @@ export function gradesKind(texts: () => Texts, methodOf: MethodOf): Kind {
 /** Returns the grade or the points of an answer, or 0 if it has none. */
 export const gradeOf = ({ grades }: Choice, place: number): number => grades?.[place] ?? 0
 
-/** Encodes the grades or points of all answers for a ballot. */
+/** Returns each answer's grade or points, as the numbers that go into the ballot. */
 export const gradeNumbers = ({ answers }: Question, choice: Choice): readonly number[] =>
   answers.map((_, place) => gradeOf(choice, place))
 
@@ -41,8 +41,8 @@ export interface Grade {
 }
 
 /**
- * Returns the answers with a radio button for each grade. If the voter tried to continue, the text `missing`
- * appears at each answer without a grade.
+ * Draws each answer with a radio button for every grade. If the voter has tried to continue, shows the text
+ * `missing` next to each answer that has no grade yet.
  */
 export function graded(asking: Asking, grades: readonly Grade[], missing?: string): readonly HTMLElement[] {
   const radio = (place: number, { value, text }: Grade, isFirst: boolean): HTMLElement =>
@@ -81,7 +81,7 @@ export function giveGrade(asking: Asking, place: number, value: number): void {
   asking.choose({ answers, grades, isBlank: false }, '')
 }
 
-/** Makes the radio buttons show the choice. */
+/** Updates the radio buttons to match the voter's current choice. */
 export function showGrades(asking: Asking, root: ParentNode): void {
   const choice = asking.choice()
   for (const input of root.querySelectorAll<HTMLInputElement>('.graded input'))

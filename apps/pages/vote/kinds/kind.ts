@@ -1,6 +1,6 @@
 /**
- * The interface between the screens and the special kinds of question. `kinds.ts` implements all kinds; the
- * page loads it only if an election needs it.
+ * The interface between the screens and the special kinds of question, such as rankings. `kinds.ts`
+ * implements all these kinds, and the page loads that file only if an election needs it.
  */
 import type { QuestionMethod } from '../../../../client/index.ts'
 import type { Question } from '../../../../client/pages.ts'
@@ -11,7 +11,10 @@ import type { Choice } from '../choices.ts'
 export interface Kind {
   /** Returns the instructions for the voter. */
   hint(question: Question): string
-  /** Draws the answers, which come before the blank vote. By default, each answer has a checkbox. */
+  /**
+   * Draws the controls for the answers, above the option to vote blank. By default, each answer has a
+   * checkbox.
+   */
   controls?(asking: Asking): readonly Child[]
   /** Draws the content below the answers. */
   below?(asking: Asking): readonly Child[]
@@ -22,19 +25,22 @@ export interface Kind {
    * must correct. By default, the screen shows the same message as for an ordinary question.
    */
   mistake?(question: Question, choice: Choice): { readonly text: string; readonly field: string }
-  /** Describes the choice for the check screen. By default, the chosen answers are listed. */
+  /**
+   * Describes the choice for the screen on which voters check their answers. By default, the chosen answers
+   * are listed.
+   */
   words?(question: Question, choice: Choice): Child
   /** Encodes the choice for a ballot: one number for each answer. */
   numbers(question: Question, choice: Choice): readonly number[]
 }
 
-/** A question that is on the screen, with functions to read and change the voter's choice. */
+/** The question currently on the screen, with functions to read and change the voter's choice. */
 export interface Asking {
   readonly question: Question
   /** Whether the voter tried to continue with a choice that is not allowed. */
   readonly isRefused: boolean
   choice(): Choice
-  /** Stores and shows a choice, and reads `announcement` to screen readers. */
+  /** Stores and shows a choice, and has screen readers read out `announcement`. */
   choose(choice: Choice, announcement: string): void
 }
 
@@ -46,8 +52,8 @@ export interface Kinds {
   /** Returns the question with `min`, `max` and `blank` set to the values that its kind allows. */
   allowed(question: Question): Question
   /**
-   * Returns a note on ballot secrecy if the election publishes individual, anonymous answers, as for
-   * rankings.
+   * Returns a note on ballot secrecy if the election publishes each voter's answers anonymously, as it does
+   * for rankings.
    */
   secrecy(questions: readonly Question[]): string | undefined
   /** Returns the kind of a question; undefined for an ordinary question. */

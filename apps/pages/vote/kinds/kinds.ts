@@ -3,8 +3,8 @@
  * election has such a question.
  */
 import type { Question } from '../../../../client/pages.ts'
-// This import is only for the bundler. Without it, the bundler would split the code that the page's first
-// script shares with the client into more files.
+// This import is only for the bundler. The page's entry script shares some code with the client. Without this
+// import, the bundler would split that shared code into more files.
 import '../../parts/problem.ts'
 import { loadTexts, TEXTS } from '../../../locales/compiled/vote-kinds.ts'
 import type { Translation } from '../../parts/translation.ts'
@@ -14,7 +14,7 @@ import { listsKind } from './lists.ts'
 import { approvalKind, pointsKind } from './points.ts'
 import { rankingKind } from './ranking.ts'
 
-/** Loads the texts of all kinds in the language of the page. */
+/** Loads the texts for the special kinds of question in the page's language, and returns those kinds. */
 export async function openKinds(addTexts: Translation<unknown>['add'], methodOf: MethodOf): Promise<Kinds> {
   const texts = await addTexts(TEXTS, loadTexts)
   const kinds = {
@@ -40,8 +40,8 @@ export async function openKinds(addTexts: Translation<unknown>['add'], methodOf:
       const name = nameOf(question)
       if (name === undefined) return question
       const max = question.answers.length
-      // The minimum number of chosen answers: a list and one candidate for lists, every answer for grades,
-      // otherwise one.
+      // The minimum number of answers that the voter must choose. It is two for lists (the list and one
+      // candidate), all answers for grades, and one otherwise.
       const min = name === 'lists' ? 2 : name === 'grades' ? max : 1
       return {
         ...question,

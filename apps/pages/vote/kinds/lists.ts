@@ -68,7 +68,7 @@ function rowsOf(asking: Asking, list: List, texts: Texts): readonly HTMLElement[
   const radio = inputOf(place, 'radio', () =>
     keepInPlace(radio, () => {
       const hadCandidates = choice().answers.length > 1
-      // A list's only candidate is chosen automatically.
+      // If the list has only one candidate, choose that candidate automatically.
       choose(
         { answers: [place, ...(candidates.length === 1 ? candidates : [])], isBlank: false },
         hadCandidates ? texts.otherList : '',

@@ -1,12 +1,12 @@
-/** Helpers that all kinds of question share. */
+/** Helpers shared by all kinds of question. */
 import { translationOf } from '../../parts/original.ts'
 
 /** Returns the id of an answer's first control. `place` counts from 0. */
 export const idOf = (place: number): string => `answer-${place + 1}`
 
 /**
- * Returns an administrator's text for screen readers: its translation, if any, and then the original, because
- * the translation may be wrong.
+ * Prepares a text written by the administrator for screen readers. If the text has a translation, returns the
+ * translation followed by the original, because the translation may be wrong.
  */
 export function spoken(text: string): string {
   const translation = translationOf(text)

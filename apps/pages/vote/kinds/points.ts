@@ -1,4 +1,7 @@
-/** Points for each answer. If the maximum is one point (approval), the answers have checkboxes. */
+/**
+ * The question type in which voters give points to each answer. If the maximum is one point (approval
+ * voting), the answers have checkboxes.
+ */
 import type { Question } from '../../../../client/pages.ts'
 import type { Texts } from '../../../locales/compiled/vote-kinds.ts'
 import { element, foreign } from '../../parts/element.ts'
@@ -7,8 +10,8 @@ import type { Asking, Kind, MethodOf } from './kind.ts'
 import { idOf } from './place.ts'
 
 /**
- * Maximum number of points for which radio buttons are shown. A question with more points gets drop-down
- * lists.
+ * Maximum number of points that voters choose with radio buttons. A question that allows more points per
+ * answer uses drop-down lists.
  */
 const RADIOS_MAX = 10
 

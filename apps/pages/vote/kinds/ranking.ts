@@ -1,6 +1,6 @@
 /**
- * The question type for rankings. The voter presses the answers in the order of preference. The answers get
- * numbers but stay in place, so that nothing moves under the voter's finger. A list below shows the order so
+ * The question type for rankings. The voter taps the answers in order of preference. Each answer shows its
+ * rank but stays in place, so that nothing moves under the voter's finger. A list below shows the order so
  * far, which the voter can change with buttons or by dragging.
  */
 import type { Question } from '../../../../client/pages.ts'
@@ -9,7 +9,7 @@ import { button, element, foreign } from '../../parts/element.ts'
 import type { Asking, Kind } from './kind.ts'
 import { idOf, keepInPlace, spoken } from './place.ts'
 
-/** How long to wait between scroll steps while a number is dragged at the edge of the window. */
+/** How long to wait between scroll steps while the voter drags an answer at the edge of the window. */
 const SCROLL_MS = 150
 
 /** Returns the question type in which voters rank the answers. */
@@ -65,7 +65,7 @@ function row(asking: Asking, answer: string, place: number, texts: Texts): HTMLE
   )
 }
 
-/** Returns the announcement of an answer's new rank. */
+/** Returns the text that tells screen reader users an answer's new rank. */
 function announcement({ answers }: Question, order: readonly number[], place: number, texts: Texts): string {
   const rank = order.indexOf(place) + 1
   const position = rank === 0 ? texts.takenOut : texts.ranked({ place: rank, all: order.length })
@@ -91,7 +91,7 @@ function show(asking: Asking, root: ParentNode, texts: Texts): void {
   for (const [i, item] of itemsOf(list).entries()) {
     item.querySelector('.rank')!.textContent = String(i + 1)
     const [up, down] = item.querySelectorAll('button')
-    // Use `aria-disabled`, because a really disabled button would lose the focus.
+    // Use `aria-disabled`, because a button with the `disabled` attribute would lose the focus.
     up!.setAttribute('aria-disabled', String(i === 0))
     down!.setAttribute('aria-disabled', String(i === order.length - 1))
   }
@@ -100,7 +100,7 @@ function show(asking: Asking, root: ParentNode, texts: Texts): void {
 const itemsOf = (list: Element): readonly HTMLElement[] => [...list.querySelectorAll('li')]
 const placeOf = (item: HTMLElement): number => Number(item.dataset.answer)
 
-/** Draws a row of the ordered list: a number to drag, the answer, and two buttons. */
+/** Draws a row of the ordered list: the rank, which is also the drag handle, the answer, and two buttons. */
 function orderItem(asking: Asking, place: number, texts: Texts): HTMLElement {
   const answer = asking.question.answers[place]!
   const arrow = (sign: string, direction: 'up' | 'down', steps: -1 | 1): HTMLElement =>
@@ -140,7 +140,7 @@ function keepOrder(asking: Asking, item: HTMLElement, texts: Texts): void {
   asking.choose({ answers, isBlank: false }, announcement(asking.question, answers, placeOf(item), texts))
 }
 
-/** Lets an answer follow the pointer until it is released. */
+/** Makes a dragged answer follow the pointer until the voter releases it. */
 function drag(asking: Asking, item: HTMLElement, event: PointerEvent, texts: Texts): void {
   if (event.button !== 0) return
   event.preventDefault()

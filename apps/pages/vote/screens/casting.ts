@@ -1,5 +1,6 @@
 /**
- * The screens for a ballot that is being sent, was refused, or may not have arrived. `done.ts` shows success.
+ * The screens for a ballot that is being sent, was refused, or might not have arrived. The success screen is
+ * in `done.ts`.
  */
 import { button, type Child, element } from '../../parts/element.ts'
 import type { Screen } from '../../parts/frame.ts'
@@ -7,7 +8,7 @@ import { codeOf, errorDetails, errorText } from '../../parts/problem.ts'
 import { castNow } from '../casting.ts'
 import type { Visit } from '../visit.ts'
 
-/** Shows the progress of the casting, or why it failed. */
+/** Shows the progress of casting the ballot, or why casting failed. */
 export function castingScreen(visit: Visit): Screen {
   const texts = visit.texts()
   const { casting } = visit.memory

@@ -1,4 +1,7 @@
-/** The last screen before the ballot is cast: all choices, one button, and an optional test of the device. */
+/**
+ * The last screen before the ballot is cast. It shows all the voter's choices, the button that casts the
+ * ballot, and an optional test of the device.
+ */
 import type { Question } from '../../../../client/pages.ts'
 import { button, type Child, element, foreign } from '../../parts/element.ts'
 import { fileName, saveFile } from '../../parts/files.ts'
@@ -69,8 +72,8 @@ function changeButton(visit: Visit, place: number): HTMLElement {
 }
 
 /**
- * Returns the collapsed test of the device. The voter can start the test only once the page shows the
- * ballot's commitment, which binds the device to that ballot.
+ * Returns the section for testing the device, initially collapsed. The voter can start the test only after
+ * the page has shown the ballot's commitment, which binds the device to that ballot.
  */
 function deviceTest(visit: Visit): HTMLElement {
   const texts = visit.texts()

@@ -1,4 +1,7 @@
-/** The screens that ask for the voting code, and that say if somebody has already voted with that code. */
+/**
+ * Two screens: one asks for the voting code, and the other tells the voter that the code has already been
+ * used to vote.
+ */
 import { type Attributes, button, type Child, element, form } from '../../parts/element.ts'
 import type { Screen } from '../../parts/frame.ts'
 import { codeOf, errorText, MISTAKES, mistakeSummary } from '../../parts/problem.ts'
@@ -46,7 +49,7 @@ export function codeField(
       memory.typed = field.value
       memory.isFromLink = false
       memory.isAdmitted = false
-      // Hide the progress of looking up the previous code, because the voter has changed the code.
+      // The voter has changed the code, so hide the progress message for the previous code's look-up.
       document.getElementById('progress')?.setAttribute('hidden', '')
       forgetBallot(memory)
     },
@@ -97,7 +100,7 @@ export function codeScreen(visit: Visit, mistake?: () => string): Screen {
 
 /** Looks up a voting code and goes to the first question. If the code is refused, shows the reason. */
 export async function admit(visit: Visit, typed: string): Promise<void> {
-  // Clear the memory if the voting code has changed, so that the new code does not inherit the previous
+  // Reset `visit.memory` if the voting code has changed, so that the new code does not inherit the previous
   // code's choices and ballot.
   if (typed !== visit.memory.typed) visit.memory = { ...emptyMemory(), typed }
   const { memory, texts, common, frame } = visit

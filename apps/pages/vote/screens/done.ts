@@ -1,7 +1,7 @@
 /**
- * The screen with the receipt. It is shown again after a reload, because people use it as proof of voting. It
- * is the only green screen. It is not green if a later ballot or a vote on paper has replaced the ballot, or
- * until the page knows that the ballot counts.
+ * The screen that shows the receipt. It appears again after a reload, because people use it as proof that
+ * they voted. No other screen is green, and this one turns green only once the page knows that the ballot
+ * counts. It is not green if a later ballot or a vote on paper has replaced the ballot.
  */
 import { button, element, foreign } from '../../parts/element.ts'
 import { fileName, saveFile } from '../../parts/files.ts'
@@ -72,7 +72,8 @@ export function doneScreen(visit: Visit, arrival: Arrival): Screen {
           button(texts.remove, () => remove(visit), { class: 'secondary' }),
         ),
       ),
-      // Offer a button to the start, because in Safari opening the address again leads back to this screen.
+      // Offer a button that leads to the start screen, because Safari returns to this screen when the voter
+      // opens the page's address again.
       element(
         'p',
         {},

@@ -4,12 +4,12 @@ import { writeTime } from '../../parts/times.ts'
 import { electionOf, type Visit } from '../visit.ts'
 
 /**
- * How long before voting closes the warning appears. This is enough time to finish without haste, or to reach
- * a polling station.
+ * How long before the close of voting the page starts to show the warning. This leaves enough time to finish
+ * without hurrying, or to reach a polling station.
  */
 const SOON_MS = 30 * 60_000
 
-/** Returns the warning if the vote ends soon, by the clock of the device. */
+/** Returns the warning if voting closes soon according to the device's clock. */
 export function endsSoon(visit: Visit): HTMLElement | undefined {
   const { closesAt } = electionOf(visit)
   if (closesAt - Date.now() > SOON_MS) return undefined

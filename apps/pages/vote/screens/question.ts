@@ -1,6 +1,6 @@
 /**
- * The screen for one question: radio buttons if one answer is allowed, or else checkboxes. `kinds/` draws the
- * answers of rankings, grades, points and lists.
+ * The screen for one question. It shows radio buttons if only one answer is allowed, and checkboxes
+ * otherwise. For rankings, grades, points and lists, `kinds/` draws the answers.
  */
 
 import type { Question } from '../../../../client/pages.ts'
@@ -15,7 +15,7 @@ import { endsSoon } from './ending.ts'
 
 type QuestionStep = Extract<Step, { readonly name: 'question' }>
 
-/** The index that stands for the blank vote among the answers. */
+/** The special answer index that stands for the blank vote. */
 const BLANK = -1
 const idOf = (place: number): string => (place === BLANK ? 'answer-blank' : `answer-${place + 1}`)
 
@@ -103,7 +103,7 @@ function choiceFor({ memory }: Visit, { place }: QuestionStep): Choice {
 }
 
 /**
- * Stores and shows a choice. Tells screen readers what else has changed, such as the number of chosen
+ * Stores and shows a choice. Announces any side effects to screen readers, such as the new number of chosen
  * answers.
  */
 function choose(visit: Visit, step: QuestionStep, place: number, isChosen: boolean): void {

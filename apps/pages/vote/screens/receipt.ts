@@ -1,6 +1,6 @@
 /**
- * The screens that check whether a ballot has arrived and counts, by its receipt, its tracking number or the
- * voting code. Each result tells the voter what to do next.
+ * The screens on which a voter checks that a ballot has arrived and counts. The voter identifies the ballot
+ * by its receipt, its tracking number or the voting code. Each result tells the voter what to do next.
  */
 import type { Standing } from '../../../../client/pages.ts'
 import { button, type Child, element, form } from '../../parts/element.ts'
@@ -124,7 +124,7 @@ async function checkCode(visit: Visit, credential: string): Promise<void> {
   }
 }
 
-/** The state of a ballot. Each value is also the key of its text. */
+/** The state of a ballot. Each value is also the name of the text that the page shows for that state. */
 export type Verdict = 'counts' | 'replaced' | 'struckOffBallot' | 'missing'
 
 /** Returns whether a ballot counts, or why it does not, according to the network's certified answer. */

@@ -124,8 +124,8 @@ function openState(visit: Visit, until: string): readonly Child[] {
     code,
     more,
   } = (hasOtherLink(visit) ? undefined : visit.enrolment?.voting()) ?? {}
-  // Show stored ballots as the voter's own only if a letter's link identifies the voter. Otherwise they may
-  // belong to a previous voter who has passed the device on.
+  // Show stored ballots as the voter's own only if the link from a letter identifies the voter. Otherwise
+  // they may belong to someone who used the device earlier.
   const own = visit.memory.isFromLink ? ownBallot(visit) : undefined
   const hasVoted = own?.arrived !== undefined
   const begin = (): unknown => (code === undefined ? visit.go({ name: 'code' }) : admit(visit, code))

@@ -11,8 +11,9 @@ import { isEnrolled, keyOf, type State } from '../state.ts'
 import { paperInstead } from './paper.ts'
 
 /**
- * Says that the voter needs nothing else to vote. If the key is on the roll without enough receipts, warns
- * instead that a desk may have enrolled it with another person's log-in.
+ * Returns a text saying that the voter has everything needed to vote. If the key is on the roll but has too
+ * few receipts, returns a warning instead: an enrolment desk may have enrolled the key with another person's
+ * log-in.
  */
 export function readyText({ texts }: State, { isFound, letter }: Key): string {
   return isFound === true && letter === undefined ? texts().foundKey : texts().ready

@@ -1,4 +1,7 @@
-/** The types that the client's modules share: the genesis that it trusts, and its certified answers. */
+/**
+ * Defines the types that the client's modules share: the genesis file that the client trusts, and the
+ * certified answers that it returns.
+ */
 import type { Counts, UnsignedAnyBallot } from '../core/election/index.ts'
 import type {
   Amendment,
@@ -26,8 +29,8 @@ export interface ElectionWithCeremony {
   readonly record: ElectionRecord
   readonly ceremony: Ceremony
   /**
-   * The exchanges whose trustees must still decrypt the credentials of voters who voted on paper. Present
-   * only while the tally waits for these decryptions.
+   * The exchanges whose trustees have yet to decrypt the credentials of paper voters. This field is present
+   * only while the tally waits for those decryptions.
    */
   readonly exchanges?: readonly ExchangeCeremony[]
 }
@@ -52,8 +55,8 @@ export interface Electorate {
 }
 
 /**
- * A poll with all its electorates. The electorates are read one by one, so they may be certified at different
- * block heights.
+ * A poll with all its electorates. The client reads the electorates one by one, so each might be certified at
+ * a different block height.
  */
 export interface CertifiedPoll {
   readonly id: string
@@ -62,8 +65,8 @@ export interface CertifiedPoll {
   /** Whether `sum` and `paper` include the votes of all electorates. */
   readonly isComplete: boolean
   /**
-   * The names of the electorates whose description or translations differ from the first electorate's. The
-   * same answer can mean something else in these electorates. Absent if there are none.
+   * The names of the electorates whose description or translations differ from the first electorate's. In
+   * these electorates, the same answer could have a different meaning. Absent if no electorate differs.
    */
   readonly otherDescriptions?: readonly string[]
   /** The sum of all results so far, without paper ballots. */
@@ -99,8 +102,8 @@ export type VoterStanding = api.VoterStatus &
   )
 
 /**
- * Public keys of the validators of the next block, and all convictions of validators that signed conflicting
- * messages.
+ * The public keys of the next block's validators, and a record (`Conviction`) of every case in which a
+ * validator was proved to have signed conflicting messages.
  */
 export interface CertifiedValidators extends api.ReadAt {
   readonly keys: readonly Uint8Array[]
@@ -118,7 +121,10 @@ export interface CertifiedGovernance extends api.ReadAt {
   readonly amendments: readonly Amendment[]
 }
 
-/** The genesis file with its amendments: the holders of each office and the parameters, at each height. */
+/**
+ * The genesis file with its amendments applied. It gives the office holders and the network's parameters at
+ * any height.
+ */
 export interface CertifiedGenesis extends api.ReadAt {
   /** The amended genesis at the height of the next block. */
   readonly next: Genesis
@@ -127,13 +133,13 @@ export interface CertifiedGenesis extends api.ReadAt {
    */
   at(height: number): Genesis
   /**
-   * Lists all current and former holders of an office. Former holders matter because an election keeps the
-   * parties that its draft named, even after they leave office.
+   * Lists all current and former holders of an office. Former holders matter because an office holder named
+   * in a draft keeps its role in that election, even after leaving office.
    */
   everyone(office: Office): readonly Party[]
   /**
-   * Returns the name of the office holder with this key at a height. For a former holder, returns the last
-   * name that it had. `height` defaults to the next block's height.
+   * Returns the name that the office holder with this key has at `height`. For a former holder, returns its
+   * most recent name. `height` defaults to the next block's height.
    */
   nameOf(office: Office, key: Uint8Array, height?: number): string | undefined
 }
@@ -159,19 +165,22 @@ export interface ReceiptContent extends api.ReceiptContent {
   readonly weight: bigint
 }
 
-/** The content of a challenged ballot, and the election for which it was encrypted. */
+/**
+ * The content of a ballot that the voter challenged (had the device reveal instead of cast), and the election
+ * for which it was encrypted.
+ */
 export interface ChallengeContent {
   readonly uuid: string
   readonly name: string
-  /** Hash, in base64, of the election for which the device encrypted. */
+  /** The base64 hash of the election for which the voting device encrypted the ballot. */
   readonly fingerprint: string
   readonly commitment: string
   readonly ballot: UnsignedAnyBallot
   /** The chosen answers of each question, as text. */
   readonly choices: readonly { readonly question: string; readonly chosen: readonly string[] }[]
   /**
-   * The height at which the challenge file proves the election's hash. Absent if no genesis file was given to
-   * check that proof.
+   * The height of the block that certifies the election's hash, as the challenge file proves. Absent if the
+   * caller gave no genesis file to check that proof against.
    */
   readonly certifiedAt?: number
 }

@@ -1,12 +1,14 @@
-/** The addresses at which a client asks the validators, if its user names no peers. */
+/** Lists the validators' addresses, which a client connects to if its user specifies no peers. */
 import type { GenesisValidator } from '../core/ledger/index.ts'
 
 const peerIn = (address: string): string | undefined => address.split('/p2p/').at(-1)
 
 /**
- * Lists the first address of each validator, then the second address of each and so on, so that the first
- * peers asked are different validators. Leaves out an address whose peer id differs from that of the
- * validator's first address, so that a validator cannot pose as several peers.
+ * Lists every validator's first address, then every validator's second address, and so on. That way, the
+ * first peers that the client asks are different validators.
+ *
+ * Skips an address if its peer id differs from the one in the validator's first address. This stops a
+ * validator from posing as several peers.
  */
 export function validatorAddresses(
   validators: readonly Pick<GenesisValidator, 'addresses'>[],

@@ -46,8 +46,9 @@ export interface Platform
   /** Whether this platform can dial an address. */
   readonly canDial: (address: string) => boolean
   /**
-   * Loads the WebAssembly kernel that computes with a credential. With `hasNumbers`, also loads the kernel
-   * that encrypts rankings or grades. Never rejects, and takes a second at most.
+   * Loads the WebAssembly kernel that does the arithmetic on the voter's private credential. If `hasNumbers`
+   * is true, also loads the kernel that encrypts rankings or grades. Never rejects, and takes a second at
+   * most.
    */
   readonly loadSecrets?: (hasNumbers?: boolean) => Promise<unknown>
   /** The kinds of addresses that this platform can dial, for error messages. */
@@ -100,7 +101,7 @@ export async function openVoter(options: OpenOptions, platform: Platform): Promi
     },
     election: async (uuid) => {
       known = await readElection(reader(), uuid)
-      // Load the WebAssembly kernels now, because a voter who looks at an election will type a credential
+      // Load the WebAssembly kernels now, because a voter who views an election usually types a credential
       // next.
       void loadKernels()
       return electionOf(known)
@@ -175,7 +176,7 @@ function logIns(): Promise<typeof import('./enrolment/log-ins.ts')> {
   return loaded(import('./enrolment/log-ins.ts'))
 }
 
-/** Waits for a part of the client that pages load on demand. */
+/** Awaits a module that web pages load on demand. Throws `no-peer` if it fails to load. */
 async function loaded<T>(part: Promise<T>): Promise<T> {
   try {
     return await part
@@ -276,8 +277,8 @@ async function openSession(options: OpenOptions, { canDial, openDatabase, dials,
 }
 
 /**
- * Parses the genesis file as the client's root of trust. Throws if the file is invalid or belongs to another
- * network than `network`.
+ * Parses the genesis file, which is the client's root of trust. Throws if the file is invalid or its network
+ * id does not match `network`.
  */
 function trustIn({ genesis, network }: OpenOptions): Trust {
   const networkId = networkIdOf(genesis)
@@ -298,8 +299,9 @@ function trustIn({ genesis, network }: OpenOptions): Trust {
 }
 
 /**
- * Parses a network id, ignoring case and the whitespace and punctuation that copying adds. A shortened id is
- * refused, because somebody can create another network whose id begins with the same digits.
+ * Parses a network id. Ignores case, and any whitespace or punctuation picked up when the id was copied.
+ * Returns undefined for a shortened id, because an attacker could create another network whose id begins with
+ * the same digits.
  */
 export function parseNetworkId(text: string): Uint8Array | undefined {
   const digits = text
@@ -309,7 +311,9 @@ export function parseNetworkId(text: string): Uint8Array | undefined {
   return fromHex(digits.startsWith('0x') ? digits.slice(2) : digits, 32)
 }
 
-/** Throws an error of the database as a `PsephosError`, and any other error unchanged. */
+/**
+ * Rethrows an error. A database error is converted to a `PsephosError`; any other error is left unchanged.
+ */
 function rethrown(error: unknown): never {
   if (!(error instanceof Error) || error.name !== 'StorageError' || !('code' in error)) throw error
   const codes = { locked: 'store-in-use', damaged: 'store-damaged' } as const

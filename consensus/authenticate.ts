@@ -1,7 +1,9 @@
 /**
- * Authenticates messages before they reach `step`: every author must be a validator, and every signature,
- * nested ones included, must be valid. Cheap checks come first. Nothing here depends on the state of a
- * height. `step` then checks whether the attached votes justify the message [R6] [R14].
+ * Authenticates messages before they reach `step`. Every author must be a validator, and every signature must
+ * be valid, including those of nested votes. Cheap checks come first.
+ *
+ * Nothing here depends on the consensus state. `step` checks later whether the nested votes justify the
+ * message [R6] [R14].
  */
 import { ok, type Refusal, type Result, refuse } from '../core/base/index.ts'
 import { SIGNATURE_BYTES, verifySignature } from '../core/crypto/index.ts'
@@ -26,7 +28,10 @@ export function authenticate(
   return ok(message as AuthenticMessage)
 }
 
-/** Verifies that the author is in the set and signed this statement. The statement must be well-formed. */
+/**
+ * Verifies that the statement's author is in the validator set and that the signature is valid. The caller
+ * must pass a well-formed statement.
+ */
 export function verifySigned(
   signed: Signed,
   validators: ValidatorSet,
@@ -71,8 +76,8 @@ function nestedFlaw(
   height: number,
   n: number,
 ): string | undefined {
-  // Check the length before any signature, so that a message cannot make us verify more signatures than there
-  // are validators.
+  // Check the list's length before verifying any signature, so that one list cannot make us verify more
+  // signatures than there are validators.
   if (list.length > n) return `more nested ${kind}s than validators`
   for (const { statement } of list) {
     if (statement.kind !== kind) return `not a ${kind} in the list of them`

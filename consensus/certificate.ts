@@ -1,6 +1,6 @@
 /**
- * A certificate is a quorum of commits for one block, which convinces any third party. Decoding a certificate
- * does not verify it.
+ * Encodes, decodes and verifies certificates. A certificate is a quorum of commits for one block, and proves
+ * to any third party that the block is final. Decoding a certificate does not verify it.
  */
 import { assert, fromHex, ok, type Refusal, type Result, refuse, toHex } from '../core/base/index.ts'
 import * as ssz from '../core/base/ssz/index.ts'
@@ -11,7 +11,10 @@ import { quorum } from './quorum.ts'
 import { statementFlaw } from './statement.ts'
 import type { BlockId, Certificate, StatementOf, ValidatorSet } from './types.ts'
 
-/** Maximum size of a certificate: height, round, block id, one offset, and a signature of each validator. */
+/**
+ * Maximum size of a certificate: the height, round and block id, one SSZ offset, and an index and a signature
+ * for each validator.
+ */
 export const MAX_CERTIFICATE_BYTES: number = 8 + 4 + 32 + 4 + MAX_VALIDATORS * (2 + SIGNATURE_BYTES)
 
 const certificates: ssz.Codec<Certificate> = ssz.codecOf(

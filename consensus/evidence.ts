@@ -1,6 +1,7 @@
 /**
- * Evidence of equivocation [R18] is two different statements of one validator with the same kind, height and
- * round. It can be verified without any other message, because an honest validator never signs such a pair.
+ * Handles evidence of equivocation [R18]. Evidence is a pair of different statements that one validator
+ * signed with the same kind, height and round. An honest validator never signs such a pair, so the evidence
+ * can be verified without any other message.
  */
 import { type Refusal, type Result, refuse } from '../core/base/index.ts'
 import * as ssz from '../core/base/ssz/index.ts'

@@ -1,5 +1,7 @@
 /**
- * Agreement on one opaque block id for each height, by QBFT. README.md in this folder has the numbered rules.
+ * Implements the QBFT consensus protocol, by which validators agree on one block id for each height. This
+ * module treats block ids as opaque. References such as [R1] point to the numbered rules in this folder's
+ * README.md.
  */
 export { authenticate, signaturesOf, verifySigned } from './authenticate.ts'
 export {

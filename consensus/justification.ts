@@ -1,7 +1,7 @@
 /**
- * QBFT's justification predicates [R5] [R6] [R14]: whether the attached signatures justify a round change or
- * a proposal. The predicates for received messages look at the message alone, so all validators come to the
- * same result.
+ * Implements QBFT's justification predicates [R5] [R6] [R14], which check whether the votes attached to a
+ * round change or proposal justify it. The check of a received message depends only on the message, not on
+ * local state, so all validators reach the same result.
  */
 import { maxFaulty, proposerOf, quorum } from './quorum.ts'
 import { preparedKey, type State } from './state.ts'
@@ -11,7 +11,8 @@ import { ascending, countDistinct, votesOf } from './votes.ts'
 type Claim = { readonly round: number; readonly blockId: BlockId }
 
 /**
- * Whether every validator refuses this message, whatever the validator's state. `n` counts the validators.
+ * Whether this message is invalid in itself, so that every validator refuses it regardless of local state.
+ * `n` is the number of validators.
  */
 export function isFlawed(message: Message, n: number): boolean {
   if (message.kind === 'roundChange') return roundChangeFlaw(message, n) !== undefined
@@ -70,8 +71,9 @@ export interface Justification {
 }
 
 /**
- * Builds the justification for a proposal in this round [R5]: exactly a quorum of round changes. Of the
- * stored round changes, the one with the highest prepared round is always included.
+ * Builds the justification for a proposal in this round [R5], or returns undefined if too few round changes
+ * are stored. It contains exactly a quorum of round changes, and always includes the one with the highest
+ * prepared round.
  */
 export function justificationOf(state: State, round: number): Justification | undefined {
   const needed = quorum(state.n)
@@ -90,7 +92,8 @@ export function justificationOf(state: State, round: number): Justification | un
 }
 
 /**
- * Finds the prepared block with the highest round among these round changes. In a tie, the first block wins.
+ * Returns the block that was prepared in the highest round, according to these round changes. In a tie, the
+ * first one wins.
  */
 export function highestPrepared(roundChanges: readonly Signed<'roundChange'>[]): Claim | undefined {
   let highest: Claim | undefined
@@ -102,8 +105,8 @@ export function highestPrepared(roundChanges: readonly Signed<'roundChange'>[]):
 }
 
 /**
- * Returns the highest round that at least f + 1 validators have asked to reach, if it is above our round. Any
- * f + 1 validators include an honest one [R15].
+ * Returns the highest round that at least f + 1 validators have asked to enter or go beyond, if it is above
+ * our round. At most f validators are faulty, so at least one of them is honest [R15].
  */
 export function roundToFollow(state: State): number | undefined {
   const descending = [...state.askedRounds].sort((a, b) => b - a)

@@ -1,8 +1,10 @@
 /**
- * Messages on the wire, in strict SSZ. A message consists of a signed statement and the signed statements
- * that justify it, and has the kind of its statement. A list of votes must be empty if the message's kind
- * does not use it, so that each message has only one encoding. Decoders verify no signatures; `authenticate`
- * does.
+ * Encodes and decodes consensus messages for the wire, in strict SSZ (Simple Serialize). A message consists
+ * of one signed statement, which determines the message's kind, and two lists of votes that justify it: round
+ * changes and prepares. A list must be empty if that kind of message does not use it, so that each message
+ * has only one encoding.
+ *
+ * The decoders do not verify signatures; `authenticate` does.
  */
 import * as ssz from '../core/base/ssz/index.ts'
 import { SIGNATURE_BYTES } from '../core/crypto/index.ts'

@@ -1,4 +1,7 @@
-/** Chooses the proposer of a round [R2], and re-exports the thresholds [R1] that governance also uses. */
+/**
+ * Chooses the proposer of a round [R2]. Also re-exports the quorum formulas [R1], which consensus shares with
+ * governance.
+ */
 import { assert } from '../core/base/index.ts'
 
 export { maxFaulty, quorum } from '../core/base/index.ts'
@@ -6,6 +9,6 @@ export { maxFaulty, quorum } from '../core/base/index.ts'
 /** Returns the index of a round's proposer: (height + round) modulo n. */
 export function proposerOf(height: number, round: number, n: number): number {
   assert(n >= 1, 'a validator set has at least one member')
-  // Each term is reduced first, because the sum of a height near 2^53 - 1 and a round is not exact.
+  // Reduce each term first, because `height + round` loses precision if the height is near 2^53 - 1.
   return ((height % n) + (round % n)) % n
 }

@@ -1,9 +1,10 @@
 /**
- * A validator's signed report of the height that it has reached. The signature covers a random number that
- * the asker chose, so that an old answer cannot be replayed. A validator that lost its record of its own
- * votes asks the other validators for these reports. The reports tell it up to which height it may have voted
- * (`node/repair/recovery.ts`). The signed bytes have a domain tag of their own, so they are never a consensus
- * statement.
+ * Defines the signed report in which a validator states the height that it has reached. If a validator has
+ * lost the record of its own votes, it asks the other validators for these reports. From them it learns the
+ * highest height at which it might already have voted (`node/repair/recovery.ts`).
+ *
+ * The signature covers a nonce that the asking validator chose, so an old report cannot be replayed. Reports
+ * have their own domain tag, so they can never be mistaken for a consensus statement.
  */
 import { assert, concatAll, utf8 } from '../core/base/index.ts'
 import { SIGNATURE_BYTES, verifySignature } from '../core/crypto/index.ts'

@@ -1,4 +1,4 @@
-/** Handles received messages [R6] [R14], and the end of a round's timer [R12] [R13]. */
+/** Handles received messages [R6] [R14] and round timeouts [R12] [R13]. */
 import { proposalFlaw, roundChangeFlaw } from './justification.ts'
 import { MAX_ROUND, MAX_ROUNDS_AHEAD } from './limits.ts'
 import { isSigned } from './message.ts'
@@ -40,7 +40,8 @@ export function onProposal(turn: Turn, message: Message & { kind: 'proposal' }, 
     refuseMessage(turn, signed, 'unjustified-proposal', flaw)
     return
   }
-  // The round changes in the justification count as if each had arrived in a message of its own [R13].
+  // Record the round that each attached round change asks for, as we do for one that arrives on its own
+  // [R13].
   for (const roundChange of message.roundChanges) noteAskedRound(turn, roundChange)
   if (round > turn.state.round) {
     fire(turn, 'R16')
@@ -62,8 +63,8 @@ export function onProposal(turn: Turn, message: Message & { kind: 'proposal' }, 
 }
 
 /**
- * Classifies a proposal as `prepared`, `late` or neither [R23]. A block that a quorum prepared is never late,
- * because an honest validator received it in time.
+ * Classifies a proposal as `prepared`, `late` or neither [R23]. A block that a quorum has prepared never
+ * counts as late, because at least one honest validator received it in time.
  */
 function standingOf(message: Message & { kind: 'proposal' }, isLate: boolean): RoundVotes['standing'] {
   if (message.prepares.length > 0) return 'prepared'
@@ -107,8 +108,8 @@ function finalise(turn: Turn, round: number): void {
 }
 
 /**
- * Stores a justified round change. To limit memory, we keep only each validator's highest round change among
- * those more than `MAX_ROUNDS_AHEAD` rounds ahead of our round [R15] [R19].
+ * Stores a round change if it is justified. For rounds more than `MAX_ROUNDS_AHEAD` ahead of ours, we keep
+ * only each validator's highest round change, to limit memory use [R15] [R19].
  */
 export function onRoundChange(turn: Turn, message: Message & { kind: 'roundChange' }): void {
   const { signed } = message
@@ -144,8 +145,8 @@ function keepFar(turn: Turn, signed: Signed<'roundChange'>): boolean {
 }
 
 /**
- * Stores only the first certificate for each prepared round and block, because any quorum of prepares is an
- * equally good proof.
+ * Stores the prepares that justify a round change. For each prepared round and block, only the first set is
+ * kept, because any quorum of prepares is an equally good proof.
  */
 function keepCertificate(turn: Turn, message: Message & { kind: 'roundChange' }): void {
   const { prepared } = message.signed.statement
@@ -157,11 +158,12 @@ function keepCertificate(turn: Turn, message: Message & { kind: 'roundChange' })
 }
 
 /**
- * Handles the end of a round's timer. If a quorum is known to have reached our round, we enter the next
- * round. Otherwise we resend our round change and restart the timer.
+ * Handles a round's timeout. If a quorum is known to have reached our round, we enter the next round.
+ * Otherwise we resend our round change and restart the timer.
  *
- * If the last-signed record refused to sign our round change, we have nothing to resend. We then enter the
- * next round at once, because the other validators cannot learn that we reached the present round.
+ * There is one exception. If the last-signed record (the node's guard against double signing) refused our
+ * round change, we have nothing to resend. We then enter the next round at once, because we have no way to
+ * tell the other validators that we reached the current one.
  */
 export function onTimeout(turn: Turn, round: number): void {
   const { state } = turn

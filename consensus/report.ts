@@ -1,4 +1,4 @@
-/** A report on one height for operators: which validators voted in which round. */
+/** Builds a report for operators that shows which validators voted in each round of one height. */
 import { proposerOf } from './quorum.ts'
 import type { State } from './state.ts'
 import type { HeightReport } from './types.ts'

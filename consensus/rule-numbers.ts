@@ -1,10 +1,15 @@
 /**
- * The numbers of the rules in README.md. `step` reports which rules fired, so that traces cite the README and
- * a test can show that its runs have exercised every rule.
+ * Lists the numbers of the rules in README.md. `step` reports which rules fired, so that traces can cite the
+ * README and a test can show that it has exercised every rule.
  *
- * A rule fires when it affects the outcome: for example, a threshold was reached [R1], a message was judged
- * [R6] [R14], a statement was omitted because it came too late [R17], a limit was reached [R19], or an
- * observer started no timer [R20]. [R21] fires outside the core, when a journal is replayed.
+ * A rule fires when it affects the outcome. For example:
+ * - a threshold was reached [R1]
+ * - a message's justification was checked [R6] [R14]
+ * - we skipped signing a statement because we had already signed a later kind in that round [R17]
+ * - a limit was reached [R19]
+ * - a timer was not started because the node is an observer [R20]
+ *
+ * [R21] fires outside the consensus core, when the node replays its journal.
  */
 
 export type Rule =

@@ -1,6 +1,7 @@
 /**
- * The rules that depend only on the state, not on the input. `step` applies these rules after every input.
- * The state records the effects that the rules have requested, so that no effect is requested twice [R17].
+ * Implements the rules that depend only on the state, not on the input. `step` applies them after every
+ * input. The state records which effects the rules have already requested, so that none is requested twice
+ * [R17].
  */
 import { hasSupport, justificationOf, roundToFollow } from './justification.ts'
 import { proposerOf, quorum } from './quorum.ts'
@@ -31,7 +32,7 @@ function followOthers(turn: Turn): void {
 }
 
 /**
- * [R13] Restarts the round's timer once a quorum has reached our round. So the timers of all honest
+ * [R13] Restarts the round's timer once a quorum has reached our round. This makes the timers of all honest
  * validators start at about the same moment.
  */
 function noticeSupport(turn: Turn): void {
@@ -43,8 +44,8 @@ function noticeSupport(turn: Turn): void {
 }
 
 /**
- * [R4] [R5] If we are the proposer: proposes the prepared block if there is one, otherwise asks for a new
- * block.
+ * [R4] [R5] If we are the proposer, proposes the prepared block. If no block is prepared, asks the node to
+ * build a new one.
  */
 function propose(turn: Turn): void {
   const { state } = turn
@@ -88,8 +89,8 @@ export function proposeBlock(turn: Turn, blockId: BlockId): void {
 }
 
 /**
- * [R8] Signs a prepare for our round's proposal if its block is valid and came in time [R23]. Does nothing if
- * we have already signed a prepare or commit in this round.
+ * [R8] Signs a prepare for our round's proposal if the proposed block is valid and arrived in time [R23].
+ * Does nothing if we have already signed a prepare or commit in this round.
  */
 function prepare(turn: Turn): void {
   const { self, height, round, signedKinds, blocks } = turn.state
@@ -109,9 +110,9 @@ function prepare(turn: Turn): void {
 }
 
 /**
- * [R9] Stores the prepared certificate once a quorum has prepared one block in our round. No other block can
- * then become final in this round. We must have received the block in a proposal, because our round changes
- * have to carry the block.
+ * [R9] Once a quorum has prepared a block in our round, stores their prepares as our prepared certificate. No
+ * other block can then become final in this round. Does nothing until we have received the block in a
+ * proposal, because we must send the block along with our later round changes.
  */
 function noticePrepared(turn: Turn): void {
   const { n, round, prepared, blocks } = turn.state
@@ -123,7 +124,7 @@ function noticePrepared(turn: Turn): void {
   turn.state = { ...turn.state, prepared: { round, blockId: decided.blockId, prepares } }
 }
 
-/** [R10] Commits the block that a quorum prepared in our round, if we found it valid. */
+/** [R10] Signs a commit for the block that a quorum prepared in our round, if we found the block valid. */
 function commit(turn: Turn): void {
   const { self, height, round, signedKinds, blocks, prepared } = turn.state
   if (self === undefined || prepared?.round !== round || signedKinds.has('commit')) return

@@ -1,4 +1,7 @@
-/** The state of one height: an immutable value that depends only on the inputs since `createState` [R21]. */
+/**
+ * Defines the consensus state for one height. The state is immutable, and depends only on the inputs handled
+ * since `createState` [R21].
+ */
 import { assert, equalBytes } from '../core/base/index.ts'
 import { MAX_HEIGHT, MAX_TIMEOUT_MS, MAX_VALIDATORS } from './limits.ts'
 import { isWithin } from './statement.ts'
@@ -20,8 +23,8 @@ export interface RoundVotes {
   /** The first justified proposal [R6]. */
   readonly proposal?: Signed<'proposal'>
   /**
-   * `prepared`: the proposal came with a quorum of prepares for its block. `late`: the proposal has no such
-   * prepares, and its block's time was too old when it arrived [R23].
+   * `prepared` means that the proposal came with a quorum of prepares for its block. `late` means that it
+   * came without them, and that the block's timestamp was too old when the proposal arrived [R23].
    */
   readonly standing?: 'prepared' | 'late'
   readonly prepares: ReadonlyMap<number, Signed<'prepare'>>
@@ -30,14 +33,14 @@ export interface RoundVotes {
   readonly roundChanges: ReadonlyMap<number, Signed<'roundChange'>>
 }
 
-/** The answer to `checkBlock` for a block; `checking` until it arrives [R7]. */
+/** The result of `checkBlock` for a block, or `checking` while the result is pending [R7]. */
 export type BlockStanding = 'checking' | 'valid' | 'invalid'
 
 /** A quorum of prepares for one block in one round [R9]. */
 export interface Prepared {
   readonly round: number
   readonly blockId: BlockId
-  /** Exactly a quorum, in ascending order of validator. */
+  /** Exactly a quorum of prepares, sorted by validator index. */
   readonly prepares: readonly Signed<'prepare'>[]
 }
 
@@ -50,7 +53,7 @@ export interface State {
   readonly timing: Timing
   readonly isBegun: boolean
   readonly round: number
-  /** The kinds of statement for which we asked for a signature in this round [R17]. */
+  /** The kinds of statement that we have asked the node to sign in this round [R17]. */
   readonly signedKinds: ReadonlySet<StatementKind>
   /** Whether we asked for a block with `buildBlock` in this round and have no answer yet [R4] [R5]. */
   readonly isBuilding: boolean
@@ -62,10 +65,13 @@ export interface State {
   readonly farRoundChanges: ReadonlyMap<number, Signed<'roundChange'>>
   /** The highest round that each validator (by index) asked to enter; 0 if it asked for none. */
   readonly askedRounds: readonly number[]
-  /** The prepares that justify the kept round changes, by `preparedKey`. */
+  /** The prepares that justify the stored round changes, keyed by `preparedKey`. */
   readonly certificates: ReadonlyMap<string, readonly Signed<'prepare'>[]>
   readonly blocks: ReadonlyMap<BlockId, BlockStanding>
-  /** The quorum of prepares from the highest round in which we collected such a quorum ourselves [R9]. */
+  /**
+   * The most recent quorum of prepares that we collected ourselves, that is, the one with the highest round
+   * [R9].
+   */
   readonly prepared?: Prepared
   /** The equivocations already reported at this height, each as `kind/validator` [R18]. */
   readonly convicted: ReadonlySet<string>
@@ -73,7 +79,10 @@ export interface State {
   readonly finalised?: Certificate
 }
 
-/** Creates the initial state of a height. Round 0 does not begin until there is work [R3]. */
+/**
+ * Creates the initial state for a height. Round 0 does not begin until this validator or another one needs a
+ * new block [R3].
+ */
 export function createState(options: HeightOptions): State {
   const { height, validators, self, timing } = options
   const n = validators.keys.length

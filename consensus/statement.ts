@@ -1,9 +1,10 @@
 /**
  * Validates, compares and encodes the statements that validators sign.
  *
- * `statementBytes` is the canonical form that gets signed. Unlike the wire form, it contains a domain tag and
- * the network id, so a signature is invalid in any other network or for any other purpose. Fields that a kind
- * of statement does not use must be zero, so that each statement has only one encoding.
+ * Validators sign the canonical bytes that `statementBytes` returns. Unlike the wire format, these bytes
+ * include a domain tag and the network id, so a signature is invalid in any other network or for any other
+ * purpose. Any field that a statement's kind does not use must be zero, so that each statement has only one
+ * encoding.
  */
 import { assert, fromHex, toHex, utf8 } from '../core/base/index.ts'
 import * as ssz from '../core/base/ssz/index.ts'

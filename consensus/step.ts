@@ -1,6 +1,6 @@
 /**
- * The core: takes one input and returns the new state and the effects. Pure, and never throws on an authentic
- * message [R21].
+ * Implements the consensus state machine. `step` takes one input and returns the new state and the effects.
+ * It is a pure function, and never throws on an authenticated message [R21].
  */
 import { assert, unreachable } from '../core/base/index.ts'
 import { onProposal, onRoundChange, onTimeout, onVote } from './received.ts'

@@ -1,4 +1,7 @@
-/** The working data of `step` while it handles one input. `state` is replaced, never changed in place. */
+/**
+ * Defines `Turn`, the working data that `step` uses while it handles one input, and the operations on it.
+ * `turn.state` is replaced, never changed in place.
+ */
 import { type Refusal, refuse } from '../core/base/index.ts'
 import { hasSupport } from './justification.ts'
 import { MAX_BLOCKS_REMEMBERED, MAX_ROUNDS_AHEAD, MAX_ROUNDS_BEHIND } from './limits.ts'
@@ -14,7 +17,7 @@ export interface Turn {
   readonly fired: Set<Rule>
 }
 
-/** Records that these rules fired, for traces and coverage only. */
+/** Records that these rules fired. The record is used only for traces and test coverage. */
 export function fire(turn: Turn, ...rules: readonly Rule[]): void {
   for (const rule of rules) turn.fired.add(rule)
 }
@@ -41,7 +44,8 @@ export function counts(turn: Turn, signed: Signed): boolean {
 }
 
 /**
- * Reports evidence once for each validator and kind, so that a validator cannot flood us with contradictions.
+ * Reports evidence of equivocation, at most once for each validator and kind of statement. The limit stops a
+ * validator from flooding us with conflicting statements.
  */
 function reportEvidence(turn: Turn, first: Signed, second: Signed): void {
   const key = `${second.statement.kind}/${second.validator}`
@@ -66,7 +70,8 @@ export function sign(turn: Turn, draft: Draft): void {
 }
 
 /**
- * Records the status of a block's check, and forgets the oldest blocks beyond `MAX_BLOCKS_REMEMBERED` [R7].
+ * Records the status of a block's check. Forgets the oldest blocks if more than `MAX_BLOCKS_REMEMBERED` are
+ * stored [R7].
  */
 export function rememberBlock(turn: Turn, blockId: BlockId, standing: BlockStanding): void {
   const blocks = new Map(turn.state.blocks)

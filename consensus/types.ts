@@ -1,12 +1,12 @@
 /**
- * The types for agreeing on one opaque block id for each height. This folder uses no ballot, clock, socket or
- * disk.
+ * Defines the types of the consensus protocol, which agrees on one opaque block id for each height. The code
+ * in this folder knows nothing about ballots, and uses no clock, socket or disk.
  */
 import type { Refusal } from '../core/base/index.ts'
 
 /**
- * 64 lower-case hexadecimal digits. The id does not depend on the round or its proposer, so a block has the
- * same id when it is proposed again.
+ * A block's id, as 64 lower-case hexadecimal digits. The id does not depend on the round or its proposer, so
+ * a block keeps its id when it is proposed again.
  */
 export type BlockId = string
 
@@ -17,8 +17,8 @@ export interface ValidatorSet {
 }
 
 /**
- * A statement that a validator signs. An honest validator signs at most one of each kind for a (height,
- * round).
+ * A statement that a validator signs. An honest validator signs at most one of each kind for a given height
+ * and round.
  */
 export type Statement =
   | { readonly kind: 'proposal'; readonly height: number; readonly round: number; readonly blockId: BlockId }
@@ -30,7 +30,8 @@ export type Statement =
       /** The round that the validator wants to enter, at least 1. */
       readonly round: number
       /**
-       * The highest round in which the validator saw a quorum of prepares, and the block of these prepares.
+       * The highest round in which the validator saw a quorum of prepares, and the block that those prepares
+       * were for.
        */
       readonly prepared?: { readonly round: number; readonly blockId: BlockId }
     }
@@ -71,8 +72,8 @@ export type Message =
 
 declare const authentic: unique symbol
 /**
- * A message whose signatures, nested ones included, were all verified by `authenticate`. The core accepts no
- * other messages.
+ * A message that has passed `authenticate`, which verifies all its signatures, including nested ones. `step`
+ * accepts only such messages.
  */
 export type AuthenticMessage = Message & { readonly [authentic]: true }
 
@@ -88,7 +89,7 @@ export interface Certificate {
   readonly height: number
   readonly round: number
   readonly blockId: BlockId
-  /** The signatures of at least a quorum of different validators, in ascending order of validator. */
+  /** The signatures of at least a quorum of different validators, sorted by validator index. */
   readonly signatures: readonly { readonly validator: number; readonly signature: Uint8Array }[]
 }
 
@@ -98,11 +99,14 @@ export interface Evidence {
 }
 
 export type Input =
-  /** Transactions are waiting for a block, or the heartbeat interval has passed: the height may begin. */
+  /**
+   * A new block is needed, because transactions are waiting or the heartbeat interval has passed. This input
+   * begins the height.
+   */
   | { readonly type: 'work' }
   /**
-   * A message from another validator, or our own message after it was signed. `isLate` is set if the time of
-   * a proposed block is too old by our clock [R23].
+   * A message from another validator, or our own message after it was signed. `isLate` is set if a proposed
+   * block's timestamp is too old by our clock [R23].
    */
   | { readonly type: 'message'; readonly message: AuthenticMessage; readonly isLate?: true }
   | { readonly type: 'blockBuilt'; readonly round: number; readonly blockId: BlockId }
@@ -110,26 +114,31 @@ export type Input =
   | { readonly type: 'timeout'; readonly round: number }
 
 /**
- * An action that `step` asks the node to carry out, in the given order. For safety, the node must write its
- * journal first: before a `sign` or a `finalise`, all inputs so far must be durable, including the input that
- * caused the effect.
+ * An action that `step` asks the node to carry out. The node must carry out effects in the order given.
+ *
+ * For safety, the node must write all inputs so far durably to its journal before it carries out a `sign` or
+ * `finalise`. That includes the input that caused the effect.
  */
 export type Effect =
-  /** Build a block for this height: we are the proposer and may choose its content. Answer: `blockBuilt`. */
+  /**
+   * Build a block for this height. We are the proposer and are free to choose the block's content. Answer
+   * with `blockBuilt`.
+   */
   | { readonly type: 'buildBlock'; readonly round: number }
   /**
-   * Execute this proposed block. Answer: `blockChecked`. The core remembers the answer and does not ask again
-   * in later rounds.
+   * Execute this proposed block to check it, and answer with `blockChecked`. The core remembers the answer
+   * and does not ask again in later rounds.
    */
   | { readonly type: 'checkBlock'; readonly blockId: BlockId }
   /**
-   * Sign the draft through the last-signed record, send the message to all validators, and pass it to `step`
-   * as an input. If the record refuses to sign, drop the draft.
+   * Sign the draft, send the signed message to all validators, and pass it back to `step` as an input.
+   * Signing must go through the last-signed record, the node's guard against double signing. If the record
+   * refuses, drop the draft.
    */
   | { readonly type: 'sign'; readonly draft: Draft }
   /**
-   * Send our signed message again, because too few validators responded to it [R13]. The transport must let
-   * some of these repeats through, although they are duplicates.
+   * Send our signed message again, because too few validators responded to it [R13]. A transport that filters
+   * out duplicates must let a resent message through now and then.
    */
   | { readonly type: 'resend'; readonly message: Message }
   /** Start this round's timer, replacing any running timer. When it expires, answer with `timeout`. */
@@ -150,14 +159,14 @@ export type MessageRefusalCode =
 export interface HeightOptions {
   readonly height: number
   readonly validators: ValidatorSet
-  /** Our index in the validator set, or undefined for an observer, which follows but never signs. */
+  /** Our index in the validator set. Undefined for an observer, which follows consensus but never signs. */
   readonly self?: number
   readonly timing: Timing
 }
 
 /**
- * Round timeouts in milliseconds: base + round * step, at most cap. The genesis file sets them, the same for
- * all validators.
+ * The settings for round timeouts, in milliseconds. A round's timeout is `min(base + round * step, cap)`. The
+ * values come from the genesis file, so they are the same for all validators.
  */
 export interface Timing {
   readonly roundTimeoutMs: number

@@ -29,8 +29,8 @@ export function withEntry<K, V>(map: ReadonlyMap<K, V>, key: K, value: V): Reado
 }
 
 /**
- * Whether a quorum is known to have prepared a block. If so, an honest validator has accepted the block's
- * time, and we need not check that time again [R23].
+ * Whether a quorum is known to have prepared this block. If so, an honest validator has already accepted the
+ * block's timestamp, and we need not check it again [R23].
  */
 export function wasPrepared(state: State, blockId: BlockId): boolean {
   if (state.prepared?.blockId === blockId) return true
@@ -44,7 +44,8 @@ export function withVotes(state: State, round: number, votes: RoundVotes): State
 }
 
 /**
- * Finds a block with at least `needed` of these votes, and returns it with its votes, ascending by validator.
+ * Finds a block that has at least `needed` of these votes. Returns the block's id and its votes, sorted by
+ * validator index.
  */
 export function decidedBlock<K extends 'prepare' | 'commit'>(
   votes: ReadonlyMap<number, Signed<K>>,
@@ -68,7 +69,7 @@ export function ascending<S extends Signed>(votes: Iterable<S>): readonly S[] {
   return [...votes].sort((a, b) => a.validator - b.validator)
 }
 
-/** Counts the different validators among the authors. Indexes outside the validator set do not count. */
+/** Counts the distinct validators that signed these votes. Ignores indexes outside the validator set. */
 export function countDistinct(votes: readonly Signed[], n: number): number {
   return new Set(votes.map((vote) => vote.validator).filter((validator) => validator < n)).size
 }

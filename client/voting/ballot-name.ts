@@ -1,14 +1,15 @@
 /**
- * The name of a ballot consists of its network, election and tracker. Unlike a receipt, it is short enough
- * for a QR code. The name proves nothing, but anyone who has it can look up the ballot on any device.
+ * Formats and parses ballot names. A ballot's name consists of its network id, election id and tracker.
+ * Unlike a receipt, it is short enough for a QR code. The name proves nothing, but anyone who has it can look
+ * up the ballot on any device.
  *
- * `psephos:ballot/1/NETWORK/UUID/TRACKER`: 1 is the version; network id and tracker are base64url without
- * padding (RFC 4648, section 5).
+ * The format is `psephos:ballot/1/NETWORK/UUID/TRACKER`, where 1 is the version. NETWORK and TRACKER are
+ * base64url without padding (RFC 4648, section 5).
  */
 import { fromBase64, ok, type Refusal, type Result, refuse, toBase64 } from '../../core/base/index.ts'
 import { isUuid } from '../../core/election/index.ts'
 
-/** Identifies a ballot among all networks. */
+/** Identifies a ballot uniquely across all networks. */
 export interface BallotName {
   readonly networkId: Uint8Array
   readonly uuid: string
@@ -28,7 +29,7 @@ export function isBallotName(text: string): boolean {
   return text.trimStart().startsWith('psephos:')
 }
 
-/** Parses a ballot's name. Ignores spaces and line ends that were added when it was copied. */
+/** Parses a ballot's name. Ignores spaces and line breaks that were added when the name was copied. */
 export function parseBallotName(copied: string): Result<BallotName, Refusal<'name-malformed'>> {
   const text = withoutBlanks(copied)
   const malformed = refuse(
@@ -43,8 +44,7 @@ export function parseBallotName(copied: string): Result<BallotName, Refusal<'nam
 }
 
 /**
- * Removes what editors and mail programs add to a text that people copy: spaces, line breaks and quote marks
- * (`>`).
+ * Removes the spaces, line breaks and `>` quote markers that editors and mail programs add to copied text.
  */
 export function withoutBlanks(copied: string): string {
   // The repetition is limited to 4096, because matching an unlimited run of whitespace can overflow the

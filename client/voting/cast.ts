@@ -1,8 +1,10 @@
 /**
- * Casts a signed ballot. The client sends it to several peers and believes that it is final only when a
- * quorum's certificate and Merkle proofs show it. If the ballot is not final in time, the client tells the
- * voter which peers accepted it (T27), and keeps it stored. The client signs the voter's next ballot only
- * when the stored ballot is final (`kept.ts`).
+ * Casts a signed ballot. The client sends the ballot to several peers, and treats it as final only when a
+ * quorum's certificate and Merkle proofs show that it is on the board.
+ *
+ * If the ballot is not final before the timeout, the client tells the voter which peers accepted it (T27).
+ * The ballot stays stored on the device, and the client does not sign another ballot for this voter until the
+ * stored one is final (`kept.ts`).
  */
 import { reasonOf } from '../../core/base/index.ts'
 import type { Random } from '../../core/crypto/index.ts'
@@ -25,7 +27,7 @@ import type { KeptBallots } from './kept.ts'
 import { createLookout } from './lookout.ts'
 import { createReceipt } from './receipt.ts'
 
-/** A reader with the additional dependencies of voting. */
+/** A `Reader` plus the dependencies that voting needs. */
 export interface VotingReader extends Reader {
   readonly random: Random
   readonly onWarning?: ((warning: string) => void) | undefined
@@ -33,8 +35,8 @@ export interface VotingReader extends Reader {
 }
 
 /**
- * A signed ballot. The accelerator is extra data with which nodes verify the ballot faster. It exists only if
- * the election has no lists, rankings or grades.
+ * A signed ballot. `accelerator` is extra data that lets nodes verify the ballot faster. It is present only
+ * if the election has no questions with lists, rankings or grades.
  */
 export interface SignedBallot {
   readonly ballot: AnyBallot
@@ -56,8 +58,8 @@ export interface CastOrder {
 }
 
 /**
- * The deadline and the progress callback of one cast. The deadline also applies to the credential's earlier
- * ballots, which are sent first.
+ * The deadline and progress callback for one attempt to cast a ballot. If the device has stored earlier
+ * ballots of the same credential, they are sent first, under the same deadline.
  */
 interface Attempt {
   readonly deadline: number
@@ -94,8 +96,9 @@ export async function castBallot(
     await finishOthers(earlier?.ballot)
     const signed = sign()
     await keeping((kept) => kept.add(signed.ballot, closesAt))
-    // Check again, because another tab may have stored a ballot in the meantime. Each tab then makes the
-    // other tab's ballot final too, so that neither ballot can replace a later vote.
+    // Check again, because another browser tab might have stored a ballot in the meantime. In that case each
+    // tab also resends the other's ballot until it is final. Otherwise a delayed ballot could replace one
+    // that the voter casts later.
     await finishOthers(signed.ballot)
     const cast = await submitUntilFinal(reader, signed, attempt)
     await keeping((kept) => kept.remove(signed.ballot))
@@ -175,8 +178,8 @@ function finalityOf(reader: Reader, ballot: AnyBallot): () => Promise<CastBallot
     if (looks++ < HOPEFUL_LOOKS) reader.light.expect(peer)
   }
   return async () => {
-    // The same peer was asked twice in a row, because late peers are skipped for a while. Ask two peers now,
-    // so that the client does not depend on one quick peer.
+    // The same peer was asked twice in a row. This happens because peers that answer late are skipped for a
+    // while. Ask two peers now, so that the client does not depend on a single fast peer.
     if (isRepeated) {
       isRepeated = false
       return finalised(reader, ballot)
@@ -241,8 +244,8 @@ function keepingWith({ kept, onWarning }: VotingReader): Keeping {
 }
 
 /**
- * Submits the ballot repeatedly until it is proved to be on the board or the time is over. A slow peer does
- * not delay the others.
+ * Resubmits the ballot until a proof shows that it is on the board, or until the deadline passes. A slow peer
+ * does not delay the requests to other peers.
  */
 async function submitUntilFinal(
   reader: Reader,
@@ -282,8 +285,8 @@ async function submitUntilFinal(
 }
 
 /**
- * Returns the pause before the next check. It grows with the time waited, to spare the peers when many voters
- * wait. `leftMs` is the time until the deadline.
+ * Returns how long to pause before the next check. The pause grows with the time already waited, to reduce
+ * the load on peers when many voters are waiting. `leftMs` is the time until the deadline.
  */
 function pauseAfter(waitedMs: number, leftMs: number): number {
   const pause = Math.min(POLL_INTERVAL_MAX_MS, Math.max(POLL_INTERVAL_MS, waitedMs / 3))

@@ -1,11 +1,16 @@
 /**
- * The part that receipts and challenges have in common. It proves the status of a credential, and optionally
- * of a ballot, offline and from the genesis file alone. Its JSON keys, in this order: path (the light blocks
- * at which the validator set changed), header, certificate, validators (see light/way.ts), proof
- * (core/ledger/proofs/answers-ssz.ts). Encoded values are base64, and public keys are hexadecimal.
+ * Builds and verifies the proofs that receipt files and challenge files have in common. They prove the status
+ * of a credential, and optionally of a ballot. They can be verified offline, given only the genesis file.
  *
- * The part contains only what is verified. Signatures beyond a quorum and additional data from a peer are
- * left out, and a file that has them is refused.
+ * The JSON keys are, in this order:
+ * - path: the light blocks at which the validator set changed
+ * - header, certificate, validators: see light/way.ts
+ * - proof: see core/ledger/proofs/answers-ssz.ts
+ *
+ * Public keys are hexadecimal, and the other values are base64.
+ *
+ * These fields hold only data that the verifier checks. The builder leaves out signatures beyond a quorum and
+ * any extra data from a peer, and the verifier refuses a file that contains either.
  */
 import { ok, type Refusal, type Result, refuse } from '../../core/base/index.ts'
 import { arrayShape, base64Shape, hashShape, type Shape } from '../../core/election/index.ts'
@@ -31,7 +36,7 @@ import { LIGHT_ANSWER_BYTES_MAX, STORED_ENDS_MAX } from '../limits.ts'
 import type { ProvedBallot } from '../reads.ts'
 import type { Trust } from '../types.ts'
 
-/** The encoded fields. */
+/** The proofs in a receipt or challenge file, each encoded as bytes. */
 export interface CertifiedPart {
   readonly path: readonly Uint8Array[]
   readonly header: Uint8Array
@@ -40,7 +45,7 @@ export interface CertifiedPart {
   readonly proof: Uint8Array
 }
 
-/** The JSON shapes of the fields. */
+/** Describes how each field of a `CertifiedPart` is written in JSON. */
 export const CERTIFIED_PART: { readonly [K in keyof CertifiedPart]: Shape<CertifiedPart[K]> } = {
   path: arrayShape(base64Shape(LIGHT_ANSWER_BYTES_MAX), STORED_ENDS_MAX),
   header: base64Shape(MAX_HEADER_BYTES),
@@ -58,8 +63,8 @@ export type CertifiedRefusal<Malformed extends string> = Refusal<
 >
 
 /**
- * Builds the proofs for a receipt or challenge file from a verified answer, and from the validator changes
- * since the genesis.
+ * Builds the proofs for a receipt or challenge file. The inputs are a peer's verified answer and `way`, the
+ * changes to the validator set since genesis.
  */
 export function certifiedPart(
   { head, proof }: Pick<ProvedBallot, 'head' | 'proof'>,

@@ -1,13 +1,18 @@
 /**
- * Challenges: a ballot that is opened instead of cast. It is saved as a JSON file, which another device
- * verifies (T39). `core/election/opening.ts` explains the idea and the content of an opening. The file
- * contains no signature and nothing of the private credential, so nobody can cast a ballot from it. It does
- * reveal the voter's answers and the public credential.
+ * Creates and verifies challenges. To challenge a ballot, the voter has the device reveal how it encrypted
+ * the ballot, instead of casting it. The device saves this data as a JSON file, which another device verifies
+ * (T39). `core/election/opening.ts` explains the idea and the data that is revealed.
  *
- * The file's keys, in this order: psephos ("challenge"), version (1), note, network, election (its JSON),
- * commitment (base64), answers, randomness (base64), ballot (its JSON without a signature), and the keys of
- * certified-part.ts. These last keys prove the election's hash and that the credential is on its roll. The
- * file is one line of canonical JSON. Line ends around it may have changed when it was copied.
+ * The file contains no signature and no part of the private credential, so nobody can cast a ballot from it.
+ * It does reveal the voter's answers and the public credential.
+ *
+ * The file's keys are, in this order: psephos ("challenge"), version (1), note, network, election (its JSON),
+ * commitment (base64), answers, randomness (base64), ballot (its JSON without a signature), and the keys
+ * listed in certified-part.ts. The values under those last keys prove the election's hash, and that the
+ * credential is on the election's roll.
+ *
+ * The file is one line of canonical JSON. Line breaks before and after it are ignored, because copying can
+ * change them.
  */
 import { equalBytes, ok, type Result, refuse, toBase64, toHex } from '../../core/base/index.ts'
 import {
@@ -68,7 +73,7 @@ type ChallengeFile = Parameters<typeof CHALLENGE.write>[0]
  */
 export type ChallengeRefusal = CertifiedRefusal<'challenge-malformed' | 'wrong-election' | 'device-lies'>
 
-/** The parts of a challenge. */
+/** The inputs for creating a challenge file. */
 export interface ChallengeParts {
   readonly networkId: Uint8Array
   /** Proves that the credential is on the roll. It says nothing about any ballot. */
@@ -78,7 +83,7 @@ export interface ChallengeParts {
   readonly opening: Opening
 }
 
-/** Returns the text of the file that opens a ballot. */
+/** Returns the text of a challenge file, which reveals a ballot's answers and randomness. */
 export function createChallenge({ networkId, certified, election, ballot, opening }: ChallengeParts): string {
   const json = CHALLENGE.write({
     psephos: 'challenge',
@@ -97,8 +102,8 @@ export function createChallenge({ networkId, certified, election, ballot, openin
 /** The values that a challenge is compared with. Each is optional. */
 export interface ChallengeChecks {
   /**
-   * The genesis file that verifies the challenge's proof. Without it, the election and its key are only the
-   * voting device's claim.
+   * The genesis file against which the challenge's proof is verified. Without it, you have only the voting
+   * device's word for the election and its key.
    */
   readonly trust?: Trust
   /**
@@ -106,7 +111,10 @@ export interface ChallengeChecks {
    * was made.
    */
   readonly election?: AnyElection
-  /** The commitment that the device showed before it knew of the challenge. */
+  /**
+   * The commitment (a hash of the encrypted ballot) that the device showed before it knew that the voter
+   * would challenge the ballot.
+   */
   readonly commitment?: string
 }
 
@@ -118,8 +126,8 @@ export function verifyChallenge(
   json: string,
   checks: ChallengeChecks,
 ): Result<ChallengeContent, ChallengeRefusal> {
-  // Copying may change the line ends around the text. An overlong text is not trimmed; `decodeJson` refuses
-  // it.
+  // Trim the text, because copying can change the line breaks around it. An overlong text is passed on as it
+  // is, and `decodeJson` refuses it.
   const text = json.length > CHALLENGE_CHARACTERS_MAX + 1 ? json : json.trim()
   const file = decodeJson(CHALLENGE, text, CHALLENGE_CHARACTERS_MAX)
   if (!file.ok) return refuse('challenge-malformed', `this is not a complete challenge: ${file.error.detail}`)

@@ -1,8 +1,10 @@
 /**
- * Sends a ballot to peers and judges their refusals. One peer's refusal never ends a cast (T26). Three
- * reasons are believed only if certified state proves them: the election is closed, the credential is not on
- * the roll, or the voter voted on paper. Any other reason is believed if most peers give it, and no peer is
- * busy or has accepted the ballot.
+ * Sends a ballot to peers, and decides whether to believe them if they refuse it. One peer's word is never
+ * enough to make a cast fail (T26).
+ *
+ * The client believes three reasons for refusal only if certified state proves them: the election is closed,
+ * the credential is not on the roll, or the voter voted on paper. It believes any other reason if most peers
+ * give that reason, no peer is busy, and no peer has accepted the ballot.
  */
 import { reasonOf } from '../../core/base/index.ts'
 import { type BallotQuestion, countingIn } from '../../core/ledger/index.ts'
@@ -18,14 +20,14 @@ export interface Delivery {
   /** Number of submissions of the ballot that are still waiting for a peer's answer. */
   underWay: number
   /**
-   * Whether a peer refused for a reason that certified state can prove (`isClaimed`), and whether the client
-   * is reading that state now (`isChecking`).
+   * `isClaimed` is true if a peer refused for a reason that can be checked against certified state.
+   * `isChecking` is true while the client is reading that state.
    */
   isClaimed: boolean
   isChecking: boolean
   /** The most recent refusal by a peer, other than `busy`. */
   claim?: PeerRefusal
-  /** The error with which the cast must fail, once a refusal is believed. */
+  /** The error that the cast must fail with. It is set once the client believes a refusal. */
   refusal?: PsephosError
   /**
    * The most recent error that did not end the cast. It is quoted in the error message if the cast times out.
@@ -38,7 +40,7 @@ const PROVABLE: ReadonlySet<string> = new Set(['not-open', 'wrong-phase', 'struc
 
 /**
  * Sends the ballot to peers and records their answers. Peers that have already accepted it are asked last.
- * Never fails.
+ * Never throws.
  */
 export async function deliver(
   reader: Reader,
@@ -74,15 +76,16 @@ export async function deliver(
   delivery.underWay--
 }
 
-/** Checks a peer's reason for refusing against certified state, and records the outcome. Never fails. */
+/** Checks a peer's reason for refusing against certified state, and records the outcome. Never throws. */
 export async function checkClaim(
   reader: Reader,
   question: BallotQuestion,
   delivery: Delivery,
 ): Promise<void> {
   if (!delivery.isClaimed || delivery.isChecking) return
-  // Check again later, unless a peer has accepted the ballot. The proof may not exist yet: peers go by their
-  // own clocks, and start refusing ballots a moment before a block closes the election.
+  // Leave the flag set so that the check is repeated, unless a peer has accepted the ballot. A true refusal
+  // might not be provable yet: peers go by their own clocks, so they start refusing ballots a moment before a
+  // block closes the election.
   delivery.isClaimed = delivery.takenBy.size === 0
   delivery.isChecking = true
   try {
@@ -95,8 +98,8 @@ export async function checkClaim(
 }
 
 /**
- * Returns the error to throw if certified state proves that the ballot can never be on the board. A state
- * from before the opening proves nothing, because the election may have opened since.
+ * Returns the error to throw if certified state proves that the ballot can never be on the board. A state in
+ * which the election has not yet opened proves nothing, because it might have opened since.
  */
 function provedRefusal(uuid: string, { value }: ProvedBallot): PsephosError | undefined {
   if (value === undefined || value.onBoard !== undefined) return undefined

@@ -1,12 +1,14 @@
 /**
- * Encrypts the answers of a voter. If the election has no lists, rankings or grades, the ballot gets an
- * accelerator: extra data with which nodes verify it faster.
+ * Encrypts a voter's answers. If the election has no questions with lists, rankings or grades, the ballot
+ * gets an accelerator: extra data that lets nodes verify it faster.
  *
- * The length of a ballot does not depend on the answers: points have a fixed length, and the length of a
- * decimal scalar varies at random. One leak remains: the time to find the curve point that encodes a ranking
- * or grades depends on the answers (`core/election/numbers/points.ts`). It varies by microseconds with the
- * WebAssembly kernel, and by milliseconds in a page that could not load the kernel. An observer who sees when
- * a device sends its ballot could measure that time, if the voter casts it without a pause.
+ * A ballot's length does not reveal the answers. Curve points have a fixed length, and scalars, which are
+ * written in decimal, vary in length only at random.
+ *
+ * One timing leak remains. A ranking or a set of grades is encoded as a curve point, and the time to find
+ * that point depends on the answers (`core/election/numbers/points.ts`). The time varies by microseconds with
+ * the WebAssembly kernel, and by milliseconds in a page that could not load the kernel. If the voter casts
+ * the ballot straight after encrypting it, an eavesdropper who sees when it is sent could measure that time.
  */
 import type { Refusal, Result } from '../../core/base/index.ts'
 import type { Random } from '../../core/crypto/index.ts'

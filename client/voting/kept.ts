@@ -1,11 +1,12 @@
 /**
- * Keeps signed ballots that were sent to a peer, until they are seen on the board or their election is over.
+ * Stores each signed ballot that was sent to a peer, until the ballot is seen on the board or its election is
+ * over.
  *
- * A voter's last ballot on the board counts. Peers could withhold a voter's first ballot and publish it after
- * the second one is final; the first one would then count. So the client resends the kept ballot until it is
- * final, and only then signs another one.
+ * If a voter has several ballots on the board, the last one counts. Peers could withhold a voter's first
+ * ballot and publish it after the second one is final. The first ballot would then count. To prevent this,
+ * the client resends the stored ballot until it is final, and only then signs another one.
  *
- * A kept ballot contains only what the board shows: no readable answers, and nothing of the private
+ * A stored ballot contains only what the board shows. It has no readable answers and no part of the private
  * credential.
  */
 import { bigEndian, concat, fromUtf8, toBigEndian, toHex, utf8 } from '../../core/base/index.ts'
@@ -15,7 +16,8 @@ import type { Database } from '../../storage/index.ts'
 import { KEPT_BALLOTS_MAX } from '../limits.ts'
 
 /**
- * Stores ballots as small byte values under names. All methods may reject, for example when a disk is full.
+ * A key-value store for encoded ballots, keyed by name. Any method can reject, for example when the disk is
+ * full.
  */
 export interface BallotShelf {
   /** Returns the entries whose names begin with `prefix`, at most `limit` of them. */
@@ -25,7 +27,7 @@ export interface BallotShelf {
   remove(name: string): Promise<void>
 }
 
-/** The ballots that this device has sent in one network, and that may still become final. */
+/** The ballots that this device has sent to one network and that might still become final. */
 export interface KeptBallots {
   /** Returns the stored ballots of one public credential or, without an argument, of all credentials. */
   of(credential?: Uint8Array): Promise<readonly AnyBallot[]>
@@ -38,7 +40,9 @@ export interface KeptBallots {
 
 const TIME_BYTES = 8
 
-/** Creates access to one network's ballots in `shelf`, which may also hold ballots of other networks. */
+/**
+ * Returns a view of one network's ballots in `shelf`. The same store can also hold ballots of other networks.
+ */
 export function keptBallots(shelf: BallotShelf, networkId: Uint8Array): KeptBallots {
   const network = toHex(networkId).slice(0, 16)
   const placeOf = (credential: Uint8Array): string => `${network}-${toHex(credential)}-`

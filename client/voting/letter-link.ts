@@ -1,8 +1,10 @@
 /**
- * The link in the QR code of a voter's letter, which opens the voters' page with the voting code:
- * `https://vote.example.org/#ELECTION/CODE`. ELECTION is the uuid, and CODE the private credential as the
- * letter prints it. Browsers do not send what follows `#` to the server. The page removes this fragment from
- * the address bar and the history at once.
+ * Builds and parses the link in the QR code on a voter's letter. The link opens the voters' page and passes
+ * it the voting code: `https://vote.example.org/#ELECTION/CODE`. ELECTION is the uuid, and CODE is the
+ * private credential as printed in the letter.
+ *
+ * Browsers do not send the part after `#` to the server. The page removes that part from the address bar and
+ * the history at once.
  */
 import { assert, ok, type Refusal, type Result, refuse } from '../../core/base/index.ts'
 import { isCredential, isUuid, parseCredential } from '../../core/election/index.ts'
@@ -16,7 +18,10 @@ export interface LetterLink {
   readonly code: string
 }
 
-/** Host names of the browser's own machine. Plain HTTP is safe there, because no network carries the page. */
+/**
+ * Host names of the browser's own machine. Plain HTTP is safe for these, because the page never travels over
+ * a network.
+ */
 const OWN_MACHINE: readonly string[] = ['localhost', '127.0.0.1']
 
 /**
@@ -40,7 +45,10 @@ export function parsePageAddress(text: string): Result<string, Refusal<'page-inv
   return ok(`${url.origin}${url.pathname.replace(/\/?$/, '/')}`)
 }
 
-/** Parses an HTTP or HTTPS URL; undefined for any other text. `URL.canParse` is missing in Safari 16. */
+/**
+ * Parses an HTTP or HTTPS URL, and returns undefined for any other text. Avoids `URL.canParse`, which Safari
+ * 16 lacks.
+ */
 function urlOf(text: string): URL | undefined {
   if (!/^\s*https?:\/\//i.test(text)) return undefined
   try {
@@ -65,9 +73,9 @@ export function letterLink(page: string, election: string, code: string): string
 }
 
 /**
- * Parses a letter's link, or only its fragment, with or without `#`. The link may be percent-encoded, even
- * twice, and may contain the spaces and line ends that scanners, mail programs and people add. Refuses a code
- * with a typing error as {@link parseCredential} does.
+ * Parses a letter's link. Also accepts the URL fragment alone, with or without `#`. Tolerates
+ * percent-encoding, even if applied twice, and the spaces and line breaks that scanners, mail programs and
+ * people add. Refuses a mistyped code, as {@link parseCredential} does.
  */
 export function parseLetterLink(
   fragment: string,

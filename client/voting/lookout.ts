@@ -1,6 +1,6 @@
 /**
- * Repeatedly asks whether a ballot is final. Several requests may be pending, because a distant peer may
- * answer only after the next request is due. The first proof that the ballot is final ends the wait.
+ * Repeatedly asks peers whether a ballot is final. Requests can overlap, because a distant peer might not
+ * answer before the next request is due. The first proof that the ballot is final ends the wait.
  */
 import type { CastBallot } from '../api.ts'
 import { PsephosError } from '../error.ts'
@@ -10,8 +10,9 @@ export interface Lookout {
   /** Resolves when the ballot is final. Rejects after an error that retrying cannot fix, such as a fork. */
   readonly isOver: Promise<void>
   /**
-   * Asks once more, unless `LOOKS_MAX` requests are pending. Returns the ballot if any request has found it
-   * on the board. With `isLast`, waits for all answers. Rejects if the network has forked.
+   * Asks again whether the ballot is final, unless `LOOKS_MAX` requests are already pending. Returns the
+   * ballot if any request has found it on the board. If `isLast` is true, waits until the ballot is found or
+   * all pending requests have ended. Rejects if the network has forked.
    */
   look(isLast: boolean): Promise<CastBallot | undefined>
 }

@@ -56,8 +56,8 @@ async function readBoth(
     isKnown ? undefined : readElection(reader, uuid),
   ])
   if (read !== undefined) return { record: read.record, voter }
-  // Reuse the record in `known` if it is still current. The answer about the voter includes the election's
-  // hash and phase, so compare those.
+  // Reuse the election record in `known` if it is still current. To find out, check the election's hash and
+  // phase, which come with the voter's status.
   const { phase, electionHash } = voter.value?.election ?? {}
   const hash = known?.record.electionHash
   const isSame = hash !== undefined && electionHash !== undefined && equalBytes(hash, electionHash)
@@ -67,8 +67,9 @@ async function readBoth(
 }
 
 /**
- * Encrypts a ballot, to cast or challenge it. `answers` has a list for each question, as `Choice.answers`
- * describes. Pass an election that was read before as `known`, to avoid reading it again.
+ * Encrypts a ballot, which the voter can then cast or challenge. `answers` has a list for each question, as
+ * `Choice.answers` describes. If you have already read the election, pass it as `known` to avoid a second
+ * read.
  */
 export async function prepareBallot(
   reader: VotingReader,
@@ -86,8 +87,8 @@ export async function prepareBallot(
   const election = openElection(record)
   const chance = recorded(reader.random)
   const { unsigned, sign: signWith } = encryptAnswers(election, credential, answers, chance.random)
-  // Take the recorded randomness now. A challenge reveals it, so it must not include the randomness of the
-  // signature, which is drawn later.
+  // Capture the randomness used so far. A challenge reveals these bytes, so they must not include the
+  // signature's randomness, which is drawn later.
   const randomness = chance.drawn()
   const { counting, time } = existing(uuid, voter)
   if (counting === undefined)
@@ -110,8 +111,9 @@ export async function prepareBallot(
     },
     challenge: () => {
       assert(use !== 'cast', 'a ballot that was cast is never opened')
-      // Only a challenge needs `way`, the validator changes that prove this block offline. Casting works
-      // without it, because the receipt is made from a later block.
+      // `way` holds the validator set changes that are needed to verify this block offline. If it is
+      // unavailable, only challenging fails. Casting still works, because the receipt is made from a later
+      // block.
       if (!way.ok) throw errorOf(way.error)
       use = 'challenged'
       return createChallenge({

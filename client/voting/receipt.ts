@@ -1,12 +1,14 @@
 /**
- * Receipts: a voter's proof that a ballot is on the board of an election of this network. The file can be
- * verified offline with the genesis file. It contains no secret and none of the voter's answers. It does link
- * a public credential to a tracker, as the board does too.
+ * Creates and verifies receipts. A receipt is a file that proves that a voter's ballot is on an election's
+ * board in this network. It can be verified offline with the genesis file. It contains no secret and none of
+ * the voter's answers. It does link a public credential to a tracker, but so does the board.
  *
- * A receipt is one line of canonical JSON. Its keys, in this order: psephos ("receipt"), version (2),
- * network, election, tracker, credential, and the keys of certified-part.ts. Hashes and keys are hexadecimal,
- * except the tracker (base64, as Belenios writes it). Every byte of a receipt is verified. Its text contains
- * no whitespace, so spaces and line ends that were added when it was copied are ignored.
+ * A receipt is one line of canonical JSON. Its keys are, in this order: psephos ("receipt"), version (2),
+ * network, election, tracker, credential, and the keys listed in certified-part.ts. Hashes and public keys
+ * are hexadecimal, except the tracker, which is base64 as in Belenios.
+ *
+ * The verifier checks every byte of a receipt. A receipt itself contains no whitespace, so the verifier
+ * ignores any spaces and line breaks that copying has added.
  */
 import { equalBytes, ok, type Result, refuse, toHex } from '../../core/base/index.ts'
 import {
@@ -42,8 +44,8 @@ const RECEIPT = objectShape({
 })
 
 /**
- * Creates a receipt from an answer about a ballot and its credential; undefined if the answer does not prove
- * that the ballot is on the board.
+ * Creates a receipt from a peer's verified answer about a ballot and its credential. Returns undefined if
+ * that answer does not prove that the ballot is on the board.
  */
 export function createReceipt(
   uuid: string,

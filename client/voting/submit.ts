@@ -1,6 +1,6 @@
 /**
  * Submits transactions to several peers, so that no single peer can suppress them (T27). A peer's answer
- * proves nothing, so the client later reads with proofs whether a transaction is final.
+ * proves nothing, so the client checks later, with proofs, whether a transaction is final.
  */
 import { refuse } from '../../core/base/index.ts'
 import { encodeTransaction, type Transaction } from '../../core/ledger/index.ts'
@@ -17,8 +17,8 @@ import { oneChunk, type Reader } from '../reads.ts'
 import type { Submission } from '../types.ts'
 
 /**
- * The outcome for transactions that a peer did not answer about. A large submission takes several requests,
- * and a peer may answer only some of them.
+ * The outcome recorded for a transaction if the peer gave no answer for it. A large submission takes several
+ * requests, and a peer might answer only some of them.
  */
 const NO_ANSWER: SubmitOutcome = { code: 'busy', detail: 'the peer did not answer' }
 
@@ -51,7 +51,8 @@ export async function submit(
       },
     }
     const found = await peers.ask(question, SUBMIT_PEERS_MAX)
-    // Report `no-peer` if any peer was silent, even if another lied: the silent one may answer next time.
+    // If no peer gave a valid answer, report `no-peer` as long as at least one was silent, even if another
+    // lied. The silent peer might answer next time.
     if (found.answers.length === 0)
       throw errorOf(unanswered(found.silent.length > 0 ? { ...found, lies: [] } : found))
     silent = Math.max(silent, found.silent.length)
@@ -70,7 +71,7 @@ export function isTaken(outcome: SubmitOutcome): boolean {
   return outcome.code === 'accepted' || outcome.code === 'known'
 }
 
-/** A peer's unproved reason for refusing a transaction. */
+/** The reason that a peer gives for refusing a transaction. It comes without proof. */
 export type PeerRefusal = SubmitOutcome & { readonly peer: string }
 
 /** The peers' answers about one transaction. */
@@ -105,13 +106,14 @@ export function fateOf(submissions: readonly Submission[], position: number): Fa
   }
 }
 
-/** Encodes a transaction. One that the caller has already encoded is returned unchanged. */
+/** Encodes a transaction, or returns it unchanged if it is already encoded. */
 function offered(transaction: Transaction | OfferedTransaction): OfferedTransaction {
   return 'kind' in transaction ? { bytes: encodeTransaction(transaction) } : transaction
 }
 
 /**
- * Splits the transactions, in order, into requests within `SUBMIT_BATCH_MAX` and `SUBMIT_BATCH_BYTES_MAX`.
+ * Splits the transactions into batches, one per request, and keeps their order. Each batch stays within
+ * `SUBMIT_BATCH_MAX` and `SUBMIT_BATCH_BYTES_MAX`.
  */
 function* batches(all: readonly OfferedTransaction[]): Generator<readonly OfferedTransaction[]> {
   let batch: OfferedTransaction[] = []

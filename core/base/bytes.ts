@@ -1,9 +1,10 @@
 /**
- * Bytes as text: hexadecimal, base64 without padding (Belenios' hashes and trackers) and UTF-8.
+ * Converts between bytes and text: hexadecimal, UTF-8, and base64 without padding (which Belenios uses for
+ * hashes and trackers).
  *
- * In Node.js, `Buffer` writes the hexadecimal and the base64, because a node converts ids all the time. A
- * string built digit by digit is slow to build, and slow to look up in a map. The code for other engines
- * gives the same text as `Buffer`.
+ * In Node.js, hexadecimal and base64 are encoded with `Buffer` for speed, because a node converts ids all the
+ * time. Joining a string digit by digit is slower, and the result is also slow to use as a map key. The
+ * fallback for other JavaScript engines produces the same text as `Buffer`.
  */
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import { assert } from './assert.ts'
@@ -14,8 +15,8 @@ const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789
 const VALUES = Uint8Array.from({ length: 128 }, (_, code) => ALPHABET.indexOf(String.fromCharCode(code)))
 
 /**
- * Maximum length of an array that V8 keeps on its heap. Reading such an array's `buffer` moves it off the
- * heap, which costs far more than a copy.
+ * Maximum size of a typed array that V8 stores on its own heap. Reading such an array's `buffer` property
+ * moves the data off the heap, which costs far more than copying it.
  */
 const SHORT_BYTES = 64
 
@@ -38,8 +39,8 @@ export function toHex(bytes: Uint8Array): string {
 }
 
 /**
- * Decodes a hexadecimal text; undefined if it is invalid. Upper case is invalid, so that each value
- * has one text only.
+ * Decodes hexadecimal text, or returns undefined if the text is invalid. Upper-case digits are invalid, so
+ * that each value has only one encoding.
  */
 export function fromHex(text: string, length?: number): Uint8Array | undefined {
   if (text.length % 2 !== 0 || (length !== undefined && text.length !== 2 * length)) return undefined
@@ -47,8 +48,8 @@ export function fromHex(text: string, length?: number): Uint8Array | undefined {
 }
 
 /**
- * Decodes `length` bytes of lower-case hexadecimal from position `at`; undefined if there are other
- * characters.
+ * Decodes `length` bytes from the lower-case hexadecimal digits that start at position `at`. Returns
+ * undefined if it meets any other character.
  */
 export function hexAt(text: string, at: number, length: number): Uint8Array | undefined {
   const bytes = new Uint8Array(length)
@@ -129,8 +130,8 @@ export function concat(...parts: readonly Uint8Array[]): Uint8Array {
 }
 
 /**
- * Like {@link concat}, for a list of any length. A call with some ten thousand arguments would overflow the
- * stack.
+ * Like {@link concat}, but takes an array of any length. Spreading tens of thousands of arguments into a call
+ * would overflow the stack.
  */
 export function concatAll(parts: readonly Uint8Array[]): Uint8Array {
   let length = 0

@@ -1,17 +1,17 @@
-/** The client's only error class, and its codes. */
+/** Defines `PsephosError`, the client's only error class, and its error codes. */
 import type { Refusal, Result } from '../core/base/index.ts'
 
 /** Machine-readable cause of a {@link PsephosError}; `message` has the explanation for people. */
 export type PsephosErrorCode =
   /** The genesis file is not valid. */
   | 'genesis-invalid'
-  /** The genesis file, the store or the receipt belongs to another network than the expected one. */
+  /** The genesis file, the store or the receipt does not belong to the expected network. */
   | 'wrong-network'
-  /** No peer answers, or this platform can dial none of the addresses. */
+  /** No peer answers, or this platform cannot connect to any of the addresses. */
   | 'no-peer'
   /** No peer gave an answer with valid proofs. */
   | 'untrusted-answer'
-  /** A quorum signed two conflicting chains. All later calls of this client fail. */
+  /** A quorum signed two conflicting chains. All later calls on this client fail. */
   | 'fork'
   /** The newest trusted block header is older than `trustingPeriodMs`. */
   | 'expired'
@@ -22,45 +22,47 @@ export type PsephosErrorCode =
   /** A quorum certified a result that does not follow from the partial decryptions. */
   | 'result-wrong'
   /**
-   * A quorum certified a board that lacks a ballot of a voter who was not struck off, or contains a ballot of
-   * a struck-off voter.
+   * A quorum certified a board that includes the ballot of a struck-off voter, or omits the ballot of a voter
+   * who was not struck off.
    */
   | 'urn-wrong'
   /** The election has no result yet. */
   | 'not-tallied'
   /** There is no election with this id. */
   | 'unknown-election'
-  /** The election accepts no ballots now: it has not opened yet, is closed or was abandoned. */
+  /** The election is not accepting ballots: it has not opened yet, has closed or was abandoned. */
   | 'not-open'
-  /** Nobody can enrol in the election now: it is too early or too late, or it was abandoned. */
+  /** Enrolment is not open: it has not begun yet, it has ended, or the election was abandoned. */
   | 'not-enrolling'
-  /** An exchange of the election would not hide who votes, or a required exchange is missing. */
+  /** One of the election's exchanges would fail to hide who votes, or a required exchange is missing. */
   | 'exchange-invalid'
   /** There is no enrolment server at this address, or it does not answer. */
   | 'desk-failed'
   /** The credential has a typing error (`isTypingError`), or it is not on the roll. */
   | 'unknown-credential'
-  /** The voter was struck off the roll after voting on paper, so no electronic ballot counts. */
+  /**
+   * The voter was struck off the roll for voting on paper, so this voter's electronic ballots do not count.
+   */
   | 'struck-off'
   /** The answers do not fit the questions of the election. */
   | 'answers-invalid'
   /** The peers refuse the transaction; the message has their reason. */
   | 'refused'
   /**
-   * The ballot was not final in time, but may still become final; the message names the peers that accepted
-   * it.
+   * The ballot did not become final in time, but it might become final later. The message names the peers
+   * that accepted the ballot.
    */
   | 'not-final-in-time'
   /**
-   * The new ballot was not cast, because an earlier ballot could still replace it. Cast again through other
-   * peers.
+   * The new ballot was not cast, because an earlier ballot is still pending and could replace the new one.
+   * Cast the new ballot again through other peers.
    */
   | 'earlier-not-final'
   /** The text is not a well-formed receipt. */
   | 'receipt-malformed'
   /** The proofs in the receipt are not valid. */
   | 'bad-proof'
-  /** No quorum of the validators signed the receipt. */
+  /** The receipt is not signed by a quorum of the validators. */
   | 'no-quorum'
   /** The stored data is inconsistent. */
   | 'store-damaged'
@@ -72,15 +74,15 @@ export type PsephosErrorCode =
   | 'closed'
 
 /**
- * The error that every method of `psephos/client` fails with. `message` tells people what is wrong and what
- * they can do.
+ * The error thrown by all methods of `psephos/client`. `message` tells people what is wrong and what they can
+ * do.
  */
 export class PsephosError extends Error {
   override readonly name = 'PsephosError'
   readonly code: PsephosErrorCode
   /**
-   * Whether the typed text cannot be a credential at all. The voter should compare it with the printed
-   * letter.
+   * Whether the text that the voter typed is a malformed credential. If so, the voter should check the text
+   * against the voting code in their letter.
    */
   readonly isTypingError: boolean
 
@@ -92,12 +94,15 @@ export class PsephosError extends Error {
 }
 
 /**
- * The error codes for `node/` and `apps/cli/`. These callers need one more code than `psephos/client`,
- * because they also read an election's records.
+ * The error codes for `node/` and `apps/cli/`: the codes of `psephos/client` plus one more, which is needed
+ * for reading an election's records.
  */
 export type ClientErrorCode =
   | PsephosErrorCode
-  /** The peers omit steps of the election, although its certified record shows that these steps happened. */
+  /**
+   * The election's certified record shows that certain steps took place, but the peers did not report all of
+   * them.
+   */
   | 'records-incomplete'
 
 /** Why a request to the network failed. `detail` explains it to people and names the peers at fault. */

@@ -1,6 +1,7 @@
 /**
- * Limits how many requests of a client run at once; the others wait for their turn. A peer refuses requests
- * above its limit, so a program that makes a hundred calls at once would otherwise fail with `no-peer`.
+ * Limits how many of a client's requests run at once; the others wait their turn. Peers limit concurrent
+ * requests and refuse the excess. Without this queue, a program that makes a hundred calls at once would fail
+ * with `no-peer`.
  */
 
 /**
@@ -16,7 +17,7 @@ export type FewAtOnce = <T>(
 
 interface Line {
   underWay: number
-  /** One function for each waiting call, which starts that call. */
+  /** Holds a function for each waiting call. Calling the function starts the call. */
   readonly waiting: Set<() => void>
 }
 

@@ -1,6 +1,7 @@
 /**
- * The client of `node/` and `apps/cli/`: certified reads, submission and receipts, through peers that may
- * lie. No `node:` imports.
+ * Exports the parts of the client that `node/` and `apps/cli/` use. The client reads certified data, submits
+ * transactions and obtains receipts, all through peers that may lie. Client code must not import `node:`
+ * modules.
  */
 export type { CastBallot, CastProgress, Standing } from './api.ts'
 export { archivedBallots } from './archive/ballots.ts'

@@ -1,32 +1,38 @@
-/** The client's limits, each with its reason. The network and the ledger define the sizes of messages. */
+/** Defines the client's limits. Limits on message sizes are defined in the network and ledger code. */
 
 /** Number of peers that a read asks at once. If one of the two lies, the other can contradict it. */
 export const READ_PEERS = 2
 /**
- * How long to wait for a slow peer, in addition to twice the time that the first usable answer took. A step
+ * How long to wait for a slow peer. The client adds twice the time that the first usable answer took. A step
  * of a key ceremony lasts much longer, so this wait cannot make a trustee miss the step's deadline.
  */
 export const GRACE_MS = 2000
 /** How long to wait, instead of `GRACE_MS`, for a peer that was late recently. */
 export const SHORT_GRACE_MS = 500
-/** How long a peer is asked last after it was late. This time covers several steps of a key ceremony. */
+/**
+ * How long a peer that answered late stays at the back of the queue of peers to ask. This time covers several
+ * steps of a key ceremony.
+ */
 export const LATE_FOR_MS = 60_000
 /**
  * How long a request to a late peer may continue after the client has stopped waiting for it. This equals the
  * time that a peer has to answer a submission.
  */
 export const LINGER_MS = 60_000
-/** How long any answer may take: a fixed time, plus the time to transfer its bytes on a slow mobile line. */
+/**
+ * How long any answer may take: a fixed time, plus the time to transfer its bytes over a slow mobile
+ * connection.
+ */
 export const ANSWER_PATIENCE_MS = 90_000
 export const SLOWEST_BYTES_PER_MS = 1
 /**
- * Number of parallel requests by which the client stays below a peer's limit. A request that has ended at the
- * client may still count as open at the peer.
+ * The client stays this many requests below a peer's limit on parallel requests. It needs this margin because
+ * a request that has ended at the client may still count as open at the peer.
  */
 export const ENDING_REQUESTS = 2
 /**
- * Maximum number of peers that get a submission. In a network of 22 validators at most 7 are faulty, so any 8
- * include an honest one.
+ * Maximum number of peers that a submission is sent to. In a network of 22 validators, at most 7 are faulty,
+ * so any 8 include an honest one.
  */
 export const SUBMIT_PEERS_MAX = 8
 /**
@@ -40,20 +46,22 @@ export const ADDRESSES_MAX = 512
  */
 export const SUBMIT_BATCH_MAX = 8
 /**
- * Maximum bytes of one submission request: far below the network's limit for a message, and above the largest
- * transaction.
+ * Maximum bytes of one submission request. This is far below the network's limit for a message, but enough
+ * for the largest transaction.
  */
 export const SUBMIT_BATCH_BYTES_MAX: number = 512 * 1024
-/** Maximum number of elections in one answer: ten times the number for which a network is designed. */
+/**
+ * Maximum number of elections in one answer: ten times as many elections as a network is designed to hold.
+ */
 export const ELECTIONS_MAX = 10_000
 /**
- * Maximum length of an election list that a client reads in full; it fills three answers. From a longer list,
- * the client reads only the unfinished and the newest elections.
+ * Maximum length of an election list that a client reads in full. A list of this length fills three answers.
+ * If the list is longer, the client reads only the unfinished elections and the newest ones.
  */
 export const WHOLE_LIST_MAX: number = 3 * 4096
 /**
  * Minimum number of elections in each piece of the election list, except the last piece. A peer can always
- * send this many, so a list of `WHOLE_LIST_MAX` needs at most 48 pieces.
+ * send this many, so a list of `WHOLE_LIST_MAX` elections needs at most 48 pieces.
  */
 export const ELECTIONS_PIECE_MIN = 256
 /** Maximum number of a poll's electorates that are read in parallel. Each read asks two peers. */
@@ -64,15 +72,15 @@ export const ELECTORATES_AT_ONCE = 4
  */
 export const ANSWER_BYTES_MAX: number = 64 * 1024 * 1024
 /**
- * Maximum bytes of an archive in memory, so that it fits one buffer: about 400,000 ballots for a question
- * with five answers.
+ * Maximum bytes of an archive in memory, so that the archive fits in one buffer. This is enough for about
+ * 400,000 ballots for a question with five answers.
  */
 export const ARCHIVE_BYTES_MAX: number = 2 * 1024 * 1024 * 1024
-/** Maximum number of data files that one event of a board names. The Setup event has four. */
+/** Maximum number of data files that belong to one event on a board. The Setup event has four. */
 export const EVENT_DATA_MAX = 4
 /**
- * Maximum bytes of an archive's data file that refers to other files. Such a file contains only a few hashes
- * and numbers.
+ * Maximum bytes of a data file in an archive, if that file refers to other files. Such a file contains only a
+ * few hashes and numbers.
  */
 export const EVENT_DATA_BYTES_MAX = 4096
 /**
@@ -83,62 +91,65 @@ export const ARCHIVE_PATIENCE_MS = 3_600_000
 /** How long to wait before asking a busy peer for an archive again. */
 export const BUSY_WAIT_MS = 5000
 /**
- * Maximum number of chunks, and of bytes, in an answer with ballots that were left out of the board. Honest
- * peers send no more in one answer.
+ * Maximum number of chunks, and of bytes, in an answer that lists the ballots left out of the board. Honest
+ * peers never exceed these limits.
  */
 export const LEFT_OUT_CHUNKS_MAX = 4096
 export const LEFT_OUT_BYTES_MAX: number = 64 * 1024 * 1024
 /**
- * Maximum characters of a receipt. It may contain every validator change that a store keeps, in base64; one
- * change takes 33 kB in a network of 256 validators.
+ * Maximum length of a receipt, in characters. A receipt may contain every validator change that a store
+ * keeps, encoded as base64. One change takes 33 kB in a network of 256 validators.
  */
 export const RECEIPT_CHARACTERS_MAX: number = 16 * 1024 * 1024
 /**
- * Maximum length of a challenge file, in characters. The file holds a receipt, the ballot and the election as
- * quoted JSON, and the randomness of all proofs.
+ * Maximum length of a challenge file (see `voting/challenge.ts`), in characters. The file holds a receipt,
+ * the ballot and the election as quoted JSON, and the randomness of all proofs.
  */
 export const CHALLENGE_CHARACTERS_MAX: number = 20 * 1024 * 1024
 /**
- * Maximum number of questions in a challenge file, and of encrypted values for one question. No ballot has
- * more.
+ * Maximum number of questions in a challenge file, and of encrypted values for one question. No ballot
+ * exceeds this limit.
  */
 export const CHALLENGE_LIST_MAX = 512
 /**
- * Maximum number of heads that a client remembers to notice a fork between two of its own reads. A head with
- * 100 signatures takes about 20 kB.
+ * Maximum number of heads that a client remembers, so that it can detect a fork by comparing heads from
+ * different reads. A head with 100 signatures takes about 20 kB.
  */
 export const HEADS_REMEMBERED = 256
-/** How long to pause at first between two checks whether a ballot is final. A few blocks take this long. */
+/**
+ * How long to pause, initially, between checks for whether a ballot is final. The network makes a few blocks
+ * in this time.
+ */
 export const POLL_INTERVAL_MS = 250
 /**
- * Maximum pause between two checks of a ballot's or an election's status. At this pause, 1,000 waiting voters
- * send 500 requests a second, which one node can answer.
+ * Maximum pause between two checks of a ballot's or an election's status. With this pause, 1,000 waiting
+ * voters send 500 requests a second, which one node can handle.
  */
 export const POLL_INTERVAL_MAX_MS = 2000
 /**
- * Maximum number of pending checks whether one ballot is final. On a slow connection, such as from another
- * continent, this many checks start before the first answer arrives.
+ * Maximum number of status checks for one ballot that may be pending at once. On a slow connection, such as
+ * one to another continent, this many checks start before the first answer arrives.
  */
 export const LOOKS_MAX = 4
 /**
- * For this many checks whether a ballot is final, the client compares peers' heads in advance, because a
- * ballot usually becomes final during the first checks. Doing so in later checks would overload the peers if
- * many voters wait.
+ * Number of initial status checks for a ballot during which the client compares peers' heads in advance (see
+ * `LightClient.expect`). A ballot usually becomes final during these first checks. Comparing heads in later
+ * checks too would overload the peers when many voters are waiting.
  */
 export const HOPEFUL_LOOKS = 8
 /**
- * How long to wait before a ballot that is not final is submitted again. The peers may have restarted and
- * lost it.
+ * How long to wait before resubmitting a ballot that is not yet final. The peers may have restarted and lost
+ * the ballot.
  */
 export const RESUBMIT_AFTER_MS = 5000
 /**
- * Maximum number of pending submissions of one ballot. More than one, so that a silent peer does not delay
- * the submission to other peers.
+ * Maximum number of pending submissions of one ballot. Several are allowed, so that a silent peer does not
+ * delay the submission to other peers.
  */
 export const DELIVERIES_MAX = 3
 /**
  * How long a voter waits by default for a ballot to become final. A ballot usually needs a tenth of a second,
- * or some seconds if the proposer changes.
+ * or a few seconds if the proposer changes.
  */
 export const CAST_TIMEOUT_MS = 60_000
 /**
@@ -154,13 +165,13 @@ export const RECOUNT_BATCH = 256
  */
 export const REPLACED_BATCH_MS = 30_000
 /**
- * Maximum number of attempts to read one replaced ballot. If all fail, the recount is postponed, and must
- * then verify all ballots again.
+ * Maximum number of attempts to read one replaced ballot. If all attempts fail, the recount is postponed, and
+ * it later has to verify all ballots again.
  */
 export const REPLACED_TRIES = 5
 /**
- * How long downloading an archive for a recount may take: a fixed time, plus the time that a slow line needs
- * for the bytes received.
+ * How long it may take to download an archive for a recount: a fixed time, plus the time that a slow
+ * connection would need for the bytes received so far.
  */
 export const RECOUNT_PATIENCE_MS = 120_000
 export const RECOUNT_BYTES_PER_MS = 64
@@ -170,9 +181,11 @@ export const RECOUNT_BYTES_PER_MS = 64
  */
 export const EXPORT_BYTES_PER_MS = 16
 /**
- * Maximum bytes of each part of an archive. `setup`: the election or its trustees. `voter`: a line of the
- * roll. `choice`: one ciphertext of a ballot with its proofs. `event`: an event with its short files and
- * their tar headers.
+ * Maximum bytes of each part of an archive:
+ * - `setup`: the election or its trustees
+ * - `voter`: a line of the roll
+ * - `choice`: one ciphertext of a ballot, with its proofs
+ * - `event`: an event, with its short files and their tar headers
  */
 export const ARCHIVE_PART_BYTES: Readonly<Record<'setup' | 'voter' | 'choice' | 'event', number>> = {
   setup: 5 * 1024 * 1024,
@@ -189,7 +202,8 @@ export const SECRETS_WAIT_MS = 1000
 
 // ---- enrolment ------------------------------------------------------------------------------------------------------------
 /**
- * Maximum number of exchanges of one election: enough for a million voters, with a reserve exchange for each.
+ * Maximum number of exchanges for one election. This is enough for a million voters, even if every exchange
+ * has a reserve exchange.
  */
 export const EXCHANGES_MAX = 256
 /**
@@ -209,15 +223,15 @@ export const DAY_BALLOTS_MIN = 20
 /** Maximum number of rows in the daily turnout table: one month. */
 export const DAY_ROWS_MAX = 31
 /**
- * Maximum number of blocks searched backwards for a day's last ballot. On an idle network, these blocks cover
- * eleven hours and take 20 MB.
+ * Maximum number of blocks to search, going backwards, for a day's last ballot. On an idle network, this many
+ * blocks cover eleven hours and take 20 MB.
  */
 export const QUIET_BLOCKS_MAX = 40_000
 
 // ---- light client -------------------------------------------------------------------------------------------------------
 /**
- * How far a header may be ahead of this device's clock. Validators accept 2 s, but the clocks of voters'
- * devices are often wrong by minutes.
+ * How far a header's timestamp may be ahead of this device's clock. Validators allow only 2 s, but the clocks
+ * of voters' devices are often wrong by minutes.
  */
 export const MAX_DRIFT_MS = 600_000
 /**
@@ -233,8 +247,8 @@ export const LIGHT_BLOCKS_MAX = 1024
 /** Maximum bytes of one answer with light blocks. A light block of 256 validators has 33 kB. */
 export const LIGHT_ANSWER_BYTES_MAX: number = 4 * 1024 * 1024
 /**
- * How long one peer may take to send the light blocks that lead to one head, so that a liar that sends slowly
- * cannot hold up the client for hours.
+ * How long one peer may take to send the light blocks that lead to one head. Without this limit, a lying peer
+ * could hold up the client for hours by sending slowly.
  */
 export const LIGHT_TIMEOUT_MS = 60_000
 /**
@@ -243,13 +257,13 @@ export const LIGHT_TIMEOUT_MS = 60_000
  */
 export const LIGHT_PEERS_MAX = 8
 /**
- * Maximum number of blocks read in a search for motions whose ids share their first 8 digits. Only one in
- * 2^32 ids has the same 8 digits by chance.
+ * Maximum number of blocks to read when searching for motions by the first 8 digits of their id. Only one in
+ * 2^32 ids matches these digits by chance.
  */
 export const BLOCKS_WITH_LIKE_IDS_MAX = 16
 /**
- * Maximum number of recent heads that the store keeps, to compare them with the head of a peer that is
- * behind.
+ * Maximum number of recent heads that the store keeps. The client compares them with the heads of peers that
+ * are lagging behind.
  */
 export const STORED_HEADS_MAX = 16
 /**
@@ -258,12 +272,12 @@ export const STORED_HEADS_MAX = 16
  */
 export const STORED_ENDS_MAX = 256
 /**
- * Maximum length of a fork file, in characters. It is several times the encoded size of two light blocks of
- * the largest validator set.
+ * Maximum length of a fork file, in characters. This is several times what two encoded light blocks need,
+ * even with the largest validator set.
  */
 export const FORK_CHARACTERS_MAX: number = 512 * 1024
 /**
- * How much older than another peer's head, or than the current time, a head may be before it is stale. If
- * three heartbeat intervals are longer, they are the limit.
+ * How far a head may lag behind the clock or another peer's head before it counts as stale. The actual limit
+ * is this value or three heartbeat intervals, whichever is longer.
  */
 export const STALE_AFTER_MS = 30_000

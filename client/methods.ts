@@ -1,6 +1,6 @@
 /**
- * The methods of {@link Client}. Each is a function that takes a `Reader` first, and can be imported by
- * itself, so that a page loads only what it uses.
+ * Exports the methods of {@link Client} as standalone functions that take a `Reader` as their first argument.
+ * Each can be imported separately, so that a page loads only what it uses.
  */
 export { exportArchive as export, exportArchiveTo as exportTo } from './archive/export.ts'
 export { readUrn as urn } from './archive/urn.ts'

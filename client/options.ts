@@ -1,4 +1,4 @@
-/** The options of a client, and what it needs from its caller. */
+/** Defines a client's options, and the dependencies that its caller provides. */
 import type { Random } from '../core/crypto/index.ts'
 import type { Transport } from '../network/index.ts'
 import type { LightStore } from './light/store.ts'
@@ -18,18 +18,18 @@ export interface ClientOptions {
    */
   readonly rotates?: boolean | undefined
   /**
-   * Says whether this platform can dial an address. If this function is given, the client also asks
-   * validators that joined after the genesis, whenever `peers` are too few.
+   * Says whether this platform can dial an address. If this function is given and `peers` does not provide
+   * enough peers, the client also asks validators that joined after the genesis.
    */
   readonly canDial?: ((address: string) => boolean) | undefined
   /**
-   * How long, in milliseconds by `wallClock`, a trusted block header stays usable for verifying newer ones.
-   * Default: no limit.
+   * How long a trusted block header stays usable for verifying newer ones, in milliseconds as measured by
+   * `wallClock`. Default: no limit.
    */
   readonly trustingPeriodMs?: number | undefined
   /**
-   * How many validators of a trusted set must have signed a later header, if the set has changed since.
-   * Default: `third`, which means more than a third of them.
+   * How many validators of a trusted set must have signed a later header, if the validator set has changed in
+   * the meantime. Default: `third`, which means more than a third of them.
    */
   readonly overlap?: Overlap | undefined
 }
@@ -38,7 +38,7 @@ export interface ClientOptions {
 export interface ClientDependencies {
   /** The caller starts and stops the transport. */
   readonly transport: Transport
-  /** Default: the randomness of the system. */
+  /** Default: the system's random number generator. */
   readonly random?: Random | undefined
   /** Monotonic time in milliseconds, used only for deadlines. Default: `performance.now`. */
   readonly now?: (() => number) | undefined
@@ -46,8 +46,8 @@ export interface ClientDependencies {
   /** Sets the timers that end the wait for a slow peer. Default: `setTimeout`. */
   readonly setTimer?: SetTimer | undefined
   /**
-   * The current time in milliseconds since 1970, used to refuse block headers from the future. Without it,
-   * the times of headers are not compared with a clock.
+   * Returns the current time in milliseconds since 1970. Used to refuse block headers from the future. If
+   * this function is missing, the headers' timestamps are not checked against a clock.
    */
   readonly wallClock?: (() => number) | undefined
   /**
@@ -59,6 +59,6 @@ export interface ClientDependencies {
   readonly store?: LightStore | undefined
   /** Stores signed ballots until they are final. Default: in memory. */
   readonly shelf?: BallotShelf | undefined
-  /** Receives a sentence about each peer that lied, or that did not answer while others did. */
+  /** Receives a warning message about each peer that lied, or that did not answer while others did. */
   readonly onWarning?: ((warning: string) => void) | undefined
 }

@@ -1,6 +1,6 @@
 /**
- * What web pages import as `psephos/client`; Node.js programs get `programs.ts`, which exports the same
- * names. A page reaches peers over HTTP and WebSockets.
+ * The entry point of `psephos/client` for web pages. Node.js programs get `programs.ts` instead, which
+ * exports the same names. A page reaches peers over HTTP and WebSockets.
  */
 import { loadArithmetic, loadSecrets } from '../core/crypto/index.ts'
 import { createPageTransport } from '../network/browser.ts'
@@ -14,8 +14,8 @@ export type * from './api.ts'
 export { PsephosError, type PsephosErrorCode } from './error.ts'
 
 /**
- * Matches the multiaddr of a WebSocket. Only the transport parses multiaddrs, so that pages without WebSocket
- * peers need not load the parser.
+ * Matches the multiaddr of a WebSocket. A regular expression is used so that pages without WebSocket peers
+ * need not load the multiaddr parser. Only the transport uses that parser.
  */
 const WEB_SOCKET = /^\/.+\/wss?(?:\/|$)/
 
@@ -28,8 +28,9 @@ const BROWSER: Platform = {
   // phone. The wait for the kernel is limited, because the web server may never send it.
   loadSecrets: (hasNumbers = false) =>
     Promise.race([
-      // Ranks and grades also need the arithmetic kernel. Without it, encoding a voter's numbers as a curve
-      // point takes thirty times as long as with it, and the time depends on the secret numbers.
+      // Ballots with ranks or grades also need the arithmetic kernel. Without that kernel, encoding a voter's
+      // numbers as a curve point is thirty times slower, and the running time depends on these secret
+      // numbers.
       Promise.all([loadSecrets(), hasNumbers && loadArithmetic()]),
       new Promise((resolve) => setTimeout(resolve, SECRETS_WAIT_MS)),
     ]),

@@ -1,10 +1,10 @@
 /**
- * The peers of a client. The client dials them when it needs them, asks several at once, and never again asks
- * a peer that has lied.
+ * Manages a client's peers. The client dials peers when it needs them, and asks several at once. If a peer
+ * lies, the client never asks it again.
  *
- * Two addresses of the same peer count as one peer, so that one peer cannot confirm its own answer. A peer
- * that does not answer is asked last in the next question. If it kept the client waiting, it is asked last
- * for `LATE_FOR_MS`.
+ * Two addresses of the same peer count as one peer, so that a peer cannot confirm its own answer. A peer that
+ * does not answer goes to the back of the queue for the next question. If the peer also kept the client
+ * waiting, it stays at the back for `LATE_FOR_MS`.
  */
 import { type PeerName, PROTOCOL_LIMITS, type Transport } from '../network/index.ts'
 import type { ClientError } from './error.ts'
@@ -44,7 +44,8 @@ export interface Answers<T> {
   readonly lies: readonly Fault[]
   readonly silent: readonly Fault[]
   /**
-   * If this is set, no answer counts: the network uses a protocol version that this release does not know.
+   * Set if the network uses a protocol version that this release does not know. In that case, none of the
+   * answers count.
    */
   readonly unknownVersion?: string
 }
@@ -66,7 +67,7 @@ export interface Peers {
    * and never fails.
    */
   greet(count: number): void
-  /** Never asks this peer again. */
+  /** Excludes this peer from all future questions. */
   leaveOut(peer: PeerName, detail: string): void
   /**
    * Discards this peer's answer to the current question, because the peer did not send what is needed to
@@ -74,8 +75,8 @@ export interface Peers {
    */
   doubt(peer: PeerName, detail: string): () => void
   /**
-   * Awaits a short answer from one peer, which the client needs to check another peer's answer. Rejects after
-   * `GRACE_MS` plus twice the recent response time, but does not abort the request.
+   * Waits for a short answer from one peer. The client needs such an answer when it checks what another peer
+   * has sent. Rejects after `GRACE_MS` plus twice the recent response time, but does not abort the request.
    */
   promptly<T>(answer: Promise<T>): Promise<T>
 }
@@ -90,11 +91,11 @@ interface Entry {
 }
 
 export interface PeersOptions {
-  /** Whether the peer that is asked first changes with each question. */
+  /** Whether each question starts with a different peer. */
   readonly rotates?: boolean | undefined
   /**
-   * Finds further addresses when the known peers are too few for a question. Called at most once. With
-   * `rotates`, it may be called again after every peer has been asked first.
+   * Finds more addresses when there are too few known peers for a question. Normally called at most once.
+   * With `rotates`, it may be called again after each full rotation through the peers.
    */
   readonly more?: (() => Promise<readonly string[]>) | undefined
   readonly now?: (() => number) | undefined
@@ -102,15 +103,15 @@ export interface PeersOptions {
 }
 
 /**
- * The outcome of asking one peer. `ahead`: the peer's certified head has an unknown protocol version.
- * `again`: the same peer was already asked at another address.
+ * The outcome of asking one peer. `ahead` means that the peer's certified head has an unknown protocol
+ * version. `again` means that the same peer was already asked at another address.
  */
 type Outcome<T> =
   | ({ readonly kind: 'answer' } & Answer<T>)
   | { readonly kind: 'lie' | 'silent' | 'ahead'; readonly fault: Fault }
   | { readonly kind: 'again' }
 
-/** Creates the peers behind these addresses; they are asked in this order. */
+/** Creates a `Peers` object for these addresses. The peers are asked in the given order. */
 export function createPeers(
   addresses: readonly string[],
   transport: Transport,
@@ -132,8 +133,8 @@ export function createPeers(
   const wasLate = ({ lateAt }: Entry): boolean => lateAt !== undefined && now() - lateAt < LATE_FOR_MS
 
   /**
-   * Returns the peers in the order in which the next question asks them. With `rotates`, the silent peers get
-   * a new chance whenever the rotation starts over.
+   * Returns the peers in the order in which to ask them the next question. With `rotates`, silent peers get
+   * another chance whenever the rotation starts over.
    */
   const inOrder = (askedLast: ReadonlySet<PeerName> = new Set()): Entry[] => {
     const first = rotates && entries.length > 0 ? turn++ % entries.length : 0
@@ -195,8 +196,8 @@ export function createPeers(
       leaveOut(peer, detail)
       return { kind: 'lie', fault: { peer, detail } }
     } catch (error) {
-      // Remove the prefixes of the transport's message: the fault already names the peer, and the protocol's
-      // name means nothing to people.
+      // Strip the address, peer and protocol prefixes from the transport's error message. The fault already
+      // names the peer, and the protocol's name means nothing to users.
       const reason = error instanceof Error ? error.message : 'does not answer'
       const detail = [entry.address, peer, question.protocol].reduce(
         (text, name) => text.replace(`${name}: `, ''),
@@ -293,8 +294,8 @@ export function createPeers(
 }
 
 /**
- * Sorts the outcomes so far into answers, lies and silent peers. An answer does not count if its peer was
- * found at fault afterwards.
+ * Groups the outcomes so far into answers, lies and silent peers. An answer does not count if its peer was
+ * later found to be at fault.
  */
 function summary<T>(
   outcomes: readonly (Outcome<T> | undefined)[],

@@ -1,6 +1,6 @@
 /**
- * What Node.js programs import as `psephos/client`; web pages get `pages.ts`, which exports the same names. A
- * program reaches peers over TCP and WebSockets.
+ * The entry point of `psephos/client` for Node.js programs. Web pages get `pages.ts` instead, which exports
+ * the same names. A program reaches peers over TCP and WebSockets.
  */
 import { openLevelDatabase } from '../storage/index.ts'
 import type * as api from './api.ts'

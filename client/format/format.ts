@@ -1,21 +1,27 @@
 /**
- * Formats numbers, times and names for the clerk's desk, reports and pages. It uses the digits 0 to 9 in
- * every language, as voting codes and the translated texts do. It removes the direction marks that `Intl`
- * puts into Arabic numbers, because the desk's pages would show these marks as replacement characters.
+ * Formats numbers, times and names for the clerk's desk, reports and pages. Numbers use the digits 0 to 9 in
+ * every language, to match the voting codes and the translated texts. The text-direction marks that `Intl`
+ * puts into Arabic numbers are removed, because the desk's pages would show them as replacement characters.
  */
 import { calendarTime } from '../../core/base/index.ts'
 
-/** The formats of one locale. Times are milliseconds since 1970. */
+/** The formatting functions for one locale. Times are in milliseconds since 1970. */
 export interface Format {
   /** Writes `2,320`, with exactly `places` decimal places. */
   number(value: number | bigint, places?: number): string
-  /** Writes `61.2%`, rounded half up to one decimal place. Empty if `whole` is 0. */
+  /**
+   * Writes `part / whole` as a percentage such as `61.2%`, rounded half up to one decimal place. Returns an
+   * empty string if `whole` is 0.
+   */
   share(part: number | bigint, whole: number | bigint): string
   /** Writes `12 kB` or `7.1 MB`. */
   size(bytes: number): string
   /** Writes `Sunday, 2 May 2027 at 08:00`, in this machine's time zone. */
   time(ms: number): string
-  /** Writes only `10:32` if the time is within twelve hours of `now`, and otherwise the same as `time`. */
+  /**
+   * Writes just the time of day, such as `10:32`, if `ms` is within twelve hours of `now`. Otherwise writes
+   * the same text as `time()`.
+   */
   recentTime(ms: number, now: number): string
   /** Writes `Sunday, 2 May 2027 at 08:00 (Eastern European Time)`. */
   timeInZone(ms: number, timeZone: string): string
@@ -28,11 +34,11 @@ export interface Format {
   zone(timeZone: string): string
   /** Writes `Sunday, 2 May 2027` for `2027-05-02`. */
   day(isoDay: string): string
-  /** Writes the days (UTC) from `from` up to, but excluding, `to`. */
+  /** Writes the range of days (UTC) from `from` up to, but excluding, `to`. */
   days(from: number, to: number): string
   /** Writes `6 days, 12 hours`. */
   duration(ms: number): string
-  /** Writes `A, B, C`, with the comma of the language. */
+  /** Writes `A, B, C`, using the language's own comma character. */
   names(names: readonly string[]): string
   /** Writes `A, B and C`. */
   all(names: readonly string[]): string
@@ -44,7 +50,10 @@ const DIGITS = { numberingSystem: 'latn' } as const
 const HALF_DAY_MS = 43_200_000
 const COMMAS: Readonly<Record<string, string>> = { ar: '، ', ja: '、' }
 
-/** Creates the formats of a locale (BCP 47). English without a country is British English. */
+/**
+ * Creates the formatting functions for a locale, given as a BCP 47 tag. Plain `en` is treated as British
+ * English.
+ */
 export function createFormat(tag: string): Format {
   const locale = tag === 'en' ? 'en-GB' : tag
   const [language = ''] = tag.split('-')
@@ -107,7 +116,10 @@ export function createFormat(tag: string): Format {
   }
 }
 
-/** Isolates a name in a right-to-left script, so that it does not reorder the sentence around it. */
+/**
+ * Wraps a name in Unicode isolation marks if it contains right-to-left characters, so that the name does not
+ * reorder the sentence around it.
+ */
 function isolated(name: string): string {
   return /[\u0590-\u08ff\ufb1d-\ufefc]/.test(name) ? `\u2068${name}\u2069` : name
 }
@@ -117,8 +129,8 @@ function decimals(places: number): Intl.NumberFormatOptions {
 }
 
 /**
- * Returns a share in thousandths, rounded half up. Uses integers, because a floating-point quotient can fall
- * just below an exact half.
+ * Returns `part / whole` in thousandths, rounded half up. Uses integers, because floating-point division can
+ * give slightly less than an exact half, and the result would then be rounded down.
  */
 function perMille(part: bigint, whole: bigint): number {
   return Number((part * 2000n + whole) / (2n * whole))

@@ -1,2 +1,5 @@
-/** Writes numbers, shares, times and names for people. Pages load it before the rest of the client. */
+/**
+ * Formats numbers, percentages, times and names for display. Pages load this module before the rest of the
+ * client.
+ */
 export { createFormat, type Format } from './format.ts'

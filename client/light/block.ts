@@ -1,7 +1,7 @@
 /**
- * Light blocks: the parts of a block that a client needs to verify it without executing its transactions. A
- * light block has a header, its signatures, and the keys of the validators. The keys can be verified, because
- * the header contains their Merkle root.
+ * Defines light blocks: the parts of a block that a client needs to verify the block without executing its
+ * transactions. A light block consists of a header, its signatures and the validators' keys. The keys can be
+ * verified, because the header contains their Merkle root.
  */
 
 import { type Certificate, decodeCertificate, encodeCertificate } from '../../consensus/index.ts'
@@ -17,10 +17,10 @@ import type { CertifiedHead, SentLightBlock } from '../../network/index.ts'
 import type { ReadAt } from '../api.ts'
 import type { Trust } from '../types.ts'
 
-/** Public keys of validators, in the order of the set. */
+/** The public keys of a validator set, in the set's order. */
 export type Keys = readonly Uint8Array[]
 
-/** A header and its certificate. The type does not imply that they were verified. */
+/** A header and its certificate. They have not necessarily been verified. */
 export interface SignedHead {
   readonly header: BlockHeader
   /** The block id, 64 hexadecimal digits. */
@@ -34,14 +34,17 @@ export interface SignedHeader extends SignedHead {
 }
 
 /**
- * A signed header with the keys of the next height's validators. A client needs these keys to verify later
- * blocks.
+ * A signed header, plus the keys of the validators at the next height. A client needs these keys to verify
+ * later blocks.
  */
 export interface LightBlock extends SignedHeader {
   readonly nextValidators: Keys
 }
 
-/** The block from which the client verifies later blocks: a verified block, or the genesis at height 0. */
+/**
+ * A trusted block, which the client uses as the starting point for verifying later blocks. It is either a
+ * verified block or the genesis (height 0).
+ */
 export interface LightHead extends ReadAt {
   readonly networkId: Uint8Array
   /** The block id, 64 hexadecimal digits. */
@@ -72,8 +75,8 @@ export function signedHead(head: CertifiedHead): Result<SignedHead, Refusal<'mal
 }
 
 /**
- * Decodes the signed header of a light block that was sent or stored. Fails with `wrong-validators` if the
- * keys do not match the header.
+ * Decodes the signed header of a light block that came from a peer or from the store. Fails with
+ * `wrong-validators` if the validators' keys do not match the header.
  */
 export function signedHeaderOf(
   sent: SentLightBlock,
@@ -109,7 +112,7 @@ export function sentLightBlock(block: LightBlock): SentLightBlock {
   return { ...sentHeader(block), nextValidators: isSame ? [] : nextValidators }
 }
 
-/** Encodes a signed header as a light block without next validators. */
+/** Encodes a signed header in the format of a light block, with an empty `nextValidators` list. */
 export function sentHeader({ validators, ...head }: SignedHeader): SentLightBlock {
   return { ...certifiedHead(head), validators, nextValidators: [] }
 }

@@ -1,14 +1,16 @@
 /**
- * The light client. It decides which headers belong to the network's chain, using the headers that peers send
- * and the validators' signatures. It starts from the genesis file or from its store. Every certified answer
- * depends on the light client. A *head* is a block header with its certificate.
+ * The light client decides which headers belong to the network's chain, by checking the validators'
+ * signatures on the headers that peers send. It starts from the genesis file, or from the trusted blocks in
+ * its store. The client relies on it to verify every certified answer. A *head* is a block header with its
+ * certificate.
  *
- * The light client does not believe a header because a peer says so. It verifies the header by the rules of
- * `verify.ts`, and if necessary also the blocks between it and a trusted header (`climb.ts`). These rules
- * cannot detect that more than a third of the validators signed two chains. So the client compares each head
- * with another peer's head (`witnesses.ts`). Two certified blocks at one height prove a fork. The client
- * stores the proof and fails all later calls, because people must decide which of the two chains is the
- * network's.
+ * The light client never takes a peer's word for a header. It verifies the header by the rules in
+ * `verify.ts`. If necessary, it also verifies blocks between a trusted header and the new one (`climb.ts`).
+ *
+ * These rules cannot detect a fork, in which more than a third of the validators have signed two chains. So
+ * the client compares each head with another peer's head (`witnesses.ts`). Two different certified blocks at
+ * the same height prove a fork. The client then stores the proof and fails all later calls, because people
+ * must decide which chain is the real one.
  */
 import { equalBytes, ok, type Refusal, type Result, refuse } from '../../core/base/index.ts'
 import type { CertifiedHead, PeerName } from '../../network/index.ts'
@@ -31,7 +33,7 @@ export interface Followed {
   readonly head: LightHead
   /** The height of the trusted head before the call; 0 is the genesis. */
   readonly from: number
-  /** The head that each peer showed. All these heads belong to one chain. */
+  /** The head that each peer reported. All these heads belong to the same chain. */
   readonly peers: readonly (ReadAt & { readonly peer: PeerName })[]
   /** The cost of the call: light blocks verified, requests sent and bytes received. */
   readonly blocks: number
@@ -54,14 +56,14 @@ interface Shown {
   readonly path: Path
 }
 
-/** Follows the headers of one network. Nothing else may write to its store. */
+/** Follows the block headers of one network. This object must be the only writer to its store. */
 export class LightClient {
   readonly #options: ClientOptions
   readonly #dependencies: ClientDependencies
   readonly #store: LightStore
   readonly #peers: Peers
   readonly #witnesses: Witnesses
-  /** How much older than another peer's head, or than the current time, a head may be before it is stale. */
+  /** A head is stale if it lags behind the clock or another peer's head by more than this time. */
   readonly #staleAfterMs: number
   /** Verified headers, by block id, with their encoded certificates. The oldest are dropped first. */
   readonly #verified = new Map<string, { readonly whole: SignedHeader; readonly certificate: Uint8Array }>()
@@ -70,8 +72,8 @@ export class LightClient {
   #bytes = 0
 
   /**
-   * Pass `peers` to share peers with other code. By default, they are created from the addresses in
-   * `options`.
+   * Pass `peers` to share a `Peers` object with other code. By default, a new one is created from the
+   * addresses in `options`.
    */
   constructor(
     options: ClientOptions,
@@ -103,23 +105,24 @@ export class LightClient {
     return this.#store.newest()
   }
 
-  /** Returns the light blocks that lead from the genesis to a verified head, as far as the store has them. */
+  /** Returns the light blocks that link the genesis to a verified head, as far as the store has them. */
   way(head: SignedHead): Way {
     return wayTo(head, this.#store, this.#options.trust)
   }
 
   /**
-   * Returns the light blocks with which a verified head can be verified offline, for receipts and challenges.
-   * Asks peers if the store lacks them.
+   * Returns the light blocks that are needed to verify `head` offline, for use in receipts and challenges.
+   * `head` must already be verified. Asks peers if the store lacks the blocks.
    */
   verifiedWay(head: SignedHead): Promise<Result<Way, ClientError>> {
     return findWay(head, this.way(head), this.#options.trust, this.#peers, (peer) => this.#asks(peer))
   }
 
   /**
-   * Returns a check that ends a read as soon as one answer comes from a recent block (see `#freshFrom`). An
-   * answer from an older block is still valid, but the client keeps waiting for other peers. So a wrong clock
-   * or a stalled chain delays a read, but does not fail it.
+   * Returns a predicate that tells a read when to stop waiting for more answers. It is true as soon as one
+   * answer comes from a recent block (see `#freshFrom`). An answer from an older block is still valid, but
+   * the client keeps waiting for other peers. So a wrong clock or a stalled chain only delays a read and does
+   * not make it fail.
    */
   settlesIfFresh<T>(headOf: (answer: T) => Pick<SignedHead, 'header'>): (answers: readonly T[]) => boolean {
     const from = this.#freshFrom()
@@ -127,8 +130,9 @@ export class LightClient {
   }
 
   /**
-   * Returns the earliest time at which a head still counts as fresh: one heartbeat and one round timeout
-   * before now. "Now" is the clock's time or the time of the newest known head, whichever is later.
+   * Returns the earliest timestamp that a head can have and still count as fresh: the current time minus one
+   * heartbeat interval and one round timeout. The current time is taken from the clock or from the newest
+   * known head, whichever is later.
    */
   #freshFrom(): number {
     const { wallClock, timeOfDay } = this.#dependencies
@@ -143,9 +147,9 @@ export class LightClient {
   }
 
   /**
-   * Follows the chain to the newest head that the peers show, and stores it. At least two peers are asked.
-   * Fails with `fork` if the peers contradict each other or the store, and with `expired` if the trusted head
-   * is older than the trusting period. If the signal is aborted, the promise rejects.
+   * Follows the chain to the newest head that the peers report, and stores that head. Asks at least two
+   * peers. Fails with `fork` if the peers contradict each other or the store. Fails with `expired` if the
+   * trusted head is older than the trusting period. Rejects if the signal is aborted.
    */
   async sync({ signal }: { readonly signal?: AbortSignal } = {}): Promise<Result<Followed, ClientError>> {
     const trusted = this.#store.newest()
@@ -166,7 +170,7 @@ export class LightClient {
       },
     }
     let found = await this.#peers.ask(question, READ_PEERS)
-    // If even the newest head shown is stale, the first two peers may be withholding blocks, so ask more
+    // If even the newest reported head is stale, the first two peers may be withholding blocks, so ask more
     // peers.
     if (this.#isStale(highestFirst(found)[0])) found = await this.#peers.ask(question, LIGHT_PEERS_MAX)
     signal?.throwIfAborted()
@@ -190,9 +194,10 @@ export class LightClient {
   }
 
   /**
-   * Verifies that a head belongs to the network's chain. If necessary, asks the peer that sent the head for
-   * the blocks that link it to a trusted block. With `isCompared` false, sends no requests to compare the
-   * head with other peers' heads. Use that only for an answer that merely decides when to ask again.
+   * Verifies that a head sent by `peer` belongs to the network's chain. If necessary, asks that peer for the
+   * blocks that link the head to a trusted block. If `isCompared` is false, skips the requests that compare
+   * the head with other peers' heads. Pass false only if the peer's answer is used for nothing but scheduling
+   * the next request.
    */
   async verify(head: CertifiedHead, peer: PeerName, isCompared = true): Promise<Result<SignedHead, Refusal>> {
     const refused = this.#refusal(this.#store.newest())
@@ -221,16 +226,13 @@ export class LightClient {
 
   /**
    * Starts comparing this peer's chain with the heads of other peers, so that {@link verify} need not wait
-   * for the comparison. Call it when sending the peer a request whose answer the caller will rely on.
+   * for the comparison. Call it when you send this peer a request and will rely on the answer.
    */
   expect(peer: PeerName): void {
     this.#witnesses.expect(peer)
   }
 
-  /**
-   * Returns an error if a fork is known or the trusted head has expired. Every call then fails with this
-   * error.
-   */
+  /** If a fork is known or the trusted head has expired, returns the error with which calls must fail. */
   #refusal(newest: LightHead): ClientError | undefined {
     const fork = this.fork()
     if (fork !== undefined) return forkError(fork)
@@ -288,8 +290,8 @@ export class LightClient {
   }
 
   /**
-   * Verifies a certified head and adds the keys of its validators. If the head does not follow from a trusted
-   * block in one step, asks the peer for the light blocks in between.
+   * Verifies a certified head and returns it with its validators' keys. If the head cannot be verified
+   * directly from a trusted block, asks the peer for the light blocks in between.
    */
   async #verifyHead(signed: SignedHead, peer: PeerName): Promise<Result<SignedHeader, Refusal>> {
     const store = this.#store
@@ -312,8 +314,8 @@ export class LightClient {
       return refuse('wrong-network', 'a head of another network')
     }
     const answer = await this.#blocks(peer, from.height, header.height)
-    // Start at `from`, not at the newest trusted head: other peers' answers may have raised the trusted
-    // height during the request.
+    // Start at `from`, not at the newest trusted head. While this request was pending, other peers' answers
+    // may have advanced the trusted head.
     const path = answer.ok
       ? await climb(from, answer.value, this.#asks(peer), this.#pastTiming(), this.#options.overlap)
       : answer
@@ -338,16 +340,14 @@ export class LightClient {
     return path.ok ? ok(target) : path
   }
 
-  /**
-   * Asks a peer for the light block at a height, and for the blocks that lead to it. Nothing is verified yet.
-   */
+  /** Asks a peer for the light block at height `to` and the blocks that lead to it. Verifies nothing. */
   async #blocks(peer: PeerName, from: number, to: number): Promise<Result<Path, LightRefusal>> {
     return lightBlocksOf(await this.#asks(peer)({ from, to }), { from, to })
   }
 
   /**
-   * Returns a function that asks this peer for the light blocks that lead to one head. All its requests share
-   * one time limit.
+   * Returns a function that asks this peer for the light blocks that lead to one head. All requests made
+   * through that function share one time limit.
    */
   #asks(peer: PeerName, signal?: AbortSignal): AskLight {
     const limited = within(LIGHT_TIMEOUT_MS, signal)

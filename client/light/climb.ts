@@ -1,12 +1,14 @@
 /**
- * Verifies that a head follows from a trusted block, using light blocks from one peer. As hints, the peer
- * sends the blocks at which the validator set changed; false hints cannot make an invalid head pass. If too
- * few trusted validators signed a block, the client asks for the block halfway between it and the trusted
- * block, and so on. With correct hints no such bisection is needed, so the cost grows with the number of
- * validator changes and not with the number of blocks.
+ * Verifies that a head descends from a trusted block, using light blocks from one peer. The peer also sends
+ * hints: the blocks at which the validator set changed. False hints cannot make the client accept an invalid
+ * head.
  *
- * Every block is verified. The size of each answer and the total number of blocks are limited. A peer that
- * breaks a rule is lying, and the verification ends.
+ * If too few trusted validators signed a block, the client bisects: it first verifies the block halfway
+ * between that block and the trusted one. Correct hints make bisection unnecessary, so the cost grows with
+ * the number of validator changes and not with the number of blocks.
+ *
+ * Every block on the path is verified. There are limits on the size of each answer and on the total number of
+ * blocks. A peer that breaks a rule is treated as lying, and verification stops.
  */
 import { ok, type Result, refuse } from '../../core/base/index.ts'
 import {
@@ -38,12 +40,12 @@ export function lightQuestion(
   }
 }
 
-/** Verified light blocks, each verified from the one before it. The last one is the head. */
+/** A sequence of light blocks, each verified against the one before it. The last one is the head. */
 export type Path = readonly LightBlock[]
 
 /**
- * Decodes the light blocks of an answer. They are in ascending order, and the last one is the target. Nothing
- * is verified yet.
+ * Decodes the light blocks in a peer's answer, without verifying them. They must be in ascending order of
+ * height, and the last one must be the requested block.
  */
 export function lightBlocksOf(
   chunks: readonly Uint8Array[],
@@ -69,7 +71,7 @@ export function lightBlocksOf(
 }
 
 /**
- * Verifies that the last block of `answer` follows from `trusted`. `answer` holds the light blocks that the
+ * Verifies that the last block of `answer` descends from `trusted`. `answer` holds the light blocks that the
  * peer sent when asked for blocks above the trusted height.
  */
 export async function climb(
@@ -84,8 +86,8 @@ export async function climb(
   let from = trusted
   let seen = 0
   /**
-   * Makes a block the trusted one if `verifyStep` accepts it. Returns false if too few trusted validators
-   * signed the block.
+   * Advances the trusted block to `block` if `verifyStep` accepts it. Returns false if too few trusted
+   * validators signed `block`.
    */
   const advance = (block: LightBlock): Result<boolean, LightRefusal> => {
     const step = verifyStep(from, block, timing, overlap)
@@ -99,8 +101,8 @@ export async function climb(
   for (let requests = 0; ; requests++) {
     seen += blocks.length
     if (seen > LIGHT_BLOCKS_MAX) return tooFar(`more than ${LIGHT_BLOCKS_MAX} light blocks`)
-    // All blocks of an answer except the last are hints. Verify them in order until one lacks enough trusted
-    // signers. The last block becomes the next goal.
+    // All blocks of an answer except the last are hints. Verify the hints in order until one has too few
+    // trusted signers. The answer's last block becomes the next goal.
     for (const hint of blocks.slice(0, -1)) {
       const isReached = advance(hint)
       if (!isReached.ok) return isReached

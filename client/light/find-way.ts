@@ -1,7 +1,7 @@
 /**
- * Finds a way (see `way.ts`) with which a head can be verified offline. The store may lack such a way,
- * because a peer can lead the client to a head without sending the blocks at which the validator set changed.
- * The client then asks peers for a way from the genesis.
+ * Finds a `Way`: the data that is needed to verify a head offline (see `way.ts`). The store might not have a
+ * complete `Way`, because a peer can prove a head without sending the blocks at which the validator set
+ * changed. If the stored `Way` is incomplete, the client asks peers for one that starts at the genesis.
  */
 import { ok, type Result } from '../../core/base/index.ts'
 import type { PeerName } from '../../network/index.ts'
@@ -13,7 +13,7 @@ import { genesisTrusted, type SignedHead } from './block.ts'
 import { type AskLight, climb, lightBlocksOf, lightQuestion } from './climb.ts'
 import { verifyWay, type Way, wayOver, withQuorum } from './way.ts'
 
-/** Returns `stored` if it leads from the genesis to the head. Otherwise asks peers for a way that does. */
+/** Returns `stored` if it leads from the genesis to the head. Otherwise asks peers for a `Way` that does. */
 export async function findWay(
   head: SignedHead,
   stored: Way,
@@ -32,8 +32,8 @@ export async function findWay(
       const path = answer.ok ? await climb(genesisTrusted(trust), answer.value, asks(peer)) : answer
       if (!path.ok) return path
       const way = wayOver(path.value.slice(0, -1), head, path.value.at(-1)!.validators, trust)
-      // The peer has not lied, so throw instead of returning a refusal. It then counts as silent, and may be
-      // asked again.
+      // The peer has not lied, so throw instead of returning a refusal. The peer is then treated as if it had
+      // not answered, and may be asked again.
       if (!arrives(way)) throw new Error('shows no way from the genesis that can be verified offline')
       return ok(way)
     },

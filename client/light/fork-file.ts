@@ -1,9 +1,12 @@
 /**
- * The proof of a fork as a file: two signed headers of one height, with the keys of their validators. The
- * file is one line of canonical JSON with the keys psephos ("fork"), version (1), network, height, first,
- * second. `first` and `second` each have block (its id), header and certificate (as sent, in base64), and
- * validators. Hashes and keys are hexadecimal. Anyone who has the genesis file can check it offline. If the
- * validators have changed since the genesis, the check also needs a light client's store.
+ * Writes and verifies the file that proves a fork. The file holds two signed headers at the same height, with
+ * their validators' keys. Anyone who has the genesis file can check the proof offline. If the validators have
+ * changed since the genesis, the check also needs a light client's store.
+ *
+ * The file is one line of canonical JSON with the fields `psephos` ("fork"), `version` (1), `network`,
+ * `height`, `first` and `second`. Both `first` and `second` contain `block` (the block id), `header`,
+ * `certificate` and `validators`. Headers and certificates are in their wire format, encoded as base64.
+ * Hashes and public keys are hexadecimal.
  */
 import { equalBytes, ok, type Refusal, type Result, refuse, toHex } from '../../core/base/index.ts'
 import {
@@ -59,8 +62,8 @@ function signedBlock(signed: SignedHeader): Parameters<typeof SIGNED.write>[0] {
 }
 
 /**
- * Verifies that a file proves a fork of this network. Each of the two headers must follow in one step from
- * the genesis or from a block in the store.
+ * Verifies that a file proves a fork of this network. Each of the two headers must be verifiable directly
+ * from the genesis or from a block in the store, without further blocks in between.
  */
 export function verifyForkFile(
   json: string,
@@ -89,7 +92,7 @@ function signersOf({ certificate, validators }: SignedHeader): Keys {
   return certificate.signatures.flatMap(({ validator }) => validators[validator] ?? [])
 }
 
-/** Parses the two headers of a file. Does not verify them. */
+/** Parses the two signed headers in a fork file, without verifying them. */
 function parseForkFile(json: string): Result<Fork, Refusal<'fork-malformed'>> {
   if (!json.endsWith('\n')) return refuse('fork-malformed', 'the last line of the file does not end')
   const file = decodeJson(FORK, json.slice(0, -1), FORK_CHARACTERS_MAX)

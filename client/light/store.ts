@@ -1,10 +1,11 @@
 /**
  * Stores a light client's trusted blocks: the newest heads, and the blocks at which the validator set
- * changed. The latter let the client verify a header of any height. The number of blocks is limited, so all
- * of them are in memory, and also in a database if there is one. The store also keeps the proof of a fork.
+ * changed. Knowing these changes lets the client verify a header at any height. The store holds a limited
+ * number of blocks, so it keeps them all in memory. If it has a database, it also writes them there. The
+ * store also keeps the proof of a fork, if one was found.
  *
  * Each block is verified before it is written to the database, and checked again when it is read. A damaged
- * store is refused, and the light client can start again from the genesis.
+ * store cannot be opened. In that case, the light client can start over from the genesis.
  *
  * Database keys, by their first byte:
  * - 0: the version and the network id
@@ -49,25 +50,25 @@ import { verifyOwn } from './verify.ts'
 export interface Fork {
   readonly first: SignedHeader
   readonly second: SignedHeader
-  /** The peers that showed the two blocks. Not stored. */
+  /** The peers that sent the two blocks. This field is not saved in the database. */
   readonly shownBy?: readonly [string, string]
 }
 
 /** The trusted light blocks of one network. */
 export interface LightStore {
-  /** The newest head, or the genesis. */
+  /** The newest trusted head, or the genesis if the store is empty. */
   newest(): LightHead
-  /** All light blocks, in ascending order. */
+  /** All stored light blocks, in ascending order of height. */
   blocks(): readonly LightBlock[]
   /** The light block at a height, if it is stored. */
   at(height: number): LightBlock | undefined
-  /** The highest trusted block below a height, or the genesis. */
+  /** The highest trusted block below a height, or the genesis if there is none. */
   below(height: number): LightHead
-  /** The keys of the validator set with this root, if it is known. */
+  /** The keys of the validator set with this Merkle root, if the set is known. */
   keysOf(root: Uint8Array): Keys | undefined
   /**
-   * Adds verified light blocks, and removes old ones beyond the limits. The change is durable when the
-   * promise resolves.
+   * Adds verified light blocks, and removes the oldest blocks if the store exceeds its limits. The change is
+   * durable once the promise resolves.
    */
   add(blocks: readonly LightBlock[]): Promise<void>
   fork(): Fork | undefined
@@ -86,8 +87,8 @@ export function memoryLightStore(trust: Trust): LightStore {
 }
 
 /**
- * Opens the store in a database that holds nothing else, or creates the store if the database is empty.
- * Database errors are thrown unchanged.
+ * Opens the store in `database`, or creates the store if the database is empty. The database must not be used
+ * for anything else. Database errors are thrown unchanged.
  */
 export async function openLightStore(
   trust: Trust,
@@ -131,7 +132,9 @@ function keyAt(height: number): Uint8Array {
   return concat(Uint8Array.of(1), toBigEndian(BigInt(height), 8))
 }
 
-/** Decodes a stored block or header. Undefined unless a quorum of that block's validators signed it. */
+/**
+ * Decodes a stored block or header. Returns undefined unless a quorum of that block's validators signed it.
+ */
 function stored<T extends SignedHeader>(
   bytes: Uint8Array | undefined,
   decode: (sent: SentLightBlock) => Result<T, Refusal>,

@@ -1,29 +1,37 @@
 /**
- * Verifies that a header belongs to the same chain as a trusted header, without the blocks in between. Pure.
+ * Verifies that a header belongs to the same chain as a trusted header, without needing the blocks in
+ * between. All functions are pure.
  *
  * Source: the light client specification of Tendermint (Braithwaite, Buchman, Konnov, Milosevic, Stoilkovska,
- * Widder, Zamfir, "Tendermint Blockchain Synchronization and Light Client", 2020). The rules below name its
- * conditions.
+ * Widder, Zamfir, "Tendermint Blockchain Synchronization and Light Client", 2020). The tags in square
+ * brackets refer to conditions in that specification.
  *
- *  L1  The header is of this network. Its validators are all different and have the root that the header
- *      names. [LCV-INV-TP, ValidatorsHash]
- *  L2  The trusted header is not older than the trusting period, if there is one. [LCV-INV-TP.1]
- *  L3  The header is higher and later than the trusted one. If a clock is given, the header is at most
- *      MAX_DRIFT_MS ahead of it.
- *  L4  Adjacent (one height above): it names the trusted block as its parent and has the validators that the
- *      trusted header announced.
- *  L5  Skipping (further above): more than a third of the validators that the trusted header announced signed
- *      it, each counted once by key, whatever its index. At most f of them are faulty, so at least one honest
- *      validator signed. [LCV-FUNC-VALID, "trusting" overlap] A client may require a quorum of them instead.
- *      Then even f + 1 faulty validators cannot lead it to a validator set of their own.
- *  L6  A quorum of its own validators signed it. [TMBC-VAL-COMMIT]
- *  L7  This release knows its protocol version. In a later version, the other fields may have another
- *      meaning.
+ * The rules are listed below. The "trusted set" is the validator set that the trusted header announced for
+ * the next height, and f is the number of faulty validators that the network tolerates.
  *
- * Deviations: all validators have equal power. The quorum is defined in `core/base/quorum.ts`; for sets whose
- * size is a multiple of three, it is one less than Tendermint's "more than two thirds", and as safe. Adjacent
- * headers are also linked by the parent, which costs nothing. Without a trusting period, L5 relies on former
- * validators to protect their keys; docs/threat-model.md explains the consequences.
+ *   L1  The header belongs to this network. Its validators are distinct and match the Merkle root in the
+ *       header. [LCV-INV-TP, ValidatorsHash]
+ *   L2  The trusted header is not older than the trusting period, if one is set. [LCV-INV-TP.1]
+ *   L3  The header has a greater height and a later time than the trusted one. If a clock is given, the
+ *       header is at most MAX_DRIFT_MS ahead of the clock.
+ *   L4  If the header is adjacent (one height above), it names the trusted block as its parent, and its
+ *       validators are the trusted set.
+ *   L5  If the header skips heights, more than a third of the trusted set signed it. Signers are counted
+ *       by key, not by index, so each counts only once. At most f validators are faulty, so at least one
+ *       honest validator signed. [LCV-FUNC-VALID, "trusting" overlap] A client may instead require a
+ *       quorum of the trusted set. Then even f + 1 faulty validators cannot make the client accept a
+ *       validator set they made up.
+ *   L6  A quorum of the header's own validators signed it. [TMBC-VAL-COMMIT]
+ *   L7  This release knows the header's protocol version. In a later version, the other fields might mean
+ *       something else.
+ *
+ * Deviations from the specification:
+ * - All validators have equal voting power.
+ * - The quorum is defined in `core/base/quorum.ts`. If the number of validators is a multiple of three, the
+ *   quorum is one less than Tendermint's "more than two thirds", and is just as safe.
+ * - L4 also checks the link to the parent, which costs nothing.
+ * - The trusting period is optional. Without it, L5 relies on former validators to protect their keys;
+ *   docs/threat-model.md explains the consequences.
  */
 
 import { quorum, type ValidatorSet, verifyCertificate } from '../../consensus/index.ts'
@@ -33,8 +41,8 @@ import { MAX_DRIFT_MS } from '../limits.ts'
 import { isSetOf, type Keys, type LightHead, type SignedHeader } from './block.ts'
 
 /**
- * Why a header is refused. With `not-enough-trust`, the header may still be valid, and the client must verify
- * a block in between.
+ * Why a header is refused. If the code is `not-enough-trust`, the header may still be valid. The client must
+ * then first verify a block between the trusted header and this one.
  */
 export type LightRefusal = Refusal<
   | 'malformed'
@@ -49,13 +57,13 @@ export type LightRefusal = Refusal<
   | 'upgrade-needed'
 >
 
-/** The inputs of the rules that depend on the current time. */
+/** The inputs for the time-dependent rules. */
 export interface Timing {
-  /** Milliseconds since 1970. */
+  /** The current time, in milliseconds since 1970. */
   readonly now: number
   /**
-   * How long a trusted header may be used to verify other headers, counted from its block's time. Default: no
-   * limit.
+   * How long a trusted header may be used to verify other headers, measured from the trusted header's
+   * timestamp. By default, there is no limit.
    */
   readonly trustingPeriodMs?: number | undefined
 }
@@ -67,8 +75,8 @@ export interface Timing {
 export type Overlap = 'third' | 'quorum'
 
 /**
- * Verifies that `next` follows from `trusted` in one step, adjacent or skipping. Without `timing`, the rules
- * about the clock do not apply.
+ * Verifies that `next` descends from `trusted`, without using any blocks in between. `next` may be adjacent
+ * to `trusted` or may skip heights. If `timing` is missing, the rules about the clock do not apply.
  */
 export function verifyStep(
   trusted: LightHead,
@@ -186,10 +194,10 @@ function isSameSet(a: Keys, b: Keys): boolean {
   return a.length === b.length && a.every((key, i) => equalBytes(key, b[i]!))
 }
 
-/** Formats a time for people. A header's time may be too large for a `Date`. */
+/** Formats a time for display. Falls back to milliseconds if the time is too large for a `Date`. */
 function headerTimeText(ms: number): string {
   return ms <= LAST_DATE_MS ? new Date(ms).toISOString() : `${ms} ms`
 }
 
-/** The last time that a JavaScript date can represent (ECMA-262, 21.4.1.1). */
+/** The latest time that a JavaScript date can represent (ECMA-262, 21.4.1.1). */
 const LAST_DATE_MS = 8.64e15

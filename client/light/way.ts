@@ -1,7 +1,8 @@
 /**
- * A *way* holds the data with which a head can later be verified offline, starting from the genesis. It has
- * the blocks at which the validator set changed. It also has the keys of the head's validators, if the last
- * of these blocks did not announce them. A way is empty as long as the validators have never changed.
+ * Builds and verifies ways. A *way* is the data that is needed to verify a head offline, starting from the
+ * genesis. It contains the blocks at which the validator set changed. If the head's validators differ from
+ * those announced by the last of these blocks, it also contains their keys. A way is empty if the validators
+ * have never changed.
  */
 
 import { quorum } from '../../consensus/index.ts'
@@ -27,8 +28,8 @@ import { type LightRefusal, verifyStep } from './verify.ts'
 export interface Way {
   readonly path: readonly SentLightBlock[]
   /**
-   * Keys of the head's validators. Empty if they are already known as the next validators of the last block
-   * of `path`, or from the genesis if `path` is empty.
+   * The keys of the head's validators. Empty if the last block of `path` already announces these validators,
+   * or if `path` is empty and the genesis lists them.
    */
   readonly validators: Keys
 }
@@ -40,7 +41,7 @@ export function wayTo(head: SignedHead, store: LightStore, trust: Trust): Way {
   return wayOver(ends, head, store.keysOf(header.validatorsRoot) ?? [], trust)
 }
 
-/** Builds a way from `blocks` to a head whose validators have `keys`. */
+/** Builds a way that leads through `blocks` to a head. `keys` are the keys of the head's validators. */
 export function wayOver(
   blocks: readonly LightBlock[],
   { header }: SignedHead,
@@ -81,8 +82,8 @@ export function verifyWay(
 }
 
 /**
- * Encodes a head with only a quorum of its signatures, since more signatures prove nothing more. Keeps all
- * signatures if the head's validators differ from those that the way's last block announced.
+ * Encodes a head with just enough signatures for a quorum, since extra signatures add nothing to the proof.
+ * Keeps all signatures if the head's validators differ from those announced by the way's last block.
  */
 export function withQuorum(head: SignedHead, { path, validators }: Way, trust: Trust): CertifiedHead {
   if (validators.length > 0) return certifiedHead(head)

@@ -1,11 +1,12 @@
 /**
- * Compares the heads of different peers. Each head was already verified by itself. The comparison shows
- * whether all of them belong to one chain, because a network whose validators sign two chains may show one
- * chain to some clients and the other chain to others.
+ * Compares the heads of different peers to check that they all belong to one chain. Each head has already
+ * been verified on its own. That is not enough, because validators that sign two chains can show one chain to
+ * some clients and the other chain to others.
  *
- * Two heads at the same height are either the same block or a fork. If the heights differ, the peer with the
- * higher head is asked for its block at the lower height. If that peer stays silent, its answer to the
- * current question is discarded. If it shows a block that was never certified, it is never asked again.
+ * Two heads at the same height are either the same block or proof of a fork. If the heights differ, the peer
+ * with the higher head is asked for its block at the lower height. If that peer does not reply, its answer to
+ * the current question is discarded. If the peer sends a block that was never certified, the client never
+ * asks that peer again.
  */
 import { ok, type Refusal, type Result } from '../../core/base/index.ts'
 import type { PeerName } from '../../network/index.ts'
@@ -25,8 +26,8 @@ export interface Witnesses {
   /** Asks a peer for its block at the height of `known`, and compares that block with `known`. */
   compare(known: SignedHeader, peer: PeerName): Promise<Result<void, Refusal>>
   /**
-   * Starts in advance the comparison that {@link hold} will probably need for this peer's next head. Returns
-   * at once and never fails.
+   * Starts the comparison that {@link hold} will probably need for this peer's next head, before that head
+   * arrives. Returns at once and never fails.
    */
   expect(peer: PeerName): void
   /** Returns the time of the newest verified head. */
@@ -39,8 +40,8 @@ interface Seen {
 }
 
 /**
- * Creates the comparison of peers' heads. `show` returns a peer's verified header at the height of `known`,
- * and rejects if the peer is silent.
+ * Creates the object that compares peers' heads. `show` must return a peer's verified header at the height of
+ * `known`, or reject if the peer does not answer.
  */
 export function createWitnesses(
   store: LightStore,
@@ -65,7 +66,8 @@ export function createWitnesses(
   }
 
   /**
-   * Remembers a verified header. If another header is known at its height, stores the fork and returns true.
+   * Remembers a verified header. If a different header is already known at the same height, stores the fork
+   * and returns true.
    */
   const note = async (head: SignedHeader, peer: PeerName): Promise<boolean> => {
     const { height } = head.header
@@ -81,7 +83,7 @@ export function createWitnesses(
     return true
   }
 
-  /** Running comparisons that `expect` has started in advance, by peer and block id. */
+  /** Comparisons that `expect` started and that are still running, keyed by peer and block id. */
   const expected = new Map<string, Promise<unknown>>()
   const compare = async (known: SignedHeader, peer: PeerName): Promise<Result<void, Refusal>> => {
     const name = `${peer} ${known.id}`
@@ -125,8 +127,9 @@ export function createWitnesses(
     try {
       const same = await peers.promptly(comparison).catch(async (error: unknown) => {
         if (isFresh) throw error
-        // This peer's head is old, so keep waiting for the other peer, which has a higher head. The other
-        // peer's answers may be forged, so they do not count until it shows its block at this height.
+        // This peer's head is old, so keep waiting for the other peer, which has a higher head. That higher
+        // head could be on a forged chain, so the other peer's answers do not count until it sends its block
+        // at this height.
         const undo = peers.doubt(other.peer, detail)
         const late = await comparison
         undo()

@@ -1,6 +1,6 @@
 /**
  * Reads whether a voter is on the roll, which ballots are on the board, and which ballot counts for a
- * credential. The absence of a voter or ballot is proved, too.
+ * credential. If a voter or ballot is absent, the answer proves that, too.
  */
 import { equalBytes, fromBase64 } from '../../core/base/index.ts'
 import { type AnyBallot, ballotId, tracker as trackerOf } from '../../core/election/index.ts'
@@ -12,7 +12,8 @@ import type { VoterStanding } from '../types.ts'
 import { withoutBlanks } from '../voting/ballot-name.ts'
 
 /**
- * Reads whether a public credential (32 bytes) is on the roll, its weight, and which ballot counts for it.
+ * Reads whether a public credential (32 bytes) is on the roll, what weight it has, and which of its ballots
+ * counts.
  */
 export async function readVoter(
   reader: Reader,
@@ -33,8 +34,8 @@ export async function readVoter(
 }
 
 /**
- * Reads the position on the board of the ballot with this tracker (in Belenios' base64). The position is
- * missing if the ballot is not on the board. Replaced ballots stay on the board.
+ * Looks up a ballot by its tracker (in Belenios' base64), and returns the ballot's position on the board.
+ * `position` is missing if the ballot is not on the board. Replaced ballots stay on the board.
  */
 export async function readPlace(
   reader: Reader,
@@ -56,8 +57,8 @@ export function ballotIdOf(tracker: string): Uint8Array {
 }
 
 /**
- * Reads the status of a ballot. `given` is the ballot's public credential; without it, the client fetches the
- * ballot from peers to find the credential.
+ * Reads the status of a ballot. `given` is the ballot's public credential. If `given` is missing, the client
+ * fetches the ballot from peers to find the credential.
  */
 export async function readStanding(
   reader: Reader,
@@ -78,8 +79,8 @@ export async function readStanding(
   const now = counting && countingIn(counting)
   const counts = isOnBoard && now?.ballotId !== undefined && equalBytes(now.ballotId, id)
   if (isOnBoard && !counts && given !== undefined) {
-    // Check that the ballot was cast with the given credential. Anyone can combine the proof for a ballot
-    // with the proof for another credential.
+    // Check that the ballot was cast with the given credential. This is needed because anyone can combine the
+    // proof for a ballot with the proof for an unrelated credential.
     const own = (await storedBallot(reader, uuid, id))?.credential
     if (own !== undefined && !equalBytes(own, given))
       throw new PsephosError('bad-proof', 'the receipt names another credential than the one of its ballot')

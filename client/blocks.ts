@@ -1,7 +1,7 @@
 /**
  * Reads finalised blocks, for clients that follow the chain without keeping its state. The client cannot
- * verify that a peer has sent the newest block. The content of a block is certified by a quorum: the
- * certificate signs the header, and the header has the Merkle root of the transactions.
+ * verify that a peer has sent the newest block. It can verify a block's content: a quorum's certificate
+ * covers the header, and the header contains the Merkle root of the transactions.
  */
 import { equalBytes, ok, type Refusal, type Result, refuse } from '../core/base/index.ts'
 import { decodeBlock, encodeHeader, transactionsRoot } from '../core/ledger/index.ts'
@@ -23,13 +23,13 @@ export interface VerifiedBlock extends FinalisedBlock {
   readonly head: SignedHead
 }
 
-/** Which peers to ask last, and how long to wait for one. */
+/** Which peers to ask last, and how long to wait for each peer. */
 type PeerChoice = Pick<Question<unknown>, 'askedLast' | 'onAsk' | 'timeoutMs'>
 
 /**
- * Reads certified blocks in order, beginning at height `from`. Asks one peer, which sends as many as fit into
- * an answer. The list is empty if the peer does not have that height. With `choice`, the caller can avoid a
- * peer that has stopped.
+ * Reads certified blocks in order, beginning at height `from`. Asks one peer, which sends as many blocks as
+ * fit into one answer. Returns an empty list if the peer has not reached that height. The caller can use
+ * `choice` to avoid a stalled peer.
  */
 export function readBlocks(
   reader: Reader,
@@ -39,7 +39,10 @@ export function readBlocks(
   return askBlocks(reader, { from, count: MAX_BLOCKS_PER_REQUEST }, 0, choice)
 }
 
-/** Reads blocks that are known to exist, in order. Skips peers that have none of them. */
+/**
+ * Reads a range of blocks in order. The caller must know that the blocks exist, because a peer that has none
+ * of them is skipped.
+ */
 export async function* readOldBlocks(
   reader: Reader,
   { from, count }: BlocksRequest,

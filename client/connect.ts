@@ -1,4 +1,4 @@
-/** Sets up a client. Commands, trustees, programs and pages all do it with {@link connect}. */
+/** Sets up a client. Commands, trustees, other programs and web pages all use {@link connect} for this. */
 
 import { randomBytes } from '@noble/hashes/utils.js'
 import { createEitherTransport, createLibp2pTransport, type Fetch, type Transport } from '../network/index.ts'
@@ -13,22 +13,25 @@ import { validatorAddresses } from './validator-addresses.ts'
 import type { VotingReader } from './voting/cast.ts'
 import { databaseShelf, keptBallots, memoryShelf } from './voting/kept.ts'
 
-/** The dependencies of {@link connect}, which opens the transport and the database itself. */
+/**
+ * The dependencies of {@link connect}. It takes factories for the transport and the database, because it
+ * opens both itself.
+ */
 export interface ConnectDependencies extends Omit<ClientDependencies, 'transport'> {
-  /** Creates a transport that sends requests but answers none. */
+  /** Creates a transport that sends requests but does not serve any. */
   readonly createTransport: (networkId: Uint8Array, send?: Fetch) => Promise<Transport>
-  /** Sends requests to web addresses. Default: the platform's `fetch`. */
+  /** Sends HTTP requests. Default: the platform's `fetch`. */
   readonly send?: Fetch | undefined
   /**
-   * Opens the database that stores trusted block headers and ballots that are not final yet. Overrides
-   * `store` and `shelf`.
+   * Opens the database that stores the trusted block headers and any ballots that are not final yet.
+   * Overrides `store` and `shelf`.
    */
   readonly openDatabase?: (() => Promise<Database>) | undefined
 }
 
 /** An open connection to a network. */
 export interface Connection {
-  /** The first argument of every function that asks the network. */
+  /** Pass this as the first argument to every function that queries the network. */
   readonly reader: VotingReader
   readonly transport: Transport
   /** Disconnects from all peers and closes the database. */
@@ -71,7 +74,8 @@ export async function connect(
 
 async function openStore(database: Database, { trust }: ClientOptions): ReturnType<typeof openLightStore> {
   const store = await openLightStore(trust, database)
-  // Another tab may have created or trimmed the same store during the read, so read it once more.
+  // Another browser tab may have created or trimmed the store while it was being read. If the store looks
+  // damaged, read it once more.
   return store.ok || store.error.code !== 'store-damaged' ? store : openLightStore(trust, database)
 }
 

@@ -9,11 +9,11 @@ export interface ArchivedBallot {
   readonly credential: string
 }
 
-/** The beginning of a ballot's JSON: the credential follows the election's uuid and hash. */
+/** Matches the start of a ballot's JSON, where the credential follows the election's uuid and hash. */
 const CREDENTIAL = /^\{"election_uuid":"[^"]*","election_hash":"[^"]*","credential":"([0-9a-f]{64})"/
 const CREDENTIAL_WITHIN_BYTES = 512
 
-/** Returns the ballots in the order of the board, up to the first malformed part. */
+/** Yields the ballots in board order. If a part of the archive is malformed, yields an error and stops. */
 export function* archivedBallots(
   archive: ByteSource,
 ): Generator<Result<ArchivedBallot, Refusal<'archive-malformed'>>, void> {

@@ -1,7 +1,9 @@
 /**
- * Checks, file by file, that an archive is a board whose last event is the one that a quorum certified. Each
- * event must follow from the previous event, and the files between two events must be exactly the data that
- * the later event names. So the check keeps only the data that the next event needs.
+ * Checks, file by file, that an archive holds a board whose last event was certified by a quorum.
+ *
+ * The events form a hash chain, so each event must link to the previous one. The files between two events
+ * must be exactly the data files that the later event refers to. The check therefore only has to remember the
+ * files since the most recent event.
  */
 import {
   equalBytes,
@@ -24,25 +26,27 @@ import { EVENT_DATA_BYTES_MAX, EVENT_DATA_MAX } from '../limits.ts'
 
 type Fault = Refusal<'archive-malformed' | 'other-board'>
 
-/** The check of one archive. */
+/** Checks one archive, file by file. */
 export interface BoardCheck {
   /** Checks the next file. */
   take(part: ArchivePart): Result<void, Fault>
   /** The number of events so far. */
   events(): number
-  /** Checks the end of the archive, after its last file. */
+  /** Checks that the archive ends where it should. Call it after the last file. */
   end(): Result<void, Fault>
 }
 
 /**
- * Creates a check that an archive ends in the board head `certified`. No hash covers the archive's timestamp,
- * or the order and number of its data files. The check still requires both to be exactly as nodes write them.
- * Otherwise audits and comparisons would blame the validators for a peer's changes.
+ * Creates a check that an archive's last event is the `certified` board head.
+ *
+ * No hash covers the archive's timestamp, or the order and number of its data files, so a peer could change
+ * them without breaking a hash. The check therefore compares them with what an honest node writes. Otherwise
+ * someone who audits or compares archives would blame the validators for a peer's changes.
  */
 export function createBoardCheck(certified: BoardHead, timestamp?: number): BoardCheck {
   /**
-   * The hashes of the data files that the next event must name. A short file's text is kept, because it may
-   * be a payload that names other files.
+   * The data files that the next event must refer to, keyed by hash. The text of a short file is kept,
+   * because the file may be the event's payload, and a payload can refer to other files.
    */
   const waiting = new Map<string, string | undefined>()
   let head: BoardHead | undefined
@@ -92,8 +96,8 @@ export function createBoardCheck(certified: BoardHead, timestamp?: number): Boar
 }
 
 /**
- * Lists the hashes of an event's data files in the archive's order: first the files that the payload names,
- * then the payload itself.
+ * Lists the hashes of an event's data files in the archive's order: first the files that the payload refers
+ * to, then the payload itself.
  */
 function namedBy(
   type: EventType,
@@ -102,7 +106,7 @@ function namedBy(
 ): readonly string[] {
   if (payload === undefined) return []
   const hash = toHex(payload)
-  // The payloads of ballots and results can be long, and name no other data.
+  // The payloads of ballots and results can be long, and they never refer to other files.
   const text = type === 'Ballot' || type === 'Result' ? undefined : data.get(hash)
   const values = valuesOf(text ?? '{}').map(String)
   return [...values.filter((value) => fromHex(value, 32) !== undefined), hash]

@@ -1,13 +1,18 @@
 /**
- * Counts the ballots of a board while its archive arrives. Each ballot is verified, must have a credential on
- * the accepted roll, and replaces earlier ballots of the same credential. Rankings and grades are not added
- * up: the first shuffle must take exactly the ciphertexts of the ballots that count, and each later shuffle
- * the output of the previous one. Memory use is about 200 bytes for each voter and 200 for each ranking, and
- * also grows with the number of replaced ballots.
+ * Counts the ballots of a board while its archive is being downloaded. Each ballot must be valid, and its
+ * credential must be on the accepted roll. A ballot replaces any earlier ballot with the same credential.
  *
- * There are two kinds of errors. If the board's events do not follow from each other, the peer invented them,
- * and this class throws. If an invalid ballot or shuffle is on a board that ends in the certified head, then
- * a quorum finalised it, and `fault` reports this.
+ * Rankings and grades are shuffled, not added up. The input of the first shuffle must be exactly the
+ * ciphertexts of the ballots that count. The input of each later shuffle must be the output of the previous
+ * one.
+ *
+ * The count uses about 200 bytes of memory for each voter and 200 for each ranking. Replaced ballots need
+ * extra memory.
+ *
+ * There are two kinds of errors:
+ * - The board's events do not form a valid hash chain. The peer must have forged them, and this class throws.
+ * - The board ends with the certified event, but holds an invalid ballot or shuffle. A quorum must have
+ *   finalised that ballot or shuffle, and `fault` reports it.
  */
 import {
   assert,
@@ -61,7 +66,7 @@ export interface CountVerifier {
 }
 
 /**
- * Verifies a shuffle, given as JSON, and returns its compact form, or an empty array if the shuffle is
+ * Verifies a shuffle that is given as JSON. Returns the shuffle in compact form, or an empty array if it is
  * invalid.
  */
 export type CheckShuffle = (
@@ -100,7 +105,7 @@ export class Count {
   /** The id of the ballot that counts for each credential. Ids and credentials are in hexadecimal. */
   readonly #counting = new Map<string, string>()
   /**
-   * The ballots that were replaced by a later ballot of the same credential. Their ciphertexts are still in
+   * The ballots that were replaced by a later ballot with the same credential. Their ciphertexts are still in
    * the sum and must be subtracted.
    */
   readonly replaced: { readonly id: Uint8Array; readonly weight: bigint }[] = []
@@ -108,8 +113,8 @@ export class Count {
   readonly #numbers = new Map<string, readonly EncodedCiphertext[]>()
   readonly #shufflers = new Set<number>()
   /**
-   * The ciphertexts to shuffle or decrypt next. Valid once `take` has reached the board's last certified
-   * event.
+   * The ciphertexts to shuffle or decrypt next. Do not use them until `take` has reached the board's last
+   * certified event.
    */
   rows: MixedRows = []
   #tally: ReturnType<typeof emptyTally>
@@ -128,7 +133,10 @@ export class Count {
     this.#tally = emptyTally(election.questions)
   }
 
-  /** Processes the next part of the archive. Returns true after the board's last certified event. */
+  /**
+   * Processes the next part of the archive. Returns true once it has reached the board's last certified
+   * event.
+   */
   async take(part: ArchivePart): Promise<boolean> {
     if (part.kind === 'header') return false
     const { kind, hash, content } = part
@@ -164,19 +172,19 @@ export class Count {
   }
 
   /**
-   * Describes the first invalid ballot or shuffle so far. Until `take` has reached the board's last certified
-   * event, the peer may have invented that ballot or shuffle.
+   * Describes the first invalid ballot or shuffle found so far. This is no evidence against the validators
+   * until `take` has reached the board's last certified event, because the peer might have forged the data.
    */
   get flaw(): string | undefined {
     return this.#fault
   }
 
-  /** Describes what is wrong with the certified record of this board. Undefined if it is correct. */
+  /** Describes what is wrong with the certified record of this board. Undefined if the record is correct. */
   fault(): string | undefined {
     const { draft, mixing, tally, voted, votedWeight } = this.#record
     if (this.#fault !== undefined) return this.#fault
-    // The trustees who shuffled must be enough to decrypt together. Otherwise a group that is too small to
-    // decrypt could still link votes to voters.
+    // The trustees who shuffled must form a group that could also decrypt. If all shufflers collude, they can
+    // link votes to voters. A group that is too small to decrypt must not have that power.
     const decryptions = [...this.#shufflers].map((owner) => ({ owner }))
     if (mixing?.turn === 0 && neededOwners({ draft, decryptions }, this.#ceremony).length > 0)
       return 'too few trustees have shuffled the ballots'
@@ -199,8 +207,8 @@ export class Count {
       throw new Error('the archive is of another election, or has another roll')
     const text = this.#unnamed.get(toHex(credentials))
     if (text === undefined) throw new Error('the archive lacks the roll')
-    // The roll's hash is certified, so the validators have already verified that its credentials are valid
-    // points.
+    // The roll's hash is certified, so the validators have already verified that every credential on the roll
+    // is a valid curve point.
     const lines = JSON.parse(text) as readonly string[]
     for (const [i, line] of lines.entries()) {
       const [credential = '', weight = '1'] = line.split(',')
@@ -216,8 +224,8 @@ export class Count {
     if (this.#fault !== undefined) return
     const ballot = parseAnyBallot(json)
     if (!ballot.ok) return this.#wrong(id, ballot.error.detail)
-    // The verifier accepts only ballots whose compact form can be decoded. A ballot in JSON can be too large
-    // for the compact form.
+    // A ballot in JSON can be too large for the compact form. Check this first, because the verifier accepts
+    // only ballots whose compact form can be decoded.
     const compact = decodeAnyBallot(encodeAnyBallot(ballot.value))
     if (!compact.ok) return this.#wrong(id, compact.error.detail)
     this.#batch.push({ id, ballot: ballot.value })

@@ -1,9 +1,10 @@
 /**
  * Exports the archive of an election. The client recomputes the archive's events one by one. The last event
- * must be the one that a quorum certified, and the archive must contain exactly the data that the events name
- * (T25). Only an audit verifies the content of that data.
+ * must be the one that a quorum certified, and the archive must contain exactly the data files that the
+ * events refer to (T25). The export does not verify the ballots and proofs in those files. That is the job of
+ * an audit.
  *
- * The archive is checked while it arrives and is written to a sink, so the client never holds all of it.
+ * The archive is checked and written to a sink as it arrives, so the client never holds all of it in memory.
  */
 
 import { concatAll, equalBytes, isoTime, ok } from '../../core/base/index.ts'
@@ -25,18 +26,23 @@ import { checkProof, credible, electionCheck, type Proved, type Reader, readElec
 import { createBoardCheck } from './board-check.ts'
 import { pacedParts } from './pace.ts'
 
-/** An exported archive's certified election record, with the height and time at which it was read. */
+/**
+ * The certified election record that belongs to an exported archive, with the height and time at which the
+ * record was read.
+ */
 export interface CertifiedExport extends ReadAt {
   readonly record: ElectionRecord
   /** Size of the archive in bytes. */
   readonly bytes: number
 }
 
-/** Receives an archive while it arrives. The archive is certified only when the export has succeeded. */
+/**
+ * Receives an archive piece by piece. Do not treat the archive as certified until the export has succeeded.
+ */
 export interface ArchiveSink {
   /** Writes the next bytes. The export waits for this write before it passes more bytes. */
   write(piece: Uint8Array): Promise<void> | void
-  /** Discards everything written so far, because the archive begins again from another peer. */
+  /** Discards everything written so far, because the download starts over from another peer. */
   restart(): Promise<void> | void
 }
 
@@ -49,11 +55,11 @@ export interface ExportOptions {
     readonly of: number
     readonly bytes: number
   }) => void
-  /** Called when all peers are too busy. The export asks the peers again after a while. */
+  /** Called when all peers are too busy. The export then waits and asks them again. */
   readonly onBusy?: () => void
 }
 
-/** Exports the whole archive into memory, if it fits. */
+/** Exports the whole archive into memory. Use it only for archives that are small enough to fit. */
 export async function exportArchive(
   reader: Reader,
   uuid: string,
@@ -80,9 +86,11 @@ export async function exportArchive(
 
 /**
  * Exports an archive piece by piece. The client first asks two peers for the current head of the board. If a
- * peer then sends an older archive, even a certified one, the client asks the next peer, because the sender
- * may be behind or may withhold the end of the board. If all peers are too busy, it asks them again later.
- * Rejects with the error that the sink throws.
+ * peer then sends an archive that is older than this head, the client moves on to the next peer, even if that
+ * archive is certified. Such a peer might be behind, or might be withholding the end of the board.
+ *
+ * If all peers are too busy, the client asks them again later. If the sink throws, the export rejects with
+ * that error.
  */
 export async function exportArchiveTo(
   reader: Reader,
@@ -96,15 +104,15 @@ export async function exportArchiveTo(
     const opening = isoTime(draft.opensAt)
     throw new PsephosError('not-open', `election ${uuid} has no board yet: it opens at ${opening}`)
   }
-  // Aborted by the caller's signal, and when the sink fails. A failing sink is no peer's fault, so no other
-  // peer is asked.
+  // `stop` is aborted when the caller aborts or the sink fails. A failing sink is not the peer's fault, so
+  // the export does not try another peer.
   const stop = new AbortController()
   const { signal } = options
   signal?.throwIfAborted()
   signal?.addEventListener('abort', () => stop.abort(signal.reason), { once: true, signal: stop.signal })
   /**
-   * Number of peers dropped for being slow. Once two peers, or all peers, were slow, the client assumes that
-   * its own connection is slow and accepts a lower speed.
+   * Number of peers dropped for being slow. Once two peers (or all peers) have been too slow, the client
+   * assumes that its own connection is slow and accepts a lower speed.
    */
   let slow = 0
   let mayRetry = true
@@ -129,8 +137,8 @@ export async function exportArchiveTo(
           `the board of ${uuid} has ${board.height + 1} events, but the peers send archives with fewer; try again, or name other peers`,
         )
       const { head, value } = credible(reader, found)[0]!
-      // If the peer is at a lower height than the first read, return the record of the first read. Both
-      // records have the same board, but the peer's may lack struck-off voters and paper totals.
+      // Return the newer of the two records. Both have the same board, but if the peer is at a lower block
+      // height than `known`, its record might lack struck-off voters and paper totals.
       const { record, height, time } =
         head.header.height < known.height ? known : { ...head.header, record: value.record }
       return { record, bytes: value.bytes, height, time }
@@ -142,23 +150,23 @@ export async function exportArchiveTo(
 }
 
 interface Speed {
-  /** Returns the minimum speed of the next peer, in bytes per millisecond. */
+  /** Returns the minimum speed that the next peer must keep up, in bytes per millisecond. */
   readonly least: () => number
   readonly onSlow: () => void
 }
 
-/** Matches the refusal of a busy peer. */
+/** Matches the error message of a peer that is too busy to answer. */
 const BUSY = /(?:^|: )busy\b/
 const OLDER = /has an older board than others/
 
-/** Whether any peer failed to answer with an error that matches `reason`. */
+/** Whether any peer's request failed with an error that matches `reason`. */
 function says({ silent, unknownVersion }: Answers<unknown>, reason: RegExp): boolean {
   return unknownVersion === undefined && silent.some(({ detail }) => reason.test(detail))
 }
 
 /**
- * Returns the request for an archive. The request accepts the first peer that has the whole board. It writes
- * the archive to the sink while checking it.
+ * Builds the request for an archive. The request reads from the first peer that has the whole board. As the
+ * archive arrives, it is checked and written to the sink.
  */
 function archiveQuestion(
   reader: Reader,
@@ -182,7 +190,7 @@ function archiveQuestion(
     request: encodeUuid(uuid),
     signal: stop.signal,
     read: async (chunks, peer) => {
-      // The record of the election comes before the archive.
+      // The first chunk holds the election's record and its proof. The archive follows.
       const first = await chunks.next()
       const certified = await checkProof(reader, first.value, peer, electionCheck(uuid))
       if (!certified.ok) return certified
@@ -190,8 +198,8 @@ function archiveQuestion(
       const board = value?.record.board
       if (value === undefined || board === undefined || board.height < known.board.height)
         throw new Error('has an older board than others')
-      // A board shrinks when the ballots of struck-off voters are removed. So a board that is longer than the
-      // known board can still be older.
+      // Length alone does not show which board is newer, because a board shrinks when the ballots of
+      // struck-off voters are removed. So a peer at a lower block height must have exactly the known board.
       if (head.header.height < known.height && !equalBytes(board.hash, known.board.hash))
         throw new Error('has an older board than others')
       if (isBegun) await toSink(() => sink.restart())

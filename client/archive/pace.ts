@@ -1,6 +1,6 @@
 /**
- * Limits the size of the archive that one peer may send, and sets a minimum speed. An archive is verified
- * only once it has ended, so the limits must come from the certified record.
+ * Limits the size of the archive that one peer may send, and sets a minimum speed. The size limits come from
+ * the certified election record, because the archive itself cannot be trusted until all of it has arrived.
  */
 import { arrivingParts, choiceCount } from '../../core/election/index.ts'
 import type { ElectionRecord } from '../../core/ledger/index.ts'
@@ -14,13 +14,13 @@ interface Pace {
   readonly onSlow?: () => void
 }
 
-/** Returns the maximum bytes of one file and of the whole archive, according to the certified record. */
+/** Returns the maximum size in bytes of one file and of the whole archive, based on the certified record. */
 export function archiveBounds(record: ElectionRecord): { readonly file: number; readonly whole: number } {
   const { draft, roll, board, ballots, paper, mixing } = record
   const { setup, voter, choice, event } = ARCHIVE_PART_BYTES
   const voters = roll?.voters ?? 0
-  // Count two more choices for each question: one for its own proofs, and one for the ciphertext of a
-  // ranking.
+  // Allow for two extra choices per question: one for the question's own proofs, and one for the ciphertext
+  // of a ranking.
   const choices = draft.questions.reduce((sum, question) => sum + choiceCount(question) + 2, 0)
   const mixed = mixing === undefined ? 0 : Math.min(voters, ballots) * draft.questions.length * choice
   const events = (board?.height ?? 0) + 1
@@ -32,8 +32,8 @@ export function archiveBounds(record: ElectionRecord): { readonly file: number; 
 }
 
 /**
- * Reads the parts of an archive. Throws if the peer sends too much or too slowly. Time that the caller spends
- * on a part does not count against the peer.
+ * Reads the parts of an archive. Throws if the peer sends too much data or is too slow. The time that the
+ * caller spends processing a part does not count against the peer.
  */
 export async function* pacedParts(
   pieces: AsyncIterator<Uint8Array>,

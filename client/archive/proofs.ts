@@ -1,12 +1,13 @@
 /**
- * Extracts the factor proofs from a certified record, to save them beside the archive. They are the trustees'
- * additional proofs for their partial decryptions.
+ * Extracts the factor proofs from a certified record, so that they can be saved beside the archive. Factor
+ * proofs are additional proofs that trustees give for their partial decryptions.
  */
 import { encodeProofsFile, type FactorProofs } from '../../core/election/index.ts'
 import type { ElectionRecord } from '../../core/ledger/index.ts'
 
 /**
- * Returns the proofs of an election's decryptions. Undefined if it has none, as before protocol version 4.
+ * Returns the factor proofs of an election's decryptions, or undefined if there are none. Elections before
+ * protocol version 4 have none.
  */
 export function factorProofsOf({
   draft,

@@ -1,10 +1,12 @@
 /**
- * Checks a tally for a trustee without a validator. It reads the board's archive from one peer, verifies all
- * ballots and shuffles, and adds the ballots up. The board must end with the event that a quorum certified,
- * so no peer can omit or add anything. If a peer is silent, slow, behind or dishonest, the next one is asked.
+ * Checks a tally on behalf of a trustee that does not run a validator. The client reads the board's archive
+ * from one peer, verifies all ballots and shuffles, and adds the ballots up. The board must end with the
+ * event that a quorum certified, so no peer can omit or add anything. If a peer is silent, slow, behind or
+ * dishonest, the client asks the next one.
  *
- * The client drops a peer at its first invalid ballot or shuffle. If no peer has a valid board, the client
- * reads the invalid archive to the end, to learn whether a quorum certified it.
+ * The client stops reading from a peer as soon as it finds an invalid ballot or shuffle. If no peer has a
+ * valid board, the client goes back to the invalid archive and reads it to the end. This shows whether the
+ * peer forged the archive or a quorum certified it.
  */
 import { ok, type Refusal, type Result, reasonOf, refuse } from '../../core/base/index.ts'
 import type { MixedRows } from '../../core/ledger/index.ts'
@@ -23,9 +25,10 @@ export interface CheckOptions {
 }
 
 /**
- * The outcome of checking a tally. On success, it holds the ciphertexts to shuffle or decrypt next; none if
- * the election needs no shuffle. `later`: the check may succeed later. `wrong-tally`: a quorum certified a
- * wrong tally or an invalid shuffle.
+ * The outcome of checking a tally. On success, it holds the ciphertexts to shuffle or decrypt next, or an
+ * empty list if the election needs no shuffle. The error codes are:
+ * - `later`: the check could not be completed, and might succeed if it is repeated later.
+ * - `wrong-tally`: a quorum certified a wrong tally or an invalid shuffle.
  */
 export type TallyCheck = Result<MixedRows, Refusal<'later' | 'wrong-tally'>>
 
@@ -107,7 +110,8 @@ async function recountFrom(
   const pace = { record: election.record, bytesPerMs: RECOUNT_BYTES_PER_MS, now: () => clock.monotonic() }
   let isWhole = false
   try {
-    // Skip the first chunk. It proves the election's record, which the caller already has.
+    // Skip the first chunk. It holds the election's record with its proof, and the caller already has the
+    // record.
     await chunks.next()
     for await (const part of pacedParts(chunks, pace)) {
       signal.throwIfAborted()

@@ -16,8 +16,8 @@ interface Source {
 }
 
 /**
- * Returns the ballots in the order of their ids, or undefined if no peer shows one of them. First asks `peer`
- * for all ballots at once, then any peer for each missing ballot.
+ * Returns the ballots in the same order as `ids`, or undefined if one of them is not available from any peer.
+ * First asks `peer` for all ballots at once, then asks any peer for each missing ballot.
  */
 export async function fetchReplaced(
   { transport, client }: Source,

@@ -1,10 +1,10 @@
 /**
- * Verifies that every ballot cast in a closed election is either in the archive or belongs to a struck-off
- * voter. Peers send the ballots of struck-off voters. The certified record has the number of all ballots and
- * the Merkle root of their list. The registrars' signed lists say who was struck off, and their signatures
- * are verified here. The tickets that trustees have opened are verified, too (`records/opened.ts`). This
- * proves that no ballot was left out for any other reason, and that the archive has no ballot of a struck-off
- * voter.
+ * Verifies that every ballot cast in a closed election either is in the archive or belongs to a struck-off
+ * voter. Also verifies that the archive has no ballot from a struck-off voter. The check uses:
+ * - The certified record, which has the total number of ballots and the Merkle root over all of them.
+ * - The ballots that were left out of the archive, as fetched from a peer.
+ * - The registrars' signed lists of struck-off voters. The signatures are verified here.
+ * - The tickets that trustees have opened. These are verified in `records/opened.ts`.
  */
 import { equalBytes, fromHex, ok, type Refusal, type Result, refuse, toHex } from '../../core/base/index.ts'
 import { type ByteSource, ballotId, sourceOf, tracker } from '../../core/election/index.ts'
@@ -25,18 +25,18 @@ import type { ShortQuestion } from '../request.ts'
 import { archivedBallots } from './ballots.ts'
 import type { CertifiedExport } from './export.ts'
 
-/** The numbers of ballots and struck-off voters of a closed election. */
+/** How many ballots and struck-off voters a closed election has. */
 export interface Urn {
   readonly ballots: number
-  /** Ballots that are not in the archive because their voters were struck off. */
+  /** Number of ballots that are not in the archive because their voters were struck off. */
   readonly leftOut: number
   /** Number of struck-off voters. */
   readonly struck: number
 }
 
 /**
- * Verifies that the archive lacks only ballots of struck-off voters, and counts those ballots. Returns
- * undefined if no ballot was left out.
+ * Verifies that every ballot missing from the archive belongs to a struck-off voter, and counts those
+ * ballots. Returns undefined if no ballot was left out.
  */
 export async function readUrn(
   reader: Reader,
@@ -87,8 +87,8 @@ async function readStruckOff(reader: Reader, acts: readonly Act[], threshold: nu
 const ID_BYTES = 32
 
 /**
- * Returns the concatenated ids of a verified archive's ballots. Keeps at most `cast + 1` ids, which is enough
- * to show that the archive has more ballots than were cast.
+ * Returns the ids of the ballots in a verified archive, concatenated into one array. Keeps at most `cast + 1`
+ * ids, which is enough to detect an archive with more ballots than were cast.
  */
 function archivedIds(
   archive: Uint8Array | ByteSource,
@@ -110,7 +110,10 @@ function archivedIds(
   return ids.subarray(0, count * ID_BYTES)
 }
 
-/** Whether the archived and the left-out ballots together give the certified Merkle root of all ballots. */
+/**
+ * Whether the archived ballots plus the left-out ballots are exactly the ballots cast, according to the
+ * certified Merkle root.
+ */
 function areAll({ ballots, ballotsRoot }: ElectionRecord, archived: Uint8Array, leftOut: LeftOut): boolean {
   if (archived.length / ID_BYTES + leftOut.size !== ballots) return false
   const ids = new Uint8Array(ballots * ID_BYTES)
@@ -126,12 +129,12 @@ interface LeftOutBallot {
   readonly credential: string
 }
 
-/** The ballots that were left out of the board, by their position in the list of all ballots. */
+/** The ballots that were left out of the board, keyed by their position in the list of all ballots. */
 type LeftOut = ReadonlyMap<number, LeftOutBallot>
 
 /**
- * Reads the ballots that were left out. One peer must send all of them, because only the whole list can be
- * verified. If that peer lies, the next one is asked.
+ * Reads the ballots that were left out. All of them must come from the same peer, because the list can only
+ * be verified as a whole. If that peer lies, the next one is asked.
  */
 async function readLeftOut(reader: Reader, record: ElectionRecord, archived: Uint8Array): Promise<LeftOut> {
   const { draft, paper, ballots } = record

@@ -1,4 +1,4 @@
-/** Counts the rankings or grades of a question by the method that the question states. */
+/** Counts the rankings or grades for a question, using the counting method that the question specifies. */
 
 import {
   type CountSettings,
@@ -8,7 +8,9 @@ import {
 } from '../../core/election/counting/index.ts'
 import { type NumbersQuestion, statedMethod } from '../../core/election/internal.ts'
 
-/** The decrypted ballots of one question. Each ballot has a number, such as a rank, for each answer. */
+/**
+ * The decrypted ballots of one question. Each ballot is a list with one number (such as a rank) per answer.
+ */
 export type Numbers = readonly (readonly number[])[]
 
 /** The outcome of counting the ballots for one question. */
@@ -21,7 +23,7 @@ export interface Counted {
   readonly outcome: MethodOutcome
 }
 
-/** Counts the ballots for a question. Undefined if the question states no method that is known here. */
+/** Counts the ballots for a question. Undefined if the question does not specify a known counting method. */
 export function countNumbers(question: NumbersQuestion, ballots: Numbers): Counted | undefined {
   const stated = statedMethod(question)
   if (stated === undefined) return undefined

@@ -1,6 +1,6 @@
 /**
- * Explains a count in sentences, tables and pictures, in any language: who wins, why, and how ties were
- * decided.
+ * Explains who won a count, why, and how ties were broken. The explanation consists of sentences, tables and
+ * pictures, in the language that the caller supplies.
  */
 
 import type { Tie } from '../../core/election/counting/index.ts'
@@ -19,8 +19,8 @@ import { roundsParts } from './rounds.ts'
 import type { CountWords } from './texts.ts'
 
 /**
- * Explains a count. Shows only the number of invalid ballots, because an unusual ballot can identify its
- * voter.
+ * Explains a count. For invalid ballots, it shows only how many there were. It hides their content, because
+ * an unusual ballot can identify its voter.
  */
 export function explainCount(original: Counted, words: CountWords): readonly CountPart[] {
   const { texts, number, name } = words
@@ -44,8 +44,9 @@ export function explainCount(original: Counted, words: CountWords): readonly Cou
 }
 
 /**
- * Says by which method a question will be counted, and for how many seats. Undefined if the question states
- * no known method. An exchange has no votes to count, so its text explains what an exchange is.
+ * Returns a text that names a question's counting method and its number of seats, or undefined if the
+ * question does not specify a known method. If the question belongs to an exchange, there are no votes to
+ * count, so the text explains what an exchange is.
  */
 export function methodText(question: NumbersQuestion, { texts, number }: CountWords): string | undefined {
   if (exchangeIn([question]) !== undefined) return texts.exchange
@@ -55,7 +56,10 @@ export function methodText(question: NumbersQuestion, { texts, number }: CountWo
   return texts.method({ method: texts.methods[stated.method], count, seats: number(count) })
 }
 
-/** Says how ties will be decided. Empty if the question is not counted by a method that is known here. */
+/**
+ * Returns sentences that say how ties will be broken. The list is empty if the question does not specify a
+ * known counting method.
+ */
 export function tieRules(question: AnyQuestion, { texts, name, all }: CountWords): readonly string[] {
   const stated = isNumbers(question) ? statedMethod(question) : undefined
   if (stated === undefined) return []
@@ -68,9 +72,10 @@ export function tieRules(question: AnyQuestion, { texts, name, all }: CountWords
 }
 
 /**
- * Explains the result of a question by the counting method that the question states. If the method is
- * unknown, only shows how often each answer got each number. `hasPaper` has the same effect, because winners
- * computed without the paper ballots would mislead.
+ * Explains the result of a question, using the counting method that the question specifies. In two cases it
+ * names no winners, and only shows how often each answer got each rank or grade:
+ * - The counting method is unknown.
+ * - `hasPaper` is true. Winners computed without the paper ballots would be misleading.
  */
 export function explainNumbers(
   question: NumbersQuestion,
@@ -79,7 +84,7 @@ export function explainNumbers(
   hasPaper = false,
 ): readonly CountPart[] {
   const { texts, number } = words
-  // The decrypted credentials of an exchange look like ranks or grades, but counting them would mean nothing.
+  // An exchange's decrypted credentials look like ranks or grades, but it would be meaningless to count them.
   if (exchangeIn([question]) !== undefined)
     return [
       { kind: 'text', lines: [texts.exchanged({ count: number(ballots.length) })], isResult: true },
@@ -102,7 +107,8 @@ export function explainNumbers(
 }
 
 /**
- * Explains the result of a ranked or graded question. Warns if it is unknown whether anybody voted on paper.
+ * Explains the result of a ranked or graded question. Adds a warning if it is not known whether any voters
+ * voted on paper.
  */
 export function explainResult(
   { question, ballots, hasPaper }: NumbersResult,
@@ -153,8 +159,9 @@ function tieText(
 }
 
 /**
- * Ranks or grades up to this value, or up to the number of answers if that is higher, each get a table
- * column. All higher values share one column, because an unusual value can identify a voter.
+ * Maximum rank or grade that gets its own table column. For a question with more answers than this, the limit
+ * rises to the number of answers. All values above the limit share one column, because an unusual value can
+ * identify a voter.
  */
 const COLUMNS_MAX = 10
 

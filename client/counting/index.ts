@@ -1,6 +1,6 @@
 /**
- * Counts rankings and grades by the method of their question, and explains the result in any language. Pages
- * load it only if an election needs it.
+ * Counts rankings and grades with the counting method that each question specifies, and explains the result
+ * in any language. Web pages load this module only if an election needs it.
  */
 export { blankIn, type Counted, countNumbers, type Numbers } from './counted.ts'
 export { explainCount, explainNumbers, explainResult, methodText, tieRules } from './explain.ts'

@@ -1,6 +1,6 @@
 /**
- * The parts of an explanation, in the order in which people read them. Terminals, reports and pages each draw
- * them in their own way.
+ * The building blocks of a count's explanation: text, tables and pictures. An explanation is a list of such
+ * parts, in reading order. Terminals, reports and web pages each render the parts in their own way.
  */
 import { decimalText, type Fraction, type RankedOutcome } from '../../core/election/counting/index.ts'
 import type { CountWords } from './texts.ts'
@@ -32,7 +32,7 @@ export interface PicturePart {
     readonly answer: string
     /** How many ballots gave the grades 1, 2, 3 and so on. */
     readonly counts: readonly number[]
-    /** The answer's median grade, counted from 1. */
+    /** The answer's median grade. Grades are numbered from 1. */
     readonly middle: number
   }[]
 }
@@ -46,7 +46,7 @@ export function winnerLines(parts: readonly CountPart[]): readonly string[] {
   return parts.flatMap((part) => (part.kind === 'text' && part.isResult === true ? part.lines : []))
 }
 
-/** Decimal places in a table that has fractional votes. */
+/** Number of decimal places to show in a table that has fractional votes. */
 const PLACES = 2
 
 /** Returns how many decimal places a table of these numbers needs. */

@@ -1,11 +1,14 @@
-/** Explains the counting methods that rank all answers: pairwise comparison, grades and points. */
+/**
+ * Explains the results of the counting methods that produce a ranking of all answers: pairwise comparison,
+ * grades and points.
+ */
 import type { GradesOutcome, PairsOutcome, PointsOutcome } from '../../core/election/counting/index.ts'
 import { type CountPart, placesFor, placesIn, textPart, votesText } from './parts.ts'
 import type { CountWords } from './texts.ts'
 
 /**
- * Explains a pairwise comparison: the ranking and the table of pairs. If the winner lost against another
- * answer, also shows the chains of wins that decided the result.
+ * Explains a pairwise comparison with two tables: the ranking and the head-to-head results. If the winner
+ * lost head to head against another answer, also describes the chains of wins that decided the result.
  */
 export function pairsParts(
   outcome: PairsOutcome,
@@ -58,8 +61,8 @@ function reasonLines(
 }
 
 /**
- * Explains a count of grades: how many ballots gave each grade, as a table and a chart, and each answer's
- * median grade.
+ * Explains the result of a graded question. Shows each answer's median grade, and how many ballots gave each
+ * grade, both as a table and as a chart.
  */
 export function gradesParts(
   { ranking, grades, middles, valid }: GradesOutcome,

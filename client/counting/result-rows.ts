@@ -17,9 +17,12 @@ import type { CertifiedPoll, Electorate } from '../types.ts'
 import { explainNumbers } from './explain.ts'
 import { PLAIN_ENGLISH } from './texts.ts'
 
-/** The columns of a result. */
+/** The column headings of an election's result. */
 export const RESULT_HEADING: readonly string[] = ['question', 'answer', 'electronic', 'paper', 'sum']
-/** The columns of a poll's result. In the rows with the sum of all electorates, `electorate` is empty. */
+/**
+ * The column headings of a poll's result. `electorate` is empty in the rows that hold the total over all
+ * electorates.
+ */
 export const POLL_HEADING: readonly string[] = ['electorate', ...RESULT_HEADING]
 
 const OTHER_DESCRIPTION = 'warning: another description than the first electorate'
@@ -27,8 +30,8 @@ const OTHER_DESCRIPTION = 'warning: another description than the first electorat
 const VISIBLE = /[^\p{Z}\p{C}\p{M}\p{Default_Ignorable_Code_Point}\u2800\u{1d159}]/u
 
 /**
- * Returns the columns for these questions. With rankings or grades, the extra column `figure` says what the
- * number in each row means.
+ * Returns the column headings for these questions. If a question is ranked or graded, an extra column named
+ * `figure` says what the number in each row means.
  */
 export function resultHeading(
   questions: readonly AnyQuestion[],
@@ -43,8 +46,11 @@ export function resultRows(record: ElectionRecord, result: Counts): readonly (re
 }
 
 /**
- * Returns the rows of a poll: the total, each electorate with a result, warnings, and the counts missing from
- * the total.
+ * Returns the rows of a poll's result, in this order:
+ * - The total over all electorates.
+ * - The result of each electorate that has one.
+ * - A warning for each electorate whose description differs.
+ * - A note for each electorate whose result or paper ballots are missing from the total.
  */
 export function pollRows(poll: CertifiedPoll): readonly (readonly string[])[] {
   const { otherDescriptions = [] } = poll
@@ -65,8 +71,8 @@ export function pollRows(poll: CertifiedPoll): readonly (readonly string[])[] {
 }
 
 /**
- * Returns an electorate's name, or its uuid if the name has no visible character. An invisible name would
- * look like the empty name that marks the rows of the sum.
+ * Returns an electorate's name, or its uuid if the name has no visible character. An empty name marks the
+ * rows of the poll's total, and an invisible name would look the same.
  */
 function labelOf({ name, read }: Electorate): string {
   return VISIBLE.test(name) ? name : read.record.draft.uuid
@@ -79,8 +85,8 @@ function gapRows({ name, read, result, paper }: Electorate): readonly (readonly 
 }
 
 /**
- * Returns a row for each answer, and then the numbers of ballots and voters. With `hasPaper`, no winners are
- * named for ranked or graded questions.
+ * Returns a row for each answer, followed by rows with the number of ballots and the number of voters. If
+ * `hasPaper` is true, no winners are named for ranked or graded questions.
  */
 function rowsOf(figures: Figures, hasPaper = hasPaperBallots(figures)): readonly (readonly string[])[] {
   const { questions, turnout } = resultModel(figures)

@@ -1,4 +1,7 @@
-/** Explains a count in rounds: a table of the votes in each round, and a sentence for what each round did. */
+/**
+ * Explains a count that proceeds in rounds. A table shows the votes in each round, and a sentence per round
+ * says what happened.
+ */
 import type { Fraction, Round, RoundsOutcome } from '../../core/election/counting/index.ts'
 import { type CountPart, placesFor, textPart, votesText } from './parts.ts'
 import type { CountWords } from './texts.ts'
@@ -34,12 +37,12 @@ export function roundsParts(
   ]
 }
 
-/** Denominator for adding up exhausted votes, whose ballots rank no remaining answer. */
+/** The common denominator used by `endedBefore` to add up fractional votes. */
 const PARTS = 1_000_000n
 
 /**
- * Adds up the votes that were exhausted before a round. A vote is exhausted when all answers that its ballot
- * ranks are elected or excluded.
+ * Adds up the votes that were exhausted before a round. A vote is exhausted when every answer ranked on its
+ * ballot has been elected or excluded.
  */
 function endedBefore(rounds: readonly Round[], round: number): Fraction {
   const parts = rounds

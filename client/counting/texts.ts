@@ -9,7 +9,7 @@ export type CountTexts = Texts
 /** The English texts. */
 export const COUNT_TEXTS: CountTexts = TEXTS
 
-/** The counting texts of a language, and its formats for numbers and lists of names. */
+/** The counting texts of one language, with that language's formatters for numbers and names. */
 export interface CountWords {
   readonly texts: CountTexts
   /** Formats a number with `places` decimal places; none by default. */
@@ -20,7 +20,7 @@ export interface CountWords {
   readonly all: (names: readonly string[]) => string
 }
 
-/** English with plain digits, for terminals and tables. */
+/** English texts with unformatted numbers, for terminals and tables. */
 export const PLAIN_ENGLISH: CountWords = {
   texts: COUNT_TEXTS,
   number: (value, places = 0) => value.toFixed(places),

@@ -1,6 +1,6 @@
 /**
- * Writes a count as JSON, for programs. Answers that win, tie or drop out are given by name; lists of numbers
- * are in the order of `answers`.
+ * Converts a count to JSON, for other programs to read. Answers that win, tie or drop out are identified by
+ * name. Lists of numbers are in the same order as `answers`.
  */
 
 import { decimalText, type Fraction, type MethodOutcome } from '../../core/election/counting/index.ts'
@@ -26,9 +26,9 @@ export function countView({ answers, method, outcome, grades }: Counted): object
 }
 
 /**
- * Counts the ballots for a question by its stated method, and returns the count as JSON. For an unknown
- * method or an exchange, the JSON gives only the number of ballots. With `hasPaper`, it has the field
- * `lacksPaperBallots`, which warns that `winners` ignores the paper ballots.
+ * Counts the ballots for a question with the method that it specifies, and returns the count as JSON. For an
+ * unknown method or an exchange, the JSON has ballot counts but no outcome. If `hasPaper` is true, the JSON
+ * includes `lacksPaperBallots`, to warn that `winners` ignores the paper ballots.
  */
 export function numbersView(question: NumbersQuestion, ballots: Numbers, hasPaper = false): object {
   if (exchangeIn([question]) !== undefined) return { exchanged: ballots.length }

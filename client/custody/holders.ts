@@ -1,7 +1,7 @@
 /**
- * Finds out who can really decrypt an election, and who decides on its roll. The administrator can write any
- * name into a draft. So names are ignored, and the draft's keys are compared with the certified keys of the
- * network's trustees, registrars and administrators.
+ * Finds out who can really decrypt an election, and who decides which voters are on its roll. The names in a
+ * draft prove nothing, because the administrator can write any name there. This module therefore compares the
+ * draft's keys with the certified keys of the network's trustees, registrars and administrators.
  */
 import { equalBytes, toHex } from '../../core/base/index.ts'
 import {
@@ -18,8 +18,8 @@ import type { CertifiedGenesis } from '../types.ts'
 export interface Drafted {
   readonly record: { readonly draft: ElectionDraft; readonly administrator?: Uint8Array | undefined }
   /**
-   * The key ceremony, which may have left out some trustees. Without it, all trustees of the draft are
-   * members.
+   * The key ceremony, which might have left out some trustees. If this field is absent, all of the draft's
+   * trustees are assumed to take part.
    */
   readonly ceremony?: Ceremony | undefined
 }
@@ -28,9 +28,11 @@ export interface Drafted {
 export type Offices = Pick<CertifiedGenesis, 'next' | 'nameOf'>
 
 /**
- * Says who holds the key of an election, and which holders can decrypt without the others. `alone` and
- * `outsideSuffice` take every trustee of the draft into account, even one that was left out of this ceremony.
- * Such a trustee can still hold a share of an exchange's key, because an exchange has its own ceremony.
+ * Works out who holds shares of an election's key, and which holders can decrypt without the others.
+ *
+ * `alone` and `outsideSuffice` take every trustee of the draft into account, even one that was left out of
+ * the election's key ceremony. Such a trustee can still hold a share of an exchange's key, because an
+ * exchange has its own ceremony.
  */
 export function custodyOf({ record, ceremony }: Drafted, offices: Offices): Custody {
   const { draft, administrator } = record
@@ -72,8 +74,8 @@ export function custodyOf({ record, ceremony }: Drafted, offices: Offices): Cust
 }
 
 /**
- * Identifies a trustee of a draft by its key. A trustee of the network gets its certified name, not the name
- * in the draft.
+ * Identifies a draft's trustee by its key. If the network has certified the key, the result has the certified
+ * name instead of the name in the draft.
  */
 export function keyHolder({ name, publicKey }: Party, offices: Offices): KeyHolder {
   const certified = offices.nameOf('trustee', publicKey)
@@ -89,14 +91,14 @@ function isSameHolder(a: KeyHolder, b: KeyHolder): boolean {
 }
 
 /**
- * Maximum length of a name that the administrator chose. A longer name could push the warning beside it out
- * of sight.
+ * Maximum displayed length of a name chosen by the administrator. A longer name could push the warning next
+ * to it out of sight.
  */
 const NAME_MAX = 64
 
 /**
- * Removes line breaks, direction marks and quotation marks, because a name could use them to hide or fake the
- * text around it.
+ * Removes line breaks, text direction marks and quotation marks from a name, and truncates it. A malicious
+ * name could use these characters to hide or fake the surrounding text.
  */
 function plain(name: string): string {
   const characters = [...name.replace(/[\p{C}\p{Z}"“”„‟«»「」＂″]+/gu, ' ').trim()]

@@ -1,6 +1,6 @@
 /**
- * Says in any language who can decrypt an election. Pages can load this module without the rest of the
- * client.
+ * Explains who can decrypt an election, in the language that the caller supplies. Web pages can load this
+ * module without the rest of the client.
  */
 export { type CustodyLines, custodyLines, holderText, loneRegistrarLines } from './lines.ts'
 export { CUSTODY_TEXTS, type CustodyTexts, type CustodyWords, ENGLISH_CUSTODY } from './texts.ts'

@@ -10,12 +10,18 @@ export interface CustodyLines {
   readonly facts: readonly string[]
 }
 
-/** Names a trustee. An outside or former trustee is always marked as such. */
+/**
+ * Formats a trustee's name. A trustee that is outside the network, or no longer in it, is always labelled as
+ * such.
+ */
 export function holderText({ name, standing }: KeyHolder, words: CustodyWords = ENGLISH_CUSTODY): string {
   return standing === 'network' ? words.name(name) : words.texts[standing]({ name: words.name(name) })
 }
 
-/** Says who can decrypt, who decides on the roll, and which names in the draft are only claims. */
+/**
+ * Returns sentences that say who can decrypt, who controls the roll, and which names in the draft are
+ * unverified.
+ */
 export function custodyLines(custody: Custody, words: CustodyWords = ENGLISH_CUSTODY): CustodyLines {
   const { texts, all, name } = words
   const { mandatory, members, alone, registrars, claimedAdministrator, claimedCredentialAuthority } = custody
@@ -43,8 +49,8 @@ export function custodyLines(custody: Custody, words: CustodyWords = ENGLISH_CUS
 }
 
 /**
- * Returns warnings for the electorates of a poll in which one registrar alone decides on the roll. That
- * registrar can change the poll's total.
+ * Returns warnings about a poll's electorates in which a single registrar's signature is enough to approve
+ * the roll. Such a registrar can change the poll's total.
  */
 export function loneRegistrarLines(
   electorates: readonly { readonly name: string; readonly custody: Custody }[],

@@ -1,6 +1,6 @@
 /**
- * The texts that say who can decrypt. The build compiles the English ones from
- * `apps/locales/en/custody.json`.
+ * The texts that explain custody, that is, who can decrypt an election. The build compiles the English texts
+ * from `apps/locales/en/custody.json`.
  */
 import { TEXTS, type Texts } from '../compiled/custody.ts'
 
@@ -10,7 +10,7 @@ export type CustodyTexts = Texts
 /** The English texts. */
 export const CUSTODY_TEXTS: CustodyTexts = TEXTS
 
-/** The custody texts of a language, and its formats for numbers and names. */
+/** The custody texts of one language, with that language's formatters for numbers and names. */
 export interface CustodyWords {
   readonly texts: CustodyTexts
   readonly number: (value: number) => string

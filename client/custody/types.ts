@@ -1,10 +1,10 @@
-/** Who can decrypt an election, as plain data of `psephos/client`. */
+/** Plain data types that describe who can decrypt an election. They are part of `psephos/client`. */
 
 /** A trustee of an election, identified by its key. */
 export interface KeyHolder {
   /**
-   * The name that the network certified for the key. For an outside trustee, the name that the administrator
-   * chose.
+   * The name that the network certified for the key. If the trustee is outside the network, this is the name
+   * that the administrator chose.
    */
   readonly name: string
   /** The trustee's public key, in hexadecimal. */
@@ -13,7 +13,7 @@ export interface KeyHolder {
   readonly standing: 'network' | 'former' | 'outside'
 }
 
-/** Who can decrypt an election, and who decides on its roll. */
+/** Who can decrypt an election, and who controls its roll. */
 export interface Custody {
   /** Trustees that must take part in every decryption. */
   readonly mandatory: readonly KeyHolder[]
@@ -28,11 +28,15 @@ export interface Custody {
    */
   readonly leftOut?: readonly KeyHolder[]
   readonly threshold: number
-  /** Trustees that can each decrypt alone, including those that were left out of the key ceremony. */
+  /**
+   * Trustees that can each decrypt alone. The list can include trustees that were left out of the key
+   * ceremony.
+   */
   readonly alone: readonly KeyHolder[]
   /**
-   * Whether the outside trustees, including any left out of the key ceremony, can decrypt without the
-   * network's trustees. One person may hold the keys of all outside trustees.
+   * Whether the trustees from outside the network can decrypt without the network's own trustees. This
+   * matters because one person might hold the keys of all outside trustees. Trustees that were left out of
+   * the key ceremony count too.
    */
   readonly outsideSuffice: boolean
   /** The certified names of the election's registrars. */

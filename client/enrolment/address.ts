@@ -1,4 +1,4 @@
-/** The addresses of enrolment servers. */
+/** Validates the addresses of enrolment servers, and builds their log-in URLs. */
 import { webAddress } from '../../network/index.ts'
 import { PsephosError } from '../error.ts'
 import type { LogInOptions } from './types.ts'
@@ -6,9 +6,9 @@ import type { LogInOptions } from './types.ts'
 const LOOPBACK = /^http:\/\/(?:127\.0\.0\.1|localhost|\[::1\])(?::\d+)?\//
 
 /**
- * Normalises the address of an enrolment server. Throws unless the address uses HTTPS or is on this machine,
- * because the server receives the log-in token. Until the voter's entry is stored, that token is as valuable
- * as a password.
+ * Normalises the address of an enrolment server. Throws unless the address uses HTTPS or points to this
+ * machine, because the log-in token will be sent there. Until the voter's entry is stored, that token is as
+ * valuable as a password.
  */
 export function deskAddress(address: string): string {
   const found = webAddress(address.trim())

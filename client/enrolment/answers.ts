@@ -1,6 +1,4 @@
-/**
- * Reads the JSON with which enrolment servers answer. Fields that this release does not know are left out.
- */
+/** Parses the JSON responses of enrolment servers. Fields that this release does not know are dropped. */
 import type { DeskKey, DeskNotice, DeskRefusal, EntryReceipt } from './messages.ts'
 import type { EnrolledAs } from './types.ts'
 
@@ -8,8 +6,8 @@ type Fields = Readonly<Record<string, unknown>>
 type Types<T> = { readonly [K in keyof T]-?: 'string' | 'number' }
 
 /**
- * Whether a value has this type. Numbers are versions or times, so they must be finite and not negative:
- * `Intl` cannot format every negative time, and JSON cannot store infinity.
+ * Whether a value has the given type. A number must also be finite and not negative, because all numbers here
+ * are versions or timestamps. `Intl` cannot format some negative timestamps, and JSON cannot store infinity.
  */
 function hasType(value: unknown, type: 'string' | 'number'): boolean {
   return typeof value === type && (typeof value !== 'number' || (Number.isFinite(value) && value >= 0))
@@ -33,7 +31,7 @@ function shortLine(text: string): string {
   return text.slice(0, TEXT_LENGTH_MAX).replace(/[\s\p{Cc}\u2800\u3164\u115f\u1160\uffa0]+/gu, ' ')
 }
 
-/** Shortens each text in these fields to a single line. */
+/** Truncates each string in `fields` and collapses it to a single line. */
 function withShortTexts<T extends object>(fields: T): T {
   const short = (value: unknown): unknown => (typeof value === 'string' ? shortLine(value) : value)
   return Object.fromEntries(Object.entries(fields).map(([name, value]) => [name, short(value)])) as T
@@ -41,7 +39,7 @@ function withShortTexts<T extends object>(fields: T): T {
 
 export function parseRefusal(json: unknown): DeskRefusal | undefined {
   const fields = fieldsIn<DeskRefusal>(json, { code: 'string', message: 'string' })
-  // Programs pass the code on as their own error code, so accept only a short identifier.
+  // Callers use this code as their own error code, so accept only a short identifier.
   return fields && /^[a-z-]{1,40}$/.test(fields.code) ? withShortTexts(fields) : undefined
 }
 
@@ -59,15 +57,18 @@ export function parseReceipt(json: unknown): EntryReceipt | undefined {
 
 type SignedPerson = EnrolledAs & { readonly signature: string }
 
-/** Reads the person that an enrolment server names in its answer to an entry. Older servers name nobody. */
+/**
+ * Parses the entry's owner from an enrolment server's response to an entry. Returns undefined for older
+ * servers, which do not send the owner.
+ */
 export function parsePerson(json: unknown): SignedPerson | undefined {
   const { person } = (json ?? {}) as Fields
   return fieldsIn<SignedPerson>(person, { name: 'string', votes: 'string', signature: 'string' })
 }
 
 /**
- * Parses an enrolment server's notice. The caller checks the version, which may be newer than this release
- * knows.
+ * Parses an enrolment server's notice (`enrolment.json`). The caller must check the version, which might be
+ * newer than this release supports.
  */
 export function parseNotice(json: unknown): DeskNotice | undefined {
   const fields = fieldsIn<Omit<DeskNotice, 'key' | 'desks' | 'contact'>>(json, {

@@ -1,5 +1,6 @@
 /**
- * Sends the requests of a voter's device to enrolment servers, over HTTPS and without cookies or a referrer.
+ * Sends requests from a voter's device to enrolment servers. The requests use HTTPS and carry no cookies or
+ * referrer.
  */
 import { reasonOf } from '../../core/base/index.ts'
 import { webAddress } from '../../network/index.ts'
@@ -35,7 +36,7 @@ export async function readDesk(address: string, network: string): Promise<DeskNo
   return notice
 }
 
-/** Asks an enrolment server whether it has an entry in the name of the person who has logged in. */
+/** Asks an enrolment server whether it already has an entry for the person who has logged in. */
 export async function askStanding({
   desk: address,
   ...entry
@@ -48,7 +49,8 @@ export async function askStanding({
 }
 
 /**
- * Fetches the token of a log-in. The voter came back from the log-in with only a `reference` to the token.
+ * Fetches the log-in token from the enrolment server. Use it when the redirect after a log-in carries a
+ * `reference` instead of the token itself.
  */
 export async function takeToken(logIn: {
   readonly desk: string
@@ -116,8 +118,8 @@ function entryText({ entry, token }: LoggedIn): string {
 }
 
 /**
- * Sends a GET request, or a POST if there is a body. The body is sent as plain text, so that browsers need no
- * CORS preflight.
+ * Sends a GET request, or a POST if there is a body. The body is sent as plain text, so that browsers do not
+ * make a CORS preflight request.
  */
 async function ask(desk: string, path: string, body?: string): Promise<Answer> {
   try {

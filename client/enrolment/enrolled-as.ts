@@ -1,11 +1,11 @@
 /**
- * Verifies in whose name an entry was stored. The enrolment server at which a voter logs in can give the
- * device another person's token, and the device cannot detect this by reading the token. So each server signs
+ * Verifies under whose name an entry was stored. A dishonest enrolment server could give the voter's device
+ * another person's log-in token, and the device cannot detect this by reading the token. So each server signs
  * a statement that names the token's owner.
  *
  * The statement is separate from the receipt, because devices store receipts and must not store names. The
- * statement needs its own signature, because a server could forward another server's receipt and add a false
- * name.
+ * statement needs its own signature, because a server could otherwise forward another server's receipt and
+ * add a false name.
  */
 import { utf8 } from '../../core/base/index.ts'
 import { sha256Hex } from '../../core/crypto/index.ts'
@@ -13,7 +13,7 @@ import { parsePerson } from './answers.ts'
 import { isSigned, type ReceiptFacts, registrarsIn, ticketsHash } from './receipts.ts'
 import type { DeskReceipt, EnrolledAs } from './types.ts'
 
-/** The tickets of an entry, the token of its log-in, and its network and election. */
+/** An entry's tickets, log-in token, network and election. */
 type TokenFacts = Pick<ReceiptFacts, 'network' | 'election' | 'tickets'> & { readonly token: string }
 
 /** A verified receipt, and the person that the same enrolment server named as the entry's owner. */
@@ -21,10 +21,7 @@ export interface NamedReceipt extends DeskReceipt {
   readonly person: EnrolledAs | undefined
 }
 
-/**
- * Returns the bytes that an enrolment server signs to name the owner of the token that came with these
- * tickets.
- */
+/** Returns the bytes that an enrolment server signs to state who owns an entry's log-in token. */
 export function personBytes(
   { network, election, tickets, token }: TokenFacts,
   { name, votes }: EnrolledAs,
@@ -34,7 +31,8 @@ export function personBytes(
 }
 
 /**
- * Returns the person in an enrolment server's answer to an entry, if `deskKey` has signed it for this entry.
+ * Returns the entry's owner, as named in an enrolment server's response. Returns undefined unless `deskKey`
+ * has signed that name for this entry.
  */
 export function signedPerson(json: unknown, deskKey: string, facts: TokenFacts): EnrolledAs | undefined {
   const read = parsePerson(json)
@@ -44,9 +42,11 @@ export function signedPerson(json: unknown, deskKey: string, facts: TokenFacts):
 }
 
 /**
- * Returns the person that at least `needed` registrars name, so that a single enrolment server cannot choose
- * the name. A receipt without a name never counts as agreement, although older servers send no name.
- * Otherwise a cheating server could forward other servers' receipts and drop the names.
+ * Returns the entry's owner if at least `needed` registrars name the same person, and `unconfirmed`
+ * otherwise. This keeps a single enrolment server from choosing the name.
+ *
+ * A receipt without a name never counts as agreement, even though older servers send no name. If it did
+ * count, a cheating server could forward other servers' receipts with the names removed.
  */
 export function agreedPerson(receipts: readonly NamedReceipt[], needed: number): EnrolledAs | 'unconfirmed' {
   const people = receipts.flatMap(({ person }) => person ?? [])

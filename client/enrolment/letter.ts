@@ -1,7 +1,7 @@
 /**
- * Lets a voter enrol with a letter instead of a log-in. The letter contains the private code of a ticket. The
- * voter's device generates a credential and exchanges the ticket for it. So not even the people who printed
- * the letter learn who votes. If the exchange is abandoned, the same letter is valid for its reserve
+ * Lets a voter enrol with a letter instead of a log-in. The letter contains a ticket's private code. The
+ * voter's device generates a new credential and exchanges the ticket for it, so not even the people who
+ * printed the letter learn who votes. If the exchange is abandoned, the same letter is valid for the reserve
  * exchange.
  */
 
@@ -19,8 +19,8 @@ import { castBallot, type SignedBallot, type VotingReader } from '../voting/cast
 import { credentialOf } from '../voting/prepare.ts'
 
 /**
- * Makes a new credential, and the ballot that exchanges a letter's ticket for this credential. `uuid` is the
- * exchange's id, and `typed` is the code in the letter.
+ * Creates a new credential, and a ballot that exchanges the letter's ticket for that credential. `uuid` is
+ * the exchange's id, and `typed` is the code that the voter typed in from the letter.
  */
 export async function prepareExchange(
   reader: VotingReader,
@@ -65,8 +65,8 @@ export async function prepareExchange(
 }
 
 /**
- * Reads an exchange and the election that it serves. If the exchange was abandoned, reads the reserve
- * exchange that replaces it. Throws if letters cannot be exchanged now.
+ * Reads an exchange and the election that it belongs to. If the exchange was abandoned, reads its reserve
+ * exchange instead. Throws if tickets cannot be exchanged now.
  */
 async function openExchange(
   reader: VotingReader,
@@ -98,8 +98,8 @@ async function openExchange(
 }
 
 /**
- * Says why a letter cannot be exchanged now, and what the voter can still do. Undefined if the letter can be
- * exchanged.
+ * Returns a message that says why a letter's ticket cannot be exchanged now, and what the voter can still do.
+ * Returns undefined if the ticket can be exchanged.
  */
 function problemOf({ record }: CertifiedElection, election: CertifiedElection): string | undefined {
   const { phase, draft, reason = 'no reason is given' } = record

@@ -1,5 +1,6 @@
 /**
- * The methods of `LogInVoter` that ask a network or an enrolment server. Pages load this module on demand.
+ * Implements the `LogInVoter` methods that contact the network or an enrolment server. Web pages load this
+ * module on demand.
  */
 import { toHex } from '../../core/base/index.ts'
 import { exchangeIn } from '../../core/election/internal.ts'
@@ -13,8 +14,8 @@ export { prepareExchange } from './letter.ts'
 export { prepareLogIn } from './prepare.ts'
 
 /**
- * Sends an entry to the enrolment servers. The election's certified record says which registrars may give
- * receipts.
+ * Sends an entry to the enrolment servers. Receipts are accepted only from the registrars listed in the
+ * election's certified record.
  */
 export async function handIn(
   reader: Reader,

@@ -1,8 +1,8 @@
 /**
- * The messages between voters' devices and enrolment servers, as JSON over HTTPS. A registrar runs each
- * server. `docs/log-in.md` lists the routes.
+ * The messages between voters' devices and enrolment servers, sent as JSON over HTTPS. Each server is run by
+ * a registrar. `docs/log-in.md` lists the routes.
  *
- * All bytes are in hexadecimal, and all times are milliseconds since 1970.
+ * Binary values are in hexadecimal, and times are in milliseconds since 1970.
  */
 
 /**
@@ -12,24 +12,24 @@
 export interface DeskNotice {
   readonly version: 1
   readonly network: string
-  /** The id (UUID) of the election whose roll is being made. */
+  /** The id (UUID) of the election that voters enrol for. */
   readonly election: string
   readonly opensAt: number
   readonly closesAt: number
-  /** The addresses of all enrolment servers of the election. Each entry goes to all of them. */
+  /** The addresses of all the election's enrolment servers. A device sends its entry to every one of them. */
   readonly desks: readonly string[]
   /** The name of the registrar that runs this enrolment server, as written in the genesis file. */
   readonly registrar: string
-  /** The name under which voters know the identity provider. */
+  /** The identity provider's name, as voters know it. */
   readonly provider: string
-  /** Whom to ask for help: a telephone number, an address. */
+  /** Where voters can get help, such as a telephone number or an address. */
   readonly contact?: string
   readonly key: DeskKey
 }
 
 /**
- * The key of an enrolment server. A registrar has signed it for one election and until a date, so that the
- * registrar's own key need not be on a server.
+ * The signing key of an enrolment server. A registrar authorises it with a signature that is valid for one
+ * election and has an expiry date. This way the registrar's own key does not have to be on a server.
  */
 export interface DeskKey {
   readonly publicKey: string
@@ -39,8 +39,8 @@ export interface DeskKey {
 }
 
 /**
- * A ticket that a voter hands in. It is a public credential with a proof of ownership. A ticket for an
- * exchange also has a ballot.
+ * A ticket that a voter hands in: a public credential, with a proof that the voter knows its secret. A ticket
+ * for an exchange also includes a ballot.
  */
 export interface HandedTicket {
   /** The id (UUID) of the election or exchange. */
@@ -51,7 +51,7 @@ export interface HandedTicket {
    * devices make no proof for a ticket of an exchange.
    */
   readonly proof?: string
-  /** The ballot of the exchange, as Belenios' JSON. */
+  /** The ballot for the exchange, in Belenios' JSON format. */
   readonly ballot?: string
 }
 
@@ -65,8 +65,8 @@ export interface Entry {
 }
 
 /**
- * The answer to an entry: an enrolment server's signature over the SHA-256 of the tickets. The voter keeps it
- * as evidence for a complaint.
+ * An enrolment server's response to an entry. It holds the server's signature over the SHA-256 hash of the
+ * tickets. The voter keeps it as evidence in case of a complaint.
  */
 export interface EntryReceipt {
   readonly tickets: string
@@ -92,22 +92,24 @@ export type DeskRefusalCode =
   | 'not-logged-in'
   /** The proof or ballot of a ticket does not verify. */
   | 'ticket-invalid'
-  /** Nobody on the list of voters fits this log-in. */
+  /** Nobody on the list of voters matches this log-in. */
   | 'not-on-list'
-  /** Several people on the list of voters fit this log-in. */
+  /** Several people on the list of voters match this log-in. */
   | 'several-on-list'
-  /** The enrolment server has an entry from a later log-in of the same person. */
+  /** The enrolment server already has an entry from a more recent log-in by the same person. */
   | 'newer-entry'
-  /** This log-in was already used for another entry, which may count. The voter must log in again. */
+  /**
+   * This log-in was already used for another entry, and that entry might count. The voter must log in again.
+   */
   | 'log-in-used'
   /** The identity provider does not answer. */
   | 'provider-down'
   /** The enrolment server is overloaded, or its disk is full. */
   | 'busy'
 
-/** The body of a refusal, with a status of 400 or more. */
+/** The body of an error response (HTTP status 400 or higher). */
 export interface DeskRefusal {
   readonly code: DeskRefusalCode
-  /** A sentence in English, for programs. */
+  /** An error message in English, for programs. The text that voters see is selected by `code`. */
   readonly message: string
 }

@@ -1,4 +1,4 @@
-/** Finds the exchanges of an election that accept credentials now, according to certified state. */
+/** Finds an election's exchanges that currently accept credentials, using only certified state. */
 import { equalBytes } from '../../core/base/index.ts'
 import type { AnyElection } from '../../core/election/index.ts'
 import { type Exchange, exchangeUuid } from '../../core/election/internal.ts'
@@ -8,15 +8,16 @@ import { type CertifiedExchange, readExchanges, readIfThere } from '../questions
 import { type Reader, readElection } from '../reads.ts'
 import type { CertifiedElection } from '../types.ts'
 
-/** An exchange that has its key, but no roll yet. */
+/** An exchange whose encryption key is ready, but which has no roll yet. */
 export interface ReadyExchange extends Exchange {
   /** The exchange as a Belenios election, with its key. */
   readonly belenios: AnyElection
 }
 
 /**
- * Reads the exchanges that accept credentials for an election now; empty if the election uses no exchange.
- * Throws if enrolment is over or cannot begin yet, or if an exchange would not hide who votes.
+ * Reads the exchanges that currently accept credentials for an election. Returns an empty list if the
+ * election uses no exchange. Throws if enrolment is over or cannot begin yet, or if an exchange would fail to
+ * hide who votes.
  */
 export async function openExchanges(reader: Reader, uuid: string): Promise<readonly ReadyExchange[]> {
   const election = await readElection(reader, uuid)
@@ -35,15 +36,15 @@ export async function openExchanges(reader: Reader, uuid: string): Promise<reado
 }
 
 /**
- * Throws if the election's administrator drafted an invalid exchange for it. Ignores an exchange by another
- * administrator, who could otherwise block the enrolment.
+ * Throws if the election's administrator drafted an invalid exchange for this election. An exchange drafted
+ * by another administrator is ignored, so that other administrators cannot block enrolment.
  */
 async function requireNoFalseExchange(reader: Reader, election: CertifiedElection): Promise<void> {
   const uuid = exchangeUuid(election.record.draft.uuid, 0)
   const found = await readIfThere(reader, uuid)
   if (found === undefined || !equalBytes(found.record.administrator, election.record.administrator)) return
-  // Ignore an exchange that was drafted after the election. Otherwise the administrator could end the
-  // enrolment at will.
+  // Ignore an exchange whose draft was published later than the election's draft. Otherwise the administrator
+  // could stop enrolment at any time by publishing an invalid exchange.
   if (isDraftedAfter(found.record, election.record)) return
   const fault = exchangeFault(found.record, election.record) ?? 'it is the reserve of no exchange'
   throw new PsephosError(
@@ -52,7 +53,7 @@ async function requireNoFalseExchange(reader: Reader, election: CertifiedElectio
   )
 }
 
-/** Throws unless every group of voters, for every weight, has an exchange that is not abandoned. */
+/** Throws unless each combination of weight and voter group has an exchange that is not abandoned. */
 function requireComplete(uuid: string, exchanges: readonly CertifiedExchange[]): void {
   for (const weight of new Set(exchanges.map((one) => one.weight))) {
     const own = exchanges.filter((one) => one.weight === weight)

@@ -1,10 +1,13 @@
 /**
- * Makes a credential on a voter's device, and the tickets that put the credential on the roll after a log-in.
+ * Creates a credential on a voter's device, along with the tickets that put the credential on the roll after
+ * a log-in.
  *
- * If the election has exchanges, the credential is encrypted in a ballot for each exchange that may accept
- * it, and each ballot is signed with a new ticket. The device does not know the voter's weight, so it makes a
- * ticket for each weight. All keys come from certified records, because an enrolment server that could supply
- * its own key would see the credential.
+ * If the election has exchanges, the device creates one ballot for each exchange that might accept the
+ * credential. Each ballot holds the encrypted credential and is signed with a new ticket. The device does not
+ * know the voter's weight, so it creates a ticket for every weight.
+ *
+ * All encryption keys come from certified records. If an enrolment server could supply its own key, it could
+ * decrypt the credential.
  */
 import { assert, bigEndian, fromHex, toHex } from '../../core/base/index.ts'
 import type { Random } from '../../core/crypto/index.ts'
@@ -34,8 +37,8 @@ interface Drawn {
 }
 
 /**
- * Makes the credential, its tickets and the log-in's nonce. If an exchange is split into groups, the new
- * ticket is in the same group as the ticket in `earlierEntry`.
+ * Creates the credential, its tickets and the nonce for the log-in. If the voters are split into groups for
+ * an exchange, the new ticket is in the same group as the ticket in `earlierEntry`.
  */
 export async function prepareLogIn(
   reader: Reader & { readonly random: Random },
@@ -103,7 +106,10 @@ function exchangeTicket(exchange: ReadyExchange, credential: Uint8Array, random:
   return { code, ticket }
 }
 
-/** Draws random private codes until the ticket of one code belongs to `group`. Works in batches for speed. */
+/**
+ * Generates random private codes until it finds one whose ticket belongs to `group`. Works in batches for
+ * speed.
+ */
 function drawTicket({ uuid }: AnyElection, group: number, groups: number, random: Random): string {
   for (let tries = 0; tries < TRIES_MAX; tries++) {
     const codes = Array.from({ length: groups }, () => createCredential(random))
@@ -117,5 +123,8 @@ function drawTicket({ uuid }: AnyElection, group: number, groups: number, random
   assert(false, 'a thousand draws for each group contain a ticket of each')
 }
 
-/** Maximum number of batches of codes to draw. About two in three batches contain a ticket of the group. */
+/**
+ * Maximum number of batches that `drawTicket` tries. About two in three batches contain a ticket in the
+ * wanted group.
+ */
 const TRIES_MAX = 1000

@@ -1,9 +1,10 @@
 /**
- * The bytes that enrolment servers and registrars sign. The servers and voters' devices share this code.
+ * Defines the bytes that enrolment servers and registrars sign. The servers and voters' devices share this
+ * code.
  *
- * A registrar signs its server's key for one election and until a date. With this key, the server signs a
- * receipt for each entry that it stores. A voter who is missing from the roll can show the receipt as
- * evidence.
+ * A registrar signs its server's key. That signature is valid for one election and has an expiry date. The
+ * server uses its key to sign a receipt for each entry that it stores. A voter who is missing from the roll
+ * can show the receipt as evidence.
  */
 import { fromHex, utf8 } from '../../core/base/index.ts'
 import { PUBLIC_KEY_BYTES, SIGNATURE_BYTES, sha256Hex, verifySignature } from '../../core/crypto/index.ts'
@@ -13,8 +14,8 @@ import type { DeskKey, EntryReceipt, HandedTicket } from './messages.ts'
 import type { DeskFailure, DeskReceipt, HandedIn } from './types.ts'
 
 /**
- * Returns the bytes that a registrar signs for the key of its enrolment server. `network` is the network id
- * in hexadecimal, `election` the id (UUID) of the election whose roll is being made.
+ * Returns the bytes that a registrar signs to authorise its enrolment server's key. `network` is the network
+ * id in hexadecimal. `election` is the id (UUID) of the election that voters enrol for.
  */
 export function deskKeyBytes(
   network: string,
@@ -53,7 +54,7 @@ export interface ReceiptFacts {
   readonly registrars: readonly string[]
 }
 
-/** Says why a receipt proves nothing; undefined if it is valid. */
+/** Returns the reason why a receipt is invalid, or undefined if the receipt is valid. */
 export function receiptProblem(
   { tickets, time, key, signature }: EntryReceipt,
   { network, election, ...entry }: ReceiptFacts,
@@ -69,26 +70,27 @@ export function receiptProblem(
 }
 
 /**
- * Counts the distinct registrars of these verified receipts. Counting addresses would be wrong, because one
- * enrolment server can answer at many addresses.
+ * Counts the distinct registrars behind these verified receipts. Counting server addresses would be wrong,
+ * because one enrolment server can answer at many addresses.
  */
 export function registrarsIn(receipts: readonly DeskReceipt[]): number {
   return new Set(receipts.map(({ receipt }) => receipt.key.registrar)).size
 }
 
 /**
- * Returns the refusals that cast doubt on an entry although a majority of registrars gave receipts. `desk` is
- * the enrolment server at which the voter logged in.
+ * Returns the refusals that cast doubt on an entry even though a majority of registrars gave receipts. `desk`
+ * is the enrolment server at which the voter logged in.
  *
- * - If the majority depends on the receipt from `desk`, returns every refusal except `unreachable`. `desk`
- *   may have obtained a second log-in for a forged entry. Together with a server that refused the voter's
- *   entry, it could form a majority for the forged one.
- * - Otherwise returns a refusal only if `desk` itself says that it holds another entry of the person. Such a
- *   refusal from another server is ignored, because a cheating server can submit an entry from an earlier
- *   log-in just before the voter's entry arrives.
+ * - If there is no majority without the receipt from `desk`, returns every refusal except `unreachable`. The
+ *   risk is that `desk` obtained a second log-in from the voter and used it for a forged entry. `desk` and a
+ *   server that refused the real entry could then form a majority for the forged one.
+ * - If the other servers form a majority on their own, returns a refusal only if `desk` itself reports
+ *   another entry for the same person. The same report from any other server is ignored, because a cheating
+ *   server can provoke it by submitting an entry from an earlier log-in just before the voter's entry
+ *   arrives.
  *
- * If a server supplied some of the addresses, pass the addresses that the voter gave as `named`. Only named
- * addresses count as other servers, because a server can list itself under a second address.
+ * If some server addresses came from a server and not from the voter, pass the voter's addresses as `named`.
+ * Only those then count as other servers, because a server can list itself under a second address.
  */
 export function doubtsIn(
   { receipts, refusals, needed }: HandedIn,
@@ -101,9 +103,7 @@ export function doubtsIn(
   return refusals.filter((one) => OTHER_ENTRY.has(one.code) && webAddress(one.desk) === deskAddress(desk))
 }
 
-/**
- * The codes with which an enrolment server refuses an entry because it holds another one of the same person.
- */
+/** The refusal codes that mean that an enrolment server already holds another entry for the same person. */
 const OTHER_ENTRY: ReadonlySet<DeskFailure['code']> = new Set(['log-in-used', 'newer-entry'])
 
 /** Verifies a signature. Signature and key are in hexadecimal; returns false if either is malformed. */

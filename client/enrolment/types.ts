@@ -1,18 +1,18 @@
-/** The part of `psephos/client` for elections whose voters enrol with a log-in. */
+/** The public types of `psephos/client` for elections in which voters enrol by logging in. */
 import type { DeskNotice, DeskRefusalCode, EntryReceipt } from './messages.ts'
 
 /** A new credential, and the entry to hand in for it after a log-in. */
 export interface PreparedLogIn {
   /**
-   * The private credential, with which the voter votes. Nobody else has a copy. Store it before the voter
-   * leaves for the log-in.
+   * The private credential that the voter will vote with. Nobody else has a copy. Store it before the voter
+   * leaves the page to log in.
    */
   readonly credential: string
   /** The value that the identity provider signs, so that the log-in is valid for this entry only. */
   readonly nonce: string
   /**
-   * The entry to hand in, as JSON, still without the log-in's token. It contains no secret. Store it along
-   * with the credential, because the voter leaves the page to log in.
+   * The entry to hand in, as JSON, without the log-in token, which is added later. The entry contains no
+   * secret. Store it along with the credential, because the voter leaves the page to log in.
    */
   readonly entry: string
   /**
@@ -25,16 +25,16 @@ export interface PreparedLogIn {
 /** Options for how the voter's device receives the token of a log-in. */
 export interface LogInOptions {
   /**
-   * Keeps the token out of the browser's history: the voter comes back with
-   * `#log-in-reference=NONCE.REFERENCE`, and {@link LogInVoter.takeToken} gets the token. An older enrolment
-   * server still answers with `#log-in=TOKEN`.
+   * Keeps the token out of the browser's history. The voter is redirected back with
+   * `#log-in-reference=NONCE.REFERENCE`, and {@link LogInVoter.takeToken} trades that reference for the
+   * token. Older enrolment servers ignore this option and redirect with `#log-in=TOKEN`.
    */
   readonly isByReference?: boolean
 }
 
 /** An entry to hand in, and the token of the voter's log-in. */
 export interface LoggedIn {
-  /** `entry` of {@link PreparedLogIn}. */
+  /** The `entry` field of {@link PreparedLogIn}. */
   readonly entry: string
   /**
    * The log-in's token: the text after `#log-in=` in the return address, or the result of
@@ -58,8 +58,9 @@ export interface DeskReceipt {
 export interface DeskFailure {
   readonly desk: string
   /**
-   * The reason. `unreachable`: no answer came in time, or the answer was not from an enrolment server.
-   * `receipt-invalid`: the receipt proves nothing.
+   * The server's refusal code, or one of these:
+   * - `unreachable`: no answer came in time, or the answer was not from an enrolment server.
+   * - `receipt-invalid`: the server's receipt failed verification.
    */
   readonly code: DeskRefusalCode | 'unreachable' | 'receipt-invalid'
   readonly message: string
@@ -77,20 +78,23 @@ export interface HandedIn {
   readonly receipts: readonly DeskReceipt[]
   readonly refusals: readonly DeskFailure[]
   /**
-   * How many registrars must give a receipt: more than half of the number of enrolment servers, or of
-   * registrars if there are fewer registrars.
+   * How many registrars must give a receipt. This is a majority of the enrolment servers, or a majority of
+   * the registrars if there are fewer registrars than servers.
    */
   readonly needed: number
   /**
-   * Whether `needed` registrars gave a receipt. If not, it is uncertain whether the entry counts. Then keep
-   * the entry's credential, and enrol with a new credential through another enrolment server.
+   * Whether at least `needed` registrars gave a receipt. If not, the entry might or might not count. In that
+   * case, keep the entry's credential, and enrol again with a new credential through another enrolment
+   * server.
    */
   readonly hasMajority: boolean
   /**
-   * The person in whose name most enrolment servers stored the entry, or `unconfirmed` if too few servers
-   * name the same person. Older servers name nobody. Missing if `hasMajority` is false. Show the name to the
-   * voter, because the server at which the voter logged in may have given the device another person's token.
-   * Do not store the name with the credential.
+   * The person under whose name a majority of enrolment servers stored the entry. The value is `unconfirmed`
+   * if too few servers name the same person (older servers send no name). The field is absent if
+   * `hasMajority` is false.
+   *
+   * Show the name to the voter, because the server that handled the log-in might have given the device
+   * another person's token. Do not store the name with the credential.
    */
   readonly enrolledAs?: EnrolledAs | 'unconfirmed'
 }
@@ -106,43 +110,48 @@ export interface EnrolmentStanding {
   readonly isOwn: boolean
 }
 
-/** The methods with which voters enrol by logging in at an *enrolment server*, which a registrar runs. */
+/**
+ * The methods that let a voter enrol by logging in at an *enrolment server*. Each such server is run by a
+ * registrar.
+ */
 export interface LogInVoter {
   /**
-   * Makes a new credential for an election whose voters log in, and reads the election's exchanges from the
-   * network. Fails with `not-enrolling` if the roll is complete already, or if the trustees are still making
-   * the keys, and with `exchange-invalid` if an exchange would not hide who votes.
+   * Creates a new credential for an election in which voters enrol by logging in. Reads the election's
+   * exchanges from the network.
+   *
+   * Fails with `not-enrolling` if the roll is already complete, or if the trustees are still generating the
+   * keys. Fails with `exchange-invalid` if an exchange would not hide who votes.
    */
   prepareLogIn(voter: {
     readonly election: string
     /**
-     * The `entry` of this device's previous attempt. If the exchanges split voters into groups, the new entry
-     * stays in the previous entry's groups. Otherwise an enrolment server could steer voters into one group
-     * by refusing entries for all other groups.
+     * The `entry` from this device's previous attempt. If the exchanges split voters into groups, the new
+     * entry stays in the same groups as the previous one. If each attempt picked new groups, an enrolment
+     * server could steer a voter into one group by refusing entries for all the others.
      */
     readonly earlierEntry?: string | undefined
   }): Promise<PreparedLogIn>
   /**
-   * Asks an enrolment server for which election it enrols voters, and until when. Fails with `desk-failed` if
+   * Asks an enrolment server which election it serves, and when enrolment closes. Fails with `desk-failed` if
    * no enrolment server of this network answers at the address.
    */
   readDesk(address: string): Promise<DeskNotice>
   /**
    * Returns the address where the voter logs in. Afterwards the voter is sent back to `returnTo`, with
-   * `#log-in=TOKEN` or `#log-in-refused=CODE` appended. `returnTo` must be a page that the enrolment server's
-   * configuration names.
+   * `#log-in=TOKEN` or `#log-in-refused=CODE` appended. `returnTo` must be one of the pages listed in the
+   * enrolment server's configuration.
    */
   logInAddress(desk: string, nonce: string, returnTo: string, options?: LogInOptions): string
   /**
-   * Fetches the token of a log-in from the enrolment server at which the voter logged in. A reference can be
-   * used once, within five minutes; otherwise this method fails with `desk-failed`.
+   * Fetches the log-in token from the enrolment server at which the voter logged in. A reference works only
+   * once and expires after five minutes. If it is used up or expired, this method fails with `desk-failed`.
    */
   takeToken(logIn: { readonly desk: string; readonly reference: string }): Promise<string>
   /**
-   * Sends an entry to all these enrolment servers, and checks their receipts. A server that fails is listed
-   * in `refusals`, and does not make the call fail. The same entry can be sent again.
+   * Sends an entry to every enrolment server in `desks`, and verifies their receipts. A server that fails is
+   * listed in `refusals`, and does not make the call fail. It is safe to send the same entry again.
    */
   handIn(entry: LoggedIn & { readonly desks: readonly string[] }): Promise<HandedIn>
-  /** Asks an enrolment server whether it has an entry in the name of the person who has logged in. */
+  /** Asks an enrolment server whether it already has an entry for the person who has logged in. */
   askStanding(entry: LoggedIn & { readonly desk: string }): Promise<EnrolmentStanding>
 }

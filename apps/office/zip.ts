@@ -1,6 +1,5 @@
 /**
- * Packs files into a zip archive as a stream, so that they need not fit into memory. The files are not
- * compressed.
+ * Streams files into a zip archive, so that they do not have to fit in memory. The files are not compressed.
  */
 import { Zip, ZipPassThrough } from 'fflate'
 

@@ -1,9 +1,9 @@
 /**
- * Reads the entries that voters hand in for the roll. `psephos credentials enrol` writes each entry with a
- * name, a public credential and a proof.
+ * Reads the entries that voters hand in for the roll. An entry is written by `psephos credentials enrol` and
+ * holds a name, a public credential and a proof.
  *
- * A file is CSV, a JSON array, or one JSON object per line. It may be a concatenation of several voters'
- * files.
+ * A file of entries is CSV, a JSON array, or one JSON object per line. It may be several voters' files joined
+ * together.
  */
 import * as z from 'zod'
 import {
@@ -59,8 +59,8 @@ export function isProven(uuid: string, enrolment: Enrolment): boolean {
 }
 
 /**
- * Parses the entries of a file. A malformed entry does not affect the others; text that is neither CSV nor
- * JSON is an error.
+ * Parses the entries in a file. A malformed entry does not affect the others. Returns an error if the file
+ * cannot be read as CSV, a workbook or JSON, if it has no entries, or if the parser has overlooked an entry.
  */
 export function readEnrolments(
   bytes: Uint8Array,
@@ -81,8 +81,8 @@ export function readEnrolments(
 }
 
 /**
- * Reads a JSON list, or one object per line. Also accepts objects that span several lines, and extra commas,
- * because editors and other programs produce them.
+ * Reads a JSON array, or one object per line. Also accepts extra commas and objects that span several lines,
+ * because editors and other programs produce both.
  */
 function entriesInJson(text: string): readonly EnrolmentEntry[] {
   const whole = jsonOf(text)
@@ -114,16 +114,16 @@ function objectsIn(text: string): readonly { readonly text: string; readonly lin
 }
 
 /**
- * Reads entries from CSV or a workbook. Clerks may have added a heading and more columns, or pasted each
- * entry into one cell.
+ * Reads entries from CSV or a workbook. Clerks may have added a header row or extra columns, and may have
+ * pasted a whole entry into a single cell.
  */
 function entriesInList(bytes: Uint8Array): ReturnType<typeof readEnrolments> {
   const list = readList(bytes)
   if (!list.ok) return refuse('enrolments-invalid', list.error.detail)
   const rows = list.value.sheets[0]?.rows ?? []
   const first = rows.findIndex(({ cells }) => credentialsOf(cells.join()).length > 0)
-  // Look for the heading only above the first entry. A heading further down was pasted in with one voter's
-  // file, and does not describe the other rows.
+  // Look for the header row only above the first entry. A header row further down was pasted in with one
+  // voter's file, and does not describe the other rows.
   const titles = rows.slice(0, first === -1 ? HEADING_ROWS_MAX : Math.min(first, HEADING_ROWS_MAX))
   const top = titles.findIndex(({ cells }) => isHeadingOfEntries(cells))
   const heading = rows[top]?.cells ?? []
@@ -140,7 +140,7 @@ function entriesInList(bytes: Uint8Array): ReturnType<typeof readEnrolments> {
   )
 }
 
-/** Maximum number of rows that are searched for the heading. */
+/** Maximum number of rows to search for the header row. */
 const HEADING_ROWS_MAX = 10
 
 function isHeadingOfEntries(cells: readonly string[]): boolean {
@@ -168,8 +168,8 @@ const WHOLE_ENTRY = /,[\da-f]{64},[\da-f]{128}$/i
 
 /**
  * Reads an entry from a row's cells. The credential and the proof are recognised by their lengths. If there
- * is no name column, the name is the one other non-empty cell. If there are several such cells, it is the
- * cell before the credential.
+ * is no name column, the name is taken from the only other non-empty cell. If several other cells are
+ * non-empty, the name is taken from the cell before the credential.
  */
 function ofCells(cells: readonly string[], nameAt: number): Enrolment | undefined {
   const line = cells.find((cell) => WHOLE_ENTRY.test(cell))

@@ -1,11 +1,11 @@
 /**
- * Remembers which register a registrar used when signing a roll on the command line, so that paper voters are
- * later struck off with the same register. Otherwise, a register that is supplied later could pair a paper
- * voter's name with another voter's credential.
+ * Remembers which register a registrar used when signing a roll on the command line, so that the same
+ * register is used later to strike off paper voters. Otherwise, someone could supply a different register
+ * that pairs a paper voter's name with another voter's credential.
  *
- * The notes are saved in the file `KEY.registers`, where KEY is the path of the registrar's key. Each line
- * has an election's uuid, the roll's hash and a register's fingerprint. The fingerprint is an HMAC made with
- * the registrar's key, so the file reveals nothing about voters.
+ * This information is saved in the file `KEY.registers`, where KEY is the path of the registrar's key. Each
+ * line has an election's uuid, the roll's hash and a register's fingerprint. The fingerprint is an HMAC made
+ * with the registrar's key, so the file reveals nothing about voters.
  */
 import { createHmac } from 'node:crypto'
 import { access, constants, stat } from 'node:fs/promises'
@@ -24,9 +24,9 @@ import { personKey } from './directory.ts'
 import type { Registered } from './register.ts'
 
 /**
- * Whether a register's fingerprint can still be saved. This is possible until the election opens, even after
- * a voter has been struck off. Otherwise, one registrar could block all the others by striking off a voter
- * early.
+ * Whether a register's fingerprint can still be saved. It can be saved until the election opens, even if a
+ * voter has already been struck off. If the first strike-off were the deadline, one registrar could strike
+ * off a voter early and so prevent all the other registrars from saving their fingerprints.
  */
 export function mayFixRegister({ phase }: ElectionRecord): boolean {
   return phase === 'draft' || phase === 'frozen'
@@ -44,8 +44,8 @@ export function canNote(key: string): Promise<boolean> {
 }
 
 /**
- * Returns a register's fingerprint. It stays the same if a spreadsheet program sorts the register or saves it
- * in another format.
+ * Returns a register's fingerprint. The fingerprint stays the same if a spreadsheet program sorts the
+ * register or saves it in another format.
  */
 export function fingerprintOf(register: readonly Registered[], { privateKey }: SigningKey): string {
   const lines = register.map((person) => `${toHex(person.credentialOf())}\n${personKey(person)}\n`)
@@ -110,8 +110,9 @@ export async function fixedRegisters(
 }
 
 /**
- * Whether the `held` exchanges have enough ballots to produce a roll with `voters` entries. If not, the roll
- * cannot have come from the exchanges, even if the registrars have signed it.
+ * Whether the `held` exchanges have enough ballots to produce a roll of `voters` voters. Each ballot in an
+ * exchange hands in one new credential. With too few ballots, the roll cannot have come from the exchanges,
+ * even if the registrars have signed it.
  */
 export function canBeExchanged(held: readonly ElectionRecord[], voters: number): boolean {
   const ballots = held.reduce((sum, { phase, voted }) => sum + (phase === 'tallied' ? voted : 0), 0)

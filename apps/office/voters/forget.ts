@@ -1,7 +1,7 @@
 /**
- * Deletes the private files in a directory once the letters have been mailed. These are the letters
- * themselves and the files that `credentials.ts` and `matches.ts` write. The public roll and all other files
- * stay.
+ * Deletes the private files in a directory once the voters' letters have been mailed. The private files are
+ * the letters themselves and the files that `credentials.ts` and `matches.ts` write. The public roll and all
+ * other files are kept.
  */
 import { open, readdir, rm, rmdir } from 'node:fs/promises'
 import { basename, join } from 'node:path'
@@ -31,8 +31,8 @@ printer's memory, or letters that were written
 to another directory; and traces of deleted files that the disk may keep.`
 
 /**
- * Finds the files with voting codes in a directory, including letters. If `voters/` contains only such files,
- * returns that directory instead of its files.
+ * Finds the files in a directory that contain voting codes, including letters. If the subdirectory `voters/`
+ * contains only such files, the result lists `voters/` itself instead of its files.
  */
 export async function codesIn(directory: string): Promise<readonly string[]> {
   if (!(await exists(directory))) return []
@@ -76,9 +76,7 @@ export async function forgetCredentials(
   return { files: files.length, done: true }
 }
 
-/**
- * Returns the directory itself and the subdirectories that `tickets.ts` has created in it, one per exchange.
- */
+/** Returns `directory` and its per-exchange subdirectories, which `tickets.ts` creates. */
 async function placesIn(directory: string): Promise<readonly string[]> {
   const entries = await readdir(directory, { withFileTypes: true }).catch((error: unknown) => {
     throw unreadable(directory, error)

@@ -8,7 +8,10 @@ import { systemRandom } from '../../../node/random.ts'
 import { startThread } from '../../../node/thread.ts'
 import { onThreads } from '../../../node/thread-pool.ts'
 
-/** New credentials. They are kept in flat arrays instead of objects, because there can be a million. */
+/**
+ * A batch of new credentials. It uses flat arrays instead of one object per credential, because there can be
+ * a million credentials.
+ */
 export interface NewCredentials {
   readonly credentials: readonly string[]
   /** The public credentials in the same order, concatenated. Each has {@link POINT_BYTES} bytes. */
@@ -26,29 +29,31 @@ export interface IssueTask {
   readonly among?: {
     readonly group: number
     readonly groups: number
-    /** The uuid of the reserve exchange. A credential must belong to the same group there, too. */
+    /**
+     * The uuid of the reserve exchange. If set, a credential must also belong to `group` in that exchange.
+     */
     readonly reserve?: string
   }
 }
 
 /** The size of a public credential in bytes. */
 export const POINT_BYTES = 32
-/** Maximum number of credentials that a thread generates before it sends them. */
+/** Maximum number of credentials that a worker thread generates before it sends them to the main thread. */
 const BATCH = 1000
 /**
- * Minimum number of credentials for which worker threads are started. For fewer, the main thread finishes the
- * work before a worker could start.
+ * Minimum number of credentials that makes it worth starting worker threads. The main thread can generate a
+ * smaller number before a worker has even started.
  */
 const THREADS_FROM = 4 * BATCH
 /**
- * The number of random bytes fetched at a time, enough for about 200 credentials. Fetching them separately
- * for each credential would take twice as long overall.
+ * The number of random bytes fetched at a time, enough for about 200 credentials. Fetching the bytes
+ * separately for each credential would double the total running time.
  */
 const RANDOM_BYTES = 4096
 
 /**
- * Generates `count` random credentials on this thread. With `among`, returns only the credentials that belong
- * to the wanted group.
+ * Generates `count` random credentials on this thread. If `among` is set, drops the credentials that do not
+ * belong to the requested group.
  */
 export function issueHere({ uuid, count, among }: IssueTask): NewCredentials {
   const random = inAdvance(systemRandom, RANDOM_BYTES)
@@ -66,7 +71,7 @@ export function issueHere({ uuid, count, among }: IssueTask): NewCredentials {
   return pointsFor(uuid, reserve === undefined ? own : belonging(pointsFor(reserve, own)))
 }
 
-/** Derives the public credentials for an election or exchange from private credentials. */
+/** Derives the public credential of each private credential, for the election or exchange `uuid`. */
 export function pointsFor(uuid: string, credentials: readonly string[]): NewCredentials {
   return { credentials, points: publicCredentials(credentials.map((one) => credentialSecret(uuid, one))) }
 }
@@ -83,8 +88,8 @@ export function inAdvance(random: Random, size: number): Random {
 }
 
 /**
- * Makes `count` credentials, all in the group that the task asks for, if any. Uses several threads if many
- * credentials must be generated.
+ * Generates `count` credentials. If the task names a group, all of them belong to that group. Uses several
+ * threads for large tasks.
  */
 export async function issueOnThreads(
   { count, ...task }: IssueTask,

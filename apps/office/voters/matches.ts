@@ -1,7 +1,8 @@
 /**
- * Reports which voter each entry has enrolled. An entry does not prove who made it, so a clerk checks that
- * the enrolled voter is the person who sent the file. The report takes all names from the registrar's list,
- * because a voter's file can be crafted to display one name while it contains another.
+ * Reports which voter was matched to each enrolment entry. An entry does not prove who made it, so a clerk
+ * checks that the matched voter is the person who sent the file. The report takes all names from the
+ * registrar's list of voters, because a voter's file can be crafted to display one name while it contains
+ * another.
  */
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -11,7 +12,7 @@ import { TABLE_FORMATS, type TableFormat } from '../table-format.ts'
 import { printable } from '../text.ts'
 import type { Person } from './directory.ts'
 
-/** The file and position of an entry, with the entry's voter from the registrar's list. */
+/** An entry's file and position, and the voter on the registrar's list whom the entry matches. */
 export interface Match extends Person {
   readonly file: string
   /** The position as text, such as `line 3`, or `entry 3` if the file is a JSON array. */
@@ -20,19 +21,19 @@ export interface Match extends Person {
 
 const TABLE_NAME = 'entries-matched'
 
-/** The possible file names of the table of matches. */
+/** The file names that the table of matches can have, one for each format. */
 export const MATCHES_FILES: readonly string[] = TABLE_FORMATS.map((format) => `${TABLE_NAME}.${format}`)
 
 /** Maximum number of voters that are named on the screen. The saved table lists all of them. */
 export const MATCHES_SHOWN_MAX = 50
 
-/** Returns a heading and a row for each entry. */
+/** Returns the table of matches: a header row, then one row for each entry. */
 export function matchRows(matches: readonly Match[]): readonly (readonly string[])[] {
   const kinds = (['id', 'email'] as const).filter((kind) => matches.some((match) => match[kind]))
   return [
     ['name', ...kinds.map((kind) => (kind === 'id' ? 'number' : kind)), 'place', 'file'],
-    // Put the file name last. The sender may have chosen it, so it must not be able to push the other columns
-    // out of place.
+    // Put the file name last. The sender may have chosen that name, and it must not be able to push the other
+    // columns out of place.
     ...matches.map((match) => [
       match.name,
       ...kinds.map((kind) => match[kind] ?? ''),

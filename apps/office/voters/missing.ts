@@ -1,5 +1,5 @@
 /**
- * Reads the lists of voters who have not enrolled, which `psephos enrolment roll` writes beside its
+ * Reads the lists of voters who have not enrolled. `psephos enrolment roll` writes these lists next to the
  * registers.
  */
 import { readdir } from 'node:fs/promises'
@@ -12,7 +12,10 @@ import { personKey } from './directory.ts'
 import { readRegister } from './register.ts'
 import { readVoterList, type Voter } from './voter-list.ts'
 
-/** Reads the lists of missing voters that belong to these registers. Each voter is returned once. */
+/**
+ * Reads the lists of missing (not enrolled) voters that are stored next to these registers. Returns each
+ * voter only once.
+ */
 export async function missingBeside(registers: readonly string[]): Promise<readonly Voter[]> {
   const folders = registers
     .map((path) => dirname(resolve(path)))
@@ -31,9 +34,10 @@ export async function missingBeside(registers: readonly string[]): Promise<reado
 }
 
 /**
- * Reads the people in the registers of other exchanges, whose directories are next to those of `registers`.
+ * Returns the voters in other exchanges' registers. Looks for them in the directories next to the directories
+ * that hold `registers`.
  *
- * A voter may have a ticket only for the reserve exchange. That voter is neither in the list of missing
+ * A voter might have a ticket for the reserve exchange only. That voter is neither in the list of missing
  * voters nor in the register of the exchange that took place. Without the other registers, the voter could be
  * mistaken for another voter with the same name.
  */

@@ -14,9 +14,9 @@ export function cleanName(name: string): string {
 }
 
 /**
- * Whether a name contains a Unicode direction override that displays its characters in reverse order. A
- * left-to-right override counts only if the name has right-to-left script, because phones also put that
- * override around numbers.
+ * Whether a name contains a Unicode direction override that makes the name display in reverse order. A
+ * left-to-right override counts only if the name contains right-to-left letters, because phones also put that
+ * override around ordinary numbers.
  */
 export function hasReversedText(name: string): boolean {
   const hasRightToLeft = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]/.test(name)
@@ -37,7 +37,7 @@ export function nameKey(name: string): string {
     .replace(/\u0307/g, '')
 }
 
-/** Says what is wrong with a voter's name or id; undefined if it is valid. */
+/** Returns what is wrong with a voter's name or id, or undefined if nothing is. */
 export function faultOfName(name: string): string | undefined {
   if (name === '') return 'no name or id'
   if ([...name].length > VOTER_NAME_LENGTH_MAX)

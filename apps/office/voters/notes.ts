@@ -1,4 +1,7 @@
-/** Recognises the lines of a list that are not voters: titles, totals, page numbers and dates of printing. */
+/**
+ * Recognises the lines in a list of voters that do not name a voter: titles, totals, page numbers and print
+ * dates.
+ */
 import { headingKey, kindOf } from '../reading/headings.ts'
 
 const TOTALS: ReadonlySet<string> = new Set(
@@ -25,8 +28,8 @@ export function isDated(text: string): boolean {
 }
 
 /**
- * Whether a text looks like a title: it has a date, or has several words and mentions voters, members or a
- * list.
+ * Whether a text looks like a title. A title either contains a date, or has at least three words and mentions
+ * voters, members or a list.
  */
 export function isTitle(text: string): boolean {
   const words = text.split(/\s+/)

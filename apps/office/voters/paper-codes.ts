@@ -1,6 +1,6 @@
 /**
- * Reads paper codes (`core/election/paper-code.ts`). With such a code, a voter gives up the electronic ballot
- * in order to vote on paper. The voter's phone shows the code, and the polling station scans it.
+ * Reads paper codes (`core/election/paper-code.ts`). A voter uses a paper code to give up their electronic
+ * ballot and vote on paper instead. The voter's phone shows the code, and the polling station scans it.
  */
 import { isPaperCode, parsePaperCode, plainStation, verifyPaperCode } from '../../../core/election/index.ts'
 

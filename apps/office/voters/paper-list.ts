@@ -1,9 +1,9 @@
 /**
- * Matches the rows of a polling station's list with voters. Both the command line and the clerk's desk use
+ * Matches each row of a polling station's list to a voter. Both the command line and the clerk's desk use
  * this module.
  *
- * A wrong match removes another person's ballot, and an overlooked row lets a voter vote twice. So each row
- * that might refer to a voter is either matched to exactly one voter or reported as doubtful.
+ * A wrong match strikes off the wrong person, and an overlooked row lets a voter vote twice. So each row that
+ * might refer to a voter is either matched to exactly one voter or reported as doubtful.
  */
 import { fromHex } from '../../../core/base/index.ts'
 import type { Row } from '../reading/table.ts'
@@ -44,18 +44,19 @@ export function electorateOf<T extends Person>(
 
 /**
  * Builds an `Electorate` from the people in the registers and the voters who did not enrol (`missing.csv`).
- * No registrar has compared `missing.csv` with the roll, so its data is never attached to a person in a
- * register. A voter in `missing.csv` counts as absent unless a register shows that the voter got a credential
- * later.
+ * No registrar has checked `missing.csv` against the roll, so details from that file are never added to a
+ * person in a register. A voter in `missing.csv` goes into `absent`, unless a register shows that the voter
+ * got a credential later.
  */
 export function electorateWithMissing<T extends Person>(
   registered: readonly T[],
   missing: readonly Voter[],
 ): Electorate<T & Enrolled> {
   const find = finderOf(missing)
-  // Require the same voter number and e-mail address. If missing voters later get their credentials by
-  // letter, the new register copies both from `missing.csv`. A weaker match is unsafe: two people with the
-  // same name can share an address, or differ only in their voter number.
+  // Treat two records as one person only if both the voter number and the e-mail address are equal. If a
+  // missing voter later gets a credential by letter, the new register copies both values from `missing.csv`,
+  // so they do match. A looser test is unsafe: two people with the same name can share an address, or differ
+  // only in their voter number.
   const marksOf = ({ id, email }: Person): string => keysOf([id, email]).join('\n')
   const isSame = (person: Person, voter: Voter | undefined): boolean =>
     voter !== undefined && marksOf(person) === marksOf(voter)
@@ -81,12 +82,15 @@ type Meaning<T> =
   | { readonly voter: T; readonly isRenamed: boolean }
   | { readonly doubt: Doubt; readonly owner?: Person }
 
-/** A row of a polling station's list: the person as written, and the matching voter or a doubt. */
+/**
+ * A row of a polling station's list: the person as written there, and either the matching voter or the reason
+ * why there is no match.
+ */
 export type PaperRow<T> = { readonly line: number; readonly written: Person } & Meaning<T>
 
 /**
- * Maximum number of comparisons between rows and people for one list. A row needs many comparisons if many
- * voters share its name or another of its values. Once the limit is reached, such rows are reported as
+ * Maximum number of row-to-person comparisons for one list. A row needs many comparisons if many voters have
+ * the same name, or the same value in another column. Once the limit is reached, such rows are reported as
  * doubtful.
  */
 const LOOKS_MAX = 10_000_000
@@ -232,8 +236,8 @@ function meaningOf<T>(
 }
 
 /**
- * Searches a title, heading or total row for text that names a voter. Returns that text, or undefined if
- * there is none. Considers only voters that no other row names (`isLost`).
+ * Searches a title, heading or total for text that names a voter. Returns that text, or undefined if there is
+ * none. Ignores voters who are already named in another row (`isLost` is false for them).
  */
 function voterTextIn<T>(
   { cells }: Row,
@@ -245,8 +249,8 @@ function voterTextIn<T>(
   if (byAny(name).some(isLost) || fromHex(name, CREDENTIAL_BYTES) !== undefined) return name
   const worded = [...cells, cells.join(' ')].find((text) => /\p{L}/u.test(text) && byAny(text).some(isLost))
   if (worded !== undefined) return worded
-  // A total can equal a voter number by chance. So a number counts as naming a voter only if the register has
-  // that number in place of the voter's name.
+  // A total can equal a voter number by chance. So a number identifies a voter here only if the register uses
+  // that number as the voter's name.
   const id = columns.id === undefined ? '' : (cells[columns.id] ?? '')
   const isNameless = (one: Candidate<T>): boolean => isLost(one) && new Set(one.names).size === 1
   return id !== `${voters.length}` && byName(id).some(isNameless) ? id : undefined

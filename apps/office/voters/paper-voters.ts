@@ -1,6 +1,6 @@
 /**
- * Reads a polling station's list of voters who voted on paper. Each line identifies one voter by one of
- * these:
+ * Reads a polling station's list of voters who voted on paper. Each line identifies one voter in one of three
+ * ways:
  * - a name or id from the list of voters
  * - a public credential
  * - a paper code, scanned from the voter's phone (`paper-codes.ts`)
@@ -34,7 +34,9 @@ export interface PaperVoter {
   readonly name: string
   /** The public credential, or a ticket. */
   readonly credential: Uint8Array
-  /** The voter's tickets in other registers, such as that of a reserve exchange. Absent if there are none. */
+  /**
+   * The voter's tickets in other registers, such as a reserve exchange's register. Absent if there are none.
+   */
   readonly others?: readonly Uint8Array[]
   /** The voter's name in the register. Set if it differs from `name`, or if `isUnconfirmed` is set. */
   readonly registered?: string
@@ -46,8 +48,8 @@ export interface PaperVoter {
   /** Whether the file has only a public credential or a scanned code, and no register says whose it is. */
   readonly isNameless?: boolean
   /**
-   * Whether the voter showed a code on a phone. Such a code always stands for a credential, never for a
-   * ticket.
+   * Whether the voter showed a paper code on their phone. A paper code always identifies a credential, never
+   * a ticket.
    */
   readonly isCode?: boolean
   /** The voter's line numbers, if the voter occurs in the file more than once. */
@@ -62,7 +64,8 @@ export interface PaperVoter {
 /** Options for reading a list of the voters who voted on paper. */
 export interface PaperOptions extends VoterOptions {
   /**
-   * The polling station's name or number, for a file of scanned codes. If set, the file must have only codes.
+   * The polling station's name or number. Set this to read a file of scanned paper codes. The file must then
+   * contain nothing else.
    */
   readonly station?: string | undefined
   /**
@@ -98,8 +101,8 @@ export async function readPaperVoters(
   const people = await readRegisters(uuid, registers)
   const holderOf = holdersAmong(people)
   const all = await listedVoters(registers, options)
-  // A register with private credentials contains every voter. With such registers, a name cannot also belong
-  // to an unregistered voter, so no list of voters is needed to check that.
+  // If the registers hold private credentials, they contain every voter. A name then cannot also belong to
+  // someone outside the registers, so no list of voters is needed to rule that out.
   const isWhole = all.length > 0 || people.every(({ isSecret }) => isSecret)
   const electorate =
     options.voters === undefined
@@ -159,7 +162,9 @@ async function listedVoters(
   return (await readBytesAs(voters, VOTERS_BYTES_MAX, read)).voters
 }
 
-/** The explanation of each doubt. An error message appends it to the quoted line. */
+/**
+ * The explanation for each kind of doubt. An error message quotes the doubtful line and then adds this text.
+ */
 const REASONS: Readonly<Record<Doubt, string>> = {
   unknown: '',
   several:
@@ -185,12 +190,12 @@ function personIn(row: PaperRow<Found & Enrolled>, options: PaperOptions): Paper
   const { voter: found, written: line } = row
   const isNamed = nameKey(found.name) === nameKey(line.name)
   const marks = [line.id ?? '', line.email ?? ''].map(nameKey).filter((key) => key !== '')
-  // The line could refer to another person with the same name who was left out of `missing.csv`. So the match
-  // is unconfirmed unless other data supports it:
-  // - With `--voters`, the voter's row in that file must contain the line's voter number or e-mail address.
-  //   If the line has neither, the row must contain the line's name.
-  // - Without `--voters`, the register must contain the voter's private credential, or else whatever voter
-  //   number and e-mail address the line gives.
+  // The line could refer to a different person with the same name who was left out of `missing.csv`. So
+  // `isUnconfirmed` is set, except in these cases:
+  // - With `--voters`: the voter's row in that file contains the line's voter number or e-mail address. If
+  //   the line has neither, the row must contain the line's name.
+  // - Without `--voters`: the register contains the voter's private credential, or it agrees with every voter
+  //   number and e-mail address that the line gives.
   const isUnconfirmed =
     options.voters === undefined
       ? found.isSecret !== true && marks.some((key) => !cellsOf({ ...found, others: [] }).includes(key))

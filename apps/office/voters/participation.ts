@@ -1,7 +1,8 @@
 /**
- * Finds out who has voted in an election, and whether electronically or on paper. The module combines a
- * register with the certified board and the registrars' lists of paper voters. The result does not say when
- * anyone voted. It does name people, so only the office that keeps the register may have it.
+ * Finds out who has voted in an election, and whether they voted electronically or on paper. It does so by
+ * combining a register with the certified board and the registrars' lists of paper voters. The result does
+ * not say when anyone voted. But it contains names, so only the office that keeps the register is allowed to
+ * see it.
  */
 
 import { archivedBallots, type Client } from '../../../client/index.ts'
@@ -59,14 +60,14 @@ export async function readParticipation(
 }
 
 /**
- * How long to wait, after an election has closed, until the ballots of paper voters are removed from the
+ * How long to wait, after an election has closed, for the ballots of paper voters to be removed from the
  * board. The removal takes a few blocks.
  */
 const SORTING_TIMEOUT_MS = 60_000
 
 /**
- * Returns the public credentials, in hexadecimal, that have a ballot on the board. Empty before the election
- * opens.
+ * Returns the public credentials, in hexadecimal, that have a ballot on the board. The set is empty before
+ * the election opens.
  */
 async function voterCredentials(
   client: Client,

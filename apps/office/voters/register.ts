@@ -1,8 +1,8 @@
 /**
  * Reads registers. A *register* says which voter has which credential: each line has a name and a credential.
- * It is one of these files:
+ * Any of these files can serve as a register:
  * - `register.csv` or `credentials.csv`, written by `credentials generate`
- * - a file of entries, which voters made with `credentials enrol` and handed in
+ * - a file of the entries that voters made with `credentials enrol` and handed in
  */
 import { fromHex } from '../../../core/base/index.ts'
 import {
@@ -35,9 +35,9 @@ export interface Registered extends Person {
 export interface RegisterFile {
   readonly people: readonly Registered[]
   /**
-   * Checks that every line was written by someone who holds its private credential. The evidence is either a
-   * seal (`seal.ts`) or the proofs in the voters' entries. Returns the election and roll that the file was
-   * made for, or undefined if there is no such evidence.
+   * Checks that every line was written by someone who holds that line's private credential. The evidence is
+   * either a seal (`seal.ts`) or the proofs in the voters' entries. Returns the election and roll that the
+   * file was made for, or undefined if there is no such evidence.
    */
   proven(): Partial<SealedFor> | undefined
 }
@@ -45,12 +45,12 @@ export interface RegisterFile {
 /** The size of a public credential in bytes. */
 export const CREDENTIAL_BYTES = 32
 
-/** Reads the voters of a register in the order of the file. `uuid` is empty if the election is not known. */
+/** Reads the voters in a register, in file order. `uuid` is empty if the election is not known. */
 export async function readRegister(uuid: string, file: string): Promise<readonly Registered[]> {
   return (await readRegisterFile(uuid, file)).people
 }
 
-/** Like {@link readRegister}, but can also check who wrote the register. */
+/** Like {@link readRegister}, but the result also has a method that checks who wrote the register. */
 export async function readRegisterFile(uuid: string, file: string): Promise<RegisterFile> {
   const bytes = await readInput(file, CREDENTIALS_BYTES_MAX)
   const invalid = (detail: string): OfficeError => new OfficeError('register-invalid', `${file}: ${detail}`)

@@ -1,14 +1,14 @@
 /**
- * Recognises the two forms of a roll. If every voter has one vote, the roll can be written without weights or
- * with a weight of 1 on each entry. The two forms have different hashes. Any registrar can publish either
- * form, and the same voting codes work with both.
+ * Recognises the two forms of a roll. If every voter has one vote, the roll can be written either without
+ * weights or with a weight of 1 on each entry. The two forms have different hashes. Any registrar can publish
+ * either form, and the same voting codes work with both.
  */
 import { toHex } from '../../../core/base/index.ts'
 import { payloadHash } from '../../../core/election/index.ts'
 
 /**
- * Returns the hash of a roll file in hexadecimal. Returns `wanted` instead if that is the hash of the same
- * roll in its other form (with or without weights of 1).
+ * Returns the hash of a roll file in hexadecimal. If `wanted` is the hash of the same roll in its other form
+ * (with or without weights of 1), returns `wanted` instead.
  */
 export function formHash(text: string, wanted?: string): string {
   const json = text.trimEnd()

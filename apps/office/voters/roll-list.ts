@@ -37,7 +37,10 @@ export interface ListOptions extends VoterOptions {
    * number of voters and their weights are compared.
    */
   readonly register?: readonly string[]
-  /** If set to `omit`, the roll may lack some people from the list of voters. A warning names them. */
+  /**
+   * If set to `omit`, people on the list of voters are allowed to be missing from the roll. A warning names
+   * them.
+   */
   readonly missing?: 'omit'
   /**
    * How to treat a register without a valid seal (`seal.ts`): `refuse` throws, and `trust` accepts it. The
@@ -72,13 +75,17 @@ interface ComparedRoll {
   readonly hash: Uint8Array
 }
 
-/** Options with `listed`: the voters read from the `voters` file, or undefined if that option is not set. */
+/**
+ * Extends the options with `listed`, which holds the voters read from the `voters` file. `listed` is
+ * undefined if the `voters` option is not set.
+ */
 export interface WithList {
   readonly listed: VoterList['voters'] | undefined
 }
 
 /**
- * Reads the list of voters and adds it to the options, so that later steps need not read and show it again.
+ * Reads the list of voters and adds it to the options, so that later steps do not have to read and display
+ * the list again.
  */
 export async function withList<T extends ListOptions>(options: T, prompter: Prompter): Promise<T & WithList> {
   const list = options.voters === undefined ? undefined : await votersIn(options.voters, options, prompter)
@@ -86,8 +93,8 @@ export async function withList<T extends ListOptions>(options: T, prompter: Prom
 }
 
 /**
- * Compares a roll with the files that the options name, and throws if they differ. If a registrar is signing,
- * also saves the fingerprints of the registers.
+ * Compares a roll with the list of voters and the registers given in the options, and throws if they do not
+ * match. If a registrar is signing, also saves the registers' fingerprints.
  */
 export async function compareWithList(
   roll: ComparedRoll,
@@ -152,8 +159,8 @@ export async function compareWithList(
 
 /**
  * Fails if a sealed register was made for another election. If `comparesForm` is set, also fails if the roll
- * has changed since the register was sealed. A change is a different weight, or a switch between no weights
- * and weights of 1 (`roll-forms.ts`).
+ * has changed since the register was sealed. The roll counts as changed if a weight differs, or if the roll
+ * was rewritten in its other form (with or without weights of 1, see `roll-forms.ts`).
  */
 function requireOwnRoll(
   { file, entries, isWeighted }: ComparedRoll,
@@ -215,8 +222,8 @@ async function judgeUnproven(
 }
 
 /**
- * Fails if the roll comes from exchanges. Nobody knows who owns the credentials of such a roll, so a register
- * for it must be forged.
+ * Fails if the roll comes from exchanges. An exchange hides which voter owns which credential, so any
+ * register for such a roll must be forged.
  */
 async function requireNoExchanges({ client, record: { draft } }: RollPlace, voters: number): Promise<void> {
   const exchanges = orFail(await client.exchanges(orFail(await client.election(draft.uuid))))

@@ -40,7 +40,7 @@ export interface SignedRoll {
   readonly registrarThreshold: number
   readonly weights?: WeightReport
   readonly compared: Comparison['compared']
-  /** Whether the roll was compared with the result of the election's exchanges, and matches it. */
+  /** True if the roll was compared with the result of the election's exchanges and matched it. */
   readonly isExchanged: boolean
 }
 
@@ -94,8 +94,8 @@ export async function publishRollFile(
 }
 
 /**
- * Co-signs a roll that another registrar published. The roll's file is required, so that a registrar never
- * signs an unseen roll.
+ * Co-signs a roll that another registrar published. The roll file is required, so that a registrar never
+ * signs a roll without having seen it.
  */
 export async function signRollFile(
   uuid: string,
@@ -139,8 +139,8 @@ export async function signRollFile(
 
 /**
  * Runs before a registrar signs a roll. Shows the election's terms and who can decrypt, then checks that the
- * roll is the result of the election's exchanges. Returns true if it is, and false if there are no exchanges
- * or the options skip that check.
+ * roll is the result of the election's exchanges. Returns true if the roll passes that check, and false if
+ * there are no exchanges or the options skip the check.
  */
 async function checkBeforeSigning(
   { client }: Connection,
@@ -181,11 +181,14 @@ export interface RollCheckOptions extends NetworkOptions, ListOptions {
   readonly withoutAbandoned?: boolean
 }
 
-/** A roll that passed the checks, and its state on the chain if an election was named. */
+/**
+ * A roll that passed the checks. If the options named an election, this includes the roll's state on the
+ * chain.
+ */
 export interface CheckedRoll extends Comparison {
   readonly roll: RollFile
   readonly weights: WeightReport
-  /** Whether the roll was compared with the result of the election's exchanges, and matches it. */
+  /** True if the roll was compared with the result of the election's exchanges and matched it. */
   readonly isExchanged?: boolean
   /** Who can decrypt the election. */
   readonly custody?: Custody

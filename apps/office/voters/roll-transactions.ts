@@ -20,13 +20,13 @@ import type { RollFile } from './roll.ts'
  */
 const CHUNKS_AT_ONCE = 16
 
-/** The errors that a registrar gets if its roll has disappeared from the chain. */
+/** The error codes that a registrar gets if the roll it published has disappeared from the chain. */
 const LOST: readonly string[] = ['roll-unknown', 'roll-incomplete', 'not-final-in-time']
 
 /**
- * Repeats `work` if it fails because another registrar has replaced a published roll. A cheating registrar
- * can publish a copy of this registrar's roll first, and then replace the copy before it is signed. The
- * ledger limits the number of replacements, so this loop ends.
+ * Runs `work`, and retries if it fails because another registrar has replaced a published roll. A cheating
+ * registrar can cause this by publishing a copy of our roll before we do, and then replacing the copy before
+ * we sign it. The ledger limits the number of replacements, so the retries cannot go on forever.
  */
 export async function despiteCopies<T>(
   { client }: Pick<Connection, 'client'>,
@@ -133,8 +133,8 @@ export function standingOf(
 }
 
 /**
- * Returns how many chunks of a roll this registrar has already put on the chain. Infinite if any registrar
- * has published the whole roll.
+ * Returns how many chunks of a roll this registrar has already put on the chain. Returns infinity if any
+ * registrar has published the whole roll.
  */
 function receivedOf(record: ElectionRecord, roll: RollFile, registrar: Uint8Array): number {
   if (standingOf(record, roll) !== undefined) return Number.POSITIVE_INFINITY

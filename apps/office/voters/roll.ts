@@ -39,7 +39,7 @@ export async function readRoll(file: string): Promise<RollFile> {
 }
 
 /**
- * Converts the roll to the form that the election has accepted (with or without weights of 1). Returns the
+ * Converts the roll to the form (with or without weights of 1) that the election has accepted. Returns the
  * roll unchanged if the election has not accepted a roll with the same voters.
  */
 export function asAccepted(roll: RollFile, { roll: accepted }: ElectionRecord): RollFile {

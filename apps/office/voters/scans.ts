@@ -1,7 +1,7 @@
 /**
- * Reads the file of paper codes that a polling station has scanned. A voter can show the scanner any text, so
- * the file is not parsed as a table. Each line is verified on its own, and only the first line can be a
- * heading.
+ * Reads the file of paper codes that a polling station has scanned. A voter can make the scanner read any
+ * text, so the file is not parsed as a table. Instead, each line is verified on its own, and only the first
+ * line can be a heading.
  */
 import { isPaperCode } from '../../../core/election/index.ts'
 import { OfficeError, ofFile } from '../error.ts'
@@ -51,8 +51,8 @@ export async function readScans(file: string, place: PaperPlace): Promise<readon
 
 async function scansIn(file: string): Promise<readonly { readonly line: number; readonly text: string }[]> {
   const bytes = await readInput(file, VOTERS_BYTES_MAX)
-  // Check the file's extension as well as its first bytes. A voter could craft a code that makes the file
-  // start like a workbook.
+  // Check the file's extension as well as its first bytes. A voter could craft a code that makes the start of
+  // a text file look like a workbook.
   if (!(/\.(?:xlsx|ods)$/i.test(file) && isZip(bytes)))
     return rawLines(bytes).map((text, i) => ({ line: i + 1, text }))
   return ofFile(file, readWorkbook(bytes)).flatMap(({ rows }) =>

@@ -1,7 +1,7 @@
 /**
- * Writes and checks a register's `seal` column. One cell in that column holds a proof that the register's
- * author knows the private credentials. The chain cannot show who made a roll, because a roll is public and
- * any registrar can publish it.
+ * Writes and checks a register's `seal` column. One cell in that column holds the seal, which is a proof that
+ * the register's author knows the private credentials. The seal is needed because the chain cannot show who
+ * made a roll: a roll is public, so any registrar can publish it.
  */
 import { fromBase64, toBase64 } from '../../../core/base/index.ts'
 import {
@@ -14,7 +14,7 @@ import {
 import { systemRandom } from '../../../node/random.ts'
 import { type Person, personKey } from './directory.ts'
 
-/** The heading of the register's column with the seal. */
+/** The heading of the register column that holds the seal. */
 export const SEAL_COLUMN = 'seal'
 
 /** Matches a seal: the election's uuid, whether the roll has weights, the roll's digest, and the proof. */

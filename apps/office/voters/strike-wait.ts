@@ -1,4 +1,4 @@
-/** Waits until a registrar's lists of paper voters are final. */
+/** Waits until the lists of paper voters that a registrar has sent are final. */
 import type { ElectionRecord, Transaction } from '../../../core/ledger/index.ts'
 import { OfficeError, orFail } from '../error.ts'
 import { PROPAGATION_MS } from '../limits.ts'
@@ -10,7 +10,7 @@ import { DoubtfulRefusal, send } from '../transact.ts'
  * lists are already struck off.
  *
  * The second condition is needed because peers can accept a list that never becomes final. That happens if
- * other registrars' lists with the same tickets become final first.
+ * other registrars have sent lists with the same tickets, and their lists become final first.
  */
 export async function waitForLists(
   { client }: Pick<Connection, 'client'>,
@@ -34,8 +34,8 @@ export async function waitForLists(
 }
 
 /**
- * Whether all voters in the lists are already struck off. To find out, resends the lists, and stops at the
- * first list that peers do not refuse as `already-struck`.
+ * Whether all voters in the lists are already struck off. The function finds out by resending the lists. It
+ * stops at the first list that the peers do not reject with `already-struck`.
  */
 async function areNeedless(
   connection: Pick<Connection, 'client'>,

@@ -36,8 +36,8 @@ import type { VoterOptions } from './voter-list.ts'
 export interface StrikeOptions extends OfficeOptions, VoterOptions {
   readonly register?: readonly string[]
   /**
-   * The path of the list of all voters. The list is used to detect that a registered voter shares a name with
-   * a voter who is in no register.
+   * The path of the list of all voters. The list is used to detect when a voter in a register has the same
+   * name as a voter who is in no register.
    */
   readonly voters?: string
   /** Whether to accept a register other than the one that this registrar used to sign the roll. */
@@ -45,8 +45,8 @@ export interface StrikeOptions extends OfficeOptions, VoterOptions {
 }
 
 /**
- * The outcome of striking voters off. `lists` counts the sent lists that had a voter who was not yet struck
- * off. `record` is the election's record afterwards.
+ * The outcome of striking voters off. `lists` is the number of lists sent that struck off at least one new
+ * voter. `record` is the election's record afterwards.
  */
 interface Struck {
   readonly lists: number
@@ -59,7 +59,7 @@ interface LeftOut extends PaperVoter {
   readonly code: 'unknown-credential' | 'unknown-ticket'
 }
 
-/** Maximum number of strike lists sent before waiting until they are final. That many fill a few blocks. */
+/** Maximum number of lists to send before waiting until they are final. That many take up a few blocks. */
 const LISTS_AT_ONCE = 16
 
 /** The number of voters in the file, and the outcome. `struck` is undefined if the user declined. */
@@ -68,7 +68,7 @@ interface Strike {
   readonly struck?: Struck
 }
 
-/** Reads who voted on paper from a file, and strikes these voters off if the user agrees. */
+/** Reads a file that lists the voters who voted on paper, and strikes them off if the user agrees. */
 export async function strikeVoters(
   uuid: string,
   file: string,
@@ -91,7 +91,7 @@ export async function strikeVoters(
   return strike
 }
 
-/** Fails if any voter could not be struck off, and names these voters. */
+/** Fails if any voter could not be struck off. The error names the voters. */
 export function requireAllStruck(struck: Struck | undefined): void {
   const [first] = struck?.leftOut ?? []
   if (first === undefined) return
@@ -146,8 +146,8 @@ const STRIKE_ADVICE =
   'so no voter was struck off. Give that register. If you know why this one differs, add --despite-register'
 
 /**
- * Fails if a register is not one that the registrar used when signing the roll. Skips the check and returns a
- * warning if no fingerprint was saved at signing, or if `despiteRegister` is set.
+ * Fails unless every register is one that the registrar used when signing the roll. If no fingerprint was
+ * saved at that time, or if `despiteRegister` is set, skips the check and returns a warning.
  */
 export async function checkRegisters(
   { client }: Pick<Connection, 'client'>,
@@ -163,8 +163,8 @@ export async function checkRegisters(
   if (files.length === 0) return []
   const { record } = election
   const exchanges = heldExchanges(orFail(await client.exchanges(election)))
-  // If the roll comes from exchanges, accept only the exchanges' registers. A register of the election's own
-  // roll must be forged, even if its fingerprint was saved.
+  // If the roll comes from exchanges, accept only the exchanges' registers. Nobody knows who is who on such a
+  // roll, so a register for the roll itself must be forged, even if its fingerprint was saved.
   const isExchanged = canBeExchanged(exchanges, record.roll?.voters ?? 0)
   const fixed = await fixedRegisters(key, isExchanged ? exchanges : [record])
   if (fixed.size === 0 || despiteRegister)
@@ -184,7 +184,7 @@ export async function checkRegisters(
 
 const UNCONFIRMED = '. NOT CHECKED: no list of your own (--voters) shows that this is the same person'
 
-/** Lists all names for the user, because a workbook can display one name but contain another. */
+/** Lists every name for the user to check, because a workbook can display one name but contain another. */
 function namesText(voters: readonly PaperVoter[]): readonly string[] {
   const nameless = voters.filter(({ isNameless }) => isNameless).length
   return [
@@ -243,7 +243,7 @@ async function splitByKind(
   const [credentials, tickets]: [PaperVoter[], PaperVoter[]] = [[], []]
   for (const [i, voter] of voters.entries()) {
     const { name, credential: first, others = [], isCode } = voter
-    // A scanned code is always a credential. The same key could be another voter's ticket.
+    // A scanned code is always a credential, even if the same public key is also another voter's ticket.
     if (isCode) {
       credentials.push({ name, credential: first })
       continue
@@ -253,7 +253,7 @@ async function splitByKind(
         if (orFail(await client.voter(where, credential)).isOnRoll) return credential
       return undefined
     }
-    // After an exchange, a name in the file leads to a ticket, not to a credential. So search the election's
+    // After an exchange, the register maps a name to a ticket, not to a credential. So search the election's
     // roll only if the file has a bare public key instead of a name.
     const credential = isExchanged && name !== toHex(first) ? undefined : await onRollOf(uuid)
     // A bare public key can be both this voter's ticket and a credential that another voter handed in. In
@@ -290,7 +290,7 @@ function requireOpen({ phase, draft }: ElectionRecord): void {
   )
 }
 
-/** Packs credentials and tickets into strike lists, sends them, and waits until they are final. */
+/** Packs credentials and tickets into lists of paper voters, sends them, and waits until they are final. */
 async function strikeOff(
   connection: Pick<Connection, 'client' | 'trust'>,
   before: ElectionRecord,
@@ -316,8 +316,8 @@ async function strikeOff(
   let pending: List[] = []
   let record = before
   let doubt: DoubtfulRefusal | undefined
-  // Peers cannot prove which voters a particular registrar has listed. So an `already-struck` refusal may be
-  // a lie unless most peers give it. Send the remaining lists anyway, and throw this refusal at the end.
+  // Peers cannot prove which voters a registrar has already listed. So `already-struck` could be a lie unless
+  // most peers say it. Send the remaining lists anyway, and throw the doubtful refusal at the end.
   const noteDoubt = (error: unknown): Awaited<ReturnType<typeof sendKnown>> => {
     if (!(error instanceof DoubtfulRefusal && error.code === 'already-struck')) throw error
     doubt = error
@@ -342,7 +342,7 @@ async function strikeOff(
 
 type List = Unsigned<TransactionOf<'rollStrike'>> | Unsigned<TransactionOf<'ticketStrike'>>
 
-/** Sends a strike list. If it is refused because some voters are on no roll, resends it without them. */
+/** Sends a list of paper voters. If it is refused because some are on no roll, resends it without them. */
 async function sendKnown(
   connection: Pick<Connection, 'client' | 'trust'>,
   list: List,
@@ -368,7 +368,7 @@ async function sendKnown(
   return { taken: known.length > 0 && (await sendList(connection, rest, privateKey)) ? [rest] : [], unknown }
 }
 
-/** Returns the exchanges of a ticket's own group. The ledger looks for the ticket only there. */
+/** Returns the exchanges for the group that a ticket belongs to. The ledger searches only these for it. */
 function exchangesFor(ticket: Uint8Array, held: readonly ElectionRecord[]): readonly string[] {
   return held.flatMap(({ draft }) => {
     const stated = exchangeIn(draft.questions)

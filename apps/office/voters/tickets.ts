@@ -1,12 +1,13 @@
 /**
- * Makes the letters for an election with exchanges. Each letter has a ticket for an exchange whose weight
- * equals the voter's number of votes. If there are several such exchanges, one is chosen at random. The
- * ledger requires that a ticket's hash falls into the exchange's group (`groupOf`), so tickets are generated
- * until one fits. The same letter is valid for the reserve exchange.
+ * Makes the letters for an election with exchanges. Each voter's letter has a ticket for one exchange, whose
+ * weight must equal the voter's number of votes. If several exchanges have that weight, each serves its own
+ * group of voters, and one is chosen at random. The ledger derives a ticket's group from its hash
+ * (`groupOf`), so tickets are generated until one belongs to the chosen exchange's group. The same letter is
+ * also valid for the reserve exchange.
  *
  * Each exchange gets a directory named after its uuid. The directory has the files that `generateCredentials`
  * writes, plus `exchange.json`, which is used to print the letters. A reserve exchange's directory has only
- * the roll. Its register is `reserve-register.csv` in the first exchange's directory.
+ * the roll. The reserve exchange's register is `reserve-register.csv` in the first exchange's directory.
  */
 import { join } from 'node:path'
 import * as z from 'zod'
@@ -120,8 +121,8 @@ export async function generateTickets(
 }
 
 /**
- * Returns the exchanges for which letters can be made. These are the first exchange of each group, unless
- * `skip` names that exchange or its reserve.
+ * Returns the exchanges for which letters can be made: each group's first (not reserve) exchange. A group is
+ * left out if `skip` names its first exchange or its reserve exchange.
  */
 function withRoom(exchanges: readonly Listed[], skip: readonly string[]): readonly Listed[] {
   const full = skip.map((uuid) => {
@@ -143,8 +144,8 @@ function randomExchange(exchanges: readonly Listed[], weight: bigint): Listed {
 }
 
 /**
- * Returns the content of an exchange's `exchange.json`. It uses the election's name, because voters know that
- * name.
+ * Returns the content of an exchange's `exchange.json`. The file carries the election's name rather than the
+ * exchange's, because that is the name that voters know.
  */
 function draftText(name: string, election: string, exchange: Listed): string {
   const { uuid, opensAt, closesAt } = exchange
@@ -163,8 +164,8 @@ async function readElection(path: string): Promise<z.infer<typeof FILE>> {
 }
 
 /**
- * Generates tickets that fall into the exchange's group. If there is a reserve exchange, they fall into the
- * same group there, too.
+ * Generates tickets that belong to the exchange's group. If there is a reserve exchange, the tickets belong
+ * to the same group in that exchange too.
  */
 function issueTickets(
   { uuid, group, groups }: Listed,
@@ -190,7 +191,10 @@ function ticketsOf(tickets: NewCredentials): readonly RollEntry[] {
   return entriesOf(voters, tickets)
 }
 
-/** Fails if a group has no exchange. Voters are spread over all groups, so some would get no letter. */
+/**
+ * Fails if a group has no exchange. Voters are spread over all groups, so the voters in that group would get
+ * no letter.
+ */
 function requireAllGroups(exchanges: readonly Listed[]): void {
   for (const { weight, groups } of exchanges) {
     const own = exchanges.filter((one) => one.weight === weight && one.groups === groups)

@@ -1,4 +1,4 @@
-/** Checks that the parser of entries or registers has not missed any voter in a file. */
+/** Checks that no voter was missed when a register or a file of entries was parsed. */
 import { firstUnread, rawLines } from '../reading/raw-lines.ts'
 
 /** The credential and proof that the parser found in one entry or row, in hexadecimal. */
@@ -12,7 +12,10 @@ export function credentialsOf(text: string): readonly string[] {
   return text.match(/(?<![\da-f])[\da-f]{64}(?![\da-f])/gi) ?? []
 }
 
-/** Returns the proofs that follow a credential, as `credentials enrol` writes them in CSV or JSON. */
+/**
+ * Returns the proofs in a text. A proof counts only if it directly follows a credential, in the CSV or JSON
+ * format that `credentials enrol` writes.
+ */
 export function proofsOf(text: string): readonly string[] {
   return text.match(/(?<=[\da-f]{64}(?:,|","proof":"))[\da-f]{128}/gi) ?? []
 }
@@ -36,7 +39,7 @@ export function faultOfUnread(bytes: Uint8Array, read: readonly ReadEntry[]): st
   return line === undefined ? undefined : unreadText(line)
 }
 
-/** Returns the error message for a line whose voter the parser has missed. */
+/** Returns the error message for a line on which the parser has missed a voter. */
 export function unreadText(line: number): string {
   return (
     `line ${line}: other text hides a voter on this line. Keep the voter, on a line of its own, ` +

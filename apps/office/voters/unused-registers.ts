@@ -1,4 +1,4 @@
-/** Skips the registers of exchanges that did not take place, such as an unused reserve. */
+/** Skips the registers of exchanges that did not take place, such as an unused reserve exchange. */
 import { equalBytes } from '../../../core/base/index.ts'
 import { orFail } from '../error.ts'
 import { hashesOf, rollOfRegister } from '../exchange/groups.ts'
@@ -30,8 +30,8 @@ export async function withoutUnusedRegisters(
       const { entries, hash } = rollOfRegister(await readRegister(uuid, file))
       let isUsed = !unused.some((one) => equalBytes(one, hash))
       // Keep the register if its first ticket is on the roll of an exchange that took place. Do so even if
-      // its hash matches the roll of an unused exchange, because any one registrar can publish the same
-      // tickets in a reserve exchange.
+      // the register also matches the roll hash of an unused exchange, because a single registrar can publish
+      // the same tickets as the roll of a reserve exchange.
       for (const { credential } of entries.slice(0, 1))
         for (const { draft } of held) isUsed ||= orFail(await client.voter(draft.uuid, credential)).isOnRoll
       if (isUsed) kept.push(file)

@@ -24,11 +24,11 @@ export interface Voter {
 }
 
 export interface VoterOptions extends ReadOptions, ColumnOptions {
-  /** How to treat rows that are hidden in the spreadsheet program. Without this option, they are an error. */
+  /** How to treat hidden rows in a spreadsheet. Without this option, a hidden row is an error. */
   readonly hiddenRows?: 'keep' | 'skip'
 }
 
-/** A line that is not a voter. */
+/** A line that was left out because it does not name a voter. */
 export interface LeftOut {
   readonly line: number
   readonly text: string
@@ -36,7 +36,7 @@ export interface LeftOut {
 
 export interface VoterList {
   readonly voters: readonly Voter[]
-  /** The line number of each voter, from 1. */
+  /** The line number of each voter, counting from 1. */
   readonly lines: readonly number[]
   /** Whether the list has a column with each voter's number of votes. */
   readonly isWeighted: boolean
@@ -48,7 +48,7 @@ export interface VoterList {
   readonly leftOut: readonly LeftOut[]
 }
 
-/** The kind of a fault and its line numbers, so that the clerk's desk can describe it in other languages. */
+/** A fault's kind and line numbers. The clerk's desk uses them to describe the fault in other languages. */
 export interface LineFault {
   readonly kind: 'name-missing' | 'votes-unclear' | 'cell-unclear' | 'twice'
   readonly lines: readonly number[]
@@ -103,7 +103,7 @@ function refuseLines(fault: LineFault, detail: string): { readonly ok: false; re
   return { ok: false, error: { code: 'voters-invalid', detail, fault } }
 }
 
-/** Returns the rows that are voters. Adds titles, repeated headings, sums and footers to `leftOut`. */
+/** Returns the rows that name voters. Adds titles, repeated headings, totals and footers to `leftOut`. */
 function votersAmong(
   { sheet, heading, columns }: Layout,
   hiddenRows: 'keep' | 'skip' | undefined,
@@ -126,8 +126,8 @@ function votersAmong(
       leftOut.push({ line: row.number, text: row.cells.filter((cell) => cell !== '').join(' ') })
     return !isNote
   }
-  // A footer is a single cell with a date or page number, in one of the last rows of a table with several
-  // columns.
+  // A row is a footer if it is one of the last rows in a table with several columns, and its only non-empty
+  // cell contains a date or page number.
   const isFooter = (row: Row, i: number): boolean =>
     i >= rows.length - FOOTER_ROWS_MAX &&
     row.cells.filter((cell) => cell !== '').length === 1 &&
@@ -163,9 +163,9 @@ function isSum(row: Row, columns: Columns): boolean {
 }
 
 /**
- * Returns an error message if a line above the heading row might be a voter. In that case, the supposed
- * heading might really be a voter whose name looks like a column title. `top` is the heading's index in
- * `rows`, or -1 if there is none.
+ * Returns an error message if a line above the header row might be a voter. In that case, the supposed header
+ * row might itself be a voter whose name looks like a column title. `top` is the header row's index in
+ * `rows`, or -1 if there is no header row.
  */
 function doubtOf(rows: readonly Row[], top: number, { email }: Columns): string | undefined {
   const titles = rows.slice(0, Math.max(top, 0))
@@ -190,7 +190,7 @@ function labelOf({ cells }: Row): string {
   return cells.find((cell) => cell !== '') ?? ''
 }
 
-/** Maximum number of rows at the end that can be a footer. */
+/** Maximum number of rows at the end of a list that are checked for a footer. */
 const FOOTER_ROWS_MAX = 3
 
 /**

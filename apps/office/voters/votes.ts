@@ -20,7 +20,7 @@ export function readVotes(text: string): Result<bigint, Refusal<'votes-unclear'>
     .replace(/٫/g, '.')
     .trim()
   if (plain === '') return wrong('the number of votes is missing')
-  // Expand an exponent. Then remove blanks and apostrophes, which can only be thousands separators.
+  // First expand scientific notation. Then remove spaces and apostrophes that serve as thousands separators.
   const exact = withoutExponent(plain)
   if (exact === undefined) return wrong(`the spreadsheet program has shortened the number to ${text}`)
   const joined = /^\d{1,3}(?:[\s'’]\d{3})+(?![\d])/u.test(exact) ? exact.replace(/[\s'’]/gu, '') : exact
@@ -41,8 +41,8 @@ export function readVotes(text: string): Result<bigint, Refusal<'votes-unclear'>
 }
 
 /**
- * Converts a digit of any script to ASCII. Unicode has each script's digits in order, so a digit's value is
- * its distance from that script's zero.
+ * Converts a digit of any script to ASCII. Unicode stores each script's digits in order from 0 to 9, so a
+ * digit's value is its distance from that script's zero.
  */
 function asciiDigit(digit: string): string {
   if (digit >= '0' && digit <= '9') return digit

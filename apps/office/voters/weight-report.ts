@@ -1,6 +1,6 @@
 /**
- * Reports how much a roll's weights reveal about individual votes, both as figures and as a warning text. The
- * commands and pages that make rolls use this report.
+ * Reports how much a roll's weights reveal about individual votes. The report is available as figures and as
+ * a warning text. The commands and pages that make rolls use it.
  */
 import { coarserWeights, isTooReadable, readableVotes, weightGroups } from '../../../core/election/index.ts'
 import type { Message } from '../message.ts'
@@ -29,8 +29,9 @@ export interface WeightReport {
     readonly distinctWeights: number
     readonly readableVotes: number
     /**
-     * The effect of rounding on each weight, largest change first. An item has the rounded weight, and the
-     * percentage of all votes that voters with this weight hold before and after rounding.
+     * The effect of rounding on each weight, largest change first. `rounded` is the weight after rounding.
+     * `percent` is the share of all votes held by the voters with this weight, and `roundedPercent` is their
+     * share after rounding.
      */
     readonly changes: readonly {
       readonly weight: number

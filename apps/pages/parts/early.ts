@@ -1,12 +1,13 @@
 /**
  * Sends the page's first requests while the client library is still loading. On a phone, loading the library
- * takes longer than these requests do. The client later receives the responses, and verifies them as usual.
+ * takes longer than these requests do. Once the client has loaded, it is given the responses and verifies
+ * them as usual.
  */
 
 import type { Site } from '../../../client/site.ts'
 import { type Fetch, post, questionPath, webAddress } from '../../../network/questions.ts'
 
-/** The number of hosts that get the early request. The client asks the same number of hosts. */
+/** The number of hosts that get the early request. The client also asks this many hosts. */
 const HOSTS = 2
 /** The request body that asks for the first page of the list of elections. */
 const FIRST_ELECTIONS = new Uint8Array(8)
@@ -19,8 +20,8 @@ interface Asked {
 }
 
 /**
- * Requests an election, or the list of elections if no id is given. Returns a `fetch` function for the
- * client, which answers the same requests with these early responses.
+ * Requests an election, or the list of elections if no id is given. Returns a `fetch` function for the client
+ * to use. When the client makes one of the same requests, that function returns the early response.
  */
 export function askEarly(
   { network, hosts }: Site,

@@ -14,7 +14,7 @@ type Listeners = {
  */
 export type Attributes = Readonly<Record<string, unknown>> & Listeners
 
-/** Creates an element. Attributes whose names begin with `on` are listeners. */
+/** Creates an element. Attributes whose names begin with `on` are event listeners. */
 export function element<K extends keyof HTMLElementTagNameMap>(
   tag: K,
   attributes: Attributes = {},
@@ -36,8 +36,9 @@ export function present(children: readonly Child[]): readonly (Node | string)[] 
 }
 
 /**
- * Creates an element for a text that an administrator wrote, preceded by its certified translation if there
- * is one. The browser detects the text's writing direction on its own, and is told not to translate the text.
+ * Creates an element for a text that an administrator wrote. If the text has a certified translation, the
+ * translation is shown before the original. The browser is told to detect the original's writing direction,
+ * and not to translate it.
  */
 export function foreign(text: string): HTMLElement {
   const original = element('span', { dir: 'auto', translate: 'no' }, inOrder(text))
@@ -49,14 +50,14 @@ export function foreign(text: string): HTMLElement {
 }
 
 /**
- * Removes invisible characters that reorder words, so that voters see the same text that the registrars
- * checked.
+ * Removes invisible characters that can change the order in which words are displayed. This way, voters see
+ * the same text that the registrars checked.
  */
 export function inOrder(text: string): string {
   return text.replace(/[\p{Bidi_Control}\u070f]/gu, '')
 }
 
-/** Creates a button. Further clicks are ignored until `act` has finished. */
+/** Creates a button that calls `act` when clicked. Further clicks are ignored until `act` has finished. */
 export function button(text: string, act: () => unknown, attributes: Attributes = {}): HTMLButtonElement {
   const once = oneAtATime(act)
   return element('button', { type: 'button', onclick: once, ...attributes }, text)

@@ -8,7 +8,7 @@ export function saveFile(name: string, text: string): void {
   document.body.append(link)
   link.click()
   link.remove()
-  // Revoke the URL only later, because the browser reads the file after the click.
+  // Wait before revoking the URL, because the browser reads the file only after `click()` has returned.
   setTimeout(() => URL.revokeObjectURL(address), 60_000)
 }
 

@@ -1,8 +1,8 @@
 /**
  * Draws the frame that all pages share: the election office's name, the language menu and the help section.
- * The frame shows one screen at a time. Showing a new screen sets the document's title and moves the focus to
- * the screen's heading. Screens are functions, so that they can be redrawn in another language without losing
- * the voter's choices.
+ * The frame shows one screen at a time. When it shows a new screen, it sets the document's title and moves
+ * the focus to the screen's heading. Each screen is given as a function, so that it can be redrawn in another
+ * language without losing the voter's choices.
  */
 import type { Site } from '../../../client/site.ts'
 import { LANGUAGES, type Language } from '../../locales/index.ts'
@@ -35,8 +35,8 @@ export interface Frame {
 }
 
 /**
- * Puts the frame into the document. `onLanguage` loads the texts of another language before the screen is
- * drawn again.
+ * Adds the frame to the document. When the user picks another language, the frame calls `onLanguage` to load
+ * that language's texts, and then redraws the screen.
  */
 export function createFrame(
   site: Pick<Site, 'office'>,

@@ -1,4 +1,4 @@
-/** Loads the site's settings and the genesis file, which a page needs to query the network. */
+/** Loads the site's settings and the genesis file. A page needs both before it can query the network. */
 import type { OpenOptions } from '../../../client/pages.ts'
 import { parseSite, SITE_FILE, type Site } from '../../../client/site.ts'
 import { element } from './element.ts'
@@ -23,7 +23,10 @@ export async function clientOptions({ network, hosts }: Site): Promise<OpenOptio
   return { genesis, network, peers: hosts.map((host) => new URL(host, document.baseURI).href), store: STORE }
 }
 
-/** Makes the browser connect to the two hosts that the client will ask, while the client is still loading. */
+/**
+ * Makes the browser open connections while the client is still loading. They go to the two hosts that the
+ * client will ask.
+ */
 export function connectEarly({ hosts }: Site): void {
   for (const host of hosts.slice(0, 2))
     document.head.append(
@@ -32,8 +35,8 @@ export function connectEarly({ hosts }: Site): void {
 }
 
 /**
- * Returns a function that lazily loads a part of the page, at most once. If that function is called again
- * after a failure, it reloads the whole page, because browsers do not retry a failed import.
+ * Returns a function that loads a part of the page on first use, and only once. If loading has failed, the
+ * next call reloads the whole page, because browsers do not retry a failed import.
  */
 export function laterPart<T>(load: () => Promise<T>): () => Promise<T> {
   let loading: Promise<T> | undefined
@@ -49,8 +52,8 @@ export function laterPart<T>(load: () => Promise<T>): () => Promise<T> {
 }
 
 /**
- * Fetches a file of the site. The options must match the preload links in `page.html`, or the file is loaded
- * twice.
+ * Fetches one of the site's files. The `fetch` options must match the preload links in `page.html`, or the
+ * browser downloads the file twice.
  */
 async function fetched(name: string): Promise<Response> {
   const response = await fetch(name).catch((cause: unknown) => {

@@ -17,12 +17,14 @@ export function setTranslations(translations: Translations): void {
   known = translations
 }
 
-/** Returns all translations of the election; empty if the file of translations is missing. */
+/**
+ * Returns all translations for the current election. The result is empty if the translations file is missing.
+ */
 export function allTranslations(): Translations {
   return known
 }
 
-/** Returns the translation of a text into the language of the page; undefined if there is none. */
+/** Returns a text's translation into the page's language, or undefined if there is none. */
 export function translationOf(
   text: string,
 ): { readonly language: string; readonly text: string } | undefined {

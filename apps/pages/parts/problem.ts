@@ -1,12 +1,12 @@
 /**
- * Shows errors in the language of the page: what happened and what to do. The exact message is shown
- * separately, for the election office.
+ * Shows errors in the language of the page. Each text says what happened and what to do. The error's original
+ * message is shown separately, so that the election office can diagnose the problem.
  */
 import type { PsephosErrorCode } from '../../../client/pages.ts'
 import type { Texts as CommonTexts } from '../../locales/compiled/pages.ts'
 import { element } from './element.ts'
 
-/** An error of the page itself. Its code selects the text that the voter reads. */
+/** An error that the page itself throws. The error code selects the text that the voter sees. */
 export class PageError extends Error {
   override readonly name = 'PageError'
   readonly code: PsephosErrorCode
@@ -17,7 +17,10 @@ export class PageError extends Error {
   }
 }
 
-/** Returns the code of an error of `psephos/client` or of the page; undefined for other errors. */
+/**
+ * Returns the code of an error that `psephos/client` or the page threw. Returns undefined for any other
+ * error.
+ */
 export function codeOf(error: unknown): PsephosErrorCode | undefined {
   // Check the name instead of using `instanceof`, because the client's error class may not be loaded yet.
   const hasCode = error instanceof Error && /^(?:Psephos|Page)Error$/.test(error.name) && 'code' in error
@@ -30,7 +33,10 @@ export function errorText(error: unknown, texts: CommonTexts): string {
   return (code && texts.errors[code]) ?? texts.unknownError
 }
 
-/** Returns a collapsed section with the exact English message, which names servers and numbers. */
+/**
+ * Returns a collapsed section with the error's original English message, which has details such as server
+ * addresses and numbers.
+ */
 export function errorDetails(error: unknown, texts: CommonTexts): HTMLElement {
   const message = error instanceof Error ? error.message : String(error)
   return element(
@@ -51,7 +57,7 @@ export interface Mistake {
   readonly field: string
 }
 
-/** The id of {@link mistakeSummary}, which gets the focus on a screen with mistakes. */
+/** The element id of {@link mistakeSummary}. A screen that shows mistakes moves the focus to this element. */
 export const MISTAKES = 'mistakes'
 
 /** Lists the error messages at the top of a screen. Each message links to its field. */

@@ -1,4 +1,4 @@
-/** Writes times for people, with the day of the week and the time zone of the device. */
+/** Formats times for display. Times are shown in the device's time zone, with the day of the week. */
 import { createFormat } from '../../../client/format/index.ts'
 import { type Language, localeOf } from '../../locales/index.ts'
 

@@ -1,7 +1,7 @@
 /**
- * The texts of a page in the chosen language. English is built in; other languages are loaded on demand. The
- * chosen language is kept in the address (`?lang=de`), so it survives a reload, works in links and needs no
- * storage.
+ * Provides a page's texts in the chosen language. English is built in; other languages are loaded on demand.
+ * The choice of language is kept in the URL (`?lang=de`), so it survives a reload, works in links and needs
+ * no browser storage.
  */
 
 import {
@@ -23,8 +23,8 @@ export interface Translation<T> {
   /** Loads another language and switches to it. If loading fails, rejects and keeps the current language. */
   choose(language: Language): Promise<void>
   /**
-   * Adds the texts of a lazily loaded part of the page. The returned function gives them in the current
-   * language.
+   * Adds the texts for a part of the page that is loaded on demand. Resolves to a function that returns those
+   * texts in the current language.
    */
   add<U>(english: U, load: Load<U>): Promise<() => U>
 }
@@ -49,12 +49,15 @@ function tableOf<T>(english: T, load: Load<T>): Table<T> {
 /** The texts that all pages share. */
 const common = tableOf(ENGLISH, loadCommonTexts)
 
-/** Returns the texts that all pages share, in English until the language is loaded. */
+/** Returns the texts that all pages share. They are in English until `language` has been loaded. */
 export function commonTexts(language: Language): CommonTexts {
   return common.in(language)
 }
 
-/** Loads the texts in the language of the address or the browser. `load` loads the page's own texts. */
+/**
+ * Loads the texts in the language that the URL specifies, or else in the browser's preferred language. The
+ * `load` callback fetches the page's own texts.
+ */
 export async function openTranslation<T>(english: T, load: Load<T>): Promise<Translation<T>> {
   let language: Language = 'en'
   const own = tableOf(english, load)

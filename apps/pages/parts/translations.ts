@@ -1,17 +1,16 @@
-/** Loads the translations of an election's texts, which are served beside the pages. */
+/** Loads the translations of an election's texts from the server that serves the pages. */
 import { readDescription, readTranslations } from '../../../client/index.ts'
 import { setTranslations } from './original.ts'
 
 /**
- * Numbers the calls of `loadTranslations`, so that a slow response for a previously shown election is
- * ignored.
+ * Counts the calls to `loadTranslations`, so that a late response for an election that is no longer shown can
+ * be ignored.
  */
 let reads = 0
 
 /**
- * Loads an election's file of translations. A line in the election's description names the file by its hash.
- * Returns the description without that line. If the file is missing or wrong, the page shows only the
- * original texts.
+ * Loads the file that holds an election's translations, and returns `description` without the line that gives
+ * the file's hash. If the file is missing or invalid, the page shows only the original texts.
  */
 export async function loadTranslations(description: string): Promise<string> {
   const { text, file } = readDescription(description)

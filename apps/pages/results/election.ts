@@ -1,6 +1,6 @@
 /**
- * Draws the observers' page of an election: its phase, pending steps, result, turnout, questions, dates,
- * trustees and registrars.
+ * Draws the page on which observers follow an election. The page shows the phase, pending steps, result,
+ * turnout, questions, dates, trustees and registrars.
  */
 
 import { custodyLines, holderText } from '../../../client/custody/index.ts'
@@ -64,8 +64,8 @@ export function electionScreen(words: Words, view: ElectionView): Screen {
       description !== '' &&
         exchange === undefined &&
         element('p', { class: 'description' }, foreign(description)),
-      // The texts of the phases are about voting. For an exchange of credentials, explain the exchange
-      // instead.
+      // The usual description of each phase is about voting, so an exchange of credentials gets its own
+      // explanation instead.
       exchange === undefined || phase === 'abandoned'
         ? element('p', {}, element('strong', {}, standing))
         : element('p', {}, element('strong', {}, texts.exchange)),
@@ -109,8 +109,8 @@ export function electionScreen(words: Words, view: ElectionView): Screen {
 }
 
 /**
- * Draws the links for voting, recounting and the election's records. The likeliest next step looks like a
- * button.
+ * Draws the links for voting, recounting and viewing the election's records. The link that the visitor is
+ * most likely to want is styled as a button.
  */
 function actionsOf(
   { texts }: Words,
@@ -141,7 +141,7 @@ function times(rows: readonly (readonly [name: string, time: string])[]): HTMLEl
   return element('dl', { class: 'facts' }, ...items)
 }
 
-/** Lists the steps that the election waits for, and who must do them. */
+/** Lists the steps that the election is waiting for, and who must take each one. */
 function awaitedOf({ texts, format, custody }: Words, { read, genesis }: ElectionView): readonly Child[] {
   const { record, ceremony } = read
   const { draft, phase, roll, paper } = record
@@ -186,7 +186,7 @@ function awaitedOf({ texts, format, custody }: Words, { read, genesis }: Electio
   return lines.length === 0 ? [] : [element('ul', {}, ...lines.map((line) => element('li', {}, line)))]
 }
 
-/** Lists the questions with their answers, for an election without a result. */
+/** Lists the questions and their possible answers. Used for an election that has no result. */
 export function questionsSection(words: Words, questions: readonly AnyQuestion[]): HTMLElement | undefined {
   const { texts } = words
   const [first] = questions

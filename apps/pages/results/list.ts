@@ -1,6 +1,6 @@
 /**
- * Lists all elections of the network, grouped by phase. The electorates of a poll are one
- * entry.
+ * Lists all elections on the network, grouped by phase. A poll appears as one entry, however many electorates
+ * it has.
  */
 import { exchangesAmong } from '../../../core/election/internal.ts'
 import {
@@ -14,7 +14,7 @@ import { element, foreign } from '../parts/element.ts'
 import type { Screen } from '../parts/frame.ts'
 import type { Words } from './words.ts'
 
-/** Minimum number of entries at which the list gets a search field. */
+/** Minimum number of entries that the list must have before it shows a search field. */
 const SEARCHED_FROM = 12
 
 type Group = keyof Words['texts']['groups']
@@ -30,13 +30,16 @@ const GROUPS: Readonly<Record<ElectionSummary['phase'], Group>> = {
 
 interface Listed {
   readonly elections: readonly ElectionSummary[]
-  /** The key of each election's administrator. */
+  /** The key of each election's administrator, in the same order as `elections`. */
   readonly administrators: readonly string[]
-  /** Maps each exchange to the election that it serves. Default: derived from their uuids. */
+  /**
+   * Maps each exchange's uuid to the uuid of its election. If this map is absent, exchanges and elections are
+   * matched by their uuids alone.
+   */
   readonly exchanges?: ReadonlyMap<string, string>
 }
 
-/** An election or a poll. */
+/** One row of the list: an election or a poll. */
 export interface Entry {
   readonly id: string
   readonly name: string
@@ -78,7 +81,7 @@ export function entriesOf(listed: Listed): readonly Entry[] {
   const exchanges = [...(listed.exchanges ?? exchangesAmong(uuids, administrators))]
   const hidden = new Set(exchanges.map(([exchange]) => exchange))
   for (const election of elections.filter(({ uuid }) => !hidden.has(uuid))) {
-    // The prefix keeps a poll apart from an ordinary election whose uuid equals the poll's id.
+    // The prefix prevents a clash between a poll and an ordinary election whose uuid equals the poll's id.
     const poll = polls.get(election.uuid)
     const key = poll === undefined ? election.uuid : `poll ${poll}`
     byId.set(key, [...(byId.get(key) ?? []), election])
@@ -102,9 +105,9 @@ export function entriesOf(listed: Listed): readonly Entry[] {
 }
 
 /**
- * Maps each electorate's uuid to the id of its poll. A poll's electorates are numbered from 0 without a gap,
- * and have the same administrator, times and poll name. Verifying the poll's id would need the elections'
- * records, so only the poll's own page verifies it.
+ * Maps each electorate's uuid to the id of its poll. Elections count as one poll if they have the same
+ * administrator, times and poll name, and if their uuids are numbered from 0 without a gap. The poll's id is
+ * not verified here, because that would need each election's record. The poll's own page verifies the id.
  */
 function pollsAmong({ elections, administrators }: Listed): ReadonlyMap<string, string> {
   const common = new Map<string, string>()
@@ -175,9 +178,7 @@ function itemOf({ texts, format }: Words, entry: Entry): HTMLElement {
   )
 }
 
-/**
- * The text in the search field. It is kept outside the field, because the list is redrawn from time to time.
- */
+/** The text in the search field. It is stored here so that it is not lost when the list is redrawn. */
 let searched = ''
 
 /** Creates a search field that hides the elections whose names do not contain the typed text. */

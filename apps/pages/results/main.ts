@@ -1,7 +1,10 @@
 /**
- * The entry point of the observers' pages. The address after `#` selects the screen. Without one, the page
- * lists the elections. `ID` shows an election or a poll, `ID/records` an election's history, and `ID/recount`
- * its recount. `recount` alone recounts a file, and works without the network.
+ * The entry point of the observers' pages. The part of the URL after `#` selects the screen:
+ * - Nothing: the list of elections.
+ * - `ID`: an election or a poll.
+ * - `ID/records`: an election's history.
+ * - `ID/recount`: an election's recount.
+ * - `recount`: the recount of an archive file. This screen works without the network.
  */
 
 import { CUSTODY_TEXTS } from '../../../client/custody/index.ts'
@@ -47,7 +50,10 @@ async function part<T>(loading: Promise<T>): Promise<T> {
 }
 
 let connecting: Promise<Network> | undefined
-/** Connects once. After a failure, the next call tries again. */
+/**
+ * Returns the connection to the network. The first call opens it. If connecting fails, the next call tries
+ * again.
+ */
 function network(): Promise<Network> {
   connecting ??= Promise.all([part(import('./observing.ts')), site ?? loadSite()]).then(
     ([{ openNetwork }, settings]) => openNetwork(settings),
@@ -60,12 +66,10 @@ function network(): Promise<Network> {
 
 /** Stops the work of the current screen when the visitor leaves it. */
 let leave = (): void => {}
-/**
- * Numbers the navigations, so that a response is dropped if the visitor has since moved to another address.
- */
+/** Counts navigations, so that a late response can be dropped if the visitor has moved to another screen. */
 let visit = 0
 
-/** Shows the screen for the current address, and keeps it up to date until the visitor leaves. */
+/** Shows the screen for the current URL, and keeps it up to date until the visitor leaves. */
 async function show(): Promise<void> {
   const own = ++visit
   leave()

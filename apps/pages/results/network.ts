@@ -1,4 +1,7 @@
-/** The client of the observers' pages. It asks the hosts of the site, and verifies every answer. */
+/**
+ * Creates the client for the observers' pages. The client queries the hosts listed in the site's settings,
+ * and verifies every answer.
+ */
 
 import {
   type Client,
@@ -24,7 +27,8 @@ export interface Network {
 }
 
 /**
- * Connects to the network of a site. Throws a `PsephosError` if the genesis file belongs to another network.
+ * Connects to the network that the site's settings specify. Throws a `PsephosError` if the genesis file
+ * belongs to another network.
  */
 export async function openNetwork(site: Site): Promise<Network> {
   const { genesis: file, peers = [], store = '' } = await clientOptions(site)
@@ -39,8 +43,8 @@ export async function openNetwork(site: Site): Promise<Network> {
       { trust, peers },
       { createTransport: createPageTransport, openDatabase, wallClock: () => Date.now() },
     )
-  // Some private windows allow no storage. The client then keeps no trusted block headers, and starts from
-  // the genesis file on each visit.
+  // Some browsers block storage in private windows. The client then cannot save the block headers that it has
+  // verified, so it starts from the genesis file on each visit.
   const { reader } = await open(() => openIndexedDatabase(store, { indexedDB, IDBKeyRange })).catch(() =>
     open(),
   )
@@ -59,7 +63,7 @@ export async function openNetwork(site: Site): Promise<Network> {
   return { client: { ...client, election, poll }, trust }
 }
 
-/** Returns the value of an answer, or throws its refusal as a `PsephosError`. */
+/** Returns the value of a successful answer. If the answer is an error, throws it as a `PsephosError`. */
 export async function answered<T>(answer: Promise<Result<T, ClientError>>): Promise<T> {
   const result = await answer
   if (result.ok) return result.value

@@ -1,6 +1,6 @@
 /**
- * The observers' client, and the screens that need the client. The page loads this module after showing its
- * first screen.
+ * Provides the observers' client and the screens that need it. The page loads this module only after it has
+ * shown its first screen.
  */
 import { checkedExchangesAmong } from '../../../core/election/internal.ts'
 import { isPollId } from '../../../core/ledger/index.ts'
@@ -14,10 +14,10 @@ import type { Words } from './words.ts'
 
 export { answered, openNetwork }
 
-/** The screen for the current address. */
+/** The screen for the current URL. */
 export interface Observed {
   readonly draw: Draw
-  /** Whether the content can still change, so that the page must refresh it. */
+  /** Whether the content can still change. If so, the page must keep refreshing it. */
   readonly canChange: boolean
 }
 
@@ -36,12 +36,14 @@ export async function observe({ client }: Network, id: string, words: () => Word
     const genesis = await answered(client.genesis())
     return { draw: () => pollScreen(words(), poll.value, genesis), canChange: !poll.value.isComplete }
   }
-  // If a poll exists but fails to load, throw. Falling back to an ordinary election could show the wrong one,
-  // because an administrator can later draft an election with the poll's id.
+  // If the poll fails to load, throw, unless the reason is that no such poll exists. Falling back to an
+  // ordinary election with this id could show the wrong election, because an administrator can draft an
+  // election with the id of an existing poll.
   if (poll !== undefined && poll.error.code !== 'unknown-election') await answered(Promise.resolve(poll))
   const [election, genesis] = await Promise.all([answered(client.election(id)), answered(client.genesis())])
   const { phase, paper } = election.record
-  // Recomputes the result from the trustees' decryptions, and throws if it differs from the certified result.
+  // `client.result` recomputes the result from the trustees' decryptions. This line throws if the recomputed
+  // result differs from the certified one.
   if (phase === 'tallied') await answered(client.result(id))
   const isOver = phase === 'abandoned' || (phase === 'tallied' && paper === undefined)
   return { draw: () => electionScreen(words(), { read: election, genesis }), canChange: !isOver }

@@ -1,6 +1,6 @@
 /**
- * The page of a poll with several electorates: the sum of their results, and each electorate's phase and
- * turnout.
+ * Draws the page of a poll with several electorates. The page shows the combined result, and each
+ * electorate's phase and turnout.
  */
 import { loneRegistrarLines } from '../../../client/custody/index.ts'
 import {

@@ -16,7 +16,7 @@ export function recordsScreen(words: Words, { read, genesis, acts, blocks, days 
   const { records } = texts
   const { uuid, name } = read.record.draft
   const times = new Map(blocks.map(({ height, time }) => [height, time]))
-  // Acts in the same minute show their time only once.
+  // If several actions happened in the same minute, show the time only for the first.
   let last = ''
   const items = actsForPeople(acts).map((act) => {
     const time = timeText(words, act, format.timeWithZone(times.get(act.height) ?? 0))
@@ -28,8 +28,8 @@ export function recordsScreen(words: Words, { read, genesis, acts, blocks, days 
     element('span', {}, format.number(height), ' ', element('code', {}, blockId.slice(0, 16))),
     foreign(format.all(signers)),
   ])
-  // Warn of trustees from outside the network. The history shows the names from the draft, and the network
-  // does not vouch for the names of such trustees.
+  // Warn about trustees from outside the network. The history shows each trustee under the name given in the
+  // draft, and the network does not vouch for an outsider's name.
   const custody = custodyOf(read, genesis)
   const outside = [...custody.mandatory, ...custody.members].filter(({ standing }) => standing === 'outside')
   return {
@@ -66,7 +66,7 @@ export function recordsScreen(words: Words, { read, genesis, acts, blocks, days 
   }
 }
 
-/** Says when an act happened. For some acts, only the earliest or the latest possible time is known. */
+/** Says when an action happened. For some actions, only the earliest or the latest possible time is known. */
 function timeText({ texts: { records } }: Words, { bound }: Act, time: string): string {
   if (bound === undefined) return records.at({ time })
   return bound === 'latest' ? records.atLatest({ time }) : records.atEarliest({ time })

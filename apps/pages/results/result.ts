@@ -1,4 +1,4 @@
-/** Draws the result of an election or a poll: tables of votes, with bars as decoration, and the turnout. */
+/** Draws the result of an election or a poll: the turnout, and tables of votes with decorative bars. */
 import {
   barPercent,
   type ElectionResult,
@@ -13,8 +13,8 @@ import { countPlace } from './counting/place.ts'
 import { pairs, type Words } from './words.ts'
 
 /**
- * Draws each question's result, as a table or as an explanation of the counting. A note says what the
- * percentages refer to.
+ * Draws each question's result, either as a table or as an explanation of the count. Adds a note that says
+ * which total the percentages are based on.
  */
 export function resultTables(words: Words, result: ElectionResult): readonly Child[] {
   const { texts } = words
@@ -35,9 +35,12 @@ export interface Column {
 }
 
 /**
- * Draws the table of one question. If `whole` is given, each row also shows its percentage of `whole`. In a
- * narrow window, a row's numbers appear below its name (`style.css`). The ARIA roles are explicit, because
- * some browsers stop announcing a table as a table when CSS changes its layout.
+ * Draws the table of votes for one question. If `whole` is given, each row also shows its votes as a
+ * percentage of `whole`.
+ *
+ * In a narrow window, `style.css` moves a row's numbers below the row's name. When CSS changes a table's
+ * layout like this, some browsers no longer present it to screen readers as a table. The ARIA roles are
+ * therefore set explicitly.
  */
 export function voteTable(
   { texts, format }: Words,
@@ -70,15 +73,18 @@ export function voteTable(
 }
 
 /**
- * Writes the name of a row. The name of a list of candidates is bold, to stand out from the candidates'
- * names.
+ * Returns a row's label. The name of a candidate list is bold, so that it stands out from the individual
+ * candidates.
  */
 function labelOf(row: ResultRow, blank: string): Child {
   if (row.kind === 'blank') return blank
   return row.kind === 'list' ? element('b', {}, foreign(row.name)) : foreign(row.name)
 }
 
-/** Returns a note that says what the percentages refer to; undefined if no percentages are shown. */
+/**
+ * Returns a note that says which total the percentages are based on. Returns undefined if no percentages are
+ * shown.
+ */
 function shareNote({ texts }: Words, { base, questions }: ElectionResult): HTMLElement | undefined {
   if (base === undefined || questions.every(({ kind }) => kind === 'numbers')) return undefined
   const ofAll = questions.some(({ question }) => isForSeveral(question))
@@ -90,12 +96,15 @@ function shareNote({ texts }: Words, { base, questions }: ElectionResult): HTMLE
 
 function bar(part: bigint, whole: bigint): HTMLElement {
   const filled = element('span')
-  // The content security policy forbids a style attribute, but allows setting the property.
+  // The content security policy forbids `style` attributes, but allows scripts to set `style` properties.
   filled.style.inlineSize = `${barPercent(part, whole)}%`
   return element('span', { class: 'bar', 'aria-hidden': 'true' }, filled)
 }
 
-/** Draws the turnout; undefined until the roll is accepted. `isOpened` says whether voting has begun. */
+/**
+ * Draws the turnout. Returns undefined if the network has not accepted the roll yet. `isOpened` says whether
+ * voting has begun.
+ */
 export function turnoutTable(
   { texts, format }: Words,
   { roll, voters, ballots, cast }: ResultTurnout,

@@ -1,4 +1,4 @@
-/** Lists an election's translations, so that registrars can read all of them before they sign. */
+/** Lists an election's translations, so that registrars can read all of them before they sign the roll. */
 import { readDescription } from '../../../client/index.ts'
 import type { ElectionRecord } from '../../../core/ledger/index.ts'
 import { element, inOrder } from '../parts/element.ts'
@@ -6,8 +6,8 @@ import { allTranslations } from '../parts/original.ts'
 import { section, type Words } from './words.ts'
 
 /**
- * Draws each original text with its translation, language by language; undefined if the election's
- * description names no file of translations.
+ * Lists each original text with its translation, grouped by language. Returns undefined if the election's
+ * description does not refer to a translations file.
  */
 export function translationsSection(
   { texts }: Words,
@@ -17,7 +17,8 @@ export function translationsSection(
   const languages = Object.entries(allTranslations()).map(([language, pairs]) =>
     element('details', {}, element('summary', {}, language), pairsList(pairs)),
   )
-  // Only registrars who have yet to sign the roll need the note that the file of translations is missing.
+  // Mention a missing translations file only until the roll is signed. The note is meant for registrars who
+  // have yet to sign.
   if (languages.length === 0 && roll !== undefined) return undefined
   const missing = element('p', {}, texts.translationsMissing)
   return section(texts.translations, ...(languages.length === 0 ? [missing] : languages))

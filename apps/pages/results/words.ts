@@ -1,4 +1,4 @@
-/** The texts and formats of the page's language, and elements that several screens share. */
+/** Defines the type for a language's texts and formats, and draws the elements that several screens share. */
 import type { CustodyWords } from '../../../client/custody/index.ts'
 import type { Format } from '../../../client/format/index.ts'
 import type { Texts } from '../../locales/compiled/results.ts'
@@ -10,11 +10,11 @@ export interface Words {
   readonly language: Language
   readonly texts: Texts
   readonly format: Format
-  /** The texts and formatters for saying who can decrypt. */
+  /** The texts and formatters for explaining who can decrypt the ballots. */
   readonly custody: CustodyWords
 }
 
-/** Draws a section with a heading; undefined if it has no content. */
+/** Draws a section with a heading. Returns undefined if there is no content. */
 export function section(heading: string, ...content: readonly Child[]): HTMLElement | undefined {
   const present = content.filter((child) => child !== undefined && child !== false)
   return present.length === 0 ? undefined : element('section', {}, element('h2', {}, heading), ...present)
@@ -52,7 +52,7 @@ export function table(heads: readonly string[], rows: readonly (readonly Child[]
 }
 
 /**
- * Returns the address of the voters' page in the current language. With `election`, the address opens that
+ * Returns the URL of the voters' page in the current language. If `election` is given, the URL opens that
  * election's start screen.
  */
 export function votingAddress(election?: string): string {

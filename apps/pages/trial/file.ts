@@ -1,23 +1,23 @@
-/** The data that the clerk's desk sends to the voters' page when a draft is tried out. */
+/** Defines the data that the clerk's desk sends to the voters' page when a clerk tries out a draft. */
 import type { QuestionMethod } from '../../../client/index.ts'
 import type { Question } from '../../../client/pages.ts'
 import type { Office } from '../../../client/site.ts'
 import type { ElectionDraft } from '../../../core/ledger/index.ts'
 
 /**
- * A question as the client returns it. The desk adds the counting method, so that the page needs no client
- * code.
+ * A question as the client would return it. The desk adds the counting method, so that the page does not have
+ * to load the client library.
  */
 export type TrialQuestion = Question & { readonly method?: QuestionMethod | undefined }
 
 /** A draft as voters will see it. */
 export type TrialElection = Pick<ElectionDraft, 'uuid' | 'name' | 'description' | 'opensAt' | 'closesAt'> & {
   readonly questions: readonly TrialQuestion[]
-  /** Whether voters log in before the vote, and so need no letter. */
+  /** Whether voters log in before the election, and so need no letter with a voting code. */
   readonly hasKeys?: boolean
 }
 
-/** The file `drafts.json` beside the page. */
+/** The contents of `drafts.json`, which the desk serves next to the page. */
 export interface TrialFile {
   readonly elections: readonly TrialElection[]
   /** The dummy voting code, which is the only code that the page accepts. */
@@ -26,8 +26,8 @@ export interface TrialFile {
 }
 
 /**
- * A message from the form to the preview. `place` is the index of the question that the clerk is editing, or
- * -1 for the start screen. A message without `place` means that the draft was saved.
+ * A message from the desk's draft form to the preview. `place` is the index of the question that the clerk is
+ * editing, or -1 for the start screen. A message without `place` means that the draft was saved.
  */
 export interface PreviewNews {
   readonly place?: number

@@ -1,6 +1,6 @@
 /**
- * Trials of drafts whose voters log in. In a real vote, these voters have a key on their device. In a trial,
- * the dummy voting code replaces the key.
+ * Lets a clerk try out a draft for an election in which voters log in. In a real election, these voters have
+ * a key on their device. In a trial, the dummy voting code takes the place of that key.
  */
 
 import type { Texts } from '../../locales/compiled/vote.ts'
@@ -9,7 +9,10 @@ import type { Translation } from '../parts/translation.ts'
 import type { Enrolments } from '../vote/enrolment/part.ts'
 import type { TrialFile } from './file.ts'
 
-/** Returns a stand-in for the enrolment code of the voters' page. `file` returns the current drafts. */
+/**
+ * Returns a stand-in for the part of the voters' page that handles enrolment. The `file` callback returns the
+ * current drafts.
+ */
 export function trialKeys(file: () => TrialFile, addTexts: Translation<Texts>['add']): Enrolments {
   return {
     hasDesks: false,

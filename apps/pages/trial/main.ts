@@ -1,7 +1,9 @@
 /**
- * The voters' page for drafts, which the clerk's desk serves. It has the screens, texts and steps of
- * `apps/pages/vote/`, with a stand-in for the client. In its own window, the page serves as a trial run. In a
- * frame beside the draft's form, it serves as a preview that updates while the clerk writes.
+ * The entry point of the trial version of the voters' page, which the clerk's desk serves for drafts. It uses
+ * the screens, texts and steps from `apps/pages/vote/`, with a stand-in for the client.
+ *
+ * In its own window, the page gives the clerk a trial run. In a frame next to the draft form, the page is a
+ * preview that updates as the clerk types.
  */
 
 import { Turns } from '../../../core/base/index.ts'
@@ -67,7 +69,8 @@ async function follow(): Promise<void> {
 }
 
 /**
- * Reloads the draft. Stays on the same screen, or moves to the question that the clerk is editing (`place`).
+ * Reloads the draft. If `place` is given, shows the question that the clerk is editing, or the start screen
+ * if `place` is -1. Without `place`, stays on the current screen.
  */
 async function update({ place }: PreviewNews): Promise<void> {
   const before = JSON.stringify(drafts())
@@ -77,7 +80,7 @@ async function update({ place }: PreviewNews): Promise<void> {
   if (election === undefined || (!isChanged && place === undefined)) return
   visit.election = await readElection(visit, voter, election.uuid)
   visit.enrolment = await enrolments.open(visit.election)
-  // If the draft has changed, discard the voter's choices, which may not fit the new answers.
+  // If the draft has changed, discard the voter's choices, because they might not fit the new answers.
   if (isChanged) Object.assign(memory, { choices: [], prepared: undefined })
   if (place === undefined) return visit.replace(step)
   memory.isAdmitted = true
@@ -89,7 +92,7 @@ if (isPreview) {
   await visit.begin(new URLSearchParams(location.search).get('election') ?? undefined)
   const updates = new Turns()
   addEventListener('message', ({ origin, data }: MessageEvent<PreviewNews>) => {
-    // Ignore errors here, because the draft's form already reports when the desk does not answer.
+    // Ignore errors here, because the draft form already shows an error if the desk does not answer.
     if (origin === location.origin) updates.take(() => update(data)).catch(() => undefined)
   })
   window.parent.postMessage('ready', location.origin)

@@ -1,6 +1,6 @@
 /**
- * Stands in for the client while people try a draft. It answers as the network would, but sends no requests.
- * It encrypts nothing, so no ballot exists that could be sent.
+ * Stands in for the client while a clerk tries out a draft. It answers as the network would, but sends no
+ * requests. It also encrypts nothing, so a trial never produces a ballot that could be cast.
  */
 import type { CastOptions, Election, PreparedBallot, Standing } from '../../../client/pages.ts'
 import { PageError } from '../parts/problem.ts'
@@ -8,9 +8,12 @@ import type { OwnBallots } from '../vote/receipts.ts'
 import type { VotersClient } from '../vote/visit.ts'
 import type { TrialFile, TrialQuestion } from './file.ts'
 
-/** How long each of the two casting steps takes, so that people see the screen that asks them to wait. */
+/**
+ * How long each of the two simulated casting steps takes. The delay lets people see the screen that asks them
+ * to wait.
+ */
 const STEP_MS = 900
-/** The block height that every answer of the trial reports. */
+/** The block height that the stand-in reports in all its answers. */
 const HEAD = { height: 1 } as const
 /** The number of characters in a ballot's tracker or commitment. */
 const TRACKER_LENGTH = 43
@@ -47,7 +50,10 @@ export function createTrialVoter(file: () => TrialFile, own: OwnBallots): Voters
   }
 }
 
-/** Returns the letters and digits of a typed code. */
+/**
+ * Normalises a typed code for comparison. Replaces `O` with `o`, and keeps only letters and the digits 1 to
+ * 9.
+ */
 function plain(code: string): string {
   return code.replaceAll('O', 'o').replace(/[^1-9A-Za-z]/g, '')
 }
@@ -95,7 +101,7 @@ function parsed(receipt: string): TrialReceipt {
     const { trial, ...content } = JSON.parse(receipt) as TrialReceipt & { readonly trial?: unknown }
     if (trial === true) return content
   } catch {
-    // Invalid JSON gets the same error below.
+    // Invalid JSON falls through to the error below.
   }
   throw new PageError('receipt-malformed', 'this is not the receipt of a trial')
 }

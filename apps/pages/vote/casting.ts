@@ -1,6 +1,7 @@
 /**
- * Casts the ballot of a visit. There are three outcomes: the ballot has arrived, it was refused, or its state
- * is unknown. The client keeps the signed ballot until it is final, so a retry sends the same ballot.
+ * Casts the voter's ballot. There are three possible outcomes: the ballot arrived, it was refused, or its
+ * state is unknown. The client keeps the signed ballot until that ballot is in a final block, so a retry
+ * sends the same ballot.
  */
 import type { CastProgress, PreparedBallot, PsephosErrorCode } from '../../../client/pages.ts'
 import { codeOf } from '../parts/problem.ts'
@@ -8,7 +9,7 @@ import { NO_CHOICE, numbersOf } from './choices.ts'
 import type { Arrival, OwnBallot } from './receipts.ts'
 import { type Casting, electionOf, emptyMemory, type Memory, type Visit } from './visit.ts'
 
-/** How long the page waits between two messages that it is still casting the ballot. */
+/** How often the page tells the voter that it is still casting the ballot. */
 const PROGRESS_EVERY_MS = 10_000
 
 /**
@@ -20,7 +21,10 @@ const REFUSALS: ReadonlySet<PsephosErrorCode | undefined> = new Set([
   'earlier-not-final',
 ])
 
-/** Encrypts the choices for the check screen. The result is reused until a choice changes. */
+/**
+ * Encrypts the voter's choices, as shown on the check screen (where the voter reviews them before casting).
+ * The encrypted ballot is reused until a choice changes.
+ */
 export function prepared(visit: Visit): Promise<PreparedBallot> {
   const { memory } = visit
   const { uuid, questions } = electionOf(visit)
@@ -35,15 +39,16 @@ export function prepared(visit: Visit): Promise<PreparedBallot> {
 }
 
 /**
- * The voter whose ballot is being cast. This is a snapshot of the visit, because the next voter can open a
- * link on this device before the ballot arrives.
+ * Identifies the voter whose ballot is being cast. The fields are copied from the `Visit`, because the next
+ * voter might open a link on this device before the ballot arrives.
  */
 interface Caster extends Pick<OwnBallot, 'election' | 'owner'> {
   readonly memory: Memory
 }
 
 /**
- * Casts the ballot that is on the check screen. If an earlier attempt got no answer, resends the same ballot.
+ * Casts the ballot that is shown on the check screen. If an earlier attempt got no answer, resends the same
+ * ballot.
  */
 export async function castNow(visit: Visit): Promise<void> {
   const { memory } = visit
@@ -65,7 +70,8 @@ export async function castNow(visit: Visit): Promise<void> {
     if (step !== undefined) showProgress(visit, caster, step)
   }
   try {
-    // The check screen may have failed to prepare the ballot while offline, so try once more.
+    // The check screen might have failed to prepare the ballot because the device was offline, so try once
+    // more.
     const ballot = await prepared(visit).catch((error: unknown) => {
       memory.prepared = undefined
       if (visit.memory !== memory) throw error
@@ -103,7 +109,7 @@ function keepSent({ ownBallots }: Visit, { election, owner }: Caster, sent: stri
   ownBallots.keep({ ...ownBallots.of(election, owner), election, owner, sent })
 }
 
-/** Keeps the receipt, and forgets the code and the choices. */
+/** Stores the receipt, and clears the voting code and the choices from memory. */
 function arrived(visit: Visit, { election, owner, memory }: Caster, arrival: Arrival, counts: boolean): void {
   visit.ownBallots.keep({ election, owner, arrived: arrival })
   if (visit.memory !== memory && visit.owner !== owner) return

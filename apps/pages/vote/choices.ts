@@ -1,16 +1,17 @@
-/** A voter's choice for a question, and its encoding in a ballot. */
+/** Defines a voter's choice for a question, and encodes it for the ballot. */
 import type { Question } from '../../../client/pages.ts'
 
 /**
- * A voter's choice for one question: some answers, or a blank vote. If it has neither, the voter has skipped
- * the question.
+ * A voter's choice for one question: some answers, or a blank vote. A choice with neither means that the
+ * voter has skipped the question.
  */
 export interface Choice {
   /**
-   * The indexes of the chosen answers, in ascending order. In a ranking, they are in the order of preference.
+   * The indexes of the chosen answers. For a ranking, they are in order of preference; otherwise they are in
+   * ascending order.
    */
   readonly answers: readonly number[]
-  /** The grade or the points of each answer, or 0 if it has none. */
+  /** For each answer, the grade or the points that the voter gave it, or 0 if the voter gave none. */
   readonly grades?: readonly number[]
   readonly isBlank: boolean
 }
@@ -18,7 +19,7 @@ export interface Choice {
 /** The choice for a question that the voter has skipped. */
 export const NO_CHOICE: Choice = { answers: [], isBlank: false }
 
-/** The reason why a choice is not allowed, with the number of chosen answers. */
+/** The reason why a choice is not allowed, together with the number of answers that the voter chose. */
 export type Excess = { readonly kind: 'too-few' | 'too-many'; readonly chosen: number }
 
 /** Whether at most one answer is allowed, so that a new choice replaces the old one. */
@@ -36,7 +37,7 @@ export function isSkipped({ answers, isBlank }: Choice): boolean {
   return answers.length === 0 && !isBlank
 }
 
-/** Returns why a choice is not allowed; undefined if it is. */
+/** Returns the reason why a choice is not allowed, or undefined if the choice is allowed. */
 export function excessOf({ min, max }: Question, { answers, isBlank }: Choice): Excess | undefined {
   const chosen = answers.length
   if (isBlank) return undefined
@@ -44,7 +45,10 @@ export function excessOf({ min, max }: Question, { answers, isBlank }: Choice): 
   return chosen > max ? { kind: 'too-many', chosen } : undefined
 }
 
-/** Encodes a choice for a ballot: 0 or 1 for each answer, preceded by the blank vote if one is allowed. */
+/**
+ * Encodes a choice for a ballot as a 0 or 1 for each answer. If the question allows a blank vote, an extra 0
+ * or 1 at the start says whether the vote is blank.
+ */
 export function numbersOf({ answers, blank }: Question, choice: Choice): readonly number[] {
   const numbers = answers.map((_, place) => (choice.answers.includes(place) ? 1 : 0))
   return blank ? [choice.isBlank ? 1 : 0, ...numbers] : numbers

@@ -1,6 +1,6 @@
 /**
- * Shows voters who can decrypt. Warnings about ballot secrecy are always visible, and the other facts are
- * collapsed. The page loads this file on demand.
+ * Tells voters which trustees can decrypt the ballots. Warnings about ballot secrecy are always visible, and
+ * the other facts are in a collapsed section. The page loads this file on demand.
  */
 import { CUSTODY_TEXTS, custodyLines } from '../../../client/custody/index.ts'
 import type { Custody } from '../../../client/pages.ts'
@@ -9,7 +9,9 @@ import { custodyWords } from '../parts/custody-words.ts'
 import { type Child, element } from '../parts/element.ts'
 import type { Visit } from './visit.ts'
 
-/** Loads the texts, and returns a function that draws them in the current language. */
+/**
+ * Loads the texts about the trustees, and returns a function that draws those texts in the current language.
+ */
 export async function prepareCustody(visit: Visit, custody: Custody): Promise<() => readonly Child[]> {
   const texts = await visit.addTexts(CUSTODY_TEXTS, loadCustodyTexts)
   return () => {

@@ -1,4 +1,4 @@
-/** Counts rankings or grades, and shows the explanation: sentences, tables, and pictures of grades. */
+/** Counts rankings or grades, and explains the count with sentences, tables and bar charts. */
 import {
   type CountPart,
   type CountTexts,
@@ -15,8 +15,8 @@ import { translationOf } from '../../parts/original.ts'
 import type { Words } from '../words.ts'
 
 /**
- * Explains how a result was counted. Given a question without a result, explains the counting method and its
- * rules for ties.
+ * Returns elements that explain how a result was counted. If `shown` is a question instead of a result, the
+ * elements explain the counting method and how it breaks ties.
  */
 export function countElements(
   { format }: Words,
@@ -30,8 +30,8 @@ export function countElements(
 }
 
 /**
- * Writes a name, preceded by its translation if there is one. Unicode isolates keep each text's direction of
- * writing.
+ * Formats a name for display. A name that has a translation appears as "translation (name)". Unicode isolates
+ * preserve the writing direction of each part.
  */
 function translated(name: string): string {
   const translation = translationOf(name)?.text
@@ -40,8 +40,8 @@ function translated(name: string): string {
 }
 
 /**
- * Wraps a text in Unicode isolates. Also removes direction marks from the text, because they could reorder
- * the names that follow it.
+ * Wraps a text in Unicode bidirectional isolates. Also removes direction marks from the text, because those
+ * marks could reorder the names that follow.
  */
 function isolated(text: string): string {
   return `\u2068${inOrder(text).replace(/[\n\x85\u2029]/g, ' ')}\u2069`
@@ -55,7 +55,7 @@ function partElements(part: CountPart, texts: CountTexts): readonly HTMLElement[
   )
 }
 
-/** Draws a table that can be scrolled sideways, also with the keyboard, because it can have many columns. */
+/** Draws a table. The table can have many columns, so it scrolls sideways, by mouse or by keyboard. */
 function tableElement(
   { caption, head, rows, texts: textColumns }: TablePart,
   texts: CountTexts,
@@ -82,12 +82,13 @@ function tableElement(
   return element('div', { class: 'scrolled', tabindex: '0', role: 'group', 'aria-label': caption }, table)
 }
 
-/** Minimum width of a bar's segment, in percent, at which the segment shows its grade's number. */
+/** Minimum width, in percent, at which a segment of a bar is labelled with its grade number. */
 const NUMBERED_MIN = 8
 
 /**
- * Draws a bar for each answer; the best grade has the strongest colour, and a line marks the middle. Screen
- * readers skip the bars, because the table above has the same figures.
+ * Draws one bar for each answer, with a segment for each grade. The best grade has the strongest colour, and
+ * a line marks the middle of the bar. Screen readers skip the bars, because the table above has the same
+ * figures.
  */
 function pictureElement({ caption, rows }: PicturePart): HTMLElement {
   const bars = rows.flatMap(({ answer, counts }) => {
@@ -95,7 +96,7 @@ function pictureElement({ caption, rows }: PicturePart): HTMLElement {
     const parts = counts.map((count, i) => {
       const width = (100 * count) / all
       const part = element('span', {}, width < NUMBERED_MIN ? '' : String(i + 1))
-      // The content security policy forbids a style attribute, but allows setting the property.
+      // The content security policy forbids `style` attributes, but allows scripts to set `style` properties.
       part.style.inlineSize = `${width}%`
       part.style.setProperty('--strength', `${Math.round((45 * (counts.length - i)) / counts.length)}%`)
       return part

@@ -1,6 +1,7 @@
 /**
- * Creates the placeholder for the explanation of how rankings or grades were counted. The counting code and
- * its texts are loaded only for elections with such questions.
+ * Creates a placeholder that is later filled with an explanation of how rankings or grades were counted. The
+ * counting code and its texts are loaded only if the election has a question that asks for rankings or
+ * grades.
  */
 import type { NumbersResult } from '../../../../client/index.ts'
 import type { NumbersQuestion } from '../../../../core/election/internal.ts'
@@ -16,8 +17,8 @@ export function countPlace(words: Words, result: NumbersResult): HTMLElement {
 }
 
 /**
- * Returns an element that explains how a result was counted, or only the method if `shown` is a question. The
- * element is filled once the counting code has loaded.
+ * Returns an element that explains how a result was counted. If `shown` is a question instead of a result,
+ * the element explains only the counting method. It is filled in once the counting code has loaded.
  */
 export function countOf(words: Words, shown: NumbersResult | NumbersQuestion): HTMLElement {
   const place = element('div', {}, element('p', { class: 'waiting' }, words.texts.counting))

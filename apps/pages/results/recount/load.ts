@@ -2,7 +2,10 @@
 import { type CertifiedExport, type Client, proofsFileOf } from '../../../../client/index.ts'
 import { answered } from '../network.ts'
 
-/** How many downloaded bytes are collected into one blob. The browser can keep large blobs on disk. */
+/**
+ * How many downloaded bytes are collected into each blob. Blobs are used because the browser can keep large
+ * ones on disk.
+ */
 const PART_BYTES: number = 4 * 1024 * 1024
 
 /**
@@ -27,7 +30,7 @@ export interface Loaded {
   readonly certified: CertifiedExport
 }
 
-/** Fetches an archive. */
+/** Downloads an election's archive, and reports the progress to `onProgress`. */
 export async function loadArchive(
   client: Client,
   uuid: string,
@@ -73,8 +76,9 @@ export async function loadArchive(
 }
 
 /**
- * Checks that an archive lacks only ballots of people who voted on paper. Rejects with `urn-wrong` if other
- * ballots are missing. Returns false if the archive is too large for this check.
+ * Checks that the only ballots missing from an archive are those of people who voted on paper. Returns true
+ * if so, and rejects with `urn-wrong` if other ballots are missing. Returns false if the archive is too large
+ * to check.
  */
 export async function checkMissing(
   client: Client,

@@ -1,15 +1,16 @@
-/** The messages between a page that recounts an archive and its workers. */
+/** Defines the messages that the recount page and its workers exchange. */
 import type { AuditReport, BallotsSeen, BallotWork } from '../../../../core/election/audit/index.ts'
 
 /**
- * The data that workers need to examine ballots. It is copied to each worker, because pages have no shared
- * memory.
+ * The data that workers need to examine ballots. Each worker gets its own copy, because the page cannot use
+ * shared memory.
  */
 export type Work = Omit<BallotWork, 'archive'>
 
 /**
- * A message from the page to a worker. The first worker gets `open`, and locates the ballots in the archive.
- * The other workers then get `help`, with the archive and the ballots' locations (`Work`).
+ * A message from the page to a worker. The first worker receives an `open` message, and locates the ballots
+ * in the archive. The other workers then receive a `help` message, with the archive and the ballots'
+ * locations (`Work`).
  */
 export type Order =
   | { readonly kind: 'open'; readonly archive: Blob; readonly hints?: Blob | undefined }
@@ -18,12 +19,14 @@ export type Order =
   | { readonly kind: 'examine'; readonly from: number; readonly to: number }
   /** Passes a worker's findings about some ballots to the first worker. */
   | { readonly kind: 'take'; readonly seen: readonly BallotsSeen[] }
-  /** Asks the first worker for the report, once it has the findings about all ballots. */
+  /**
+   * Asks the first worker for the report. Sent once that worker has received the findings for all ballots.
+   */
   | { readonly kind: 'report'; readonly proofs?: Blob | undefined }
 
 /** A message from a worker to the page. */
 export type WorkerMessage =
-  /** The first worker has located the ballots, and continues with other checks. */
+  /** The first worker has located the ballots, and is now running other checks. */
   | { readonly kind: 'work'; readonly work: Work; readonly ballots: number }
   /** The worker is ready to examine ballots. */
   | { readonly kind: 'ready' }
@@ -36,8 +39,8 @@ export type WorkerMessage =
 export interface Recounted {
   readonly report: AuditReport
   /**
-   * The height (from 0) and the hexadecimal hash of the archive's last entry. Missing if the archive has no
-   * entries.
+   * The position (counted from 0) and the hexadecimal hash of the archive's last entry. Absent if the archive
+   * has no entries.
    */
   readonly head?: { readonly height: number; readonly hash: string }
 }

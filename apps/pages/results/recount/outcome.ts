@@ -1,6 +1,6 @@
 /**
- * The screen of a finished recount: whether it passed, the recounted result beside the certified one, and
- * every check.
+ * Draws the screen for a finished recount. It shows whether the recount passed, the recounted result next to
+ * the certified one, and the outcome of each check.
  */
 
 import { differenceOf } from '../../../../client/index.ts'
@@ -14,7 +14,7 @@ import type { Recounted } from './orders.ts'
 import { checkWords } from './running.ts'
 import { recountedVotes } from './votes.ts'
 
-/** The download links of the archive and its proofs, by file extension. */
+/** The download links for the archive and its proofs, keyed by file extension. */
 export type Downloads = { readonly bel: string; readonly proofs?: string }
 
 /** The findings of a recount, and the certified record to compare them with. */
@@ -31,7 +31,9 @@ export interface Outcome extends Recounted {
   readonly download?: Downloads | undefined
 }
 
-/** Draws the outcome of a recount. `again` returns to the screen for starting a recount. */
+/**
+ * Draws the outcome of a recount. The `again` callback goes back to the screen on which a recount is started.
+ */
 export function outcomeScreen(words: Words, outcome: Outcome, again: () => void): Screen {
   const { texts, format } = words
   const { recount } = texts
@@ -87,7 +89,8 @@ function verdictOf({ texts: { recount } }: Words, { report, record, head }: Outc
     return panel(true, isOver ? sound : recount.soundSoFar, element('p', {}, recount.alone))
   const difference = differenceOf(record, report) ?? (isLast(record, head) ? undefined : '')
   if (difference === undefined) return panel(true, isOver ? recount.agrees : recount.agreesSoFar)
-  // While voting is open, a file without a result may differ only because it was saved earlier.
+  // While voting is open, a file without a result might differ from the certified board simply because the
+  // file is older.
   const isOpen = record.phase === 'open' && !isOver
   return panel(
     isOpen,
@@ -97,7 +100,7 @@ function verdictOf({ texts: { recount } }: Words, { report, record, head }: Outc
   )
 }
 
-/** Explains what remains unproven although the recount has passed. */
+/** Explains what a successful recount still leaves unproven. */
 function limitsOf(
   { texts: { recount }, format }: Words,
   { ok, unproven, irregular }: AuditReport,
@@ -114,7 +117,7 @@ function isLast({ board }: ElectionRecord, head: Recounted['head']): boolean {
   return board !== undefined && head?.height === board.height && head.hash === toHex(board.hash)
 }
 
-/** Shows a message of the audit. These messages are always in English. */
+/** Shows a message from the audit. These messages are always in English. */
 function exact(text: string): HTMLElement {
   return element('p', { lang: 'en', dir: 'ltr', translate: 'no', class: 'exact' }, text)
 }

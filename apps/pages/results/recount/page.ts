@@ -21,7 +21,7 @@ export interface RecountPage {
   readonly network: () => Promise<Network>
   /** Draws an error, and a button that tries again. */
   readonly problem: (error: unknown, retry: () => void) => Screen
-  /** The election to recount. Without it, visitors can only recount a file. */
+  /** The election to recount. If it is absent, visitors can only recount a file. */
   readonly record?: ElectionRecord | undefined
 }
 
@@ -30,12 +30,12 @@ export interface RecountPage {
  * the record.
  */
 const RECORD_WAIT_MS = 3000
-/** The abort reason when the visitor leaves the screen. */
+/** The abort reason that is used when the visitor leaves the screen. */
 const LEFT = 'left'
 
 /**
- * Shows the first screen of a recount. Returns a function to call when the visitor leaves, which stops the
- * recount.
+ * Shows the first screen of a recount. Returns a function that stops the recount. Call that function when the
+ * visitor leaves.
  */
 export function openRecount({ words, frame, network, problem, record }: RecountPage): () => void {
   let stopping = new AbortController()
@@ -52,7 +52,7 @@ export function openRecount({ words, frame, network, problem, record }: RecountP
     frame.show(() => startScreen(words(), { record, isStopped, ...ways }))
   }
 
-  /** Runs a long task with a progress screen, on which the visitor can stop it. */
+  /** Runs a long task and shows a progress screen with a button that stops the task. */
   const runWithProgress = async (
     act: (onProgress: RunningView['update'], signal: AbortSignal) => Promise<void>,
   ): Promise<void> => {
@@ -104,7 +104,8 @@ export function openRecount({ words, frame, network, problem, record }: RecountP
       show({ ...recounted, record: early })
       const late = early ?? (await asking)
       if (late === early || signal.aborted) return
-      // The record arrived late. Redraw without moving the focus, because the visitor is already reading.
+      // The certified record arrived late. Redraw without moving the focus, because the visitor is already
+      // reading.
       outcome = { ...recounted, record: late }
       frame.redraw()
       frame.say(document.querySelector('main h2')?.textContent ?? '')
@@ -116,7 +117,10 @@ export function openRecount({ words, frame, network, problem, record }: RecountP
     frame.show(() => outcomeScreen(words(), outcome, () => start()))
   }
 
-  /** Reads the certified record. Undefined if the network does not answer, or does not know the election. */
+  /**
+   * Reads the certified record. Resolves to undefined if the network does not answer, or does not know the
+   * election.
+   */
   const certifiedRecord = (election: string): Promise<ElectionRecord | undefined> =>
     network()
       .then(async ({ client }) => (await answered(client.election(election))).record)

@@ -1,27 +1,28 @@
 /**
- * Recounts an archive in workers of the page, with every check of `psephos audit`. Pages have no shared
- * memory without special headers. So the page hands out the ballots, a few at a time, to each worker that is
- * free, and the first worker collects all findings. The archive is a `Blob`, which all workers can read
- * without copying it.
+ * Recounts an archive in web workers, running every check that `psephos audit` runs.
+ *
+ * A page cannot use shared memory unless it is served with special HTTP headers. The page therefore hands a
+ * small batch of ballots to each idle worker, and the first worker collects the findings of all workers. The
+ * archive is a `Blob`, so every worker can read it without making a copy.
  */
 import type { Order, Recounted, Work, WorkerMessage } from './orders.ts'
 import { WORKER } from './worker.ts'
 
 /**
- * The number of ballots that a worker gets at a time, without and with a file of hints, which speeds up
- * verification. Either batch takes about 0.1 s.
+ * How many ballots a worker gets in one batch. A hints file speeds up verification, so batches are larger
+ * when there is one. Either way, a batch takes about 0.1 s.
  */
 const PIECE_BALLOTS = 64
 const PIECE_WITH_HINTS = 512
 /**
- * Maximum number of workers. Each worker needs some megabytes of memory. With more workers than this, the
+ * Maximum number of workers. Each worker needs a few megabytes of memory. With more workers than this, the
  * first worker becomes the bottleneck, because it collects all findings.
  */
 const WORKERS_MAX = 16
 
 /**
- * The progress of a recount. The stage `reading` checks the archive's entries and the election's setup. The
- * stage `result` checks the encrypted tally, its decryption and the result.
+ * The progress of a recount. In the `reading` stage, the recount checks the archive's entries and the
+ * election's setup. In the `result` stage, it checks the encrypted tally, its decryption and the result.
  */
 export interface Progress {
   readonly stage: 'reading' | 'ballots' | 'result'
@@ -31,9 +32,9 @@ export interface Progress {
 
 export interface RecountOptions {
   readonly onProgress: (progress: Progress) => void
-  /** Stops the recount, which then rejects with the signal's reason. */
+  /** Stops the recount when aborted. The recount then rejects with the signal's reason. */
   readonly signal: AbortSignal
-  /** Hints from `psephos export`, which speed up the recount. */
+  /** The `.hints` file that `psephos export` writes. It speeds up the recount. */
   readonly hints?: Blob | undefined
   /** The archive's `.proofs` file, which proves that the trustees' decryption factors are correct. */
   readonly proofs?: Blob | undefined
@@ -50,7 +51,7 @@ interface TrustedTypes {
 }
 const { trustedTypes } = globalThis as { readonly trustedTypes?: TrustedTypes }
 
-/** Allows only the address of our worker as a script URL. */
+/** A Trusted Types policy that allows only one script URL: that of the recount worker. */
 const policy = trustedTypes?.createPolicy('recount', {
   createScriptURL: (url) => {
     if (url !== WORKER) throw new TypeError(`${url} is not the worker of a recount`)
@@ -81,7 +82,8 @@ export function recount(archive: Blob, options: RecountOptions): Promise<Recount
     for (const worker of workers) if (worker !== first) send(worker, { kind: 'help', archive, hints, work })
   }
   const end = (): void => {
-    // Ask for the report only once. A slow worker can say `ready` after all ballots are done.
+    // Ask for the report only once. A slow worker can still send `ready` after all ballots have been
+    // examined.
     if (isCounted) return
     isCounted = true
     onProgress({ stage: 'result', done, ballots })

@@ -1,4 +1,7 @@
-/** The screen of a running recount. It is updated in place, so that the stop button does not move. */
+/**
+ * Draws the screen for a recount in progress. The screen is updated in place, so that the stop button does
+ * not move.
+ */
 
 import type { Texts } from '../../../locales/compiled/results.ts'
 import { button, element } from '../../parts/element.ts'
@@ -10,20 +13,20 @@ import type { Progress } from './recount.ts'
 /** The progress of the download, or of the recount. */
 export type State = Arrived | Progress
 
-/** The ids of the checks in each stage. */
+/** The ids of the audit checks that run in each stage. */
 const CHECKS: Readonly<Record<Progress['stage'], readonly string[]>> = {
   reading: ['A01', 'A02', 'A03', 'A04', 'A05', 'A06', 'A07', 'A08', 'A09', 'A10'],
   ballots: ['A11', 'A12', 'A13', 'A14'],
   result: ['A15', 'A16', 'A17', 'A18'],
 }
 
-/** A running recount on the screen. */
+/** The view of a recount in progress. */
 export interface RunningView {
   readonly draw: () => Screen
   readonly update: (state: State) => void
 }
 
-/** Creates the view. It announces each new stage to screen readers. */
+/** Creates the view of a recount in progress. The view announces each new stage to screen readers. */
 export function createRunningView(
   words: () => Words,
   frame: Pick<Frame, 'say'>,
@@ -80,7 +83,7 @@ export function createRunningView(
   }
 }
 
-/** Returns the name of the stage, its progress in words, and the finished fraction from 0 to 1. */
+/** Returns the name of the stage, its progress in words, and the fraction completed (0 to 1). */
 function describe(
   { texts: { recount }, format }: Words,
   state: State,

@@ -1,4 +1,7 @@
-/** The first screen of a recount: where the archive comes from, and how large it is. */
+/**
+ * Draws the first screen of a recount. It lets the visitor choose where the archive comes from, and shows the
+ * estimated size of the download.
+ */
 import { choiceCount, isNumbers } from '../../../../core/election/index.ts'
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
 import { button, element } from '../../parts/element.ts'
@@ -11,12 +14,12 @@ export function titleOf({ texts: { recount } }: Words, record: ElectionRecord | 
   return record === undefined ? recount.title : recount.titleOf({ election: record.draft.name })
 }
 
-/** The files that can come with an archive. */
+/** The optional files that can accompany an archive. */
 export type ExtraFiles = Pick<RecountOptions, 'hints' | 'proofs'>
 
 /** The state and the actions of the first screen. */
 export interface Start {
-  /** The election. Without it, only a file can be recounted. */
+  /** The election to recount. If it is absent, only a file can be recounted. */
   readonly record: ElectionRecord | undefined
   /** Whether the visitor has just stopped a recount. */
   readonly isStopped: boolean
@@ -32,7 +35,10 @@ export function startScreen(
 ): Screen {
   const { texts, format } = words
   const { recount } = texts
-  /** Recounts the chosen archive, with its hints and proofs if they were chosen, too. */
+  /**
+   * Finds the archive among the chosen files and recounts it. Also uses the hints and proofs files if the
+   * visitor chose them.
+   */
   const take = (files: FileList | null | undefined): void => {
     const all = [...(files ?? [])]
     const hints = all.find(({ name }) => name.endsWith('.hints'))

@@ -1,6 +1,6 @@
 /**
- * The code of a recount's worker. It reads the archive piece by piece, so that its memory use does not grow
- * with the archive's size.
+ * Runs inside each worker of a recount. The worker reads a large archive piece by piece, so that its memory
+ * use does not grow with the archive's size.
  */
 import { assert } from '../../../../core/base/index.ts'
 import { loadArithmetic } from '../../../../core/crypto/index.ts'
@@ -21,19 +21,19 @@ import {
 import type { Order, Recounted, WorkerMessage } from './orders.ts'
 
 /**
- * Maximum size of an archive that the first worker loads into memory at once. That worker reads the archive
- * several times.
+ * Maximum size of an archive that the first worker loads entirely into memory. Loading it all saves time,
+ * because that worker reads the archive several times.
  */
 const READ_WHOLE_BYTES: number = 64 * 1024 * 1024
 /** How many bytes the first worker reads ahead in an archive that is larger than `READ_WHOLE_BYTES`. */
 const AHEAD_BYTES: number = 1024 * 1024
 /**
- * How many bytes the helping workers read ahead. The amount is small, because the ballots after a worker's
- * batch usually go to another worker.
+ * How many bytes the other workers read ahead. The amount is small, because the ballots that follow a
+ * worker's batch usually go to another worker.
  */
 const BALLOTS_BYTES: number = 256 * 1024
 
-/** Reads a blob synchronously. Browsers offer it only in workers. */
+/** Reads a blob synchronously. Browsers offer this class only in workers. */
 declare class FileReaderSync {
   readAsArrayBuffer(blob: Blob): ArrayBuffer
 }
@@ -46,7 +46,7 @@ let ballotsAtOnce = BALLOTS_AT_ONCE
 // fast as plain JavaScript.
 await loadArithmetic()
 
-/** Carries out one order from the page. */
+/** Handles one message from the page. */
 export function follow(order: Order): void {
   if (order.kind === 'open') open(order.archive, order.hints)
   else if (order.kind === 'help') {
@@ -59,7 +59,8 @@ export function follow(order: Order): void {
 }
 
 /**
- * Opens the file of hints, if there is one. With hints, the worker also examines larger batches of ballots.
+ * Opens the hints file and makes the worker examine ballots in larger batches. Does nothing if there is no
+ * hints file.
  */
 function hintsOf(blob: Blob | undefined): Hints | undefined {
   if (blob === undefined) return undefined
@@ -98,7 +99,8 @@ function examined(from: number, to: number): readonly BallotsSeen[] {
 function recounted(proofs: Blob | undefined): Recounted {
   assert(audit !== undefined, 'the first worker has opened the archive')
   const { head } = audit
-  // One byte past the limit is enough for the audit to refuse the file.
+  // Read at most one byte past the size limit. That is enough for the audit to reject a file that is too
+  // large.
   const start = proofs?.slice(0, MAX_PROOFS_FILE_BYTES + 1)
   const file = start && new Uint8Array(new FileReaderSync().readAsArrayBuffer(start))
   return { report: audit.report(file), ...(head && { head }) }

@@ -14,8 +14,8 @@ import { type Column, voteTable } from '../result.ts'
 import type { Words } from '../words.ts'
 
 /**
- * Draws a table for each question, with the recounted votes beside the certified ones. Rankings and grades
- * are counted from the recounted record.
+ * Draws a table for each question, with the recounted votes next to the certified ones. For a question with
+ * rankings or grades, draws an explanation of the count instead, based on the ballots that the recount found.
  */
 export function recountedVotes(
   words: Words,

@@ -1,10 +1,10 @@
 /**
- * The entry point of a recount's worker. The page also imports this file, but only to learn its address,
- * because the build chooses the file's name. The worker's code is in `thread.ts`, which the page never loads.
+ * The entry point of the recount worker. The page also imports this file, but only to learn its URL, because
+ * the build chooses the file's name. The worker's code is in `thread.ts`, which the page never loads.
  */
 import type { Order, WorkerMessage } from './orders.ts'
 
-/** The address of this file. */
+/** The URL of this file. */
 export const WORKER: string = import.meta.url
 
 if (typeof document === 'undefined') {

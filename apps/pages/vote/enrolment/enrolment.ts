@@ -1,10 +1,12 @@
 /**
- * The "part for enrolment": the code for elections whose voters get a key, either by logging in or by
- * exchanging a letter. A key is a private credential, which voters use like the voting code of a letter. The
- * page loads this part only if its site names enrolment desks, if the election has an exchange, or if this
- * device has a key for the election (`needed.ts`). The page loads this part only if its site names enrolment
- * desks, if the election has an exchange, or if this device has a key for the election (`needed.ts`). Voters
- * then use the key like the voting code of a letter.
+ * The entry point of the enrolment module, which is part of the voters' page. The module handles elections in
+ * which voters get a key, either by logging in or by exchanging the code from a letter. A key is a private
+ * credential, and voters use it just like a voting code.
+ *
+ * The page loads this module only if one of the following is true (see `needed.ts`):
+ * - The site's settings list enrolment desks.
+ * - The election has an exchange.
+ * - This device has a key for the election.
  */
 import type { Election } from '../../../../client/pages.ts'
 import { loadTexts, TEXTS } from '../../../locales/compiled/vote-enrolment.ts'
@@ -23,25 +25,28 @@ import { type Arrival, clientOf, isEnrolled, keyOf, redrawStart, type State } fr
 
 let arrival: Arrival | undefined
 
-/** Reads the address after a log-in. Returns the id of the election that the log-in belongs to. */
+/**
+ * Reads the result of a log-in from the URL fragment, and saves it for `openEnrolment`. Returns the id of the
+ * election that the log-in belongs to.
+ */
 export function takeLogIn(hash: string): string | undefined {
   const found = readArrival(hash, openKeys())
   arrival = found.arrival
   return found.election
 }
 
-/** The facts that the voters' page passes to its part for enrolment. */
+/** The information that the voters' page passes to the enrolment module. */
 export interface Surroundings {
-  /** Web addresses of the enrolment desks that the site names. */
+  /** The URLs of the enrolment desks that are listed in the site's settings. */
   readonly addresses: readonly string[]
-  /** Whether voters with letters get keys in an exchange. */
+  /** Whether voters exchange their letters for keys before the election. */
   readonly hasExchange: boolean
-  /** The uuid of the exchange that the link in the voter's letter names. */
+  /** The exchange's uuid, taken from the link in the voter's letter. */
   readonly exchange?: string | undefined
 }
 
 /**
- * Opens the part for enrolment for one election. The start screen is redrawn when the enrolment desks and the
+ * Opens the enrolment module for one election. The start screen is redrawn when the enrolment desks and the
  * network answer.
  */
 export async function openEnrolment(
@@ -62,8 +67,8 @@ export async function openEnrolment(
     desks: { kind: 'none' },
     arrival,
   }
-  // The exchange is over, and a letter's code for the exchange cannot vote. So remove that code from the
-  // input field.
+  // The exchange is over. The code in the letter was only for the exchange and cannot be used to vote, so
+  // clear it from the input field.
   if (state.exchange !== undefined && election.phase !== 'draft')
     Object.assign(visit.memory, { typed: '', isFromLink: false })
   arrival = undefined
@@ -107,9 +112,10 @@ async function findStatus(state: State): Promise<void> {
 }
 
 /**
- * Marks this browser's latest key as enrolled if it is on the roll, even if too few enrolment desks gave
- * receipts for it. If that key is not on the roll, looks for the browser's earlier keys there. An earlier key
- * is offered to the voter but not used automatically, because on a shared device it can be another person's.
+ * Marks this browser's latest key as enrolled if that key is on the roll, even if too few enrolment desks
+ * gave receipts for it. Otherwise, searches the roll for the browser's earlier keys. An earlier key is
+ * offered to the voter but is not used automatically, because on a shared device it might belong to another
+ * person.
  */
 export async function findUnconfirmed(state: State): Promise<void> {
   const key = keyOf(state)
@@ -153,7 +159,10 @@ async function lookUp(state: State, key: Key): Promise<void> {
   redrawStart(state)
 }
 
-/** Whether all exchanges that received the entry are abandoned, so that the key cannot get on the roll. */
+/**
+ * Whether every exchange that the entry was made for has been abandoned. If so, the key cannot get on the
+ * roll.
+ */
 async function isVoid({ visit, election }: State, entry: string): Promise<boolean> {
   const { tickets } = JSON.parse(entry) as { readonly tickets: readonly { readonly election: string }[] }
   const exchanges = tickets.map((ticket) => ticket.election).filter((uuid) => uuid !== election.uuid)

@@ -1,7 +1,7 @@
 /**
  * Stores the keys of enrolled voters in the browser: for each election, the private credential and the state
- * of its enrolment. Anybody who reads this storage can vote in the voter's place, so the page says where the
- * key is and offers to remove it.
+ * of its enrolment. Anybody who reads this storage can vote in the voter's place, so the page tells the voter
+ * where the key is stored and offers to remove it.
  */
 import type { DeskReceipt } from '../../../../client/pages.ts'
 import { KEYS_NAME } from './needed.ts'
@@ -12,9 +12,9 @@ export interface UsedLetter {
   readonly exchange: string
   /** The time until which the letter can be exchanged again. */
   readonly closesAt: number
-  /** The proof that the exchange has accepted the key. Missing until the page has received it. */
+  /** The proof that the exchange has accepted the key. Undefined until the page has received that proof. */
   readonly receipt?: string | undefined
-  /** Whether somebody had exchanged the letter before. */
+  /** Whether somebody had already exchanged the letter before this attempt. */
   readonly wasExchanged: boolean
   /**
    * The private credentials from earlier attempts to exchange the letter on this device. If the newest
@@ -28,39 +28,48 @@ export interface Key {
   readonly election: string
   /** The private credential. */
   readonly code: string
-  /** The value that the identity provider signs in the log-in's token. It links the log-in to this key. */
+  /**
+   * The value that the identity provider includes in the signed log-in token. It links the log-in to this
+   * key.
+   */
   readonly nonce: string
   /** The data that the page sends to the enrolment desks after the log-in. It contains no secret. */
   readonly entry: string
   readonly hidesWhoVotes: boolean
   /** The web addresses of the enrolment desks that get the entry. */
   readonly desks: readonly string[]
-  /** The enrolment desk through which the voter logged in last. */
+  /** The enrolment desk through which the voter most recently logged in. */
   readonly desk?: string | undefined
   /**
-   * The enrolment desks to avoid for the next log-in, most recent last. The list has the desks through which
-   * the voter has already logged in, and the desks that refused an entry that most desks stored.
+   * The enrolment desks to avoid for the next log-in, most recent last. A desk is listed if the voter has
+   * already logged in through it, or if it refused an entry that a majority of the desks stored.
    */
   readonly tried?: readonly string[] | undefined
   /**
-   * Set if some enrolment desks refused an entry that most desks stored. `hosts` are the refusing desks, and
-   * `desk` is the desk through which the voter logged in when this last happened.
+   * Set if a majority of the enrolment desks stored an entry but other desks refused it. `hosts` lists the
+   * desks that refused. `desk` is the desk through which the voter had logged in when this last happened.
    */
   readonly contested?: { readonly desk: string; readonly hosts: readonly string[] } | undefined
-  /** Whether the entry was sent to the enrolment desks. Missing in keys that earlier releases stored. */
+  /**
+   * Whether the entry was sent to the enrolment desks. Undefined in keys that were stored by earlier
+   * releases.
+   */
   readonly isSpent?: boolean | undefined
   /** Whether the entry was sent, but the desks' answers never arrived. */
   readonly isUnanswered?: boolean | undefined
   /**
-   * The keys that this device has sent but for which too few enrolment desks gave receipts, newest first. Any
-   * of these keys may still get on the roll.
+   * The keys that this device has sent without getting receipts from enough enrolment desks, newest first.
+   * Any of these keys might still get on the roll.
    */
   readonly unconfirmed?: readonly Pick<Key, 'code' | 'nonce' | 'entry' | 'receipts'>[] | undefined
   /** Whether the key was found on the roll, although too few enrolment desks gave receipts for it. */
   readonly isFound?: boolean | undefined
   /** The contact for help with the log-in. */
   readonly contact?: string | undefined
-  /** Proofs that most enrolment desks have the entry. Empty until the voter has enrolled. */
+  /**
+   * The receipts that prove that a majority of the enrolment desks have the entry. Empty until the voter has
+   * enrolled.
+   */
   readonly receipts: readonly DeskReceipt[]
   /** Set if the voter used a letter instead of a log-in. */
   readonly letter?: UsedLetter | undefined
@@ -69,7 +78,10 @@ export interface Key {
 /** The keys on this device. */
 export interface Keys {
   of(election: string): Key | undefined
-  /** Finds the key of a log-in by its nonce. Skips keys from letters, because their nonce is public. */
+  /**
+   * Finds the key that belongs to a log-in's nonce. Skips keys that were obtained with a letter, because
+   * their nonces are public.
+   */
   byNonce(nonce: string): Key | undefined
   /** Returns the key that was stored last. */
   newest(): Key | undefined
@@ -105,7 +117,7 @@ export function openKeys(storage: () => Storage = () => localStorage): Keys {
       try {
         write([key, ...without(key.election)])
       } catch {
-        // The storage is full or not allowed.
+        // The storage is full, or the browser blocks it.
       }
       return of(key.election)?.code === key.code
     },

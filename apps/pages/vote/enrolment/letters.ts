@@ -1,7 +1,7 @@
 /**
- * Exchanges letters for keys. The code in such a letter cannot be used to vote. The page makes and stores a
- * key, and uses the letter's code to hand that key in to the exchange. Even the office that printed the
- * letter then cannot learn who votes.
+ * Exchanges letters for keys. In an election with an exchange, the code in a voter's letter cannot be used to
+ * vote. Instead, the page makes and stores a key, and uses the letter's code to submit that key to the
+ * exchange. As a result, even the office that printed the letter cannot learn who votes.
  */
 import type { Election, PreparedExchange, VoterStatus } from '../../../../client/pages.ts'
 import { codeOf, PageError } from '../../parts/problem.ts'
@@ -23,10 +23,12 @@ async function readLetters({ visit, election, exchange }: State): Promise<Letter
 type Exchange = Pick<Election, 'uuid' | 'phase' | 'opensAt' | 'closesAt'>
 
 /**
- * Returns whether letters can be exchanged now; undefined if the election has no exchange. The result is
- * `open` if any group's exchange is open, or else `early` if any exchange has yet to open. The result lists
- * the exchange `named` in the voter's link first. It lists the other groups' exchanges too, because anybody
- * can forge a link.
+ * Returns whether letters can be exchanged now, or undefined if the election has no exchange. Each group of
+ * voters has its own exchange. The result is `open` if any exchange is open, or else `early` if any exchange
+ * has yet to open.
+ *
+ * `named` is the exchange in the voter's link, and comes first in the result's list of exchanges. The other
+ * groups' exchanges are listed too, because anybody can forge a link.
  */
 export function lettersIn(exchanges: readonly Exchange[], named?: string): Letters | undefined {
   if (exchanges.length === 0) return undefined
@@ -47,7 +49,7 @@ function kindOf({ phase }: Exchange): 'early' | 'open' | 'over' {
   return phase === 'draft' || phase === 'frozen' ? 'early' : 'over'
 }
 
-/** Finds the exchange to which the code of a letter belongs, and makes a key. Nothing is handed in yet. */
+/** Finds the exchange that a letter's code belongs to, and makes a key. Does not submit the key yet. */
 export async function prepareLetter(state: State, code: string): Promise<PreparedExchange> {
   const { visit, letters } = state
   const client = await clientOf(visit)
@@ -95,7 +97,7 @@ export async function exchangeLetter(state: State, prepared: PreparedExchange): 
     desks: [],
     receipts: [],
     letter,
-    // A key from a letter has no log-in, so its nonce is a placeholder.
+    // A key that is obtained with a letter involves no log-in, so its nonce is a placeholder.
     nonce: `letter ${exchange}`,
     entry: JSON.stringify({ tickets: [{ election: exchange }] }),
   }
@@ -105,7 +107,7 @@ export async function exchangeLetter(state: State, prepared: PreparedExchange): 
   state.isVoid = false
 }
 
-/** Asks the network whether a key is on the roll and has voted. */
+/** Asks the network whether a key is on the roll, and whether it has been used to vote. */
 export async function statusOf(
   { visit, election }: Pick<State, 'visit' | 'election'>,
   { code }: Key,

@@ -1,12 +1,14 @@
 /**
- * Sends the voter to the identity provider, and handles the return. The key is stored before the voter leaves
- * the page. The voter comes back with a one-time reference after `#` in the address. The enrolment desk gives
- * the page the log-in's token in return for that reference. The token is kept only in memory, so the voter
- * must log in again if the page closes before a desk has the entry. A key is sent with only one log-in.
+ * Sends the voter to the identity provider, and handles the voter's return. The key is stored before the
+ * voter leaves the page. The voter comes back with a one-time reference in the URL fragment. The page sends
+ * that reference to the enrolment desk and gets the log-in token in return. The token is kept only in memory,
+ * so the voter must log in again if the page closes before any desk has the entry. A key is never sent with
+ * more than one log-in.
  *
  * If two people use the same nonce, the person with the earlier token gets on the roll
- * (`apps/enrolment/evidence/standing.ts`). So each log-in uses a new key with a new nonce. The page also
- * waits a second before it sends the entry, so that a desk that copies the nonce can only get a later token.
+ * (`apps/enrolment/evidence/standing.ts`). Each log-in therefore uses a new key with a new nonce. The page
+ * also waits a second before it sends the entry. If a desk then copies the nonce, any token that it gets will
+ * be later than the voter's.
  */
 import type { DeskFailure, DeskNotice, HandedIn, PreparedLogIn } from '../../../../client/pages.ts'
 import type { Key, Keys } from './keys.ts'
@@ -22,7 +24,7 @@ import {
   usableKey,
 } from './state.ts'
 
-/** Asks the site's desks which of them serve this election, and makes a key if enrolment is open. */
+/** Asks the site's enrolment desks whether they serve this election, and makes a key if enrolment is open. */
 export async function askDesks(state: State): Promise<void> {
   const { visit, election, addresses } = state
   state.desks = { kind: 'asking' }
@@ -57,14 +59,19 @@ export async function askDesks(state: State): Promise<void> {
 }
 
 /**
- * Chooses the enrolment desk for the log-in, so that no single desk can keep a voter out or attract all
- * voters. The random whole number `lot` picks one of the open desks that are not in `tried`. If all open
- * desks were tried, picks the one that was tried longest ago. The entry will go to all `desks`, including
- * those that have not answered. It never goes to further addresses from a desk's notice.
+ * Chooses the enrolment desk for the log-in, in such a way that no single desk can lock a voter out or
+ * attract all voters:
+ * - `lot`, a random integer, selects one of the open desks that are not in `tried`.
+ * - If all open desks have been tried, picks the desk that was tried longest ago.
+ * - If no desk is open, picks the desk that opens first. This way, no desk can make voters miss the enrolment
+ *   by announcing a late opening.
+ *
+ * The entry will be sent to all `desks`, including those that have not answered. It is never sent to
+ * additional addresses that a desk lists in its notice (the information that the desk publishes about
+ * itself).
  *
  * Each address counts as a separate desk. The registrar named in a notice is ignored, because a desk can copy
- * the signed key from another desk's notice. If no desk is open, picks the desk that opens first, so that no
- * desk can make voters miss the enrolment by announcing a late opening.
+ * the signed key from another desk's notice.
  */
 export function chooseDesk(
   desks: readonly { readonly address: string; readonly notice: DeskNotice | undefined }[],
@@ -88,15 +95,15 @@ export function chooseDesk(
 }
 
 /**
- * Returns the enrolment desks that were tried, without duplicates and with `latest` at the end. Earlier
- * releases stored only the last desk.
+ * Returns the enrolment desks that have been tried, without duplicates and with `latest` at the end. Falls
+ * back to `key.desk`, because earlier releases stored only the last desk.
  */
 function triedWith(key: Key | undefined, latest: readonly string[] = []): readonly string[] {
   const all = [...(key?.tried ?? (key?.desk === undefined ? [] : [key.desk])), ...latest]
   return all.filter((desk, place) => all.lastIndexOf(desk) === place)
 }
 
-/** Whether voters can log in now, by the clock of the device. */
+/** Whether voters can log in now, according to the device's clock. */
 export function isOpen({
   opensAt,
   closesAt,
@@ -113,7 +120,7 @@ export async function leave(state: State): Promise<boolean> {
   if (desks.kind !== 'there') return true
   const { address: desk, notice, all } = desks
   const before = keyOf(state)
-  // Another tab may have enrolled since this page was drawn.
+  // The voter might have enrolled in another tab since this page was drawn.
   const isDone = isEnrolled(before) && state.isVoid !== true
   if (prepared === undefined || isDone) return askDesks(state).then(() => true)
   const key = newKey(election.uuid, prepared, notice)
@@ -125,8 +132,8 @@ export async function leave(state: State): Promise<boolean> {
   // Discard the prepared key. The browser can restore this page from its history, and the key must not be
   // used for a second log-in.
   state.prepared = undefined
-  // Keep only the parameter `lang` in the return address. Enrolment desks refuse long addresses, and links
-  // from newsletters have long queries.
+  // Keep only the `lang` parameter in the return URL. Enrolment desks refuse long URLs, and links from
+  // newsletters have long query strings.
   const language = new URLSearchParams(location.search).get('lang')?.match(/^[\w-]{1,35}$/)?.[0]
   const returnTo = location.origin + location.pathname + (language === undefined ? '' : `?lang=${language}`)
   location.assign((await clientOf(visit)).logInAddress(desk, key.nonce, returnTo, { isByReference: true }))
@@ -159,9 +166,9 @@ function newKey(election: string, { credential, ...rest }: PreparedLogIn, { cont
 }
 
 /**
- * Reads the result of a log-in, which an enrolment desk has added to the return address. Also returns the
- * election, if this browser knows it. A refusal in the address is ignored unless a log-in is pending, because
- * anybody can forge such an address.
+ * Reads the result of a log-in, which an enrolment desk has added to the return URL. Also returns the
+ * election, if this browser knows which one the log-in is for. A refusal in the URL is ignored unless a
+ * log-in is pending, because anybody can forge such a URL.
  */
 export function readArrival(
   hash: string,
@@ -189,7 +196,10 @@ export function readArrival(
   return hasEnrolled ? {} : { arrival: refused('lost', 'no stored key belongs to this log-in') }
 }
 
-/** Returns the nonce of an ID token (a JSON Web Token, RFC 7519). The desks check the signature. */
+/**
+ * Returns the nonce of an ID token (a JSON Web Token, RFC 7519). The token's signature is not checked here;
+ * the enrolment desks check it.
+ */
 function nonceIn(token: string): string {
   try {
     const payload = (token.split('.')[1] ?? '').replaceAll('-', '+').replaceAll('_', '/')
@@ -225,8 +235,8 @@ export async function handIn(state: State, logIn: LogIn): Promise<void> {
     const answered = { ...key, isSpent: true, isUnanswered: undefined }
     const doubting = client.doubtsIn(handed, desk).map((one) => new URL(one.desk).host)
     if (isAccepted(handed, key, doubting)) {
-      // If a desk refused the entry, keep this device's earlier keys. The refusing desk may hold the entry of
-      // an earlier key. Together with a cheating desk, it could get that earlier key onto the roll.
+      // If a desk refused the entry, keep this device's earlier keys. That desk might hold the entry for one
+      // of them. If a cheating desk backs the same entry, the earlier key could end up on the roll.
       const earlier = key.unconfirmed?.filter(({ nonce }) => nonce !== key.nonce) ?? []
       const unconfirmed = handed.refusals.length > 0 && earlier.length > 0 ? earlier : undefined
       keys.keep({ ...answered, receipts: handed.receipts, unconfirmed })
@@ -245,7 +255,10 @@ export async function handIn(state: State, logIn: LogIn): Promise<void> {
   }
 }
 
-/** Discards an enrolment that may be in another person's name. The next log-in uses another desk. */
+/**
+ * Discards an enrolment that might have been made in another person's name. The next log-in uses a different
+ * enrolment desk.
+ */
 export async function enrolAgain(state: State, nonce: string): Promise<void> {
   const key = keyOf(state)
   // Keep the key in `unconfirmed`, because it may still get on the roll if the voter does not log in again.
@@ -255,8 +268,10 @@ export async function enrolAgain(state: State, nonce: string): Promise<void> {
 
 /**
  * Marks the key as sent, before any enrolment desk sees it. Returns false if the key was already sent with
- * another token, perhaps by another tab. Sending the key again is unsafe. A desk that already knows the entry
- * could submit it with an earlier token than the voter's, and later replace it.
+ * another token, perhaps by another tab.
+ *
+ * Sending a key with a second token is unsafe, because a desk might already know the entry. That desk could
+ * submit the entry with a token that is older than the voter's, and replace the entry later.
  */
 function markAsSent(state: State, nonce: string, token: string): boolean {
   if (keyOf(state)?.nonce !== nonce) return false
@@ -270,8 +285,8 @@ function markAsSent(state: State, nonce: string, token: string): boolean {
 }
 
 /**
- * How long to wait before sending the entry, so that any token issued afterwards has a later time than the
- * voter's token. Tokens state their time in whole seconds.
+ * How long to wait before sending the entry, so that any token issued afterwards has a later timestamp than
+ * the voter's token. Token timestamps are in whole seconds.
  */
 const TOKEN_SECOND_MS = 1100
 
@@ -279,14 +294,13 @@ const TOKEN_SECOND_MS = 1100
 const TEMPORARY: ReadonlySet<DeskFailure['code']> = new Set(['busy', 'provider-down', 'unreachable'])
 
 /**
- * Maximum number of keys in `Key.unconfirmed`. The page needs one request for each key to look for it on the
- * roll.
+ * Maximum number of keys in `Key.unconfirmed`. Looking for these keys on the roll takes one request per key.
  */
 const UNCONFIRMED_MAX = 16
 
 /**
- * The refusal codes, most important for the voter first. Refusals for which the voter must contact somebody
- * come before technical failures.
+ * The refusal codes, ordered from most to least important for the voter. Refusals that require the voter to
+ * contact somebody come before technical failures.
  */
 const REFUSALS_BY_PRIORITY: readonly DeskFailure['code'][] = [
   'log-in-used',
@@ -306,17 +320,17 @@ const REFUSALS_BY_PRIORITY: readonly DeskFailure['code'][] = [
 ]
 
 /**
- * Whether the voter is enrolled: most enrolment desks have stored the entry, and no desk's refusal casts
- * doubt on it. `doubting` lists the hosts of the desks whose refusals cast such doubt (see `doubtsIn`).
+ * Whether the voter is enrolled. This requires that a majority of the enrolment desks have stored the entry,
+ * and that no desk has given a suspicious refusal, which is one that casts doubt on the entry (see
+ * `doubtsIn`). `doubting` lists the hosts of the desks that gave a suspicious refusal.
  *
- * A cheating desk could keep the voter out by always refusing. So doubts are ignored once the voter has
- * logged in again through a second desk. There are two exceptions.
- *
- * First, the second desk may itself have refused an earlier entry, to make the voter log in through it. In
- * that case, only the doubts of desks that have refused before are ignored.
- *
- * Second, a doubt of the desk that handled the current log-in is never ignored. That desk can force only one
- * more log-in, because the next log-in uses another desk.
+ * A cheating desk could lock the voter out by always refusing. Suspicious refusals are therefore ignored once
+ * the voter has logged in again through a second desk. There are two exceptions:
+ * - The second desk might itself have refused an earlier entry, as a trick to attract the voter's next
+ *   log-in. If it did refuse one, a suspicious refusal is ignored only if it comes from a desk that has
+ *   refused before.
+ * - A suspicious refusal is never ignored if it comes from the desk that handled the current log-in. That
+ *   desk can force only one more log-in, because the next log-in uses another desk.
  */
 function isAccepted(handed: HandedIn, { desk = '', contested }: Key, doubting: readonly string[]): boolean {
   if (!handed.hasMajority) return false
@@ -350,7 +364,7 @@ interface Reason {
 
 /**
  * Picks the reason to show when enrolling has failed. If any desk gave a receipt, a refusal is shown only if
- * most desks give the same one.
+ * a majority of the desks gave that same refusal.
  */
 function mainReason({ receipts, refusals, needed }: HandedIn): Reason {
   for (const code of REFUSALS_BY_PRIORITY) {

@@ -1,21 +1,24 @@
 /**
- * Decides whether the page must load its part for enrolment. Elections with ordinary voting codes do not need
- * that part.
+ * Decides whether the page must load its enrolment module. Elections with ordinary voting codes do not need
+ * that module.
  */
 import type { Election } from '../../../../client/pages.ts'
 import type { Site } from '../../../../client/site.ts'
 
 /** The name under which the browser stores the keys (`keys.ts`). */
 export const KEYS_NAME = 'psephos-keys'
-/** The start of the address's fragment when a voter comes back from a log-in. */
+/** The prefix of the URL fragment when a voter returns from a log-in. */
 const FROM_LOG_IN = '#log-in'
 
-/** Whether the address shows that the voter comes back from a log-in. */
+/** Whether the URL fragment shows that the voter has just returned from a log-in. */
 export function isFromLogIn(hash: string): boolean {
   return hash.startsWith(FROM_LOG_IN)
 }
 
-/** Whether voters of this election may have to log in, or have a key on this device. */
+/**
+ * Whether the election needs the enrolment module: either its voters might have to log in, or this device has
+ * a key for it.
+ */
 export function needsEnrolment(site: Pick<Site, 'enrolment'> | undefined, election: Election): boolean {
   const isBeforeEnd = ['draft', 'frozen', 'open'].includes(election.phase)
   return (site?.enrolment !== undefined && isBeforeEnd) || hasKey(election.uuid)
@@ -23,8 +26,10 @@ export function needsEnrolment(site: Pick<Site, 'enrolment'> | undefined, electi
 
 /**
  * Whether voters must exchange their letters for keys before the election. `named` is the exchange in the
- * voter's link, if any. Once the election has opened, the result is false without such a link. Even with a
- * link, `exchangesOf` decides, because any administrator can draft an exchange that names this election.
+ * voter's link, if any. Once the election has opened, the result is false unless `named` is given.
+ *
+ * The link alone proves nothing, because any administrator can draft an exchange that refers to this
+ * election. The result is therefore true only if `exchangesOf` finds an exchange.
  */
 export async function hasExchange(
   { phase, uuid }: Pick<Election, 'phase' | 'uuid'>,

@@ -1,26 +1,26 @@
-/** The interface between the voters' page and its part for enrolment. */
+/** Defines the interface between the voters' page and its enrolment module. */
 import type { Election } from '../../../../client/pages.ts'
 import type { Child } from '../../parts/element.ts'
 import type { Screen } from '../../parts/frame.ts'
 
 /**
- * The screens of the part for enrolment: the result of a log-in, the form for a letter's code, the key, and
- * the code for a polling station.
+ * The screens of the enrolment module: the result of a log-in, the form for a letter's code, the key, and the
+ * code to show at a polling station.
  */
 export type View = 'log-in' | 'letter' | 'key' | 'paper'
 
-/** The content that the part for enrolment adds to the start screen of an open election. */
+/** The content that the enrolment module adds to the start screen of an open election. */
 export interface Voting {
   readonly need: string
   /** The key on this device, if the voter can vote with it. */
   readonly code?: string | undefined
-  /** Further controls: to load the key from a file, or to vote on paper. */
+  /** Additional controls, for loading the key from a file or for voting on paper. */
   readonly more?: Child
 }
 
-/** The part for enrolment, opened for one election. */
+/** The enrolment module, opened for one election. */
 export interface Enrolment {
-  /** Returns the content of the start screen, or undefined if the ordinary content applies. */
+  /** Returns the content of the start screen, or undefined if the page should show its usual content. */
   start(): readonly Child[] | undefined
   /** Returns extra content for the end of the start screen. */
   end(): Child
@@ -29,19 +29,19 @@ export interface Enrolment {
   has(view: View): boolean
   draw(view: View): Screen | undefined
   /**
-   * Sends the entry to the enrolment desks if the voter has just come back from a log-in. Returns whether the
-   * voter has come back from a log-in.
+   * If the voter has just returned from a log-in, sends the entry to the enrolment desks and returns true.
+   * Otherwise returns false.
    */
   continue(): boolean
 }
 
-/** Loads the part for enrolment if an election needs it. */
+/** Loads the enrolment module if an election needs it. */
 export interface Enrolments {
   /**
-   * Opens the part for enrolment; undefined if the election does not need it. `exchange` is the id of the
-   * exchange that the voter's letter names, if any.
+   * Opens the enrolment module. Resolves to undefined if the election does not need the module. `exchange` is
+   * the exchange's id from the voter's letter, if any.
    */
   open(election: Election, exchange?: string): Promise<Enrolment | undefined>
-  /** Whether the site names enrolment desks. */
+  /** Whether the site's settings list any enrolment desks. */
   readonly hasDesks: boolean
 }

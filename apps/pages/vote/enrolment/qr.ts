@@ -2,7 +2,10 @@
 import { encodeQR } from 'qr'
 
 const SVG = 'http://www.w3.org/2000/svg'
-/** The width of the light border, in modules (ISO/IEC 18004, 5.3.8). */
+/**
+ * The width of the light border (the quiet zone), in modules. A module is one square of the QR code (ISO/IEC
+ * 18004, 5.3.8).
+ */
 const BORDER = 4
 
 /** Returns a QR code. `label` is its name for screen readers. */

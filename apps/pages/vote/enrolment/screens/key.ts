@@ -1,5 +1,6 @@
 /**
- * The screen with an enrolled voter's key: where the key is stored, how to make a copy, and how to remove it.
+ * Draws the screen that shows an enrolled voter's key. The screen explains where the key is stored, how to
+ * make a copy, and how to remove the key.
  */
 import { button, type Child, element, foreign } from '../../../parts/element.ts'
 import { fileName, saveFile } from '../../../parts/files.ts'
@@ -11,7 +12,9 @@ import { qrCode } from '../qr.ts'
 import type { State } from '../state.ts'
 import { remains } from './remains.ts'
 
-/** Returns the address that opens this page with the key, as the QR code of a letter does. */
+/**
+ * Returns a URL that opens this page with the key filled in. It works like the link in a letter's QR code.
+ */
 function linkOf({ election, code }: Key): string {
   return `${location.origin}${location.pathname}#${election}/${code}`
 }
@@ -102,7 +105,7 @@ function enrolledAs(state: State, { nonce }: Key): Child {
   return element('div', { class: 'unprinted' }, ...lines, element('p', {}, again))
 }
 
-/** Returns the notes for a voter who has exchanged a letter for the key. */
+/** Returns the notices to show to a voter who has exchanged a letter for the key. */
 export function usedLetter({ visit, texts }: State, { letter }: Key): readonly Child[] {
   if (letter === undefined) return []
   const { closesAt, wasExchanged, earlier } = letter

@@ -1,4 +1,7 @@
-/** The screens for exchanging a letter for a key: the deadline, the letter's code, and the progress. */
+/**
+ * Draws the screens for exchanging a letter for a key. They show the deadline, ask for the letter's code, and
+ * report the progress.
+ */
 import { button, type Child, element, form } from '../../../parts/element.ts'
 import type { Screen } from '../../../parts/frame.ts'
 import { codeOf, errorDetails, errorText, MISTAKES, mistakeSummary } from '../../../parts/problem.ts'
@@ -120,9 +123,12 @@ async function exchange(state: State): Promise<void> {
 }
 
 /**
- * Explains why a letter's code was refused. If the exchange is not open, the code may not have been checked,
- * because there may be no roll yet. A code from a link may also be a stranger's. So the text names a later
- * date only on condition that the code is the one in the voter's own letter.
+ * Explains why a letter's code was refused.
+ *
+ * If the exchange is not open, the page cannot be sure that the code is the voter's own. There might be no
+ * roll yet to check the code against, and a code from a link might belong to a stranger. The advice to try
+ * again at a later date is therefore worded as a condition: it applies only if the code matches the one in
+ * the voter's own letter.
  */
 export async function mistakeOf({ visit, election }: State, error: unknown): Promise<() => string> {
   if (codeOf(error) === 'unknown-credential') return () => visit.texts().notOnRoll
@@ -143,7 +149,7 @@ function underWay({ texts }: State): Screen {
   }
 }
 
-/** Returns the screen for an attempt that failed. The exchange may still have received the key. */
+/** Returns the screen for a failed attempt. The exchange might have received the key despite the error. */
 function failed({ visit, texts }: State, error: unknown, again: () => Promise<void>): Screen {
   return {
     title: texts().notExchanged,

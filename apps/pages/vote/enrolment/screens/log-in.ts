@@ -1,4 +1,4 @@
-/** The screens after a log-in: the entry is being sent, or it was refused. */
+/** Draws the screens that follow a log-in. They say that the entry is being sent, or that it was refused. */
 import { button, element, foreign } from '../../../parts/element.ts'
 import type { Screen } from '../../../parts/frame.ts'
 import { errorDetails } from '../../../parts/problem.ts'
@@ -17,8 +17,8 @@ export function logInScreen(state: State, arrival: Arrival): Screen {
   const { code, message, token } = arrival
   // Use `hasOwn`, because an enrolment desk can send any error code, even `constructor`.
   const isKnown = Object.hasOwn(texts.refusals, code)
-  // Show the error code only if it is a short word, because it comes from the page's address. Otherwise a
-  // link could show a stranger's text or telephone number.
+  // The error code comes from the page's URL, so show it only if it is a short word. Otherwise an attacker
+  // could craft a link that makes the page show any text or telephone number.
   const name = /^[a-z-]{1,24}$/.test(code) ? code : 'unknown'
   const contact = keyOf(state)?.contact
   return {

@@ -1,4 +1,7 @@
-/** The screens for voting on paper. The phone shows a code that gives up the key at a polling station. */
+/**
+ * Draws the screens for voting on paper. The voter's phone shows a code, which a polling station scans in
+ * order to strike off the voter's key.
+ */
 import { button, element, form } from '../../../parts/element.ts'
 import type { Screen } from '../../../parts/frame.ts'
 import { errorText, MISTAKES, mistakeSummary } from '../../../parts/problem.ts'
@@ -14,7 +17,7 @@ export function paperInstead({ visit, texts }: State): HTMLElement {
   return element('p', {}, button(texts().paper, go, { class: 'plain' }))
 }
 
-/** Asks for the polling station, and shows the code for it. */
+/** Asks which polling station the voter is at, and shows a code that is valid only for that station. */
 export function paperScreen(state: State, key: Key, mistake?: () => string): Screen {
   const { visit } = state
   const texts = state.texts()

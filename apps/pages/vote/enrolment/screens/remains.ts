@@ -3,8 +3,8 @@ import { element } from '../../../parts/element.ts'
 import type { State } from '../state.ts'
 
 /**
- * Draws the collapsed list of what others can find out. `hides` is true if an exchange keeps the registrars
- * from knowing who owns the key. `logIn` is false if the voter used a letter.
+ * Draws the collapsed list of what others can find out. `hides` is true if an exchange prevents the
+ * registrars from learning who owns the key. `logIn` is false if the voter used a letter.
  */
 export function remains(
   { texts }: Pick<State, 'texts'>,

@@ -1,6 +1,6 @@
 /**
- * The start screen of an election whose voters log in. It says whether the voter can enrol, has enrolled, or
- * is on the roll.
+ * Draws the start screen of an election whose voters log in. The screen says whether the voter can enrol, has
+ * enrolled, or is on the roll.
  */
 
 import { button, type Child, element, foreign } from '../../../parts/element.ts'
@@ -23,7 +23,7 @@ const paragraph = (text: string): HTMLElement => element('p', {}, text)
 const actions = (...buttons: readonly Child[]): HTMLElement =>
   element('div', { class: 'actions' }, ...buttons)
 
-/** Returns the content of the start screen, or undefined if the ordinary content applies. */
+/** Returns the content of the start screen, or undefined if the page should show its usual content. */
 export function startOf(state: State): readonly Child[] | undefined {
   const { election, status, exchange, desks } = state
   const key = keyOf(state)
@@ -39,8 +39,8 @@ export function startOf(state: State): readonly Child[] | undefined {
       if (isEnrolled(key)) return enrolled(state, key)
       if (state.letters === undefined || (exchange === undefined && desks.kind !== 'none'))
         return enrolling(state)
-      // Offer the log-in too. Otherwise a forged link to a letter's exchange could hide the log-in from the
-      // voter.
+      // Offer the log-in too. Otherwise, a forged link that looks like one from a letter could hide the
+      // log-in from the voter.
       return [...lettersOf(state), ...(mayLogIn(state) ? (deskContent(state) ?? []) : [])]
     case 'frozen':
       return isEnrolled(key) ? onRoll(state, key) : withoutKey(state)
@@ -53,8 +53,8 @@ export function startOf(state: State): readonly Child[] | undefined {
 }
 
 /**
- * Whether a log-in is possible now or later. An enrolment desk may say that it is open although the network
- * has ended enrolment; the result is then false.
+ * Whether a log-in is possible now or later. Returns false if the network has ended enrolment, even if an
+ * enrolment desk claims to be open.
  */
 function mayLogIn({ desks, prepared, failure }: State): boolean {
   if (desks.kind !== 'there') return false
@@ -78,7 +78,7 @@ function earlierOffer({ visit, election, keys, texts }: State, earlier: Key): re
   ]
 }
 
-/** Offers to remove the key once the vote is over. */
+/** Offers to remove the key once voting is over. */
 export function endOf(state: State): Child {
   const isOver = !['draft', 'frozen', 'open'].includes(state.election.phase)
   if (!isOver || keyOf(state) === undefined) return undefined
@@ -89,8 +89,8 @@ const isAdmitted = ({ isOnRoll, isStruckOff }: NonNullable<State['status']>): bo
   isOnRoll && !isStruckOff
 
 /**
- * Returns the button for typing a voting code instead of using the stored key. The stored key may be unable
- * to vote, and must not then block a voter who has a letter.
+ * Returns the button for typing a voting code instead of using the stored key. The stored key might not be
+ * valid for voting, and in that case it must not block a voter who has a letter.
  */
 function otherCode({ visit }: State): HTMLElement {
   const begin = (): void => {
@@ -186,7 +186,7 @@ function letterInstead({ letters, texts }: State, content: () => readonly Child[
   return element('details', {}, element('summary', {}, texts().haveLetter), ...content())
 }
 
-/** Returns the help for voters who have no key on this device after enrolment has ended. */
+/** Returns the help text that is shown after enrolment has ended, if this device has no key. */
 function over(state: State): readonly Child[] {
   const { overHelp, overLost } = state.texts()
   return [paragraph(overHelp), paragraph(overLost)]
@@ -195,8 +195,8 @@ function over(state: State): readonly Child[] {
 function withoutKey(state: State): readonly Child[] | undefined {
   const { visit, election, desks, hasExchange, exchange } = state
   if (desks.kind !== 'there' && !hasExchange) return undefined
-  // Enrolment desks that do not answer may have shut down after enrolment, so still assume that voters log
-  // in.
+  // Assume that voters log in even if the enrolment desks do not answer, because the desks might have been
+  // shut down after enrolment.
   const isForLogIns = desks.kind !== 'none' && exchange === undefined
   const { letterOver, letterOverHelp } = state.texts()
   const opening = visit.texts().opensAt({ time: writeTime(visit.language(), election.opensAt) })

@@ -1,9 +1,9 @@
 /** Writes CSV (RFC 4180, UTF-8). */
 
 /**
- * Encodes cells as one line of CSV; quotes a cell if necessary. A cell that begins with one of = + - @ gets a
- * leading apostrophe, because spreadsheets would run it as a formula. {@link plainCell} removes the
- * apostrophe.
+ * Encodes cells as one line of CSV, and quotes a cell if necessary. A cell that begins with `=`, `+`, `-` or
+ * `@` gets a leading apostrophe, because spreadsheets would otherwise run the cell as a formula. {@link
+ * plainCell} removes the apostrophe.
  */
 export function csvLine(cells: readonly string[]): string {
   return cells
@@ -12,7 +12,10 @@ export function csvLine(cells: readonly string[]): string {
     .join(',')
 }
 
-/** Returns the text of a cell without the apostrophe that keeps it from being a formula. */
+/**
+ * Removes the leading apostrophe that {@link csvLine} adds to stop spreadsheets from running a cell as a
+ * formula.
+ */
 export function plainCell(cell: string): string {
   return /^''*[=+\-@\t\r]/.test(cell) ? cell.slice(1) : cell
 }

@@ -1,7 +1,10 @@
 /**
- * Lazy properties: an object computes all their values when one of them is first read. All objects of a kind
- * share the same getters. An object literal would have getters of its own, so V8 would store it as a hash
- * table, which takes several times the memory and time of a normal object.
+ * Adds lazy properties to objects. When one lazy property is first read, the object computes the values of
+ * all of them.
+ *
+ * All objects of the same kind share one set of getters. With getters in an object literal, each object would
+ * have its own. V8 would then store the object as a hash table, which takes several times as much memory and
+ * time as a normal object.
  */
 
 const VALUES = Symbol('values')

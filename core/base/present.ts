@@ -1,4 +1,4 @@
-/** `T`, with every property that may be undefined made optional instead. */
+/** Like `T`, but every property that can be `undefined` becomes an optional property. */
 export type Present<T> = { readonly [K in keyof T as undefined extends T[K] ? never : K]: T[K] } & {
   readonly [K in keyof T as undefined extends T[K] ? K : never]?: Exclude<T[K], undefined>
 }

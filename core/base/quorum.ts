@@ -1,10 +1,10 @@
 /**
- * The size of a quorum, and the number of faulty members that a set tolerates. No other file computes these
- * numbers; consensus/README.md has the rule [R1].
+ * Computes the size of a quorum, and how many faulty members a validator set tolerates. No other file
+ * computes these numbers. The rule is [R1] in consensus/README.md.
  *
- * Of n members, up to f = floor((n - 1) / 3) may be faulty. A quorum is floor((n + f) / 2) + 1, the smallest
- * size at which any two quorums share more than f members, so that at least one honest member is in both. The
- * n - f honest members are a quorum.
+ * Of n members, up to f = floor((n - 1) / 3) may be faulty. A quorum is floor((n + f) / 2) + 1 members. This
+ * is the smallest size at which any two quorums share more than f members, and thus at least one honest
+ * member. The n - f honest members are enough to form a quorum.
  */
 import { assert } from './assert.ts'
 

@@ -6,9 +6,9 @@ export class RecentMap<V> {
   readonly #capacity: number
   readonly #entries = new Map<string, V>()
   /**
-   * An iterator positioned before the oldest key. `set` reuses it to remove the oldest entry, because a new
-   * iterator would first skip all deleted entries. `delete` and `clear` discard it, because an idle iterator
-   * makes V8 keep the map's old tables in memory.
+   * An iterator whose next key is the oldest one. `set` reuses it to remove the oldest entry, because a new
+   * iterator would first have to skip all deleted entries. `delete` and `clear` discard the iterator, because
+   * V8 keeps the map's old hash tables in memory for as long as an iterator sits idle.
    */
   #oldest: Iterator<string, undefined> | undefined
 
@@ -58,7 +58,7 @@ export class RecentMap<V> {
 
 /**
  * A rate limit for each key (token bucket). A key may take `burst` units at once, and `perSecond` units a
- * second on average. At most `keys` keys are tracked.
+ * second on average. The constructor's `keys` is the maximum number of keys that are tracked.
  */
 export class Budget {
   readonly #perSecond: number

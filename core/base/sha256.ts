@@ -1,8 +1,10 @@
 /**
- * SHA-256 (FIPS 180-4), by OpenSSL if it is available, else by noble. The work on a block's transactions, ids
- * and Merkle roots is mostly hashing, and OpenSSL uses the processor's own instructions: the JSON of a ballot
- * takes 2 us instead of 15 us. `process.getBuiltinModule` finds OpenSSL without an import, which would fail
- * in a browser. OpenSSL and noble give the same digests.
+ * Computes SHA-256 (FIPS 180-4) with OpenSSL if it is available, and otherwise with the noble library. Both
+ * give the same digests.
+ *
+ * Speed matters, because most of the work on a block's transactions, ids and Merkle roots is hashing. OpenSSL
+ * uses the processor's SHA instructions, and hashes the JSON of a ballot in 2 microseconds instead of 15.
+ * This file loads OpenSSL with `process.getBuiltinModule`, because an import would fail in a browser.
  */
 import { sha256 as nobleSha256 } from '@noble/hashes/sha2.js'
 import { toHex, utf8 } from './bytes.ts'

@@ -1,4 +1,4 @@
-/** Runs asynchronous work one piece after the other, in the order of the calls. */
+/** Runs asynchronous tasks one at a time, in the order in which they were queued. */
 export class Turns {
   #tail: Promise<unknown> = Promise.resolve()
 

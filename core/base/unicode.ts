@@ -32,7 +32,10 @@ export function unicodeJson(bytes: Uint8Array): unknown {
   }
 }
 
-/** Maximum number of accents in a row that `normalised` keeps. No real text has that many. */
+/**
+ * Maximum number of consecutive accents (combining marks) that `normalised` keeps. No real text has that
+ * many.
+ */
 const ACCENTS_MAX = 256
 /**
  * Matches a run of accents. The half-width Japanese sound marks U+FF9E and U+FF9F are included, because they
@@ -66,8 +69,8 @@ const SAMPLE_BYTES = 1 << 16
 
 /**
  * Detects the encoding. UTF-16 without a byte-order mark is recognised by the zero bytes in its spaces,
- * separators and line ends. UTF-8 has no zero bytes, except the few that some programs leave after a cell of
- * a table.
+ * separators and line ends. UTF-8 text normally has no zero bytes, although some programs leave a few behind
+ * after a table cell.
  */
 function encodingOf(bytes: Uint8Array): UnicodeText['encoding'] {
   const [first, second] = bytes

@@ -29,7 +29,7 @@ export function megabytes(bytes: number): string {
   return `${Math.ceil(bytes / 1e6)} MB`
 }
 
-/** Joins names as `a`, `a and b`, `a, b and c`. A long list ends with the number of further names. */
+/** Joins names as `a`, `a and b` or `a, b and c`. A long list is cut short and ends like `and 3 more`. */
 export function listText(names: readonly string[]): string {
   const rest = names.length - NAMED
   const parts = rest > 0 ? [...names.slice(0, NAMED), `${rest} more`] : names

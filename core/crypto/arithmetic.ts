@@ -1,11 +1,14 @@
 /**
- * The Arithmetic port: the group operations that the verification of proofs needs. For PUBLIC points and
- * scalars only, because the time depends on the data. The port has two adapters: the kernel (WebAssembly),
- * and plain BigInt arithmetic for engines without WebAssembly. One test suite compares both adapters with
- * this contract and with noble-curves. `secrets.ts` does all secret operations.
+ * Defines the `Arithmetic` interface: the group operations needed to verify proofs. Use it for PUBLIC points
+ * and scalars only, because its running time depends on the data. All operations on secrets are in
+ * `secrets.ts`.
  *
- * The port's functions take many statements at once, so that the kernel can compute two at a time and share
- * one field inversion among all statements.
+ * The interface has two implementations, called adapters: the WebAssembly kernel, and plain BigInt arithmetic
+ * for engines without WebAssembly. One test suite checks both against the contract in this file and against
+ * noble-curves.
+ *
+ * The functions take many proofs in one call, so that the kernel can process two at a time and share one
+ * field inversion among all of them.
  */
 import type { BatchPlan, ProvenTexts, TextRecord, WithProofBatch } from './batch.ts'
 import type { Point } from './group.ts'
@@ -26,7 +29,7 @@ export const GOOD_POINT = 0
 export const MALFORMED_POINT = 1
 export const OUTSIDE_SUBGROUP = 2
 
-/** A proof that its author knows the logarithm of a received point. */
+/** A Schnorr proof, which shows that its author knows the discrete logarithm of the received `point`. */
 export interface SchnorrStatement {
   readonly point: Uint8Array
   readonly challenge: bigint
@@ -54,8 +57,8 @@ export type PowerCommitments = Uint8Array
 /** The claim that a ciphertext encrypts `value`, with the challenge and the response of its proof. */
 export interface Equation {
   /**
-   * The index of the ciphertext in its group. The indexes after the last ciphertext refer to the group's
-   * `sums`.
+   * The index of the ciphertext in its {@link CiphertextGroup}. Indexes past the last ciphertext refer to
+   * that group's `sums`.
    */
   readonly of: number
   readonly value: number
@@ -91,8 +94,9 @@ export interface WeightedPoints {
   readonly points: Uint8Array
   readonly weight: bigint
   /**
-   * Untrusted coordinates of each point divided by 8 (its *eighth*, see `eighths.ts`). If the coordinates are
-   * right, an adapter may compute the points from them, which is faster than decoding.
+   * Untrusted coordinates of each point's *eighth*, which is the point divided by 8 (see `eighths.ts`). If
+   * these coordinates are correct, an adapter may compute the points from them, which is faster than decoding
+   * `points`.
    */
   readonly eighths?: Uint8Array | undefined
 }
@@ -107,8 +111,8 @@ export interface Arithmetic {
   check(encoded: Uint8Array): readonly PointVerdict[]
   decode(encoded: Uint8Array): Point | 'malformed' | 'outside'
   /**
-   * Returns the affine coordinates of n encoded points in the form of `encodeCoordinates`; undefined if one
-   * of them is not on the curve.
+   * Converts encoded points to affine coordinates, in the format of `encodeCoordinates`. Returns undefined if
+   * any point is not on the curve.
    */
   coordinates(encoded: Uint8Array): Uint8Array | undefined
   /** Computes [k1]P1 + [k2]P2 + ... for scalars in 0..q-1. */
@@ -125,13 +129,13 @@ export interface Arithmetic {
   ciphertextCommitments(key: Point, groups: readonly CiphertextGroup[]): readonly CiphertextCommitments[]
   readonly withBatch: WithProofBatch
   /**
-   * Verifies records that are given as texts. An adapter that has no faster method than
-   * `ciphertextCommitments` reports every record as not proven.
+   * Verifies records, such as ballots, that are given as texts (see `batch.ts`). If an adapter cannot do this
+   * faster than `ciphertextCommitments`, it reports every record as not proven.
    */
   proveTexts(plan: BatchPlan, key: Point, records: readonly TextRecord[]): ProvenTexts
   /**
    * Converts texts to records for {@link withBatch}. The result is undefined for a text that does not match
-   * the plan. An adapter that has no faster method than ordinary parsing returns undefined for every text.
+   * the plan. If an adapter cannot do this faster than ordinary parsing, it returns undefined for every text.
    */
   readTexts(plan: BatchPlan, texts: readonly Uint8Array[]): readonly (Uint8Array | undefined)[]
   hashText(plan: BatchPlan, record: Uint8Array): Uint8Array

@@ -1,16 +1,19 @@
 /**
- * The ProofBatch port: verifies many proofs at once. For PUBLIC values only, because the time depends on the
- * data. docs/accelerators.md explains why this is as sound as verifying the proofs one by one.
+ * Defines the `ProofBatch` interface, which verifies many proofs at once. docs/accelerators.md explains why
+ * this is as sound as verifying them one by one. Use it for PUBLIC values only, because its running time
+ * depends on the data. It has two implementations: the WebAssembly kernel, and plain BigInt arithmetic.
  *
- * A *record* contains the bytes of one statement with all its proofs, such as a ballot. It comes with the
- * eighths of its points (`eighths.ts`). A *plan* describes all records of one kind: the offsets of their
- * values, the hashed messages, and the equations that must hold. So the adapters only check bytes and know
- * nothing of ballots. There are two adapters: the kernel, and plain BigInt arithmetic.
+ * A *record* holds the bytes of one item to verify, such as a ballot, including all its proofs. It comes with
+ * the *eighth* of each of its points, which is the point divided by 8 (see `eighths.ts`). The points of a
+ * record are numbered, and a point's number is called its *place*. The points at places 2i and 2i + 1 form a
+ * *pair*.
  *
- * A batch may have records of many plans, such as the ballots of elections that take place at the same time.
+ * A *plan* describes all records of one kind: the offsets of their values, the messages to hash, and the
+ * equations that must hold. The implementations only follow the plan, so they need to know nothing about
+ * ballots.
+ *
+ * One batch can hold records with different plans, such as the ballots of several simultaneous elections.
  * `ProofBatch.vanishes` checks the equations of all plans together.
- *
- * Each point of a record has a numbered *place*. The places 2i and 2i + 1 form a *pair*.
  */
 import type { Point } from './group.ts'
 import type { Random } from './random.ts'
@@ -22,8 +25,8 @@ export type MessagePart =
   /** The scalar at this offset of the record, in decimal. */
   | { readonly scalar: number }
   /**
-   * The SHA-256 of the message with this index, which must come earlier in the plan. In base64 without
-   * padding.
+   * The SHA-256 of the message with this index, in base64 without padding. That message must come earlier in
+   * the plan.
    */
   | { readonly hash: number }
 
@@ -49,7 +52,10 @@ export interface BatchProof {
 export interface BatchEquation extends BatchProof {
   /** The place of A, which is even. B has the next place. No other equation uses these two places. */
   readonly commitment: number
-  /** (alpha, beta) is the sum of the pairs at the places from, from + 2, ... below `to`. `from` is even. */
+  /**
+   * The ciphertext (alpha, beta) is the sum of the pairs at the places `from`, `from + 2` and so on, up to
+   * but not including `to`. `from` is even.
+   */
   readonly of: readonly [from: number, to: number]
   readonly value: number
 }
@@ -57,13 +63,13 @@ export interface BatchEquation extends BatchProof {
 export interface BatchPlan {
   readonly recordBytes: number
   /**
-   * The number of points that accompany a record; always even. Place 0 holds the signer's point P, and place
-   * 1 the signature's commitment [response]g + [challenge]P.
+   * The number of points that come with a record; always even. Place 0 holds the signer's public key P. Place
+   * 1 holds the signature's commitment, [response]g + [challenge]P.
    */
   readonly points: number
   /**
-   * Sums of the pairs at the places from, from + 2, ... below `to`; `from` is even. Each sum is a pair itself
-   * and has the next two free places.
+   * Each entry adds up the pairs at the places `from`, `from + 2` and so on, up to but not including `to`.
+   * `from` is even. Each sum is itself a pair, and takes the next two unused places.
    */
   readonly sums: readonly (readonly [from: number, to: number])[]
   /** The points whose encodings the record contains, each with its place and its offset. */
@@ -95,7 +101,8 @@ export interface BatchGroup {
 }
 
 /**
- * A record given as text. `weight` is below q and multiplies the record's ciphertexts in `ProvenTexts.sums`.
+ * A record given as text. Its ciphertexts are multiplied by `weight` before they are added to
+ * `ProvenTexts.sums`. `weight` is below q.
  */
 export interface TextRecord {
   readonly text: Uint8Array
@@ -104,14 +111,15 @@ export interface TextRecord {
 
 export interface ProvenTexts {
   /**
-   * Whether each text is proven valid. True means that the text matches the plan, its points are in the
-   * subgroup, its scalars are reduced, and its challenges equal the hashes of its messages with the
-   * recomputed commitments. False does not mean that the text is invalid.
+   * Whether each text is proven valid. False does not mean that the text is invalid. True means all of these:
+   * - The text matches the plan.
+   * - Its points are in the subgroup, and its scalars are below q.
+   * - Its challenges match the hashes of its messages, which are built from the recomputed commitments.
    */
   readonly isProven: readonly boolean[]
   /**
-   * The weighted sums of the proven records' ciphertexts: one sum for each position in a record, in the form
-   * of `encodeCoordinates`.
+   * The weighted sums of the proven records' ciphertexts, in the format of `encodeCoordinates`. Sum i adds up
+   * ciphertext i of every proven record.
    */
   readonly sums: Uint8Array
 }
@@ -119,28 +127,31 @@ export interface ProvenTexts {
 /** A batch under verification. Its records are numbered consecutively across all groups. */
 export interface ProofBatch {
   /**
-   * Whether each record is *faithful*, which means that it passes every check except the equations. The
-   * coordinates of its eighths are below p and on the curve. The eighths times 8, and the plan's sums of
-   * those points, equal the points written in the record. Its scalars are reduced, and its challenges are the
-   * hashes of its messages.
+   * Whether each record is *faithful*, which means that it passes every check except the equations:
+   * - Its eighths are on the curve, and their coordinates are below p.
+   * - Each point written in the record equals the point computed for its place. A computed point is either an
+   *   eighth multiplied by 8, or one of the plan's sums of such points.
+   * - Its scalars are below q.
+   * - Its challenges match the hashes of its messages.
    */
   readonly isFaithful: readonly boolean[]
   /**
-   * Whether all equations of these records hold. The records must be faithful. Each equation is multiplied by
-   * a random weight (`weights.ts`), and the weighted equations of all records are added up in two sums: one
-   * for the equations about A, the other for those about B. Both sums must be the neutral element. The
-   * equations of the signatures go alternately into the first and the second sum, so that two neighbouring
-   * records can share a weight.
+   * Whether all equations of these records hold. The records must be faithful.
    *
-   * The first call draws the weights of each group, and later calls use the same weights. There is one weight
-   * for the signatures of the group's records 0 and 1, one for records 2 and 3, and so on. Then come the
-   * weights of the equations, record by record.
+   * Each equation is rearranged to equal zero and multiplied by a random weight (`weights.ts`). The results
+   * for all records are added up in two sums: one for the equations about A, and one for those about B (see
+   * {@link BatchEquation}). Both sums must be the neutral element. The signature equations alternate between
+   * the two sums, so that two neighbouring records can use the same weight for their signatures.
+   *
+   * The first call draws the random weights for each group, and later calls reuse them. The signature weights
+   * are drawn first: one for the group's records 0 and 1, one for records 2 and 3, and so on. The weights for
+   * the other equations follow, record by record.
    */
   vanishes(records: readonly number[]): boolean
   /**
-   * Adds up the weighted ciphertexts at each position of the records, and returns the sums in the form of
-   * `encodeCoordinates`. Each record needs a weight below q, which must be 0 if the record is not faithful.
-   * Only for a batch with one group.
+   * Computes the weighted sums of the records' ciphertexts, in the format of `encodeCoordinates`. Sum i adds
+   * up ciphertext i of every record. Each record needs a weight below q, and the weight must be 0 if the
+   * record is not faithful. The batch must have only one group.
    */
   sums(weights: readonly bigint[]): Uint8Array
 }
@@ -153,8 +164,8 @@ export type WithProofBatch = <T>(
 ) => T
 
 /**
- * Counts the points that a batch must store for a group of this many records, including the generator and
- * the key.
+ * Counts the points that a batch must store for a group with this many records. The count includes the
+ * generator and the key.
  */
 export function batchPoints({ points, sums }: BatchPlan, records: number): number {
   return 2 + records * (points + 2 * sums.length)

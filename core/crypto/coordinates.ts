@@ -1,6 +1,6 @@
 /**
- * Points as affine coordinates x and y, 32 bytes little-endian each. Unlike encoded points, they are decoded
- * without a square root.
+ * Encodes points as their affine coordinates x and y, each 32 bytes little-endian. Unlike the usual 32-byte
+ * encoding of a point, this format can be decoded without computing a square root.
  */
 import { ed25519 } from '@noble/curves/ed25519.js'
 import { concatAll, littleEndian, toBigEndian } from '../base/index.ts'

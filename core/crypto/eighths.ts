@@ -1,7 +1,9 @@
 /**
- * The eighth of a point A in the prime-order subgroup is the one point P of the subgroup with [8]P = A. Any
- * point P on the curve with [8]P = A proves that A is in the subgroup, because 8 is the cofactor of
- * edwards25519 (docs/accelerators.md).
+ * Helpers for *eighths*. If A is a point in the prime-order subgroup, its eighth is the unique point P in
+ * that subgroup with [8]P = A.
+ *
+ * An eighth proves that A is in the subgroup: because 8 is the cofactor of edwards25519, [8]P is in the
+ * subgroup for every point P on the curve (docs/accelerators.md).
  */
 import { ed25519 } from '@noble/curves/ed25519.js'
 import { modOrder, type Point } from './group.ts'

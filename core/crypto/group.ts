@@ -1,14 +1,14 @@
 /**
- * The Ed25519 group as Belenios uses it (specification section 5.2.1): the prime-order subgroup of
- * edwards25519. The specification writes it multiplicatively, this code additively.
+ * Implements the Ed25519 group as Belenios uses it (specification section 5.2.1): the prime-order subgroup of
+ * edwards25519. The specification uses multiplicative notation, while this code uses additive notation.
  *
- * The text of a point has 64 hexadecimal digits, big-endian: the 32 bytes of RFC 8032 in reverse order. In
- * this code, an *encoded point* is those 32 big-endian bytes. A point from outside must be canonical (y < p,
- * no sign on x = 0), on the curve, and in the subgroup ([q]P = 0). `decodePoint` always checks all three
- * (T06).
+ * An *encoded point* is 32 big-endian bytes: the encoding of RFC 8032 in reverse order. As text, a point is
+ * those bytes written as 64 hexadecimal digits. A point from an untrusted source must be canonical (y < p,
+ * and no sign bit if x = 0), on the curve, and in the subgroup ([q]P = 0). `decodePoint` always checks all
+ * three (T06).
  *
- * The functions here are for public data only, because their time depends on the scalars. `secrets.ts`
- * multiplies by secret scalars.
+ * Use these functions for public data only, because their running time depends on the scalars. To multiply by
+ * a secret scalar, use `secrets.ts`.
  */
 import { ed25519 } from '@noble/curves/ed25519.js'
 import { assert, fromHex, littleEndian, ok, type Refusal, type Result, refuse, toHex } from '../base/index.ts'

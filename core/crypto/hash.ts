@@ -15,8 +15,8 @@ export function hashToScalar(text: string): bigint {
 }
 
 /**
- * Derives up to 8160 secret bytes from a secret seed by HKDF-SHA-256 (RFC 5869). `domain` names their
- * purpose.
+ * Derives up to 8160 secret bytes from a secret seed with HKDF-SHA-256 (RFC 5869). `domain` names the purpose
+ * of the derived bytes.
  */
 export function deriveBytes(seed: Uint8Array, domain: string, length: number): Uint8Array {
   return hkdf(nobleSha256, seed, undefined, utf8(domain), length)

@@ -1,6 +1,6 @@
 /**
- * Hashes, Ed25519 signatures, the Ed25519 group, and the arithmetic that verifies proofs. Pure, and knows
- * nothing of elections.
+ * Provides hashes, Ed25519 signatures, the Ed25519 group, and the arithmetic for verifying proofs. The code
+ * in this folder is pure and knows nothing about elections.
  */
 export {
   type Arithmetic,

@@ -1,13 +1,13 @@
 /**
- * SSZ as psephos uses it: one {@link Codec} for each format, with exactly one encoding for each value.
- * `schema.ts` says how to declare a format.
+ * Encodes and decodes SSZ with the library @chainsafe/ssz. Each format has one {@link Codec}, and each value
+ * has exactly one encoding. `schema.ts` says how to declare a format.
  *
- * Source: the SimpleSerialize specification of Ethereum's consensus layer. Deviation: decoding is strict. The
- * codec encodes each decoded value again and compares the bytes, so that a value has only one valid encoding.
+ * Source: the SimpleSerialize (SSZ) specification of Ethereum's consensus layer. Deviation: decoding is
+ * strict. The codec encodes each decoded value again, and refuses the input if the bytes differ.
  *
- * The library's WebAssembly SHA-256 hashes the Merkle trees. Compared with the library's default hasher, it
- * was measured to be six times as fast for many nodes at once, and twice as fast for a single node. Trees
- * contain public data only.
+ * Merkle trees are hashed with the library's WebAssembly SHA-256. We measured it to be six times as fast as
+ * the library's default hasher for many tree nodes at once, and twice as fast for a single node. The trees
+ * contain only public data.
  */
 import { setHasher } from '@chainsafe/persistent-merkle-tree'
 import { hasher } from '@chainsafe/persistent-merkle-tree/hasher/as-sha256'
@@ -39,8 +39,8 @@ export interface Codec<V> {
 }
 
 /**
- * The format of a value: an SSZ type, and conversions between the value and the plain value that the library
- * encodes.
+ * Describes the format of a value. It holds an SSZ type and two functions that convert the value to and from
+ * the plain form that the library encodes.
  */
 export interface Schema<V> {
   // biome-ignore lint/suspicious/noExplicitAny: only the two functions know the type of the plain value
@@ -50,8 +50,8 @@ export interface Schema<V> {
   // biome-ignore lint/suspicious/noExplicitAny: as above
   readonly fromSsz: (plain: any) => V
   /**
-   * If set on a codec's schema, decoded byte arrays are views into the input instead of copies. Each view
-   * keeps the whole input in memory, and the input must not change.
+   * If this is set on the schema passed to `codecOf`, decoded byte arrays are views into the input instead of
+   * copies. Each view keeps the whole input in memory, and the input must not change.
    */
   readonly reuseBytes?: true
 }
@@ -108,8 +108,8 @@ export function checkedCodecOf<V>(what: string, schema: Schema<V>, maxBytes: num
 }
 
 /**
- * Whether a plain value is within the limits of its type. When the library encodes, it does not check the
- * limits, and silently cuts or pads the value.
+ * Whether a plain value is within the limits of its type. The library does not check these limits when it
+ * encodes, but silently truncates or pads the value.
  */
 // biome-ignore lint/suspicious/noExplicitAny: the plain value of any type
 function isWithin(type: Type<unknown>, plain: any): boolean {

@@ -1,4 +1,7 @@
-/** Canonical SSZ. It has an index of its own, so that programs without SSZ do not load its libraries. */
+/**
+ * Canonical SSZ. This folder has its own `index.ts`, so that programs that do not use SSZ do not load the SSZ
+ * libraries.
+ */
 export {
   type Codec,
   checkedCodecOf,

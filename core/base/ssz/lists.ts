@@ -24,7 +24,7 @@ const lent = {
     new LengthBytes(buffer, offset, length),
 }
 
-/** Defines the global `Buffer` while a constructor runs, if there is none. */
+/** If there is no global `Buffer`, defines a stand-in until `takeBack` is called. */
 function lend(): void {
   names.Buffer ??= lent
 }

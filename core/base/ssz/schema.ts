@@ -1,6 +1,6 @@
 /**
- * SSZ formats, each declared once. A {@link Schema} has the SSZ type of a value and converts the value in
- * both directions:
+ * Building blocks for declaring SSZ formats. Each format is declared once, as a {@link Schema}. A schema
+ * holds the SSZ type of a value, and converts the value for both encoding and decoding:
  *
  *     import * as ssz from '../base/ssz/index.ts'
  *     interface Party { readonly name: string; readonly publicKey: Uint8Array; readonly weight?: bigint }
@@ -13,12 +13,12 @@
  *     export const encodeParties: ssz.Encode<readonly Party[]> = parties.encode
  *     export const decodeParties: ssz.Decode<readonly Party[]> = parties.decode
  *
- * The order of the fields is their order in the encoding. The compiler compares the fields with the
- * interface. If a value's shape differs from that of its encoding, {@link converted} adds two conversion
- * functions to a schema. The decoding function refuses a value by throwing {@link Unreadable}.
+ * Fields are encoded in the order in which they are declared. The compiler checks them against the interface.
+ * If a value has a different shape from its encoding, use {@link converted} to add a conversion function for
+ * each direction. The function for decoding can refuse a value by throwing {@link Unreadable}.
  *
- * A text is a list of its UTF-8 bytes. An optional value is a list of at most one element, because the
- * optional type of the specification is not final.
+ * A text is encoded as a list of its UTF-8 bytes. An optional value is encoded as a list of at most one
+ * element, because the SSZ specification has not finalised its own optional type.
  */
 import {
   BooleanType,
@@ -35,7 +35,7 @@ import { remembered } from '../remembered.ts'
 import { type Schema, Unreadable } from './codec.ts'
 import { ByteListType, ListBasicType, ListCompositeType } from './lists.ts'
 
-/** A schema for each property, in the container's order. The value of an absent property is undefined. */
+/** A schema for each property of `T`, in encoding order. An absent property is treated as `undefined`. */
 export type Fields<T> = { readonly [K in keyof T]-?: Schema<T[K]> }
 
 const same = <V>(value: V): V => value
@@ -46,8 +46,8 @@ export const UINT8: Schema<number> = plain(new UintNumberType(1))
 export const UINT16: Schema<number> = plain(new UintNumberType(2))
 export const UINT32: Schema<number> = plain(new UintNumberType(4))
 /**
- * A number of 8 bytes. Unlike {@link SAFE_UINT64}, it also decodes values above 2^53 - 1, which are not
- * exact.
+ * A number of 8 bytes. Unlike {@link SAFE_UINT64}, it also decodes values above 2^53 - 1, although they lose
+ * precision.
  */
 export const UINT64: Schema<number> = plain(new UintNumberType(8))
 export const BIG_UINT64: Schema<bigint> = plain(new UintBigintType(8))
@@ -145,9 +145,11 @@ export function container<T extends object>(fields: Fields<NoInfer<T>>, isRootKe
 }
 
 /**
- * Declares an immutable record whose root is computed only once for each object. At least one field must need
- * a conversion, as a text does: the library caches the root in the converted copy, and without a conversion
- * it would write into the original object.
+ * Declares an immutable record whose Merkle root is computed only once for each object.
+ *
+ * At least one field must need a conversion, as a text field does. The library caches the root in the object
+ * that it hashes, which is the converted copy. Without a conversion there is no copy, so the library would
+ * write into the original object.
  */
 export function constant<T extends object>(fields: Fields<NoInfer<T>>): Schema<T> {
   const schema = container<T>(fields, true)
@@ -155,7 +157,10 @@ export function constant<T extends object>(fields: Fields<NoInfer<T>>): Schema<T
   return { ...schema, toSsz: remembered(schema.toSsz) }
 }
 
-/** Declares a value that is encoded as the value of another schema. `back` may throw {@link Unreadable}. */
+/**
+ * Declares a value that is converted with `to` and then encoded with another schema. `back` reverses the
+ * conversion, and may throw {@link Unreadable}.
+ */
 export function converted<V, W>(schema: Schema<W>, to: (value: V) => W, back: (encoded: W) => V): Schema<V> {
   const { type, toSsz, fromSsz } = schema
   return { type, toSsz: (value) => toSsz(to(value)), fromSsz: (read) => back(fromSsz(read)) }

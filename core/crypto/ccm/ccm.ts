@@ -1,12 +1,12 @@
 /**
- * AES in CCM mode (RFC 3610; NIST SP 800-38C): encryption that also detects changes of the encrypted message.
- * It is built on AES-CBC and AES-CTR of `@noble/ciphers`, which has no CCM. `node:crypto` has CCM, but
+ * Implements AES in CCM mode (RFC 3610; NIST SP 800-38C), which encrypts a message and detects tampering. It
+ * is built on AES-CBC and AES-CTR from `@noble/ciphers`, which has no CCM. `node:crypto` has CCM, but
  * browsers do not.
  *
  * The parameters are those of Belenios, which takes them from the SJCL library. The tag has M = 8 bytes. The
  * length field has L = 2 bytes, so messages are shorter than 65,536 bytes and nonces have 13 bytes. There is
- * no associated data, and keys have 32 bytes. The caller must ensure that a key and a nonce together encrypt
- * only one message.
+ * no associated data, and keys have 32 bytes. The caller must never encrypt two messages with the same key
+ * and nonce.
  *
  * Deviation: {@link sealBlocks} also supports associated data and other key sizes, because the RFC's test
  * vectors use them.
@@ -96,8 +96,8 @@ function authenticate(
 }
 
 /**
- * Combines the bytes with the key stream S_0, S_1, ... (section 2.3). The first block is for the tag. The
- * counter of two bytes never overflows.
+ * XORs the bytes with the key stream S_0, S_1, ... (section 2.3). Block S_0 encrypts the tag. The two-byte
+ * counter never overflows.
  */
 function applyStream(key: Uint8Array, nonce: Uint8Array, bytes: Uint8Array): Uint8Array {
   return ctr(key, counterBlock(LENGTH_BYTES - 1, nonce, 0)).encrypt(bytes)

@@ -1,7 +1,10 @@
 /**
- * Computes two sums of many multiples, one in each lane: [k1]P1 + [k2]P2 + ... by Pippenger's bucket method
- * (Bernstein, Doumen, Lange, Oosterwijk 2012, section 4). In most pairs both lanes have the same scalar, so
- * one addition puts both points into a bucket. In the remaining pairs, the lanes have separate scalars.
+ * Computes multi-scalar multiplications, [k1]P1 + [k2]P2 + ..., with Pippenger's bucket method (Bernstein,
+ * Doumen, Lange, Oosterwijk 2012, section 4).
+ *
+ * Points come in pairs, and each of a pair's two lanes (see field.ts) goes into a separate sum. In most pairs
+ * both points have the same scalar, so a single addition puts both into the same bucket. The remaining pairs
+ * have a separate scalar for each lane.
  */
 import {
   addAddend, addAffine, addPoint, AFFINE_ADDEND_WITH_T, blendAffine, blendPoint, copyPoint, doubleRepeatedly, fromAffineWithT, isNeutralLane,
@@ -28,11 +31,13 @@ export function arrangePoints(addends: usize, pairs: usize, count: i32): void {
 }
 
 /**
- * Computes the sum of [scalar]pair over `count` pairs, given as affine addends with T. Scalars have 32
- * little-endian bytes and are below 2^253. Each of the first `apart` pairs has one scalar for each lane; the
- * remaining pairs have one scalar for both lanes. The scalars are overwritten with their digits. `width` is
- * the size of a digit in bits, 4 or
- * 8. `list` is scratch space with LISTED bytes for each pair.
+ * Multiplies each of `count` pairs by its scalar, and writes the sum of the products to `out`.
+ * - `addends` holds the pairs as affine addends with T (see point.ts).
+ * - Each of the first `apart` pairs has two scalars, one per lane. Every other pair has one scalar for both
+ *   lanes.
+ * - Each scalar has 32 little-endian bytes and is below 2^253. The scalars are overwritten with their digits.
+ * - `width` is the number of bits per digit, either 4 or 8.
+ * - `list` is scratch space with LISTED bytes for each pair.
  */
 export function sumOfMultiples(
   out: usize, addends: usize, scalars: usize, apart: i32, count: i32, width: i32, list: usize,
@@ -44,9 +49,9 @@ export function sumOfMultiples(
   for (let from = 256 - width; from >= 0; from -= width) {
     doubleRepeatedly(TOTAL, TOTAL, width)
     for (let size = 0; size <= most; size++) store<u8>(FILLED + size, 0)
-    // Pairs with one scalar come first, because they can be copied into an empty bucket, which is cheaper
-    // than an addition. Half of their digits are 0, and the processor cannot predict which ones. So the
-    // non-zero digits are first collected in a list, without a branch.
+    // Handle the pairs with one scalar first. They can be copied into an empty bucket, which is cheaper than
+    // an addition. Half of their digits are 0, and the processor's branch predictor cannot tell which ones.
+    // So this loop first collects the non-zero digits in a list, without branching.
     let scalar = together
     let end = list
     for (let i = apart; i < count; i++) {
@@ -68,8 +73,8 @@ export function sumOfMultiples(
 }
 
 /**
- * Replaces a scalar by its signed digits in two's complement. Adds half of the base to each digit, with
- * carries, and then flips each digit's highest bit.
+ * Converts a scalar in place to signed digits, each in two's complement. It adds half of the base to each
+ * digit, with carries, and then flips each digit's highest bit.
  */
 function toDigits(scalar: usize, width: i32): void {
   const halves: u64 = width == 8 ? 0x8080808080808080 : 0x8888888888888888
@@ -99,7 +104,7 @@ function toDigits(scalar: usize, width: i32): void {
   }
 }
 
-/** Adds each lane of a pair to the bucket of its own digit. */
+/** Adds lane a of the pair to the bucket for digit `x`, and lane b to the bucket for digit `y`. */
 function toBucketsApart(addend: usize, x: i32, y: i32): void {
   if (x == y) {
     if (x != 0) toBucket(addend, x)

@@ -1,17 +1,20 @@
 /**
- * Recomputes the commitments of proofs, for both halves of a ciphertext at once. A commitment is [response]F
- * + [challenge]P, for a fixed point F and a given point P.
+ * Recomputes the commitments of proofs, for both halves of a ciphertext at once. A commitment is the sum of
+ * [response]F and [challenge]P, where F is a fixed point and P is a point given in the input.
  *
- * - A *fixed* pair of points (g and an election's key; g twice) has a table with [d 2^(W i)] for all signed
- *   digits d, so it needs only additions.
- * - A *given* pair (alpha and beta; two credentials) is doubled bit by bit. Each scalar adds the doublings at
- *   its non-zero digits to the buckets for the absolute values of these digits (Yao's method). All scalars of
- *   a pair share one run of doublings, which costs as much as one plain multiplication. These scalars are the
- *   challenges of the 0/1 proof, the overall proof and the blank proof, and the order q. A point P is in the
- *   subgroup if [q]P is the neutral element.
+ * A *fixed* pair is either g and an election's key, or g in both lanes. It has a precomputed table of its
+ * multiples [d 2^(W i)], for each digit position i and each absolute digit value d, where W is FIXED_WIDTH.
+ * So multiplying a fixed pair takes only additions.
  *
- * A run uses the non-adjacent form of width 5. Its digits are odd and at most 15 in absolute value, and one
- * position in six is not zero.
+ * A *given* pair is either alpha and beta of a ciphertext, or two public credentials. It is multiplied by
+ * Yao's method. One *run* of doublings computes P, [2]P, [4]P and so on. If a scalar has a non-zero digit at
+ * position i, [2^i]P goes into that scalar's bucket for the digit's absolute value. The scalars are written
+ * in the non-adjacent form of width 5: each non-zero digit is odd and at most 15 in absolute value, and on
+ * average one digit in six is non-zero.
+ *
+ * All scalars that multiply the same pair share one run, which costs as much as one ordinary multiplication.
+ * These scalars are the group order q and the challenges of the 0/1 proof, the overall proof and the blank
+ * proof. Multiplying by q is the subgroup check: P is in the subgroup if [q]P is the neutral element.
  */
 import { normalise } from './encoding'
 import { LANE } from './field'
@@ -103,8 +106,8 @@ export function multiplyFixed(out: usize, fixed: usize, scalar: usize): void {
 export function multiplyFixedApart(out: usize, fixed: usize, a: usize, b: usize): void { multiplyApart(out, fixed, a, b, false) }
 
 /**
- * Multiplies the first point of a fixed pair by two scalars, one per lane. So multiples of g can use the
- * table of (g, key), which is already in the processor's cache.
+ * Multiplies the first point of a fixed pair by two scalars, one per lane. This lets the caller compute
+ * multiples of g from the table for (g, key), which is already in the processor's cache.
  */
 export function multiplyFirstApart(out: usize, fixed: usize, a: usize, b: usize): void { multiplyApart(out, fixed, a, b, true) }
 
@@ -184,8 +187,9 @@ function toBucket(k: i32, digit: i32): void {
 }
 
 /**
- * Adds 1 * bucket 0 + 3 * bucket 1 + 5 * bucket 2 + ... to `out`. This equals the sum of all buckets plus
- * twice the sum of i * bucket i, which a running sum computes from the highest bucket down.
+ * Adds 1 * bucket 0 + 3 * bucket 1 + 5 * bucket 2 + ... to `out`. This equals the sum of all buckets, plus
+ * twice the sum of i * bucket i. The second sum is computed with a running sum that starts at the highest
+ * bucket.
  */
 function addOddBuckets(out: usize, k: i32): void {
   const filled = load<u8>(FILLED + k) as i32
@@ -208,8 +212,9 @@ function addOddBuckets(out: usize, k: i32): void {
   }
   addPoint(out, out, running)
   if (!hasSum) return
-  // Add SUM twice instead of doubling it; the cost is the same. If SUM is a single point copied from a
-  // bucket, its limbs are 2-fold (see field.ts), and doubling it would exceed the limb bounds.
+  // Add SUM twice instead of doubling it; the cost is the same. SUM may be a single point copied from a
+  // bucket. Its coordinates are then 2-fold (see "Bounds" in field.ts), and doubling it would exceed the limb
+  // bounds.
   toAddend(Q, SUM)
   addAddend(out, out, Q, false)
   addAddend(out, out, Q, false)
@@ -242,7 +247,10 @@ export function addGivenApart(out: usize, pair: usize, a: usize, b: usize, isChe
   return (isNeutralLane(P, 0) ? 1 : 0) | (isNeutralLane(P, LANE) ? 2 : 0)
 }
 
-/** Adds each lane of Q to the bucket of its own digit. Bucket 0 is never read. */
+/**
+ * Adds lane a of Q to the bucket for digit `x`, and lane b to the bucket for digit `y`. Bucket 0 is never
+ * read.
+ */
 function toApart(x: i32, y: i32): void {
   if (x == 0 && y == 0) return
   blendAddend(GATHERED, x == 0 ? NEUTRAL_ADDEND : Q, x < 0, y == 0 ? NEUTRAL_ADDEND : Q, y < 0)

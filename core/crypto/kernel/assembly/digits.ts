@@ -5,9 +5,11 @@ export const NAF_DIGITS: usize = 264
 const NAF_WIDTH: i32 = 5
 
 /**
- * Writes `count` digits of a scalar in base 2^width, lowest first, each in -2^(width-1)+1 .. 2^(width-1). The
- * scalar has 32 little-endian bytes. The width must be at most 7, so that a digit fits into a byte, and the
- * scalar below 2^(width * count - 1), so that no carry remains.
+ * Writes `count` signed digits of a scalar in base 2^width, lowest first. Each digit is in the range
+ * -2^(width-1)+1..2^(width-1). The scalar has 32 little-endian bytes.
+ *
+ * `width` must be at most 7, so that a digit fits into a byte. The scalar must be below 2^(width * count -
+ * 1), so that no carry is left over.
  */
 export function recode(digits: usize, scalar: usize, width: i32, count: i32): void {
   const full = 1 << width
@@ -50,7 +52,7 @@ export function recodeOdd(digits: usize, scalar: usize): void {
 /** Returns `width` bits of a 32-byte scalar, starting at bit `from`. Bits beyond the end are zero. */
 export function bits(scalar: usize, from: i32, width: i32): i32 {
   if (from >= 256) return 0
-  // Any 25 consecutive bits are within four bytes.
+  // A single four-byte load is enough for up to 25 consecutive bits, wherever they start.
   const at = min(from >> 3, 28)
   return ((load<u32>(scalar + at) >>> (from - 8 * at)) & ((1 << width) - 1)) as i32
 }

@@ -1,9 +1,11 @@
 /**
- * Decodes and encodes points. There are two forms: the 32 big-endian bytes of Belenios, which are those of
- * RFC 8032 (section 5.1.2) in reverse order, and affine coordinates of 32 little-endian bytes each.
+ * Decodes and encodes points. There are two formats:
+ * - The 32 big-endian bytes that Belenios uses. They are the encoding of RFC 8032 (section 5.1.2) in reverse
+ *   order.
+ * - Affine coordinates, each 32 little-endian bytes.
  *
- * Each function handles many points. Point 2i is in lane a of pair i, and point 2i + 1 in its lane b. If the
- * number of points is odd, the last lane b is the neutral element.
+ * Points are processed in bulk and stored in pairs. Pair i holds point 2i in lane a and point 2i + 1 in lane
+ * b. If the number of points is odd, lane b of the last pair holds the neutral element.
  */
 import {
   add, addTight, blend, copy, FIELD, invert, isZeroLane, LANE, laneFromWords, laneToBytes, multiply, negateWhere,
@@ -39,9 +41,11 @@ function readY(lane: usize, source: usize): i32 {
 }
 
 /**
- * Decodes `count` points to pairs with Z = 1. A point's flag is 0 if the point is canonical and on the curve.
- * An invalid point is replaced by the neutral element, because callers compute with all lanes, and a point
- * off the curve could lead to a Z that `normalise` cannot invert (T43).
+ * Decodes `count` points to pairs with Z = 1. Writes one byte per point to `flags`: 0 if the point is
+ * canonical and on the curve, and 1 otherwise.
+ *
+ * An invalid point is replaced by the neutral element, because callers compute with all lanes, valid or not.
+ * A point off the curve could lead to a Z that `normalise` cannot invert (T43).
  */
 export function decode(pairs: usize, flags: usize, source: usize, count: i32): void {
   for (let i = 0; i < count; i += 2) {
@@ -62,8 +66,8 @@ export function decode(pairs: usize, flags: usize, source: usize, count: i32): v
 }
 
 /**
- * Computes X of both lanes from Y, with any sign (RFC 8032, section 5.1.3). Bit 0 of the result says whether
- * X exists in lane a, and bit 1 whether it exists in lane b.
+ * Computes X from Y in both lanes (RFC 8032, section 5.1.3). The resulting X may have either sign. Bit 0 of
+ * the return value says whether such an X exists in lane a, and bit 1 says the same for lane b.
  */
 function rootOfY(p: usize): i32 {
   const y = p + FIELD
@@ -97,7 +101,7 @@ function rootOfY(p: usize): i32 {
   return (isRootA || isOtherA ? 1 : 0) | (isRootB || isOtherB ? 2 : 0)
 }
 
-/** Sets the sign of X in a lane. Returns false if X is zero and the sign is set. */
+/** Gives X in one lane the requested sign. Returns false if X is zero and `sign` is 1. */
 function setSign(p: usize, lane: usize, sign: i32): bool {
   laneToBytes(NUMBER, p + lane)
   const isOdd = (load<u8>(NUMBER) & 1) as i32
@@ -109,8 +113,10 @@ function setSign(p: usize, lane: usize, sign: i32): bool {
 
 /**
  * Reads `count` pairs from affine coordinates, x then y, and doubles them without computing T. Returns false
- * if a point is not canonical or not on the curve -x^2 + y^2 = 1 + d x^2 y^2. The curve check and the
- * doubling (as in `double`, for Z = 1) both use x^2, y^2 and x y, which are computed once.
+ * if a point is not canonical or not on the curve -x^2 + y^2 = 1 + d x^2 y^2.
+ *
+ * The doubling uses the formula of `double` with Z = 1. It is done here because it can reuse x^2, y^2 and x y
+ * from the curve check.
  */
 export function readDoubled(pairs: usize, source: usize, count: i32): bool {
   for (let i = 0; i < count; i++) {
@@ -194,8 +200,8 @@ export function normalise(pairs: usize, count: i32, scratch: usize): void {
 }
 
 /**
- * Like `normalise`, but traps if a Z is 0, because all points in its lane would then become (0, 0). No sum of
- * points on the curve has Z = 0.
+ * Like `normalise`, but traps if any Z is 0. The pairs share one inversion, so a single zero would turn that
+ * lane of every pair into (0, 0). A sum of points on the curve never has Z = 0.
  */
 export function normaliseChecked(pairs: usize, count: i32, scratch: usize): void {
   normalise(pairs, count, scratch)

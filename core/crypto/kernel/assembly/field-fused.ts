@@ -1,43 +1,51 @@
 /**
- * Computes with two field elements at once in 128-bit vectors of double precision, with fused multiply-add.
- * This needs WebAssembly's relaxed vector instructions, and a processor that can fuse a multiply-add. An
- * element has five signed limbs of 51 bits, which are whole numbers. Its value is the sum of x_i 2^(51 i).
- * Vector i of a pair is [a_i, b_i].
+ * Implements field arithmetic with fused multiply-add, on two elements at once in 128-bit vectors of doubles.
+ * It needs WebAssembly's relaxed vector instructions, and a processor that can fuse a multiply-add. field.ts
+ * defines the terms *reduced* and *k-fold*.
  *
- * A product of two limbs has 102 bits, but a double has only 53. It is split by the method of Emmart, Zheng
- * and Weems ("Faster Modular Exponentiation Using Double Precision Floating Point Arithmetic on the GPU",
- * ARITH 2018). Let |x y| <= 2^102, h = round(x y / 2^51) and l = x y - 2^51 h, so that |l| <= 2^50.
- * - `high` = x y + 3 * 2^102 lies in 2^103..2^104, where doubles are the multiples of 2^51.
- *   So it equals 3 * 2^102 + 2^51 h. Its bits, as an integer, are those of 3 * 2^102, plus h.
- * - `low` = x y + (3 * 2^102 + 3 * 2^51 - high). The difference 2^51 (3 - h) is exact, because |h| <= 2^51.
- *   The sum 3 * 2^51 + l lies in 2^52..2^53, where doubles are the whole numbers, so nothing is rounded.
- *   Its bits are those of 3 * 2^51, plus l.
- * So the product of a k-fold and an m-fold element needs k m <= 3, because 3 (2^50 + 2^13)^2 < 2^102. In
- * squares, products of two limbs are doubled, so k = 1.
+ * An element has five signed limbs x_i of 51 bits, each a whole number stored in a double. The element's
+ * value is the sum of x_i 2^(51 i). Vector i of a pair is [a_i, b_i].
  *
- * Column k is an integer: the sum of all l with i + j = k and all h with i + j = k - 1. Columns 5 to 9 are
- * multiplied by 19 and added to columns 0 to 4, because 2^255 = 19 modulo p. The bits of the constants add
- * up, and their sum is subtracted modulo 2^64. With k m = 3, |h| is at most 1.5 * 2^50. So no column exceeds
- * 2^50 (1 + 19 (4 + 5 * 1.5)) < 2^58, and neither does the double of a column in a square.
+ * A product of two limbs has 102 bits, but a double holds only 53. So the product is split into a high and a
+ * low half, by the method of Emmart, Zheng and Weems ("Faster Modular Exponentiation Using Double Precision
+ * Floating Point Arithmetic on the GPU", ARITH 2018). Let |x y| <= 2^102, h = round(x y / 2^51) and l = x y -
+ * 2^51 h, so that |l| <= 2^50.
+ * - `high` = x y + 3 * 2^102 lies in 2^103..2^104. The doubles in that range are the multiples of 2^51, so
+ *   `high` is rounded to 3 * 2^102 + 2^51 h. Read as an integer, its bit pattern is the pattern of 3 * 2^102,
+ *   plus h.
+ * - `low` = x y + (3 * 2^102 + 3 * 2^51 - high). The term in brackets equals 2^51 (3 - h), and is exact
+ *   because |h| <= 2^51. So `low` is 3 * 2^51 + l, which lies in 2^52..2^53. The doubles in that range are
+ *   the whole numbers, so nothing is rounded. Its bit pattern is the pattern of 3 * 2^51, plus l.
+ *
+ * A k-fold element can be multiplied by an m-fold element if k m <= 3, because 3 (2^50 + 2^13)^2 < 2^102.
+ * Squaring doubles some products of two limbs, so it needs k = 1.
+ *
+ * The halves are added up in integer *columns*. Column n is the sum of l for all limb products x_i y_j with i
+ * + j = n, plus the sum of h for those with i + j = n - 1. Columns 5 to 9 are multiplied by 19 and added to
+ * columns 0 to 4, because 2^255 = 19 modulo p. The code adds whole bit patterns, so the patterns of the two
+ * constants also pile up in each column. Their total is subtracted modulo 2^64. With k m = 3, |h| is at most
+ * 1.5 * 2^50, so no column exceeds 2^50 (1 + 19 (4 + 5 * 1.5)) < 2^58. The same bound holds for a square's
+ * columns, even after they are doubled.
  *
  * `multiply` and `squareColumns` process one limb at a time, each behind a branch that is always taken.
  * Without the branches, the compiler could compute all products at once, and two thirds of the values would
- * not fit into the registers. The compiler cannot move a calculation past a branch whose outcome changes the
- * columns.
+ * not fit into the registers. The branches prevent this, because the compiler cannot move a calculation past
+ * a branch whose outcome changes the columns.
  *
- * `reduce` carries all columns at the same time. At most 2^50 remains of each column, and its neighbour adds
- * at most 2^7, or 19 * 2^7. So the result is reduced.
+ * `reduce` propagates the carries of all columns at the same time. Each column keeps at most 2^50, and
+ * receives a carry of at most 2^7 from its neighbour (19 * 2^7 for column 0). So the result is reduced.
  */
 import { multiplyAdd } from './fused-lanes'
 
 const TWO_51: f64 = 2251799813685248
-/** 3 * 2^102 and 3 * 2^51, and their bits. */
+/** The constants 3 * 2^102 and 3 * 2^51 as doubles, and their bit patterns. */
 const HIGH: f64 = 1.5 * TWO_51 * TWO_51 * 2
 const LOW: f64 = 3 * TWO_51
 const HIGH_BITS: i64 = 0x4668000000000000
 const LOW_BITS: i64 = 0x4338000000000000
 /**
- * Adding TOP makes a column positive, and adds 2^9 to its carry. Adding HALF, half of 2^51, rounds the carry.
+ * Adding TOP makes a column positive, and increases its carry by 2^9. Adding HALF (half of 2^51) makes the
+ * carry round to the nearest integer.
  */
 const TOP: i64 = 1 << 60
 const HALF: i64 = 1 << 50
@@ -99,8 +107,8 @@ const SQUARE_DOUBLED = memory.data<i64>([
 @inline function times19(x: v128): v128 { return plus(plus(i64x2.shl(x, 4), i64x2.shl(x, 1)), x) }
 
 /**
- * Carries between the columns and stores the reduced element. Apart from TOP, each column is at most 2^58 in
- * absolute value.
+ * Propagates the carries between the columns and stores the reduced element. Not counting the added TOP, each
+ * column is at most 2^58 in absolute value.
  */
 // @ts-ignore: decorator
 @inline function reduce(d: usize, x0: v128, x1: v128, x2: v128, x3: v128, x4: v128): void {
@@ -115,7 +123,7 @@ const SQUARE_DOUBLED = memory.data<i64>([
   v128.store(d, f64x2.sub(whole(x3, q2), REST), 48)
   v128.store(d, f64x2.sub(whole(x4, q3), REST), 64)
 }
-/** Like `reduce`, after adding the constants of a table to the columns. */
+/** Adds the correction terms in `table` to the columns, then calls `reduce`. */
 // @ts-ignore: decorator
 @inline function reduceWith(d: usize, table: usize, c0: v128, c1: v128, c2: v128, c3: v128, c4: v128): void {
   reduce(

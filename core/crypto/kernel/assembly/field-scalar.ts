@@ -1,7 +1,9 @@
 /**
- * Computes with two field elements one after the other, for engines without 128-bit vectors. Representation,
- * products and bounds are those of field-simd.ts. Signed shifts are cheap here, so a carry is rounded by
- * adding half of the limb's modulus (2^25 or 2^26) before the shift.
+ * Implements field arithmetic for engines without 128-bit vectors. It processes the two elements of a pair
+ * one after the other. The representation, the products and the bounds are the same as in field-simd.ts.
+ *
+ * Signed shifts are cheap here. So, to round a carry, the code only has to add half of the limb's modulus
+ * before the shift. That modulus is 2^25 or 2^26.
  */
 
 /** Loads limb i of a lane. */

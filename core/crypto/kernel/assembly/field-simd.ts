@@ -1,15 +1,16 @@
 /**
- * Computes with two field elements at once in 128-bit vectors. field.ts has the representation and the bounds
- * that make each step safe.
+ * Implements field arithmetic on two elements at once, in 128-bit vectors. field.ts describes the
+ * representation, and the bounds that prevent overflow.
  *
- * Vector j of a pair is [a_2j, b_2j, a_2j+1, b_2j+1]: even limbs in its low half, odd limbs in its high half.
- * With u = 2^51, an element is E(u) + 2^26 O(u), where E has the five even limbs and O the odd ones, and
- * u^5 = 19 modulo p. The product
+ * Vector j of a pair is [a_2j, b_2j, a_2j+1, b_2j+1], so its low half holds even limbs and its high half
+ * holds odd limbs. Let u = 2^51, so that u^5 = 19 modulo p. An element is then E(u) + 2^26 O(u), where the
+ * coefficients of the polynomials E and O are the five even and the five odd limbs. The product of two
+ * elements is
  *
  *   E E' + 2^26 ((E + O)(E' + O') - E E' - O O') + 2 u O O'
  *
- * takes three products of five limbs by five (Karatsuba) instead of four: 75 multiplications of 32 by 32
- * bits, each for both lanes.
+ * This form (Karatsuba) needs three polynomial products instead of four. Each takes 5 * 5 multiplications of
+ * 32-bit limbs, which makes 75 in total. Every multiplication handles both lanes.
  */
 
 /**
@@ -50,7 +51,10 @@ const NINETEEN = memory.data<i32>([19, 19, 19, 19], 16)
 /** Adds each even limb to the following odd limb, and puts the sums in both halves of the vector. */
 // @ts-ignore: decorator
 @inline function folded(x: v128): v128 { return i32x4.add(x, swapped(x)) }
-/** Packs the low 32 bits of four columns. */
+/**
+ * Packs the low 32 bits of two columns, in both lanes, into one vector. Subtracts the rounding terms that
+ * `reduce` added.
+ */
 // @ts-ignore: decorator
 @inline function packed(x: v128, y: v128): v128 {
   return i32x4.sub(
@@ -60,10 +64,15 @@ const NINETEEN = memory.data<i32>([19, 19, 19, 19], 16)
 }
 
 /**
- * Carries between ten columns, each below 2^62 in absolute value, and stores the reduced element.
- * WebAssembly's vectors have no cheap signed shift. So 2^62 is added to each column to make it positive, and
- * half of its modulus to round to the nearest number. The shift turns the 2^62 into 2^36 or 2^37, which is
- * subtracted from the next column in advance. At the end, `packed` subtracts the half moduli, modulo 2^32.
+ * Propagates the carries between ten columns and stores the reduced element. Each column must be below 2^62
+ * in absolute value.
+ *
+ * WebAssembly's vectors have no cheap signed shift, so 2^62 is added to each column to make it positive. This
+ * makes the column's carry too large by 2^36 or 2^37, so that amount is subtracted from the next column in
+ * advance.
+ *
+ * Half of each column's modulus is also added, so that the carry rounds to the nearest integer. At the end,
+ * `packed` subtracts these halves again, modulo 2^32.
  */
 // @ts-ignore: decorator
 @inline function reduce(

@@ -1,28 +1,33 @@
 /**
- * Pairs of elements of the field with p = 2^255 - 19. Every operation computes with both elements of a pair,
- * its two *lanes*.
+ * Implements arithmetic in the field of integers modulo p = 2^255 - 19. Elements are stored in pairs, and the
+ * arithmetic works on both elements of a pair at once. The two positions in a pair are its *lanes*, a and b.
+ * Use this code for public data only, because its branches and memory addresses depend on the data.
  *
- * In the builds without fused multiply-add, an element has ten signed limbs of 32 bits in radix 2^25.5
- * (Bernstein, "Curve25519", PKC 2006). Its value is the sum of x_i 2^ceil(25.5 i). A pair has 80 bytes: a_0,
- * b_0, a_1, b_1, ... Lane b of the pair at `p` begins at `p + LANE`. In the *fused* build, an element has
- * five signed limbs of 51 bits. They are whole numbers in double precision, and a pair has the same size and
- * order.
+ * In builds without fused multiply-add, an element has ten signed 32-bit limbs x_i in radix 2^25.5
+ * (Bernstein, "Curve25519", PKC 2006). Its value is the sum of x_i 2^ceil(25.5 i). In the *fused* build, an
+ * element has five signed limbs of 51 bits, each a whole number stored in a double. In all builds, a pair
+ * takes 80 bytes, and the limbs of its lanes alternate: a_0, b_0, a_1, b_1, ... If a pair is at address `p`,
+ * its lane b begins at `p + LANE`.
  *
- * Bounds. An element is *reduced* if |x_i| <= 1.01 * 2^25 for even i and 1.01 * 2^24 for odd i; in the fused
- * build, if |x_i| <= 2^50 + 2^13. `multiply` and `square` return reduced elements. `add` and `subtract` do
- * not carry, so the sum of k reduced elements is *k-fold*.
- * - `multiply` accepts a k-fold and an m-fold element with k m <= 25. A column is then at most
- *   (5 * 19 + 5 * 19 * 2 / 4) 2^50 * 1.01^2 k m < 2^57.2 k m, and `reduce` accepts less than 2^62.
- *   A 32-bit limb has room for 60-fold elements.
- * - `square` and `squareDoubled` accept up to 3-fold elements, because nineteen times a limb must stay below
- *   2^31.
- * - After `reduce`, column 1 is at most 2^24 + 2^16 and column 5 at most 2^24 + 2^12, because of the last
- *   carries. The other columns are at most half of their modulus. So the result is reduced.
- * - In the fused build, `multiply` accepts k m <= 3, and squares need reduced elements; field-fused.ts
- *   explains why. `tighten`, `addTight` and `subtractTight` carry in that build, and return a reduced element
- *   if the value is at most 7-fold. In other builds they do not carry.
+ * Bounds. An element is *reduced* if |x_i| <= 1.01 * 2^25 for even i and |x_i| <= 1.01 * 2^24 for odd i. In
+ * the fused build, the limit is |x_i| <= 2^50 + 2^13 instead. An element is *k-fold* if its limbs are within
+ * k times these limits. `multiply` and `square` return reduced elements. `add` and `subtract` do not
+ * propagate carries, so the sum of k reduced elements is k-fold.
  *
- * For public data only: branches and addresses depend on the data.
+ * In builds without fused multiply-add:
+ * - `multiply` accepts a k-fold and an m-fold element if k m <= 25. Each *column* (the sum of the limb
+ *   products for one limb of the result) is then at most (5 * 19 + 5 * 19 * 2 / 4) 2^50 * 1.01^2 k m < 2^57.2
+ *   k m. That is below 2^62, the limit of `reduce`.
+ * - A 32-bit limb has room for 60-fold elements.
+ * - `square` and `squareDoubled` accept up to 3-fold elements, because 19 times a limb must stay below 2^31.
+ * - After `reduce`, column 1 is at most 2^24 + 2^16 and column 5 is at most 2^24 + 2^12, because these two
+ *   receive the last carries. Every other column is at most half of its modulus. So the result is reduced.
+ * - `tighten`, `addTight` and `subtractTight` do not propagate carries.
+ *
+ * In the fused build:
+ * - `multiply` needs k m <= 3, and squaring needs a reduced element. field-fused.ts explains why.
+ * - `tighten`, `addTight` and `subtractTight` propagate carries. They return a reduced element if the value
+ *   was at most 7-fold before carrying.
  */
 import * as fused from './field-fused'
 import * as scalar from './field-scalar'
@@ -192,8 +197,8 @@ const T3 = memory.data(80)
 const BASE = memory.data(80)
 
 /**
- * Computes T2 = a^(2^250 - 1) and T0 = a^11 by the addition chain of Bernstein's implementation, 249
- * squarings and 10 multiplications.
+ * Computes T2 = a^(2^250 - 1) and T0 = a^11. Uses the addition chain from Bernstein's implementation, which
+ * takes 249 squarings and 10 multiplications.
  */
 function powerChain(a: usize): void {
   square(T0, a)

@@ -1,6 +1,6 @@
 /**
- * Converts single lanes to and from bytes, for the build with fused multiply-add. field-fused.ts has the
- * representation.
+ * Converts single lanes to and from bytes, for the build with fused multiply-add. field-fused.ts describes
+ * how an element is represented.
  */
 
 const M51: u64 = 0x7ffffffffffff
@@ -9,8 +9,8 @@ const TWO_60: f64 = 1152921504606846976
 const FUSED_TEST = memory.data<f64>([1.000000000931322574615478515625, 1.00000000186264514923095703125, 0, 0])
 
 /**
- * Whether this is the test build whose multiply-add rounds twice, as an engine without fused multiply-add may
- * do.
+ * Whether this is the test build that simulates an engine without fused multiply-add. Its multiply-add rounds
+ * twice.
  */
 const IS_ROUNDING_TWICE: bool = isDefined(ROUND_TWICE)
 
@@ -63,7 +63,8 @@ export function laneFromWords(lane: usize, w0: u64, w1: u64, w2: u64, w3: u64): 
 export function laneToBytes(out: usize, lane: usize): void {
   let x0 = load<f64>(lane) as i64, x1 = load<f64>(lane, 16) as i64, x2 = load<f64>(lane, 32) as i64
   let x3 = load<f64>(lane, 48) as i64, x4 = load<f64>(lane, 64) as i64
-  // Computes floor(x / p) from the carries of (x + 19) / 2^255. Both quotients are equal for |x| < p.
+  // Computes q = floor(x / p) as the carry out of the top limb of x + c. Here c is 19 x / 2^255, estimated
+  // from the top limb and rounded. The result is exact for |x| < p.
   let q = (19 * x4 + (1 << 50)) >> 51
   q = (x0 + q) >> 51
   q = (x1 + q) >> 51

@@ -1,10 +1,11 @@
 /**
- * Recomputes the commitments of all proofs about some ciphertexts and their sums (`CiphertextGroup` in
- * core/crypto/arithmetic.ts) in one call.
+ * Recomputes, in one call, the commitments of all proofs about a group of ciphertexts and their sums. See
+ * `CiphertextGroup` in core/crypto/arithmetic.ts.
  *
- * An equation has 72 bytes: the challenge, the response, the index of its ciphertext, and the stated value.
- * The index and the value have 32 bits each. The indexes after the last ciphertext refer to the sums. A sum
- * consists of two numbers of 32 bits: the index of its first ciphertext, and the index after its last one.
+ * An equation takes 72 bytes: the challenge, the response, the index of its ciphertext, and the value that
+ * the ciphertext is claimed to encrypt. The index and the value have 32 bits each. Indexes past the last
+ * ciphertext refer to the sums. A sum is described by two 32-bit numbers: the index of its first ciphertext,
+ * and the index after its last one.
  */
 import { addGiven, addToSecond, multiplyFirstApart, multiplyFixed, RUN_SCALARS } from './combination'
 import { addPoint, copyPoint, POINT } from './point'
@@ -23,9 +24,10 @@ const SHIFT = memory.data(320)
 const WIDE_SHIFT = memory.data(64)
 
 /**
- * Computes the sums of a group's ciphertexts and appends them to `pairs`. Writes the sums, then the
- * commitments of all equations, to `results`. Writes one byte per ciphertext to `inside`; its bits 0 and 1
- * say whether alpha and beta are in the subgroup. `key` is the table of g and the election's key.
+ * Computes the sums of a group's ciphertexts and appends them to `pairs`. Writes the sums to `results`,
+ * followed by the commitments of all equations. Writes one byte per ciphertext to `inside`, in which bits 0
+ * and 1 say whether alpha and beta are in the subgroup. `key` is the precomputed table for g and the
+ * election's key (see `prepareFixed`).
  */
 export function commitGroup(
   key: usize, pairs: usize, ciphertexts: i32, sums: usize, sumCount: i32, equations: usize, count: i32,
@@ -62,8 +64,9 @@ export function commitGroup(
 }
 
 /**
- * Returns the index of the pair that an equation refers to. For a sum of a single ciphertext, returns the
- * index of that ciphertext, so that the ciphertext's doublings are computed only once.
+ * Returns the index of the pair that an equation refers to. If the equation refers to a sum of just one
+ * ciphertext, returns the index of that ciphertext. `addGiven` can then handle the equations for both in one
+ * run (see combination.ts).
  */
 function pairOf(number: i32, ciphertexts: i32, sums: usize): i32 {
   if (number < ciphertexts) return number

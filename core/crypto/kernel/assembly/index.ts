@@ -1,11 +1,14 @@
 /**
- * The kernel: the Ed25519 group operations for verifying ballots, for PUBLIC data only. The caller manages
- * the memory from `heap` on. Every function gets the addresses of its operands and results, and does not
- * check them.
+ * The entry point of the WebAssembly kernel, which implements the Ed25519 group operations for verifying
+ * ballots. Use it for PUBLIC data only.
  *
- * field.ts defines the representation of numbers and the bounds that make each step safe. point.ts has the
- * formulas. Each operation computes with two values at once, in two *lanes*: the halves of a ciphertext,
- * which have the same exponents; a generator and a key; or two credentials.
+ * The caller manages all memory from the address `heap()` upwards. Functions take the addresses of their
+ * operands and results, and do not check those addresses.
+ *
+ * Each operation works on two values at once, in two *lanes*. The two values can be a generator and a key,
+ * two public credentials, or the two halves of a ciphertext, which are multiplied by the same scalars.
+ * field.ts defines how numbers are represented, and the bounds that prevent overflow. point.ts has the
+ * formulas for points.
  */
 import * as combination from './combination'
 import * as group from './group'
@@ -51,8 +54,8 @@ text.initialise()
 
 // ---- for measuring ----------------------------------------------------------------------------------------
 /**
- * Returns the number of field multiplications so far, counting both lanes as one. Only the benchmark build
- * counts; other builds return 0. `countedSquarings` does the same for squarings.
+ * Returns the number of field multiplications so far. One multiplication of both lanes counts as one. Only
+ * the benchmark build keeps count; other builds return 0. `countedSquarings` does the same for squarings.
  */
 export function countedMultiplications(): i32 { return multiplicationsDone as i32 }
 export function countedSquarings(): i32 { return squaringsDone as i32 }

@@ -1,6 +1,6 @@
 /**
- * Converts numbers to and from ten limbs of 32 bits, for the builds without fused multiply-add. field.ts has
- * the representation and the bounds.
+ * Converts numbers to and from ten 32-bit limbs, for the builds without fused multiply-add. field.ts
+ * describes the representation and the bounds.
  */
 
 export function foldsOf(pair: usize): f64 {
@@ -39,8 +39,8 @@ export function laneToBytes(out: usize, lane: usize): void {
   let x3 = load<i32>(lane, 24) as i64, x4 = load<i32>(lane, 32) as i64, x5 = load<i32>(lane, 40) as i64
   let x6 = load<i32>(lane, 48) as i64, x7 = load<i32>(lane, 56) as i64, x8 = load<i32>(lane, 64) as i64
   let x9 = load<i32>(lane, 72) as i64
-  // Computes floor(x / p) from the carries of (x + 19) / 2^255. Both quotients are equal for |x| < 2^255 +
-  // 2^254.
+  // Computes q = floor(x / p) as the carry out of the top limb of x + c. Here c is 19 x / 2^255, estimated
+  // from the top limb and rounded. The result is exact for |x| < 2^255 + 2^254.
   let q = (19 * x9 + (1 << 24)) >> 25
   q = (x0 + q) >> 26
   q = (x1 + q) >> 25

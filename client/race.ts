@@ -1,10 +1,11 @@
 /**
- * Sends one question (a request) to several peers, so that a slow peer does not hold up the other peers'
- * answers.
+ * Sends one question (a request) to several peers, so that a slow peer does not delay the result.
  *
- * A question is *settled* once the answers so far are enough for the caller. Before that, the client keeps
- * waiting for a late peer and asks one more peer in parallel, so lateness alone never fails a question. Once
- * the question is settled, the client stops waiting for a late peer and asks another instead.
+ * A peer is *late* if it has not answered within a time limit. A question is *settled* once the caller could
+ * manage with the answers so far, even if it asked for more.
+ * - Before the question is settled, the client keeps waiting for a late peer and asks another peer in
+ *   parallel. So a question never fails just because a peer is late.
+ * - After the question is settled, the client stops waiting for a late peer and asks another peer instead.
  */
 import { GRACE_MS, LINGER_MS, READ_PEERS } from './limits.ts'
 
@@ -21,7 +22,7 @@ export interface Race<P> {
   run(peer: P, stop: AbortSignal, onArrival: () => void): Promise<void>
   /** Returns how many more valid answers are needed. */
   missing(): number
-  /** Whether the answers so far are enough for the caller. */
+  /** Whether the caller could manage with the answers so far, even if some are still missing. */
   isSettled(): boolean
   /** How long to wait for this peer once the question is settled. */
   graceMs(peer: P): number
@@ -88,8 +89,8 @@ export async function race<P>(rules: Race<P>): Promise<readonly P[]> {
     }
     const late = [...running].filter(({ isLate }) => isLate).length
     const awaited = running.size - (isSettled ? late : 0)
-    // While waiting for a late peer, keep only `READ_PEERS` requests running. More requests would only
-    // compete for a slow connection.
+    // While waiting for a late peer, ask other peers too, but only until `READ_PEERS` requests are running.
+    // More requests would only compete for a slow connection.
     const least = late > 0 && !isSettled && !rules.isSerial ? READ_PEERS : 0
     if (waiting.length > 0 && awaited < Math.max(rules.missing(), least)) start(waiting.shift()!)
     else if (awaited > 0) await new Promise<void>((resolve) => (wake = resolve))

@@ -1,7 +1,8 @@
 /**
- * Certified reads. The client asks two peers, if there are two, and uses the answer with the newest certified
- * head. A proof shows either that something exists or that it does not, so one honest peer is enough. A peer
- * whose answer proves neither has lied, and is not asked again.
+ * Reads certified data from peers. The client asks two peers, if there are two, and uses the answer with the
+ * newest certified head (signed block header). A peer can always prove either that something exists or that
+ * it does not, so one honest peer is enough. A peer whose answer proves neither has lied, and is not asked
+ * again.
  *
  * All reads throw a `PsephosError` if they fail.
  */
@@ -98,7 +99,7 @@ function provedQuestion<P, T>(
   }
 }
 
-/** Verifies a certified answer of a peer. */
+/** Verifies a peer's answer: first its signed block header, then its proof. */
 export async function checkProof<P, T>(
   reader: Reader,
   chunk: Uint8Array | undefined,
@@ -116,8 +117,8 @@ export async function checkProof<P, T>(
 }
 
 /**
- * Asks for `enough` certified answers. Stops waiting for slow peers only once an answer comes from a recent
- * block.
+ * Asks peers until `enough` of them have given a certified answer. Gives up on slow peers only after it has
+ * an answer from a recent block.
  */
 export function askCertified<T extends Proved<unknown>>(
   { peers, light }: Reader,
@@ -138,8 +139,8 @@ export async function askNewest<T extends Proved<unknown>>(
 }
 
 /**
- * Returns the answers to a question. Throws if there are none, or if a fork is known, because a fork voids
- * all earlier verifications.
+ * Returns the answers to a question. Throws if there are none. Also throws if the client has seen a fork,
+ * because then nothing that it verified earlier can be trusted.
  */
 export function credible<T>({ light }: Reader, found: Answers<T>): T[] {
   const fork = light.fork()
@@ -165,8 +166,8 @@ export function existing<T extends object>(uuid: string, { head, value }: Proved
 }
 
 /**
- * Returns the check for the proof of an election. The check rebuilds the Belenios election from the record,
- * and compares its hash with the record's `electionHash`.
+ * Returns the functions that decode and verify the proof of an election. Verification rebuilds the Belenios
+ * election from the record, and compares its hash with the record's `electionHash`.
  */
 export function electionCheck(uuid: string): ProofCheck<ElectionProof, ElectionWithCeremony | undefined> {
   return {

@@ -1,6 +1,6 @@
 /**
- * The types of a *question*, which is a request to peers with a check for their answers, and the code that
- * asks one peer.
+ * Defines the types of a *question*, and sends a question to one peer. A question is a request to peers,
+ * together with a check that their answers must pass.
  */
 import type { Refusal, Result } from '../core/base/index.ts'
 import type { PeerName, Protocol, Transport } from '../network/index.ts'
@@ -25,7 +25,7 @@ interface AnyQuestion<T> {
 
 /**
  * A request, and the check that an answer must pass. If the check returns a refusal, the peer has lied. If
- * the check throws, the peer counts as silent.
+ * the check throws, the peer is treated as if it had not answered.
  */
 export interface Question<T> extends AnyQuestion<T> {
   readonly chunksMax: number
@@ -38,7 +38,10 @@ export interface Question<T> extends AnyQuestion<T> {
     chunks: readonly Uint8Array[],
     peer: PeerName,
   ) => Result<T, Refusal> | Promise<Result<T, Refusal>>
-  /** How long one peer's whole answer may take. Without it, the limit grows with the bytes that arrive. */
+  /**
+   * How long one peer may take for its whole answer. If this is not set, the time limit grows with the number
+   * of bytes received.
+   */
   readonly timeoutMs?: number | undefined
 }
 

@@ -1,6 +1,6 @@
 /**
- * Reads `site.json`, the settings of the server that serves the pages. All other files of the pages
- * are the same on every server, so that anybody can compare them with a release.
+ * Reads `site.json`, which holds the settings of the server that hosts the web pages. All other files that
+ * make up the pages are the same on every server, so that anybody can compare them with a release.
  */
 
 /** The name of the settings file, which is served from the pages' folder. */
@@ -21,7 +21,7 @@ export interface Site {
    */
   readonly network: string
   /**
-   * Web addresses of the nodes from which the page reads. Any node may lie, so name nodes of several
+   * URLs of the nodes that the page reads from. Any node might lie, so list nodes run by several
    * institutions. `./` stands for the page's own folder.
    */
   readonly hosts: readonly string[]

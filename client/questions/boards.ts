@@ -1,4 +1,7 @@
-/** Reads the phase, voters and ballots of an election, and verifies that its board only grows (T25). */
+/**
+ * Reads an election's phase and its numbers of voters and ballots. Also verifies that its board only grows
+ * (T25).
+ */
 import {
   decodeBoardGrowthProof,
   decodeSummaryProof,

@@ -1,10 +1,13 @@
-/** Writes the choices of `Choice.answers` in words. */
+/** Turns a voter's choices, which `Choice.answers` holds as numbers, into readable text. */
 import type { Question } from '../api.ts'
 import { methodOf } from './method.ts'
 
 /**
- * Returns a voter's choices as text: the chosen answers, a list and its candidates, ranked answers such as
- * "1. Green", or answers with their grade or points.
+ * Returns a voter's choices for one question as text. Depending on the question, the result has:
+ * - the chosen answers,
+ * - the chosen list and its chosen candidates,
+ * - the answers in ranked order, such as "1. Green", or
+ * - each answer with its grade or points.
  */
 export function chosenIn(question: Question, answer: readonly number[]): readonly string[] {
   const { answers, blank, kind } = question

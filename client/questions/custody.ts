@@ -6,8 +6,8 @@ import { type Reader, readElection } from '../reads.ts'
 import { readGenesis } from './offices.ts'
 
 /**
- * Reads who can decrypt an election, by comparing the keys in its draft with the certified keys of the
- * network's office holders.
+ * Finds out who can decrypt an election. Compares the keys in the election's draft with the certified keys of
+ * the network's trustees and other office holders.
  */
 export async function askCustody(reader: Reader, uuid: string): Promise<Custody> {
   const [read, offices] = await Promise.all([readElection(reader, uuid), readGenesis(reader)])

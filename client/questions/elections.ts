@@ -1,4 +1,4 @@
-/** Lists the elections of a network, and waits for an election. */
+/** Lists the elections of a network, and waits for an election to reach a given state. */
 import { toHex } from '../../core/base/index.ts'
 import {
   type Ceremony,
@@ -19,14 +19,14 @@ export interface ElectionList extends ReadAt {
   readonly elections: readonly ElectionSummary[]
   /** The key of each election's administrator, in hexadecimal. */
   readonly administrators: readonly string[]
-  /** Number of elections of the network. */
+  /** The total number of elections on the network. */
   readonly total: number
   /**
    * Number of ended elections that are left out because the list is very long. If it is 0, the list is
    * certified to be complete.
    */
   readonly omitted: number
-  /** Whether the network has protocol version 4 or a later one. */
+  /** Whether the network runs protocol version 4 or later. */
   readonly hasSafeguards: boolean
 }
 
@@ -49,8 +49,8 @@ export async function listElections(reader: Reader, from = 0): Promise<ElectionL
 }
 
 /**
- * Waits until an election fulfils the condition. Keeps waiting if the election does not exist yet or no peer
- * answers. Fails at once on a fork, or if the election is abandoned.
+ * Waits until `condition` is true for an election. Keeps waiting if the election does not exist yet or no
+ * peer answers. Fails at once if the chain has forked or the election is abandoned.
  */
 export async function waitFor(
   reader: Reader,
@@ -83,8 +83,9 @@ export async function waitFor(
 }
 
 /**
- * Returns the pause before the next check: a twentieth of the time waited so far, because a wait can last
- * seconds (a ceremony step) or hours (the voting period). `leftMs` is the time until the deadline.
+ * Returns the pause before the next check. A wait can last seconds (a step of the key ceremony) or hours (the
+ * voting period), so the pause grows: it is a twentieth of the time waited so far, within fixed limits.
+ * `leftMs` is the time until the deadline.
  */
 function pauseAfter(waitedMs: number, leftMs: number): number {
   const pause = Math.max(POLL_INTERVAL_MS, Math.min(POLL_INTERVAL_MAX_MS, Math.round(waitedMs / 20)))

@@ -9,7 +9,10 @@ import { ELECTORATES_AT_ONCE, EXCHANGES_MAX } from '../limits.ts'
 import { type Reader, readElection } from '../reads.ts'
 import type { CertifiedElection } from '../types.ts'
 
-/** A certified exchange, with the parameters that its question states. */
+/**
+ * A certified exchange. An exchange is stored as an election, and the question of that election holds its
+ * parameters.
+ */
 export interface CertifiedExchange extends Exchange {
   readonly read: CertifiedElection
 }

@@ -3,9 +3,9 @@
  * certified to be complete. From a longer list, the client keeps only the newest elections and the *live*
  * ones, which are neither tallied nor abandoned.
  *
- * No proof shows that an answer has all live elections, so the client merges the answers of two peers. Peers
- * of earlier releases refuse the request for live elections. With such peers, the client reads the whole list
- * once, and later only the pieces that it needs.
+ * A peer cannot prove that its answer includes every live election, so the client merges the answers of two
+ * peers. Peers that run an earlier release refuse the request for live elections. The client then reads the
+ * whole list once, and later only the pieces that can still contain live elections.
  */
 import { ok, type Refusal, type Result, refuse } from '../../core/base/index.ts'
 import { decodeSummaryProof, type ElectionSummary, LIVE_FROM, verifyListed } from '../../core/ledger/index.ts'
@@ -121,7 +121,8 @@ function pieceQuestion(reader: Reader, from: number): Question<Proved<Piece>> {
     request: encodeElectionsRequest({ from }),
     chunksMax: ELECTIONS_MAX,
     bytesMax: ANSWER_BYTES_MAX,
-    // The first chunk has the first proof, and also the head that certifies all proofs.
+    // The first chunk contains the first proof and the signed block header. All proofs are verified against
+    // that header.
     check: ([first, ...others], peer) =>
       checkProof(reader, first, peer, {
         decode: (proof) => ok([proof, ...others]),

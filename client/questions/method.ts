@@ -1,4 +1,4 @@
-/** How voters answer a question of kind `numbers`, and how the answers are counted. */
+/** Describes how voters answer a question of kind `numbers`, and how the answers are counted. */
 
 import type { AnyElection } from '../../core/election/index.ts'
 import { type StatedMethod, statedMethod } from '../../core/election/internal.ts'
@@ -79,8 +79,8 @@ export function numbersProblem(
 }
 
 /**
- * Says why a question's counting method would treat this ballot's answer as invalid. Undefined if all answers
- * are valid.
+ * Checks each answer of a ballot against its question's counting method, and describes the first invalid
+ * answer. Undefined if all answers are valid.
  */
 export function uncountableIn(
   { questions }: Pick<AnyElection, 'questions'>,

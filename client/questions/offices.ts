@@ -1,6 +1,7 @@
 /**
- * Reads who holds the network's offices. The genesis file names only the founders, so this module also reads
- * the validators' decisions that amend it, and their open motions.
+ * Reads who holds the network's offices (validator, trustee, administrator and registrar). The genesis file
+ * names only the first holders, so this module also reads the validators' later decisions, and the motions
+ * that still wait for approvals.
  */
 import { equalBytes } from '../../core/base/index.ts'
 import {
@@ -18,7 +19,8 @@ import { askProved, type Reader } from '../reads.ts'
 import type { CertifiedGenesis, CertifiedGovernance, CertifiedValidators } from '../types.ts'
 
 /**
- * Reads the validators of the next block, and all convictions of validators that signed conflicting messages.
+ * Reads the validators of the next block. Also reads which validators have been convicted of signing
+ * conflicting messages.
  */
 export async function readValidators(reader: Reader): Promise<CertifiedValidators> {
   const { head, value } = await askProved(reader, 'validators', new Uint8Array(0), {

@@ -1,6 +1,6 @@
 /**
- * Recomputes the result of an election, or of a poll over several electorates, on this device. It verifies
- * all certified partial decryptions.
+ * Recomputes the result of an election, or of a poll over several electorates, on this device. Verifies every
+ * partial decryption in the certified record.
  */
 import { loadArithmetic } from '../../core/crypto/index.ts'
 import { addCounts, type Counts } from '../../core/election/index.ts'
@@ -50,9 +50,8 @@ function resultOf({ record, ceremony, height }: CertifiedElection): Counts | und
 }
 
 /**
- * Reads a poll by its id, with all results so far and their sum. Fails with `unknown-election` if the poll
- * does not exist, if an electorate is missing, or if an ordinary election was drafted with the same id before
- * the poll.
+ * Reads a poll by its id, with the results available so far and their sum. Fails with `unknown-election` if
+ * the poll does not exist, if an electorate is missing, or if an ordinary election took the same id first.
  */
 export async function readPoll(reader: Reader, id: string): Promise<CertifiedPoll> {
   if (!isPollId(id))
@@ -87,8 +86,8 @@ export async function readPoll(reader: Reader, id: string): Promise<CertifiedPol
 }
 
 /**
- * Throws if an election had the poll's id before electorate 0 was drafted. This check reads no other
- * electorate.
+ * Throws if an ordinary election took the poll's id before electorate 0 was drafted. This early check needs
+ * only electorate 0.
  */
 async function requireNoEarlierElection(reader: Reader, id: string): Promise<void> {
   const election = await placeOf(reader, id)
@@ -97,7 +96,7 @@ async function requireNoEarlierElection(reader: Reader, id: string): Promise<voi
   if (first === undefined || isIdTaken(election, [first])) throw idTaken(id)
 }
 
-/** Throws if an election with the poll's id was drafted before the poll was complete. */
+/** Throws if an ordinary election took the poll's id before all of the poll's electorates were drafted. */
 async function requireOwnId(reader: Reader, id: string, electorates: number): Promise<void> {
   const election = await placeOf(reader, id)
   if (election === undefined) return
@@ -115,8 +114,8 @@ function idTaken(id: string): PsephosError {
 }
 
 /**
- * Reads the certified place of an election in the list of all elections; undefined if the election does not
- * exist.
+ * Reads the certified position of an election in the list of all elections. Undefined if the election does
+ * not exist.
  */
 async function placeOf(reader: Reader, uuid: string): Promise<number | undefined> {
   const { value, proof } = await askProved(reader, 'election', encodeUuid(uuid), electionCheck(uuid))
@@ -125,8 +124,9 @@ async function placeOf(reader: Reader, uuid: string): Promise<number | undefined
 
 /**
  * Reads a poll's electorates by number, several at a time. Stops at the end of the poll, or at the first
- * election that is missing or cannot belong to the poll. Stopping early matters, because any administrator
- * can draft large elections with the ids of further electorates.
+ * election that is missing or cannot belong to the poll. Stopping early matters: any administrator could
+ * draft large elections under the ids that come after the last electorate, and the client would download
+ * them.
  */
 async function readAll(reader: Reader, id: string): Promise<readonly CertifiedElection[]> {
   const reads: CertifiedElection[] = []
@@ -153,8 +153,8 @@ async function readAll(reader: Reader, id: string): Promise<readonly CertifiedEl
 }
 
 /**
- * Whether an electorate has a result and voters on paper, but the registrars have not agreed on the paper
- * totals.
+ * Whether an electorate still lacks its paper totals: it has an electronic result and some voters voted on
+ * paper, but the registrars have not agreed on the totals yet.
  */
 export function isPaperMissing({ read, result, paper }: Electorate): boolean {
   return result !== undefined && paper === undefined && votersOnPaper(read.record) > 0

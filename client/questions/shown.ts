@@ -1,10 +1,10 @@
-/** The questions of an election as `psephos/client` shows them to programs. */
+/** Converts an election's questions to the form that the public API of `psephos/client` returns. */
 import { type AnyQuestion, isLists, isNumbers } from '../../core/election/index.ts'
 import type { Question } from '../api.ts'
 
 /**
- * The `blank`, `min` and `max` of questions of kind `lists` or `numbers`. `min` exceeds `max`, so that a
- * program that knows only ordinary questions cannot answer them.
+ * Placeholder values of `blank`, `min` and `max` for questions of kind `lists` or `numbers`. `min` is greater
+ * than `max` on purpose, so that a program that knows only ordinary questions cannot answer these questions.
  */
 const UNKNOWN = { blank: false, min: 1, max: 0 } as const
 

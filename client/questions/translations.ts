@@ -1,7 +1,8 @@
 /**
- * Translations of an election's texts. The last line of the election's description certifies the hash of the
- * translation file, so pages can refuse any other file. The file itself is served beside the web pages, as
- * `translations/HASH.json`. Pages always show the original, too, because only the original is binding.
+ * Writes and reads the translations of an election's texts. The translations are in a separate file, which is
+ * served beside the web pages as `translations/HASH.json`. The last line of the election's certified
+ * description contains the file's hash, so the pages can refuse any other file. The pages always show the
+ * original text too, because only the original is binding.
  */
 import { fromUtf8, sha256Hex, utf8 } from '../../core/base/index.ts'
 
@@ -11,7 +12,7 @@ import { fromUtf8, sha256Hex, utf8 } from '../../core/base/index.ts'
  */
 export type Translations = Readonly<Record<string, Readonly<Record<string, string>>>>
 
-/** Maximum bytes of a translation file: enough for a long ballot in thirty languages. */
+/** Maximum size of a translation file in bytes. It is enough for a long ballot in thirty languages. */
 export const TRANSLATIONS_BYTES_MAX: number = 256 * 1024
 
 const LINE = /(?:^|\n)Translations: ([0-9a-f]{64})\s*$/
@@ -27,7 +28,7 @@ export function certifyTranslations(
 }
 
 /**
- * Splits a description into the text for people, and the name of the file with translations if there is one.
+ * Splits a description into its human-readable text and, if there is one, the name of its translation file.
  */
 export function readDescription(description: string): { readonly text: string; readonly file?: string } {
   const found = LINE.exec(description)
@@ -39,8 +40,8 @@ export function readDescription(description: string): { readonly text: string; r
 }
 
 /**
- * Returns the translations in a file. Undefined if the file's hash does not match its name, or if it is
- * malformed.
+ * Parses a translation file. Undefined if the file is too large or malformed, or if its hash does not match
+ * its name.
  */
 export function readTranslations(file: Uint8Array, name: string): Translations | undefined {
   if (file.length > TRANSLATIONS_BYTES_MAX || `${sha256Hex(file)}.json` !== name) return undefined

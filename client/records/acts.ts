@@ -1,6 +1,6 @@
 /**
- * Converts transactions into acts: who did what to an election. Ballots are only counted, because nobody
- * should learn when somebody voted (T34).
+ * Converts transactions into *acts*, which say who did what in an election. Ballots are not listed as acts.
+ * They are only counted, because nobody should learn when somebody voted (T34).
  */
 import { toHex, unreachable } from '../../core/base/index.ts'
 import { allTrustees, type ElectionDraft, type Transaction } from '../../core/ledger/index.ts'
@@ -16,7 +16,7 @@ export interface Registers {
   readonly draft: ElectionDraft
 }
 
-/** Returns the act that a transaction represents. `id` is its id in hexadecimal. */
+/** Returns the act that a transaction represents. `id` is the transaction's id in hexadecimal. */
 export function actOf(transaction: ActTransaction, id: string, height: number, registers: Registers): Act {
   const act = (office: Actor['office'], key: Uint8Array, text: string, more: Partial<Act> = {}): Act => {
     const by = actorOf(office, key, height, registers)
@@ -105,8 +105,8 @@ export function actOf(transaction: ActTransaction, id: string, height: number, r
 }
 
 /**
- * Names the author of an act. A trustee gets its name from the draft. Any other author gets the name under
- * which it held its office at that height.
+ * Looks up the name of an act's author. A trustee's name comes from the draft. For any other author, it is
+ * the name that was registered for the office holder at that height.
  */
 function actorOf(
   office: Actor['office'],

@@ -27,7 +27,10 @@ export function differenceOf(record: ElectionRecord, report: AuditReport): strin
     : "the archive's result differs from the one in the validators' state"
 }
 
-/** Returns the result that an archive claims, in the form of `resultOf`. Undefined if it has none. */
+/**
+ * Returns the result that an archive claims, in the same format as `resultOf`. Undefined if the archive has
+ * no result.
+ */
 export function claimedResult({ outcomes }: AuditReport): AnyResult | undefined {
   const rows = outcomes.flatMap(({ type, votes }) =>
     votes === undefined ? [] : [type === 'Lists' ? votes.flat() : votes],
@@ -35,7 +38,7 @@ export function claimedResult({ outcomes }: AuditReport): AnyResult | undefined 
   return rows.length === 0 || rows.length < outcomes.length ? undefined : rows
 }
 
-/** A plain explanation of each check of an audit, by its number. */
+/** A plain-language explanation of each audit check, keyed by the check's number. */
 export const PLAIN_WORDS: Readonly<Record<string, string>> = {
   A01: 'The file with the public record is whole and can be read.',
   A02: 'No part of the record was altered: each still has the fingerprint that it is filed under.',

@@ -9,8 +9,8 @@ import { type Reader, readElection } from '../reads.ts'
 import type { CertifiedElection, ElectionWithCeremony, ExchangeCeremony } from '../types.ts'
 
 /**
- * Lists the exchanges with a batch of paper voters' tickets that the trustees have not decrypted yet. The
- * election cannot be tallied until these batches are done.
+ * Lists the exchanges in which the trustees still have to decrypt a batch of tickets. These tickets belong to
+ * voters who voted on paper. The election cannot be tallied until the batches are decrypted.
  */
 export function awaitedExchanges({
   draft,
@@ -22,8 +22,8 @@ export function awaitedExchanges({
 }
 
 /**
- * Reads an election, and the key ceremonies of the exchanges that it waits for. If an exchange cannot be
- * read, returns only the ceremonies read so far.
+ * Reads an election, and the key ceremony of each exchange that the election is waiting for (see
+ * `awaitedExchanges`). If an exchange cannot be read, the result has only the ceremonies read so far.
  */
 export async function askWithExchanges(reader: Reader, uuid: string): Promise<CertifiedElection> {
   const read = await readElection(reader, uuid)
@@ -46,8 +46,10 @@ export interface TicketStep extends MissingDecryptions {
 
 /**
  * Returns the next step of each unfinished batch of tickets, and the positions of the trustees that the step
- * needs. An exchange has the same trustees as its election, but the exchange's ceremony may have excluded
- * different ones. So if the exchange's ceremony is unknown, the result says only how many non-mandatory
+ * needs.
+ *
+ * An exchange has the same trustees as its election, but runs its own key ceremony, which may have excluded
+ * different trustees. So if the exchange's ceremony is unknown, the result says only how many non-mandatory
  * trustees are needed, not which ones.
  */
 export function ticketSteps({ record, ceremony, exchanges }: ElectionWithCeremony): readonly TicketStep[] {

@@ -1,11 +1,12 @@
 /**
- * Reads how many ballots arrived on each day of a voting period of several days. A court may want to see that
- * the vote took a normal course, but nobody may learn when an individual voted (T34). So each row covers at
- * least a day and has at least DAY_BALLOTS_MIN ballots: quiet days are merged with their neighbours. No
- * ballot is named.
+ * Reads how many ballots arrived on each day, if the voting lasts several days. A court may want to see that
+ * the voting went normally, but nobody may learn when an individual voted (T34). So the table has at most one
+ * row per day, and each row has at least `DAY_BALLOTS_MIN` ballots: quiet days are merged with their
+ * neighbours. The table identifies no individual ballot.
  *
- * Nobody signs these daily figures. The client finds the last ballot before each midnight in certified
- * blocks. The certified position of this ballot on the board says how many ballots came before it.
+ * Nobody signs these daily figures. The client works them out by searching certified blocks for the last
+ * ballot before each midnight. That ballot's certified position on the board says how many ballots came
+ * before it.
  */
 import { decodeTransaction, isEncodedBallot, transactionId } from '../../core/ledger/index.ts'
 import { MAX_BLOCKS_PER_REQUEST } from '../../network/index.ts'
@@ -67,8 +68,9 @@ function midnights(from: number, to: number): readonly number[] {
 }
 
 /**
- * Counts the ballots before the height `upTo`, by searching backwards for the last ballot. `before` gives the
- * count at a lower height. Undefined if no ballot is found within `QUIET_BLOCKS_MAX` blocks.
+ * Counts the ballots below height `upTo`, by searching backwards for the last ballot. The search stops at
+ * `before`, a lower height whose count is already known. Returns undefined if it finds no ballot within
+ * `QUIET_BLOCKS_MAX` blocks.
  */
 async function ballotsBefore(
   reader: Reader,
@@ -92,8 +94,8 @@ async function ballotsBefore(
 }
 
 /**
- * Returns the id of an election's last ballot in a block. Ballots are at the end of a block, in the order of
- * the board.
+ * Returns the id of an election's last ballot in a block. A block lists its ballots after all other
+ * transactions, in the same order as on the board.
  */
 function lastBallotIn({ transactions }: VerifiedBlock, uuid: string): Uint8Array | undefined {
   for (const bytes of transactions.toReversed()) {

@@ -96,8 +96,8 @@ export function pollFigures({ electorates }: CertifiedPoll): Figures | undefined
 }
 
 /**
- * Adds up a poll like {@link pollFigures}, but includes the paper totals of electorates that have no result
- * yet. Programs get these sums in CSV and JSON.
+ * Adds up a poll's figures like {@link pollFigures}, but also includes the paper totals of electorates that
+ * have no result yet. The CSV and JSON outputs use these sums.
  */
 export function publishedPollFigures(poll: CertifiedPoll): Figures | undefined {
   const figures = pollFigures(poll)

@@ -1,10 +1,11 @@
 /**
- * Finds acts that the peers left out. Each act is certified by its block, but no signed list of all acts
- * exists. However, the certified record of the election says which acts must exist: who published which part
- * of the key, who signed the roll, who decrypted. Some acts do not show in the record, so their absence
- * cannot be detected:
+ * Finds acts that the peers left out. Each act is certified by its block, but there is no signed list of all
+ * acts. However, the election's certified record implies which acts must exist: it says who published which
+ * part of the key, who signed the roll and who decrypted.
+ *
+ * The following acts leave no trace in the record, so this module cannot detect that they are missing:
  * - rolls and signatures that were replaced before a roll was accepted
- * - paper totals that their registrar has corrected
+ * - paper totals that their registrar has since corrected
  * - key shares from a ceremony attempt that was ended by a complaint
  */
 import { assert, toHex } from '../../core/base/index.ts'
@@ -25,8 +26,8 @@ import { workParts } from './mixing.ts'
 import type { Act, ActKind } from './types.ts'
 
 /**
- * Records that an act must exist. `name` describes the act to people. `of` is the ceremony attempt, roll hash
- * or number that identifies the act.
+ * Declares that an act must exist. `name` describes the act in error messages. `of` tells apart acts of the
+ * same kind and author: it is, for example, the ceremony attempt or the roll's hash.
  */
 type Expect = (kind: ActKind, author: Uint8Array, name: string, of?: string | number) => void
 
@@ -56,7 +57,7 @@ const STEP_OF_FAULT: Readonly<Record<CeremonyFaultKind, number>> = {
   'late-key': 2,
 }
 
-/** Returns a phrase for each act that must exist according to the record but is not among `acts`. */
+/** Describes each act that must exist according to the record but is missing from `acts`. */
 export function missingActs(read: CertifiedElection, acts: readonly Act[]): readonly string[] {
   const { record, ceremony } = read
   const { draft, roll, rolls, paper } = record

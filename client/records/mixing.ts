@@ -1,7 +1,7 @@
 /**
- * The acts with which trustees shuffle and decrypt ballots (`core/ledger/mixing/mixing.ts`). A shuffle or
- * decryption may need several transactions, which are shown as one act. The certified record says what each
- * act was: an accepted shuffle, an accepted decryption, or work that does not count.
+ * Builds the acts for the trustees' shuffling and decryption of ballots (`core/ledger/mixing/mixing.ts`). One
+ * shuffle or decryption may take several transactions, which are shown as a single act. The certified record
+ * says whether that act was an accepted shuffle, an accepted decryption, or work that does not count.
  */
 import { toHex } from '../../core/base/index.ts'
 import { choiceCount, isNumbers } from '../../core/election/index.ts'
@@ -51,8 +51,8 @@ export function workParts(record: ElectionRecord): readonly (Work & { readonly i
 }
 
 /**
- * The parts of one shuffle or decryption. `hash` is only the trustee's claim, so a rejected publication can
- * have the same hash as an accepted one.
+ * The parts that a trustee published for one shuffle or decryption. `hash` is whatever the trustee claims, so
+ * a rejected publication can have the same hash as an accepted one.
  */
 interface Publication {
   readonly author: string | undefined
@@ -95,8 +95,8 @@ function standingsOf(
   for (const { owner, what, hash } of acceptedWork(record)) {
     const count = partCount(record, what)
     const whole = publishedBy(owner).filter(({ parts }) => parts.length >= count)
-    // Find the accepted publication by position. A trustee's accepted shuffle is the first one after its
-    // invalid shuffles. Its accepted decryption is its last publication.
+    // The hash alone does not identify the accepted publication, so use the order too. A trustee's accepted
+    // shuffle is the first one after its invalid shuffles. Its accepted decryption is its last publication.
     const fault = mixing?.faults.find((one) => one.owner === owner && one.kind === 'false-shuffle')
     const candidates = what === 'shuffle' ? whole.slice(0, (fault?.times ?? 0) + 1) : whole
     standings.set(

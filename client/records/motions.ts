@@ -1,7 +1,7 @@
 /**
  * Finds motions by the first digits of their ids, including motions that are no longer in the ledger's state.
- * Peers name the blocks to read, and the blocks are certified. So one honest peer is enough to find a motion,
- * and no peer can invent one.
+ * Peers say which blocks contain such motions, and the client then reads and verifies those blocks. So one
+ * honest peer is enough to find a motion, and no peer can invent one.
  */
 import { decodeTransaction, isEncodedBallot, transactionId } from '../../core/ledger/index.ts'
 import { idSubject } from '../../network/index.ts'
@@ -11,7 +11,7 @@ import { BLOCKS_WITH_LIKE_IDS_MAX, LIGHT_PEERS_MAX } from '../limits.ts'
 import type { Reader } from '../reads.ts'
 import { readHeights } from './read.ts'
 
-/** Returns the ids that begin with the same 8 digits as `id`, among all motions up to the height `upTo`. */
+/** Returns the ids of all motions up to height `upTo` whose first 8 digits match those of `id`. */
 export async function readMotionsLike(
   reader: Reader,
   id: Uint8Array,

@@ -1,8 +1,10 @@
 /**
  * Verifies the batches of tickets that trustees have decrypted ("opened") to strike off voters who voted on
- * paper (`core/ledger/tickets/ticket-batches.ts`). The check does not trust the validators. It verifies that
- * enough registrars signed each ticket, that the ticket's owner signed the ticket's ballot, and that the
- * trustees signed each shuffle and decryption.
+ * paper (`core/ledger/tickets/ticket-batches.ts`). This check does not rely on the validators. It verifies
+ * that:
+ * - each ticket is on the signed lists of enough registrars,
+ * - the ticket's owner signed the ballot that was cast with the ticket in the exchange, and
+ * - the trustees signed each shuffle and decryption.
  */
 import { fromHex, toHex } from '../../core/base/index.ts'
 import type { AnyBallot } from '../../core/election/index.ts'
@@ -25,8 +27,8 @@ import type { Act } from './types.ts'
 const AT_ONCE = 8
 
 /**
- * Returns the credentials, in hexadecimal, that were struck off after the trustees decrypted paper voters'
- * tickets. Throws `urn-wrong` if a signature is missing or a proof fails.
+ * Returns the credentials, in hexadecimal, that were struck off when the trustees decrypted the tickets of
+ * voters who voted on paper. Throws `urn-wrong` if a signature is missing or a proof fails.
  */
 export async function readOpened(
   reader: Reader,

@@ -9,8 +9,8 @@ import type { CertifiedGenesis } from '../types.ts'
 import type { ProvingBlock } from './types.ts'
 
 /**
- * Describes a verified head as a `ProvingBlock`. Signers get the names that they had at that height, or
- * numbers if the validators of that height are unknown.
+ * Converts a verified block header to a `ProvingBlock`. Each signer is shown with the name that it had at
+ * that height, or with its number if the validators of that height are unknown.
  */
 export function provingBlock(head: SignedHead, genesis: CertifiedGenesis): ProvingBlock {
   const { height, time, validatorsRoot: root } = head.header

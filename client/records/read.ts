@@ -1,8 +1,8 @@
 /**
- * Reads the records of an election: every act on the chain that concerns it, with the blocks that contain
- * them. A peer cannot prove that its list of these blocks is complete, so the client asks two peers and
- * merges their answers. The content of a block is certified. The certified record of the election shows
- * whether an act is missing (`missing.ts`).
+ * Reads the records of an election: all of its acts on the chain, and the blocks that contain them. Each
+ * block is certified, but a peer cannot prove that it has listed all of these blocks. So the client asks two
+ * peers and merges their lists. It then checks against the election's certified state that no act is missing
+ * (`missing.ts`).
  */
 import { equalBytes, refuse, toHex } from '../../core/base/index.ts'
 import {
@@ -47,8 +47,8 @@ export async function readRecords(reader: Reader, uuid: string): Promise<Electio
 }
 
 /**
- * Reads only the acts that have transactions, and checks against the election's record that none is missing.
- * Fails like {@link readRecords}.
+ * Reads only the acts that are transactions, without derived events such as the opening. Checks against the
+ * election's record that no act is missing, and fails like {@link readRecords}.
  */
 export async function readActs(
   reader: Reader,
@@ -87,7 +87,7 @@ type Collection = ReturnType<typeof createCollection>
 
 /**
  * Collects the acts of one election from certified blocks, which may arrive in any order. Evidence against a
- * validator counts only if it led to one of `convictions`.
+ * validator counts as an act only if it led to one of the `convictions`.
  */
 function createCollection(registers: Registers, convictions: readonly Conviction[]) {
   const { uuid } = registers.draft
@@ -96,8 +96,8 @@ function createCollection(registers: Registers, convictions: readonly Conviction
     if (transaction.kind === 'draft') return transaction.draft.uuid === uuid
     return 'uuid' in transaction && transaction.uuid === uuid
   }
-  // Equal credentials share one string to save memory, because a registrar can repeat almost all voters in
-  // each of its lists.
+  // Keep only one copy of each credential string, to save memory. A registrar can repeat almost all voters in
+  // each of its lists of struck-off voters.
   const credentials = new Map<string, string>()
   const shared = (hex: string): string => credentials.get(hex) ?? credentials.set(hex, hex).get(hex)!
   const compact = (act: Act): Act => (act.struck ? { ...act, struck: act.struck.map(shared) } : act)
@@ -108,12 +108,12 @@ function createCollection(registers: Registers, convictions: readonly Conviction
     blocks,
     /** Whether the block at this height is already in the collection. */
     has: (height: number): boolean => taken.has(height),
-    /** The acts of all transactions, in order. */
+    /** Returns all acts collected so far, in the order of the chain. */
     acts: (): readonly Act[] => [...taken].sort(([a], [b]) => a - b).flatMap(([, acts]) => acts),
     /**
-     * Adds a block, and returns whether it has an act of the election. If its only acts are evidence against
-     * validators, the block is added only with `isMeanwhile`. Pass `isMeanwhile` for a block from the time of
-     * the election.
+     * Adds a block, and returns whether it contains an act of the election. Set `isMeanwhile` if the block is
+     * known to date from the time of the election. Otherwise a block whose only acts are evidence against
+     * validators is not added.
      */
     take: ({ height, transactions, head }: VerifiedBlock, isMeanwhile = false): boolean => {
       const acts: Act[] = []
@@ -133,8 +133,8 @@ function createCollection(registers: Registers, convictions: readonly Conviction
 }
 
 /**
- * Reads all blocks that the peers name. If a named block has no act of the election, drops the peers that
- * named it, and skips the blocks that no other peer named.
+ * Reads all blocks that the peers list for the election. If a listed block has no act of the election, the
+ * peers that listed it have lied. They are dropped, and any block that only they listed is skipped.
  */
 async function collect(
   reader: Reader,
@@ -171,8 +171,8 @@ function firstRun(heights: readonly number[]): BlocksRequest {
 }
 
 /**
- * The heights of blocks with acts, and the peers that named each height. All peers' lists are complete up to
- * the height `upTo`.
+ * The heights of the blocks that contain acts, and the peers that listed each height. The peers' lists all
+ * cover the chain up to height `upTo`.
  */
 interface Page {
   readonly named: ReadonlyMap<number, readonly PeerName[]>

@@ -1,9 +1,9 @@
 /**
- * Adds the events that follow from acts by the ledger's rules: the key is made, the roll is accepted, the
- * election is frozen, opened, closed, tallied or abandoned, or a trustee is left out. Nobody signs these
- * events, and no transaction contains them. The certified record says that they happened. The rules of
- * `core/ledger/` say when: an event happens with the last act that it requires, or in the first block that
- * reaches a certain time.
+ * Adds derived events to an election's acts: the key is made, the roll is accepted, a trustee is left out, or
+ * the election is frozen, opened, closed, tallied or abandoned. Nobody signs these events, and no transaction
+ * contains them. The certified record shows that they happened, and the rules in `core/ledger/` determine
+ * when. An event happens either with the last act that it requires, or in the first block at or after a
+ * certain time.
  */
 import { assert, toHex } from '../../core/base/index.ts'
 import { exchangeIn } from '../../core/election/internal.ts'
@@ -20,15 +20,18 @@ export interface Turns {
   readonly closing?: number
 }
 
-/** An act with its sort key. `order` is the index of an act; a fraction places an event between two acts. */
+/**
+ * An act with its sort key. For a transaction, `order` is its index in the list of acts. A derived event gets
+ * a fractional `order`, which places it between two acts.
+ */
 interface Placed {
   readonly act: Act
   readonly order: number
 }
 
 /**
- * Returns which of its two times, opening and closing, an election has passed. The caller then finds the
- * first block at or after each time.
+ * Returns which of an election's scheduled times (opening and closing) have taken effect. The caller looks up
+ * the first block at or after each of these times.
  */
 export function turnsOf(read: CertifiedElection): readonly (keyof Turns)[] {
   const { board, phase } = read.record
@@ -45,7 +48,10 @@ export function storyOf(read: CertifiedElection, all: readonly Act[], turns: Tur
   const add = (kind: Act['kind'], text: string, place: number): void => {
     placed.push(after(acts, place, kind, text))
   }
-  /** Adds an event that a time triggers, such as the opening. It comes before all acts of its block. */
+  /**
+   * Adds an event that happens at a scheduled time, such as the opening. It comes before all acts of its
+   * block.
+   */
   const addAt = (kind: Act['kind'], text: string, height: number | undefined): void => {
     assert(height !== undefined, 'the first block of a time was found')
     const next = acts.findIndex((act) => act.height >= height)
@@ -100,8 +106,9 @@ export function storyOf(read: CertifiedElection, all: readonly Act[], turns: Tur
 
 /**
  * Returns the event that excludes a trustee from the key ceremony, with its sort key. If a complaint caused
- * the exclusion, the event follows the complaint. If the trustee missed a deadline, the event precedes the
- * first act of the next attempt; without a next attempt, it follows the last act of the failed attempt.
+ * the exclusion, the event comes right after the complaint. If the trustee missed a deadline, the event comes
+ * right before the first act of the next attempt. If there is no such act, the event comes after the last act
+ * of the failed attempt.
  */
 function leftOut({ record }: CertifiedElection, acts: readonly Act[], fault: CeremonyFault): Placed {
   const { attempt } = fault
@@ -120,8 +127,9 @@ function leftOut({ record }: CertifiedElection, acts: readonly Act[], fault: Cer
 
 /**
  * Returns an event, with its sort key, for each trustee whose shuffle or decryption was skipped. If the
- * trustee's work was invalid, the event is in the block of the work's last part. If the trustee was silent,
- * the event is at the election's closing, because no transaction shows when the trustee's turn ended.
+ * trustee published invalid work, the event is placed in the block with the last part of that work. If the
+ * trustee did not respond, the event is placed at the election's closing, because no transaction shows when
+ * the trustee's turn ended.
  */
 function passedOver(
   { record, ceremony }: CertifiedElection,
@@ -147,14 +155,17 @@ function passedOver(
 }
 
 /**
- * Whether an election that never opened was abandoned because of its trustees, rather than because it was not
- * ready at its opening time.
+ * For an election that was abandoned before it opened: returns true if its trustees were the cause, and false
+ * if it was just not ready at its opening time.
  */
 function wasGivenUp({ record, ceremony }: CertifiedElection): boolean {
   return endOf(ceremony) !== undefined || (ceremony.step === 'done' && record.roll !== undefined)
 }
 
-/** Returns the fault that ended the key ceremony because too few trustees remained for another attempt. */
+/**
+ * Returns the fault that ended the key ceremony for good, if there is one. A fault does so when too few
+ * trustees remain for another attempt.
+ */
 function endOf({ attempt, faults }: CertifiedElection['ceremony']): CeremonyFault | undefined {
   return faults.find((fault) => fault.attempt === attempt)
 }

@@ -20,9 +20,9 @@ export async function readStruckOff(reader: Reader, uuid: string): Promise<Reado
   const opened = acts.flatMap(({ kind, struck = [] }) => (kind === 'ticketDecryption' ? struck : []))
   const named = [...strikers].flatMap(([key, { size }]) => (size >= draft.registrarThreshold ? [key] : []))
   let all = new Set([...named, ...opened])
-  // A decrypted ticket can hold a credential that is on no roll, or is another voter's. The ledger skips such
-  // credentials, so verify the ticket batches if the total differs from the certified number of struck-off
-  // voters.
+  // A decrypted ticket can contain a credential that is not on the roll, or that belongs to another voter.
+  // The ledger may have skipped such a credential, but `opened` includes it. So if the total differs from the
+  // certified number of struck-off voters, verify the batches of tickets to find out which credentials count.
   if (opened.length > 0 && all.size !== certified?.struck) {
     const { readOpened } = await import('./opened.ts')
     all = new Set([...named, ...(await readOpened(reader, read, acts))])

@@ -2,14 +2,14 @@
 import type { Act } from './types.ts'
 
 /**
- * Maximum number of consecutive roll parts, or lists of struck-off voters, that are shown one by one. A
- * longer series is merged into one act.
+ * Maximum number of consecutive acts that are shown individually, if they are parts of a roll or lists of
+ * struck-off voters. A longer series is merged into one act.
  */
 const PARTS_TOLD_MAX = 8
 
 /**
  * Shortens the list of acts for display. A long series of roll parts, or of lists of struck-off voters,
- * becomes one line. Output for programs keeps all acts.
+ * becomes one line. Machine-readable output is not shortened.
  */
 export function actsForPeople(acts: readonly Act[]): readonly Act[] {
   const runs: Act[][] = []

@@ -1,7 +1,7 @@
 /**
- * Describes what an election's trustees have done and which of them it waits for, in words for people and as
- * values for programs. `psephos status`, `election show`, `election result` and the demo use it. The rules
- * themselves are in the ledger.
+ * Describes what an election's trustees have done, and which trustees the election is waiting for, both as
+ * text and as machine-readable values. `psephos status`, `election show`, `election result` and the demo use
+ * this module. The rules themselves are in the ledger.
  */
 
 import { isoTime, listText, toHex } from '../../core/base/index.ts'
@@ -31,12 +31,14 @@ export { awaitedExchanges, missingForTickets, ticketSteps } from './awaited.ts'
 const NAMED = 8
 
 /**
- * A trustee's role for an election's key. `member`: a trustee that holds a share of the key; a threshold of
- * the members can decrypt. `left-out`: excluded from the ceremony.
+ * A trustee's role in an election.
+ * - `mandatory`: no decryption is possible without this trustee.
+ * - `member`: holds a share of the key. A threshold of the members is needed to decrypt.
+ * - `left-out`: was excluded from the key ceremony.
  */
 export type TrusteeRole = 'mandatory' | 'member' | 'left-out'
 
-/** A trustee of an election, as programs receive it. */
+/** A machine-readable description of one of an election's trustees. */
 export interface TrusteeView {
   readonly name: string
   /** The trustee's public key, in hexadecimal. */
@@ -87,8 +89,9 @@ function awaitedNow(election: ElectionWithCeremony): readonly number[] {
 }
 
 /**
- * Describes the key ceremony for programs. `deadline` is the time at which non-mandatory trustees are left
- * out unless they have done the current step. It is absent if the ceremony waits for no such trustee.
+ * Returns a machine-readable description of the key ceremony. Non-mandatory trustees that have not completed
+ * the current step by `deadline` are left out. `deadline` is absent if the ceremony is not waiting for any
+ * non-mandatory trustee.
  */
 export function ceremonyView({ record: { draft }, ceremony }: ElectionWithCeremony): object {
   const { attempt, step, deadline, faults } = ceremony
@@ -171,8 +174,8 @@ const PARTS: Readonly<Record<CeremonyStep, string>> = {
 }
 
 /**
- * Describes the trustees needed to decrypt: `any 3 of 4 trustees`, or `A and B with any 2 of 3 others`.
- * Without `offices`, the names are those that the draft claims.
+ * Describes the trustees needed to decrypt: `any 3 of 4 trustees`, or `A and B with any 2 of 3 others`. If
+ * `offices` is not given, the names come from the draft and are not verified.
  */
 export function thresholdText({ record, ceremony }: ElectionWithCeremony, offices?: Offices): string {
   const { mandatoryTrustees, trustees, trusteeThreshold } = record.draft
@@ -189,8 +192,8 @@ export function thresholdText({ record, ceremony }: ElectionWithCeremony, office
 }
 
 /**
- * Describes the current step of the key ceremony, the trustees that it waits for, and until when. Mandatory
- * trustees have time until the election opens.
+ * Describes the current step of the key ceremony, the trustees that it waits for, and their deadline. For
+ * mandatory trustees, the deadline is the election's opening.
  */
 export function ceremonyText(election: ElectionWithCeremony): string {
   const { record, ceremony } = election

@@ -20,7 +20,10 @@ export type ActTransaction = Extract<
 export type ActKind =
   | ActTransaction['kind']
   | ('leftOut' | 'keyMade' | 'rollAccepted' | 'frozen' | 'opened' | 'closed' | 'tallied' | 'abandoned')
-  /** The acts of shuffling ballots: an accepted shuffle, an accepted decryption, and a skipped trustee. */
+  /**
+   * The acts that occur when ballots are shuffled: an accepted shuffle, an accepted decryption, and the
+   * skipping of a trustee.
+   */
   | ('shuffled' | 'decrypted' | 'passedOver')
 
 /** The author of an act. */
@@ -46,8 +49,8 @@ export interface Act {
   /** Height of the block that contains the act. */
   readonly height: number
   /**
-   * Set if `height` is only a bound, because a missed deadline has no transaction of its own. `latest`: the
-   * act happened in that block or before. `earliest`: in that block or after.
+   * Set if the exact height is unknown, because a missed deadline has no transaction of its own. `latest`
+   * means that the act happened at `height` or before. `earliest` means at `height` or after.
    */
   readonly bound?: 'latest' | 'earliest'
   /** The transaction's id in hexadecimal; absent if there is no transaction. */
@@ -60,7 +63,10 @@ export interface Act {
    * skips the invalid ones.
    */
   readonly struck?: readonly string[]
-  /** The sequence number of the batch of paper voters' tickets that this act shuffles or decrypts. */
+  /**
+   * The sequence number of the batch of tickets that this act shuffles or decrypts. The tickets belong to
+   * voters who voted on paper.
+   */
   readonly batch?: number
   /**
    * The number of tickets in a registrar's list of paper voters. For the first shuffle of a batch, the number
@@ -68,11 +74,13 @@ export interface Act {
    */
   readonly tickets?: number
   /**
-   * Identifies one part of a shuffle or decryption: the SHA-256 of all parts together, in hexadecimal, and
-   * the part's number from 0.
+   * Identifies one part of a shuffle or decryption. `hash` is the SHA-256 of all parts together, in
+   * hexadecimal. `index` is the part's number, counted from 0.
    */
   readonly work?: { readonly hash: string; readonly index: number }
-  /** For paper totals: the sequence number of this statement among the same registrar's statements. */
+  /**
+   * For paper totals: the sequence number of this report. Each registrar's reports are numbered separately.
+   */
   readonly number?: number
 }
 

@@ -1,6 +1,6 @@
 /**
- * The input of the result model (`model.ts`): the raw numbers of votes, voters and ballots, from an
- * election's record or archive.
+ * Defines the input of the result model (`model.ts`): the raw numbers of votes, voters and ballots. They come
+ * from an election's record or archive.
  */
 import type { AnyQuestion, Counts } from '../../core/election/index.ts'
 import type { PaperTotals } from '../../core/ledger/index.ts'
@@ -12,7 +12,7 @@ export interface Figures {
   readonly name: string
   readonly description: string
   readonly questions: readonly AnyQuestion[]
-  /** The votes that are added up. Rankings and grades have an empty row here. */
+  /** The vote totals, one row per question. The row of a ranked or graded question is empty. */
   readonly result?: Counts
   /**
    * The decrypted ballots of each ranked or graded question, and an empty row for each other question.
@@ -33,8 +33,8 @@ export interface PaperFigures {
   /** Voters who voted on paper. */
   readonly struck: number
   /**
-   * Number of voters whom at least one registrar has struck off, but fewer than the threshold. These voters'
-   * electronic ballots count.
+   * Number of voters whom some registrars have struck off, but not enough registrars to reach the threshold.
+   * These voters' electronic ballots count.
    */
   readonly undecided: number
   /**
@@ -47,8 +47,8 @@ export interface PaperFigures {
 }
 
 /**
- * Whether people voted on paper. If so, no winners are shown for ranked or graded questions, because only
- * electronic ballots are counted.
+ * Whether people voted on paper. If so, no winners are shown for ranked or graded questions, because the
+ * count for those questions covers only the electronic ballots.
  */
 export function hasPaperBallots({ paper }: Pick<Figures, 'paper'>): boolean {
   return paper !== undefined && (paper.struck > 0 || (paper.totals?.ballots ?? 0) > 0)

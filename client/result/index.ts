@@ -1,6 +1,7 @@
 /**
- * The model of a result. The terminal, the clerk's desk, reports, pages and the API all display this model.
- * It imports only types from other folders, so that an audit starts without loading the client.
+ * Exports the result model: the data that the terminal, the clerk's desk, reports, pages and the API all use
+ * to show a result. This folder imports only types from other folders, so that an audit can start without
+ * loading the client.
  */
 export * from './figures.ts'
 export * from './model.ts'

@@ -1,7 +1,7 @@
 /**
- * Computes everything that is shown of a result: the rows of each question, the denominator of their
- * percentages, and the turnout. The model contains no language and no layout. The code that displays a result
- * adds language and layout, and computes nothing itself.
+ * Computes all data needed to display a result: the rows of each question, the denominator for their
+ * percentages, and the turnout. The model does not depend on any language or layout. The display code adds
+ * those, and computes nothing itself.
  */
 
 import type { Question } from '../../core/election/index.ts'
@@ -10,14 +10,15 @@ import type { Numbers } from '../counting/counted.ts'
 import { type Figures, hasPaperBallots, lacksPaperTotals } from './figures.ts'
 import { type Amounts, amountsOf, type ResultRow, voteRows } from './rows.ts'
 
-/** The result of an election, or the sum of a poll. */
+/** The result of an election, or the summed result of a poll's electorates. */
 export interface ElectionResult {
   /**
-   * Whether the votes are decrypted. Until then, rows only name the answers, and their votes mean nothing.
+   * Whether the votes have been decrypted. Until then, the rows only list the answers, and their vote counts
+   * are meaningless.
    */
   readonly isTallied: boolean
   readonly questions: readonly QuestionResult[]
-  /** The columns of votes in each question's table. `rowCells` returns a row's number for each column. */
+  /** The vote columns of each question's table. `rowCells` returns a row's values for these columns. */
   readonly columns: readonly VoteColumn[]
   /** The denominator of the rows' percentages. Missing if it is unknown; no percentages can be shown then. */
   readonly base?: ShareBase
@@ -45,7 +46,7 @@ export interface VotesResult {
 export interface NumbersResult {
   readonly kind: 'numbers'
   readonly question: NumbersQuestion
-  /** The electronic ballots; none before the tally. */
+  /** The electronic ballots. Empty until the election is tallied. */
   readonly ballots: Numbers
   /**
    * Whether people also voted on paper. Undefined if the figures come from an archive, which has no data on
@@ -68,7 +69,7 @@ export interface ShareBase {
 export interface ResultTurnout {
   /** Voters on the roll; missing until the roll is accepted. */
   readonly roll?: number
-  /** Voters who voted. A struck-off voter is counted only as a paper voter. */
+  /** Voters who voted. A struck-off voter is counted only as having voted on paper. */
   readonly voters: Amounts
   /** Ballots, including replaced ones, but not the electronic ballots of voters who are struck off. */
   readonly ballots: Amounts

@@ -1,4 +1,7 @@
-/** The rows of a question whose votes are added up: one for each answer, list, candidate and blank vote. */
+/**
+ * Builds the result rows for a question whose votes are added up. There is one row for each answer, list and
+ * candidate, and one for blank votes if they are allowed.
+ */
 
 import type { Question } from '../../core/election/index.ts'
 import type { ListsQuestion } from '../../core/election/internal.ts'
@@ -20,7 +23,7 @@ export function amountsOf(electronic: bigint | number, paper?: bigint | number):
 /** The label of a row. A blank vote has no name, because each language has its own word for it. */
 export type RowLabel =
   | { readonly kind: 'answer' | 'list'; readonly name: string }
-  /** `list` identifies the candidate's list by the `choice` index of that list's row. */
+  /** `list` identifies the candidate's list: it is the `choice` of that list's row. */
   | { readonly kind: 'candidate'; readonly name: string; readonly list: number }
   | { readonly kind: 'blank' }
 

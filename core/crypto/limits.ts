@@ -1,15 +1,15 @@
-/** The limits of this folder. */
+/** Defines the limits for the code in this folder. */
 
 /**
- * Maximum number of checked public keys in the cache. It exceeds the number of validators (100), registrars
- * and administrators that sign at the same time.
+ * Maximum number of checked public keys in the cache. This is more than the number of validators (100),
+ * registrars and administrators that sign at the same time.
  */
 export const REMEMBERED_KEYS = 1024
 
 /**
- * Maximum number of points in one batch. This is enough for some hundred ballots with a few options each, and
- * larger batches are no faster. It is also twice the number of points in the largest possible ballot. Every
- * adapter has memory for this many points.
+ * Maximum number of points in one batch. This is enough for a few hundred ballots with a few options each,
+ * and larger batches are no faster. It is also twice the number of points in the largest possible ballot.
+ * Every implementation of `ProofBatch` has enough memory for this many points.
  */
 export const MAX_BATCH_POINTS = 16384
 /**

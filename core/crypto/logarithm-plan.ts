@@ -1,6 +1,6 @@
 /**
- * Plans the search for logarithms up to a bound. Baby steps 0..size are in a table, and each giant step
- * covers 2 size + 1 candidates.
+ * Plans a baby-step giant-step search for discrete logarithms up to a bound. The baby steps 0..size are
+ * stored in a table, and each giant step covers 2 * size + 1 candidates.
  */
 import { assert } from '../base/index.ts'
 import { MAX_LOGARITHM, MAX_LOGARITHM_TABLE } from './limits.ts'
@@ -18,8 +18,8 @@ export interface LogarithmPlan {
 }
 
 /**
- * Finds the cheapest plan for `count` logarithms in 0..bound. The number of baby steps equals the number of
- * giant steps of all searches together, up to MAX_LOGARITHM_TABLE.
+ * Finds the cheapest plan for `count` logarithms in 0..bound. The plan has as many baby steps as all searches
+ * together have giant steps, but the baby steps are capped at MAX_LOGARITHM_TABLE.
  */
 export function planLogarithms(bound: bigint, count: number): LogarithmPlan {
   assert(bound >= 0n && bound <= MAX_LOGARITHM, 'the bound of a logarithm is within its limit')

@@ -1,11 +1,14 @@
 /**
- * OpenSSL's Ed25519, if it is available. `process.getBuiltinModule` finds Node.js' built-in modules without
- * an import, which would fail in a browser. In a browser, noble signs, and `signatures.ts` verifies.
+ * Provides OpenSSL's Ed25519 if it is available. An import of a Node.js module would fail in a browser, so
+ * this file calls `process.getBuiltinModule` instead. In a browser, the noble library creates signatures and
+ * `signatures.ts` verifies them.
  *
- * In the pure folders, only four files use modules of Node.js: this file, `core/base/sha256.ts`, and
- * `relaxed-vectors.ts` and `wide-kernel.ts` in `core/crypto/kernel`. The modules affect only the speed.
- * Signing by RFC 8032 is deterministic. For every signature that passes `isStrictSignature`, OpenSSL gives
- * the same answer as `verifyEquation` in `signatures.ts`.
+ * In the folders for pure code, only four files use Node.js modules: this file, `core/base/sha256.ts`, and
+ * `relaxed-vectors.ts` and `wide-kernel.ts` in `core/crypto/kernel`. These modules affect only speed, never
+ * results. For this file, there are two reasons:
+ * - RFC 8032 signing is deterministic, so OpenSSL and noble create the same signature.
+ * - For every signature that passes `isStrictSignature`, OpenSSL gives the same answer as `verifyEquation` in
+ *   `signatures.ts`.
  */
 import { concat, fromHex, toHex } from '../base/index.ts'
 import { REMEMBERED_KEYS } from './limits.ts'
@@ -30,7 +33,8 @@ function findOpenssl(): Openssl | undefined {
   if (builtin === undefined) return undefined
   type Key = ReturnType<typeof builtin.createPublicKey>
   /**
-   * A cache of imported keys, by their hexadecimal text. It is cleared when full, which only affects speed.
+   * Caches imported keys by their hexadecimal form. The cache is cleared when it is full, which only affects
+   * speed.
    */
   const remembered = new Map<string, Key>()
   const keyOf = (publicKey: Uint8Array): Key => {

@@ -1,6 +1,6 @@
 /**
- * The Arithmetic port on the points of noble-curves, for engines without a kernel. It handles one statement
- * after the other.
+ * Implements the `Arithmetic` interface with the noble-curves library, for JavaScript engines that cannot run
+ * the kernel. It handles one statement at a time.
  */
 import { assert, concatAll } from '../base/index.ts'
 import {

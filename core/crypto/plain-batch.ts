@@ -1,4 +1,7 @@
-/** The ProofBatch port in BigInt. It is used if there is no kernel, and tests compare the kernel with it. */
+/**
+ * Implements the `ProofBatch` interface with BigInt arithmetic. This is the fallback if the kernel is
+ * unavailable, and tests use it as a reference for the kernel.
+ */
 import { pippenger } from '@noble/curves/abstract/curve.js'
 import { ed25519 } from '@noble/curves/ed25519.js'
 import {
@@ -42,8 +45,8 @@ import { drawWeights, WEIGHT_BYTES } from './weights.ts'
 export const withPlainBatch: WithProofBatch = (groups, random, work) => work(createBatch(groups, random))
 
 /**
- * A record's points (undefined if its coordinates are wrong), and whether it passes all checks except its
- * equations.
+ * A record's points, and whether the record passes all checks except its equations. `points` is undefined if
+ * the coordinates sent with the record are invalid.
  */
 interface Opened {
   readonly points: readonly Point[] | undefined
@@ -188,7 +191,7 @@ function scalarAt(record: Uint8Array, at: number): bigint {
   return littleEndian(new DataView(record.buffer, record.byteOffset), at)
 }
 
-/** Points with their scalars, which are not reduced. */
+/** Maps each point to its scalar. The scalars are not reduced. */
 type Terms = Map<Point, bigint>
 
 /** A record's terms in each of the two sums that `ProofBatch.vanishes` checks. */

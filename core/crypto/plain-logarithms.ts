@@ -1,6 +1,7 @@
 /**
- * Discrete logarithms for engines without a kernel: finds the m in 0..bound with [m]G = P by baby steps and
- * giant steps. P and -P have the same y, so each baby step b in the table also covers -b.
+ * Finds discrete logarithms in JavaScript engines that cannot run the kernel. Given P, the baby-step
+ * giant-step method finds the m in 0..bound with [m]G = P. A point and its negative have the same y
+ * coordinate, so each baby step b in the table also covers -b.
  */
 import { normalizeZ } from '@noble/curves/abstract/curve.js'
 import { ed25519 } from '@noble/curves/ed25519.js'

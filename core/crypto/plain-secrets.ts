@@ -1,19 +1,20 @@
 /**
- * Computes sums of secret multiples with noble-curves, for engines without the kernel for secrets. Every
- * scalar takes the same sequence of operations. This is still not constant-time, because the time of a single
- * BigInt operation may depend on its operands (see the README of noble-curves).
+ * Computes sums of points multiplied by secret scalars, using the noble-curves library. This is the fallback
+ * for JavaScript engines that cannot run the kernel for secrets. The sequence of operations is the same for
+ * every scalar. The code is still not constant-time, because the time of a single BigInt operation may depend
+ * on its operands (see the README of noble-curves).
  */
 import { assert } from '../base/index.ts'
 import { IDENTITY, ORDER, type Point } from './group.ts'
 
 /**
- * The sum [k1]P1 + [k2]P2 + ... for secret scalars in 0..q-1. The points and their number are public, and all
- * points are in the subgroup.
+ * The sum [k1]P1 + [k2]P2 + ... for secret scalars in 0..q-1. The points and the number of terms are public,
+ * and all points are in the subgroup.
  */
 export type SecretSum = readonly (readonly [point: Point, scalar: bigint])[]
 
 /**
- * Computes many sums of secret multiples. The two implementations, `plainSecretSums` and
+ * Computes a list of `SecretSum`s. The two implementations, `plainSecretSums` and
  * `core/crypto/kernel/secret-kernel.ts`, give the same points.
  */
 export type SecretSums = (sums: readonly SecretSum[]) => readonly Point[]

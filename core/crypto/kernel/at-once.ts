@@ -1,6 +1,6 @@
 /**
- * Pages that verify or create many ballots import this file for its side effect. The import makes the
- * verifying kernel and the kernel for secrets available at once, instead of loading them on demand.
+ * Loads the verification kernel and the kernel for secrets together with the page, instead of on demand.
+ * Pages that verify or create many ballots import this file for that side effect.
  */
 import { provideKernel } from '../points.ts'
 import { provideSecrets } from '../secrets.ts'

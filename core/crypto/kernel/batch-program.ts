@@ -1,6 +1,6 @@
 /**
- * Encodes plans for the kernel: numbers of 32 bits, followed by bytes. `assembly/record.ts` defines the
- * layout.
+ * Encodes a batch plan as a *program*, the binary form that the kernel reads. A program consists of 32-bit
+ * numbers and byte strings. `assembly/record.ts` defines the layout.
  */
 import { assert, concatAll } from '../../base/index.ts'
 import type { BatchEquation, BatchPlan, BatchProof, MessagePart } from '../batch.ts'
@@ -24,8 +24,8 @@ export interface BatchProgram {
 const HEAD_BYTES = 56
 const NUMBER_BYTES = 4
 /**
- * Maximum length of a message part that is not a literal: a point, a hash, or a scalar. The length includes
- * the bytes that `writeDecimal` may overwrite after a scalar.
+ * Maximum length of a message part that is a point, a hash or a scalar (literals can be longer). The length
+ * includes the bytes that `writeDecimal` may overwrite after a scalar.
  */
 const MAX_PART_BYTES = 88
 

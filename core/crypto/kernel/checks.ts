@@ -1,4 +1,7 @@
-/** Checks received points on the kernel. `assembly/subgroup.ts` explains how. */
+/**
+ * Uses the kernel to check that received points are well formed and in the subgroup. `assembly/subgroup.ts`
+ * explains the subgroup test.
+ */
 import { assert } from '../../base/index.ts'
 import { GOOD_POINT, MALFORMED_POINT, OUTSIDE_SUBGROUP, type PointVerdict } from '../arithmetic.ts'
 import { COORDINATES_BYTES } from '../coordinates.ts'

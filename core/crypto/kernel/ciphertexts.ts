@@ -1,11 +1,16 @@
-/** The ciphertexts of a plan's records, and their weighted sums on the kernel. */
+/**
+ * Locates the ciphertexts in the records of a batch plan, and uses the kernel to compute their weighted sums.
+ */
 import type { BatchPlan } from '../batch.ts'
 import { COORDINATES_BYTES } from '../coordinates.ts'
 import type { KernelMemory } from './memory.ts'
 
 const SCALAR_BYTES = 32
 
-/** The place of a ciphertext's alpha, and the offsets of alpha and beta in a record. */
+/**
+ * Where a ciphertext (alpha, beta) is in a record. `place` is alpha's number among the record's points, and
+ * `halves` holds the byte offsets of alpha and beta.
+ */
 export interface PlacedCiphertext {
   readonly place: number
   readonly halves: readonly [number, number]
@@ -21,8 +26,8 @@ export function ciphertextsOf({ written }: BatchPlan): readonly PlacedCiphertext
 }
 
 /**
- * Adds up the weighted ciphertexts at each place of the records, and returns the coordinates of the sums.
- * `pairsOf` gives the address of a record's pairs.
+ * Computes one sum for each of the `ciphertexts`: that ciphertext of every record, multiplied by the record's
+ * weight. Returns the coordinates of the sums. `pairsOf` gives the address of a record's pairs.
  */
 export function sumsOf(
   memory: KernelMemory,

@@ -1,6 +1,7 @@
 /**
- * A batch plan rearranged for computing each record's commitments exactly. `pair-commitments.ts` and
- * `wide-commitments.ts` both use it.
+ * Rearranges a batch plan for *exact* verification, which recomputes every commitment of a record instead of
+ * checking a random combination of the equations. `pair-commitments.ts` and `wide-commitments.ts` both use
+ * the result.
  */
 import { assert } from '../../base/index.ts'
 import type { BatchEquation, BatchPlan, BatchProof } from '../batch.ts'
@@ -16,7 +17,7 @@ export interface PlacedRecord {
 /** A plan in which each equation refers to its ciphertext or sum by index. */
 export interface ExactPlan {
   readonly ciphertexts: readonly PlacedCiphertext[]
-  /** Ranges of ciphertexts, by their indexes. */
+  /** Each sum adds up a range of `ciphertexts`, given by their indexes. */
   readonly sums: readonly (readonly [from: number, to: number])[]
   /**
    * The sums that appear in hashed messages. `sum` is an index into `sums`, and `pair` an index into a
@@ -24,8 +25,8 @@ export interface ExactPlan {
    */
   readonly hashed: readonly { readonly sum: number; readonly pair: number }[]
   /**
-   * The equations. `number` is the index of the equation's ciphertext. Indexes after the last ciphertext
-   * refer to `sums`.
+   * The equations. `number` says what an equation is about: it is an index into the list formed by
+   * `ciphertexts` followed by `sums`.
    */
   readonly branches: readonly (BatchEquation & { readonly number: number })[]
   /** The record's signature. The signer's point has place 0 and offset `at`; the commitment has place 1. */

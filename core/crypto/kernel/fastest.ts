@@ -22,8 +22,8 @@ export function fastestKernel(wide?: WideKernel): Arithmetic | undefined {
 }
 
 /**
- * Creates an instance of a kernel build. Returns undefined if the build does not run here, or if it is the
- * wide kernel and fails the self-test of `combine`.
+ * Creates an instance of a kernel build. Returns undefined if the build does not run here, or if the build is
+ * the wide kernel (the C addon) and its `combine` function fails the self-test.
  */
 export function createKernel(build: KernelKind | WideKernel): Arithmetic | undefined {
   const [functions, wide] = typeof build === 'string' ? [build] : [build.functions, build]

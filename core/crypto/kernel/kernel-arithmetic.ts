@@ -1,10 +1,11 @@
 /**
- * The Arithmetic port on the kernel. The kernel always computes with a pair of points. A pair may be the two
- * halves of a ciphertext, or g and the key; both points then have the same exponent. A pair may also consist
- * of two unrelated points, each with its own exponents.
+ * Implements the `Arithmetic` interface with the kernel. The kernel always works on a pair of points. If the
+ * pair is the two halves of a ciphertext, or g and the public key, both points have the same exponent. A pair
+ * may also consist of two unrelated points, each with its own exponents.
  *
- * The doublings of a ciphertext are computed once, for all equations about that ciphertext. The commitments
- * are collected, so that they need only one inversion at the end.
+ * Multiplying a ciphertext by a scalar needs the ciphertext's multiples by powers of two. These multiples are
+ * computed once and reused for all equations about that ciphertext. The commitments are encoded together at
+ * the end, so that they share one field inversion.
  */
 import { assert } from '../../base/index.ts'
 import type {
@@ -45,7 +46,8 @@ const COORDINATES_BYTES = 4 * SCALAR_BYTES
 const NO_BYTES = new Uint8Array()
 
 /**
- * Creates the Arithmetic port on a kernel. Pass `commitWide` if the memory has the wide kernel's functions.
+ * Creates the `Arithmetic` implementation for a kernel instance. Pass `commitWide` if `memory` has the
+ * functions of the wide kernel.
  */
 export function createKernelArithmetic(memory: KernelMemory, commitWide?: WideKernel['commit']): Arithmetic {
   const { functions, sizes } = memory
@@ -272,7 +274,10 @@ export function createKernelArithmetic(memory: KernelMemory, commitWide?: WideKe
   }
 }
 
-/** Manages the tables of fixed pairs: one for (g, g), and one for (g, key) for each recently used key. */
+/**
+ * Manages the precomputed tables for pairs of fixed points. There is one table for (g, g), and a (g, key)
+ * table for each recently used key.
+ */
 function createTables(memory: KernelMemory): {
   readonly generator: () => number
   readonly key: (key: Point) => number
@@ -288,7 +293,7 @@ function createTables(memory: KernelMemory): {
     return table
   }
   let isBuilt = false
-  /** The table slot of each key, by the key's hexadecimal text. The least recently used key comes first. */
+  /** Maps each key, in hexadecimal, to the slot of its table. The least recently used key comes first. */
   const slots = new Map<string, number>()
   const names = new WeakMap<Point, string>()
   return {

@@ -1,4 +1,7 @@
-/** The ProofBatch port on the kernel. One inversion normalises all points of a batch to Z = 1. */
+/**
+ * Implements the `ProofBatch` interface with the kernel. The points of each group of records are normalised
+ * to Z = 1 together, so they share one field inversion.
+ */
 import { assert } from '../../base/index.ts'
 import { type BatchGroup, type BatchPlan, batchPoints, type ProofBatch } from '../batch.ts'
 import { COORDINATES_BYTES } from '../coordinates.ts'
@@ -13,7 +16,7 @@ import type { KernelMemory } from './memory.ts'
 const SCALAR_BYTES = 32
 const HASH_BYTES = 32
 const WIDE_BYTES = 64
-/** The scratch space that `sumOfMultiples` needs for each pair. */
+/** Bytes of scratch space that `sumOfMultiples` needs for each pair. */
 const LISTED_BYTES = 4
 
 /** The addresses of a batch's parts in the kernel's memory. */
@@ -29,7 +32,10 @@ export interface Places {
   readonly encodings: number
 }
 
-/** A group of records in the kernel's memory. `from` is the number of its first record in the batch. */
+/**
+ * A group of records in the kernel's memory. `from` is the index of the group's first record within the
+ * batch.
+ */
 interface Group extends BatchGroup {
   readonly from: number
   readonly program: BatchProgram
@@ -74,8 +80,8 @@ export function createKernelBatch(
 }
 
 /**
- * Copies the records to the kernel, multiplies their points by 8 and encodes the results. A record's flag
- * says whether all its coordinates are on the curve.
+ * Copies the records to the kernel, multiplies their points by 8 and encodes the results. The returned
+ * `flags` say for each record whether all its points are on the curve.
  */
 function openRecords(
   memory: KernelMemory,
@@ -116,10 +122,12 @@ function openRecords(
 }
 
 /**
- * Returns for each record whether it passes all checks except the equations. The record's entry in `flags`
- * must be true, the record must contain the encodings of its points, and its messages must hash to its
- * challenges. For records given as texts, the callback `isText` also compares the text; it receives the
- * address of the record's message hashes.
+ * Returns for each record whether it passes all checks except the equations:
+ * - Its entry in `flags` is true.
+ * - It contains the correct encodings of its points.
+ * - Its messages hash to its challenges.
+ * - If the record was given as text, the callback `isText` accepts that text. The callback receives the
+ *   address of the record's message hashes.
  */
 export function keepFaithful(
   memory: KernelMemory,
@@ -151,9 +159,11 @@ export function keepFaithful(
 }
 
 /**
- * The addresses of the inputs to a batch's two sums. `addends` holds the pairs of all groups; pairs with a
- * separate scalar per lane come first, as `sumOfMultiples` expects. For each group, `scalars` holds the
- * scalars of its records' pairs, and `shared` the records' contributions to the scalars of g and the key.
+ * The addresses of the inputs to a batch's two sums (one sum per lane).
+ * - `addends`: the pairs of all groups. Pairs with a separate scalar per lane come first, as `sumOfMultiples`
+ *   expects.
+ * - `scalars`, for each group: the scalars by which the records' pairs are multiplied.
+ * - `shared`, for each group: what the records contribute to the scalars for g and for the public key.
  */
 interface Weighed {
   readonly addends: number
@@ -219,9 +229,9 @@ function pairsIn(
 }
 
 /**
- * Calls each group's `write`, which outputs one value per pair, and merges the outputs at `to`. The values of
- * all pairs with separate scalars come first, then the values of all other pairs. `bytes.apart` and
- * `bytes.other` give the sizes of these two kinds of value.
+ * Calls each group's `write`, which outputs one value per pair, and merges the outputs at the address `to`.
+ * The values for pairs with a separate scalar per lane come first, followed by the values for all other
+ * pairs. `bytes.apart` and `bytes.other` give the sizes of these two kinds of value.
  */
 function join(
   memory: KernelMemory,

@@ -1,8 +1,10 @@
 /**
- * Exact verification of records that are given as texts. The kernel parses the values, decodes the
- * ciphertexts and computes the commitments from the equations. The remaining checks are the same as for the
- * records of a batch. The values are never converted to strings or `bigint`s, because converting a ballot's
- * values was measured to take a third as long as the ballot's arithmetic.
+ * Verifies records that are given as text, by recomputing every commitment. The kernel parses the values,
+ * decodes the ciphertexts and computes the commitments from the equations. The remaining checks are the same
+ * as in batch verification.
+ *
+ * The values are never converted to strings or `bigint`s. In measurements, that conversion took a third as
+ * long as the arithmetic for the same ballot.
  */
 import { assert } from '../../base/index.ts'
 import type { BatchPlan, ProvenTexts, TextRecord } from '../batch.ts'
@@ -16,8 +18,8 @@ import type { KernelMemory } from './memory.ts'
 const HASH_BYTES = 32
 
 /**
- * Implements `Arithmetic.proveTexts`. `commit` writes each record's pairs, and returns for each record
- * whether its received points are valid. The caller must have released the kernel's memory.
+ * Implements `Arithmetic.proveTexts`. The callback `commit` must compute each record's pairs of points, and
+ * return for each record whether its received points are valid. Call `memory.release()` first.
  */
 export function proveTexts(
   memory: KernelMemory,
@@ -85,7 +87,7 @@ export function hashText(memory: KernelMemory, plan: BatchPlan, record: Uint8Arr
   return memory.read(hashes, HASH_BYTES)
 }
 
-/** See `Arithmetic.readTexts`. The caller must have released the kernel's memory. */
+/** Implements `Arithmetic.readTexts`. Call `memory.release()` first. */
 export function readTexts(
   memory: KernelMemory,
   plan: BatchPlan,

@@ -1,4 +1,4 @@
-/** The kernel's limits, each with its reason. */
+/** Defines the kernel's limits. */
 
 /**
  * Maximum number of keys whose tables (568 kB each) are cached. This is enough for the elections that are
@@ -6,7 +6,7 @@
  */
 export const MAX_KEY_TABLES = 32
 /**
- * Maximum memory that the kernel may use. It has room for the tables, and for many times the scratch memory
+ * Maximum memory that the kernel may use. This is enough for the tables, plus many times the scratch memory
  * that the largest question needs (20 kB per ciphertext).
  */
 export const MAX_KERNEL_BYTES: number = 256 * 1024 * 1024
@@ -18,8 +18,9 @@ export const POINTS_AT_ONCE = 1024
  */
 export const COMMITMENTS_AT_ONCE = 1024
 /**
- * Maximum number of stride pairs (640 bytes each) in a search for discrete logarithms. 512 pairs fit into a
- * second-level cache, and let 2049 steps share one inversion.
+ * Maximum number of stride pairs (640 bytes each) in a search for discrete logarithms;
+ * `assembly/logarithm.ts` defines strides. 512 pairs fit into an L2 cache, and let 2049 steps share one
+ * inversion.
  */
 export const STRIDE_PAIRS = 512
 
@@ -29,14 +30,14 @@ export const STRIDE_PAIRS = 512
  */
 export const SECRET_TABLES = 16
 /**
- * Maximum number of terms in one sum that use a table. Two sums are computed together, and must not need more
- * than SECRET_TABLES tables.
+ * Maximum number of terms in one sum that may use a precomputed table. Two sums are computed at once, and
+ * together they must not need more than SECRET_TABLES tables.
  */
 export const FIXED_TERMS = 4
 /** Maximum number of secret sums (300 bytes each) that share one inversion. */
 export const SUMS_AT_ONCE = 1024
 /**
- * Maximum number of pairs without a table (3 kB each) that share one run of doublings. 64 pairs fit into a
- * second-level cache.
+ * Maximum number of pairs without a table (3 kB each) that are multiplied in one loop, where they share the
+ * doubling steps. 64 pairs fit into an L2 cache.
  */
 export const GIVEN_AT_ONCE = 64

@@ -1,8 +1,9 @@
 /**
- * Discrete logarithms on the kernel, by the baby-step giant-step method
- * (`assembly/logarithm.ts` has the arithmetic).
+ * Finds discrete logarithms with the kernel, using the baby-step giant-step method. The arithmetic is in
+ * `assembly/logarithm.ts`.
  *
- * The table is in a separate instance of the kernel, so that its memory is freed after the search.
+ * The table of baby steps is kept in a separate instance of the kernel, so that its memory can be freed after
+ * the search.
  */
 import type { Logarithms } from '../arithmetic.ts'
 import { GENERATOR, type Point, writeCoordinates } from '../group.ts'
@@ -36,8 +37,8 @@ interface Strides {
   readonly pairs: number
   readonly strides: number
   /**
-   * The addresses of two points with Z = 1. Adding `toCentre` to the start gives the centre of the first
-   * block; adding `toNext` to a centre gives the next centre.
+   * The addresses of two points with Z = 1. The start point of a walk plus `toCentre` is the centre of the
+   * first block. A block's centre plus `toNext` is the centre of the next block.
    */
   readonly toCentre: number
   readonly toNext: number
@@ -129,8 +130,9 @@ function createSearch(walker: Walker, { bound, size, width, giants }: LogarithmP
   const giantStrides = walker.createStrides(-width, giants)
 
   /**
-   * Yields each match between the current block's keys and the table, as the key's position and the baby
-   * step. Only a little more than 32 bits are compared, so a match may be false.
+   * Yields each match between the current block's keys and the table. A match consists of the key's position
+   * in the block and the number of the baby step. Only a little more than 32 bits are compared, so a match
+   * may be a false positive.
    */
   function* matches(count: number): Generator<readonly [place: number, baby: number]> {
     memory.write(cursor, NEW_CURSOR)

@@ -1,7 +1,7 @@
 /**
- * An instance of the kernel and its memory. The tables of fixed pairs are at the beginning, each in its own
- * slot. The rest is scratch memory, which each computation reuses from its first byte. Memory pages that were
- * never written use no physical memory.
+ * Manages an instance of the kernel and its memory. The memory begins with the precomputed tables for pairs
+ * of fixed points, each in its own slot. The rest is scratch memory, which each computation reuses from the
+ * start. Memory pages that were never written use no physical memory.
  */
 import { assert, fromBase64, writeSha256 } from '../../base/index.ts'
 import BINARIES from './binaries.json' with { type: 'json' }
@@ -28,8 +28,8 @@ type Numbers<N extends number, T extends readonly number[] = []> = T['length'] e
   : Numbers<N, readonly [...T, number]>
 
 /**
- * The functions of `assembly/index.ts`. For operands typed as `Numbers<N>`, the assembly source has the
- * names. Every number is an address, a count or a width.
+ * The functions that `assembly/index.ts` exports. Every number is an address, a count or a width. If a
+ * function's parameters are typed as `Numbers<N>`, see the assembly source for their names.
  */
 export interface KernelFunctions extends Readonly<Record<`${Size}Bytes`, WebAssembly.Global>> {
   readonly memory: WebAssembly.Memory
@@ -92,8 +92,8 @@ const PAGE_BYTES = 65_536
 const ALIGNMENT = 16
 
 /**
- * One kernel instance with its memory. It runs one computation at a time, and each computation begins with
- * `release`.
+ * One kernel instance with its memory. It runs one computation at a time, and each computation must begin by
+ * calling `release`.
  */
 export class KernelMemory {
   readonly kind: KernelKind | 'wide'
@@ -153,7 +153,10 @@ export class KernelMemory {
     this.#top = this.#scratch
   }
 
-  /** Runs `work` with exclusive use of the scratch memory. `release` throws until `work` ends. */
+  /**
+   * Runs `work` with exclusive use of the scratch memory. Calling `release` while `work` is running throws an
+   * error.
+   */
   lend<T>(work: () => T): T {
     this.release()
     this.#isLent = true
@@ -165,8 +168,8 @@ export class KernelMemory {
   }
 
   /**
-   * Returns the current end of the scratch memory in use. `releaseTo` frees everything that was reserved
-   * after this call.
+   * Returns the current end of the scratch memory in use. Pass the result to `releaseTo` to free everything
+   * that has been reserved since.
    */
   mark(): number {
     return this.#top

@@ -9,10 +9,13 @@ import { digitBits } from '../weights.ts'
 import type { KernelMemory } from './memory.ts'
 
 const SCALAR_BYTES = 32
-/** The scratch space that `sumOfMultiples` needs for each pair. */
+/** Bytes of scratch space that the kernel's `sumOfMultiples` needs for each pair. */
 const LISTED_BYTES = 4
 
-/** Computes [k1]P1 + [k2]P2 + ..., in parts that fit the memory. Undefined if a point is not on the curve. */
+/**
+ * Computes [k1]P1 + [k2]P2 + ..., in chunks that fit into the kernel's memory. Returns undefined if a point
+ * is not on the curve.
+ */
 export function sumOfMultiples(
   memory: KernelMemory,
   encoded: Uint8Array,

@@ -1,6 +1,7 @@
 /**
- * Computes the commitments of records from their equations on the kernel, one record after the other. All
- * equations about a ciphertext share its doublings.
+ * Uses the kernel to compute the commitments of records from their equations, one record at a time. A
+ * ciphertext's multiples by powers of two are computed once and reused for all equations about that
+ * ciphertext.
  */
 import { concatAll } from '../../base/index.ts'
 import { POINT_BYTES } from '../group.ts'
@@ -12,8 +13,8 @@ const SCALAR_BYTES = 32
 const BOTH_INSIDE = 3
 
 /**
- * Computes and writes all pairs of each record. Returns for each record whether its received points are valid
- * and in the subgroup. `table` is the table of g and the key.
+ * Computes and writes all pairs of points for each record. Returns for each record whether its received
+ * points are valid and in the subgroup. `table` is the address of the precomputed table for (g, key).
  */
 export function commitInPairs(
   memory: KernelMemory,
@@ -96,8 +97,8 @@ function createGroup(
 }
 
 /**
- * Writes the credential and the signature's commitment to the first pair of each of two records. Returns
- * whether each credential is a valid point of the subgroup.
+ * Handles two records at once: writes each record's credential and signature commitment to that record's
+ * first pair. Returns for each credential whether it is a valid point of the subgroup.
  */
 function commitSignatures(
   memory: KernelMemory,

@@ -1,4 +1,7 @@
-/** Recomputes on the kernel the commitments of proofs that key = g^x and power = base^x for the same x. */
+/**
+ * Uses the kernel to recompute the commitments of Chaum-Pedersen proofs. Such a proof shows that key = g^x
+ * and power = base^x for the same x.
+ */
 import { GOOD_POINT, type PowerCommitments, type PowerStatement } from '../arithmetic.ts'
 import { POINT_BYTES, type Point, writeCoordinates } from '../group.ts'
 import { verdictOn } from './checks.ts'
@@ -14,7 +17,7 @@ const NO_BYTES = new Uint8Array()
  */
 const TABLE_FROM = 32
 
-/** Returns the addresses of the tables for the fixed pairs (g, g) and (g, key). */
+/** Functions that return the addresses of the precomputed tables for (g, g) and (g, key). */
 interface Tables {
   readonly generator: () => number
   readonly key: (key: Point) => number

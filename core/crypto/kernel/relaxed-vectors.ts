@@ -3,9 +3,11 @@
  * these instructions by default from version 11.4 on (Node.js 21). In Node.js 20 they need a flag. If they
  * are unavailable, the `simd` build is used.
  *
- * The flag applies to the whole process and is never reset, because another thread may be compiling at the
- * same time. The flag is set right before the kernel is compiled and not earlier: after a flag has changed,
- * V8 rejects all cached code that was compiled before the change, including that of Node.js' own modules.
+ * The flag applies to the whole process. It is never reset, because another thread may be compiling at the
+ * same time.
+ *
+ * The flag is set as late as possible, just before the kernel is compiled. Once a flag has changed, V8
+ * rejects all cached code that was compiled earlier, including the cached code of Node.js' own modules.
  */
 
 const FLAG = '--experimental-wasm-relaxed-simd'

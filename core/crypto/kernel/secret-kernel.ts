@@ -1,6 +1,6 @@
 /**
- * Sums of secret multiples on the kernel for secrets (`assembly/secret/index.ts`). Each of the kernel's two
- * lanes computes one sum.
+ * Computes sums of the form [k1]P1 + [k2]P2 + ... with secret scalars, using the kernel for secrets
+ * (`assembly/secret/index.ts`). Each of the kernel's two lanes computes one sum.
  */
 import { fromBase64 } from '../../base/index.ts'
 import { GENERATOR_EIGHTH } from '../eighths.ts'
@@ -25,12 +25,15 @@ const AFFINE_BYTES = 64
 const EXTENDED_BYTES = 128
 /** Each pair of points without tables needs room for eight addends. */
 const MULTIPLES_BYTES = 8 * POINT_BYTES
-/** The table of a fixed point: 26 rows of 16 entries. */
+/** Size of a fixed point's table, which has 26 rows of 16 entries. */
 const TABLE_BYTES = 26 * 16 * 128
 export const TABLES_BYTES: number = SECRET_TABLES * TABLE_BYTES
 const TABLE_SCRATCH_BYTES = 208 * (POINT_BYTES + FIELD_BYTES)
 
-/** Compiles the kernel for secrets from its binary in base64; undefined if it does not work here. */
+/**
+ * Compiles the kernel for secrets from its base64-encoded binary. Returns undefined if the kernel does not
+ * work here.
+ */
 export function startSecretKernel(binary: string): SecretSums | undefined {
   try {
     return soundKernel(new WebAssembly.Module(bytesOf(binary)))
@@ -59,8 +62,8 @@ function bytesOf(binary: string): Uint8Array<ArrayBuffer> {
 
 /**
  * The self-test's input and expected result. The scalar k contains every hexadecimal digit, and the sum is
- * [k]G - [k]P with P = G/8. The test keeps an engine that miscompiles vector instructions from encrypting
- * votes.
+ * [k]G - [k]P with P = G/8. If a WebAssembly engine miscompiles vector instructions, the test ensures that
+ * this kernel is not used to encrypt ballots.
  */
 const TEST_SCALAR = 0x0123456789abcdeffedcba98765432100f1e2d3c4b5a69788796a5b4c3d2e1f0n
 const TEST_SUM = '39f112f7c3f97c7aadb4d96c6b95b6526e6cf7c5ea823dba7e9389f201dd4ad6'
@@ -149,7 +152,7 @@ export function createSecretSums(memory: SecretMemory): SecretSums {
 type FixedTerms = readonly (readonly [table: number, scalar: bigint])[]
 
 /**
- * Splits a sum's terms into those whose points have a table (`fixed`) and the rest (`given`). At most
+ * Splits a sum's terms into those that use a precomputed table (`fixed`) and the rest (`given`). At most
  * FIXED_TERMS terms use a table, so that no table is evicted before it is used.
  */
 function sortTerms(
@@ -182,7 +185,7 @@ function createTables(memory: SecretMemory): (point: Point) => number | undefine
     memory.releaseTo(mark)
   }
   let isStarted = false
-  /** The table slot of each point, by its hexadecimal text. The least recently used point comes first. */
+  /** Maps each point, in hexadecimal, to the slot of its table. The least recently used point comes first. */
   const slots = new Map<string, number>()
   const names = new WeakMap<Point, string>()
   return (point) => {

@@ -1,6 +1,7 @@
 /**
- * An instance of the kernel for secrets, and its memory: the kernel's own variables, then the tables of fixed
- * points, then scratch memory. Tables only have public data. `forget` wipes everything else.
+ * Manages an instance of the kernel for secrets and its memory. The memory holds the kernel's own variables,
+ * then the tables of fixed points, then scratch memory. The tables contain only public data. `forget` wipes
+ * everything else.
  */
 import { assert } from '../../base/index.ts'
 
@@ -48,8 +49,8 @@ export class SecretMemory {
   }
 
   /**
-   * Reserves scratch memory and returns its address. `releaseTo` frees everything that was reserved after a
-   * {@link mark}.
+   * Reserves scratch memory and returns its address. To free the memory, call {@link mark} beforehand and
+   * pass its result to `releaseTo`.
    */
   reserve(bytes: number): number {
     const at = this.#top
@@ -74,7 +75,7 @@ export class SecretMemory {
     this.#top = mark
   }
 
-  /** Frees all scratch memory, and wipes it and the kernel's variables. */
+  /** Frees and wipes all scratch memory, and resets the kernel's variables to their initial values. */
   forget(): void {
     this.#bytes.fill(0, this.#scratch, this.#highest)
     this.#bytes.set(this.#variables)

@@ -1,7 +1,7 @@
 /**
- * Loads the kernels on demand in pages. The verifying kernel is loaded only if there are many proofs to
- * verify, because starting that kernel takes longer than casting a ballot without it. The much smaller kernel
- * for secrets is loaded before a ballot is made.
+ * Loads the kernels on demand in web pages. The verification kernel is loaded only if there are many proofs
+ * to verify, because just starting it takes longer than casting a whole ballot without it. The kernel for
+ * secrets is much smaller, and is loaded before a ballot is created.
  */
 import type { Arithmetic } from '../arithmetic.ts'
 import type { SecretSums } from '../plain-secrets.ts'
@@ -23,8 +23,8 @@ export const startSecretSums = (): SecretSums | undefined => undefined
 
 export async function loadSecretSums(): Promise<SecretSums | undefined> {
   try {
-    // Import only the binary lazily. Importing the code lazily too would make the bundler create more files,
-    // for the modules that the kernel's code shares with the page.
+    // Only the binary is imported lazily. If the kernel's code were imported lazily too, the bundler would
+    // create extra files for the modules that this code shares with the page.
     const { default: binaries } = await import('./secrets.json', { with: { type: 'json' } })
     return await compileSecretKernel(binaries.simd)
   } catch {

@@ -1,6 +1,6 @@
 /**
- * Provides the kernels synchronously. In pages, `start-in-pages.ts` replaces this file (`browser` in
- * package.json).
+ * Starts the kernels synchronously. In web pages, the bundler replaces this file with `start-in-pages.ts`
+ * (see the `browser` field in package.json).
  */
 import type { Arithmetic } from '../arithmetic.ts'
 import type { SecretSums } from '../plain-secrets.ts'
@@ -12,7 +12,10 @@ import { loadWideKernel } from './wide-kernel.ts'
 /** Starts the fastest kernel that is available synchronously; undefined if there is none. */
 export const startKernel = (): Arithmetic | undefined => fastestKernel(loadWideKernel())
 
-/** Loads the kernel if {@link startKernel} could not provide it. Never rejects. */
+/**
+ * Loads the kernel asynchronously if {@link startKernel} could not provide it. Never rejects. Only the
+ * version in `start-in-pages.ts` loads anything; this one always resolves to undefined.
+ */
 export const loadKernel = async (): Promise<Arithmetic | undefined> => undefined
 
 /** Starts the kernel for secrets; undefined if it does not work here. */

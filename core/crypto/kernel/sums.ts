@@ -1,6 +1,6 @@
 /**
- * Sums of weighted points on the kernel. Rows are added one after the other, two neighbouring points at a
- * time.
+ * Uses the kernel to add rows of weighted points to running sums. Each row has one point for each sum. The
+ * rows are added one by one, and two neighbouring points of a row are processed together.
  */
 import { assert } from '../../base/index.ts'
 import type { WeightedPoints } from '../arithmetic.ts'
@@ -81,9 +81,9 @@ function hasEighths({ eighths }: WeightedPoints, width: number): boolean {
 }
 
 /**
- * Computes the rows' points from their eighths, and encodes them. A computed point is always on the curve, so
- * it is the row's point if the two encodings are equal. This method needs a sixth as many multiplications as
- * decoding.
+ * Computes the rows' points from their eighths (`core/crypto/eighths.ts`), and encodes them. A computed point
+ * is always on the curve. So if its encoding equals the encoding in the row, it is the row's point. This
+ * method needs only a sixth as many multiplications as decoding.
  */
 function fromEighths(
   memory: KernelMemory,

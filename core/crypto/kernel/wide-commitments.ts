@@ -1,7 +1,9 @@
 /**
- * Computes the commitments of records from their equations on the wide kernel. Each step handles all records
- * together, so that all eight lanes have work. Every commitment is one `Combination` (`wide/wide.h`):
- * [response](g, key) + [challenge](alpha, beta - [value]g), or the same for two credentials.
+ * Uses the wide kernel (the C addon) to compute the commitments of records from their equations. Each step
+ * handles all records together, to keep all eight lanes busy. Each pair of commitments is computed as one
+ * `Combination` (`wide/wide.h`). For an equation, this is:
+ *   [response](g, key) + [challenge](alpha, beta - [value]g)
+ * For signatures, one `Combination` computes [response]g + [challenge]credential for two records.
  */
 import { assert } from '../../base/index.ts'
 import { GENERATOR, modOrder, POINT_BYTES, type Point, writeCoordinates } from '../group.ts'
@@ -10,8 +12,8 @@ import type { KernelMemory } from './memory.ts'
 
 const SCALAR_BYTES = 32
 /**
- * Number of 32-bit fields in a `Combination`. They hold the addresses of the result, of P, of P's two
- * scalars, of Q, and of Q's two scalars.
+ * Number of 32-bit fields in a `Combination`, which computes [a]P + [b]Q. The fields are addresses, in this
+ * order: the result, P, P's two scalars, Q, and Q's two scalars.
  */
 const COMBINATION_NUMBERS = 7
 
@@ -105,7 +107,10 @@ function shiftsOf(memory: KernelMemory, { branches }: ExactPlan, g: number): Rea
   return shifts
 }
 
-/** Writes each record's ciphertexts, its hashed sums and the commitments of its equations. */
+/**
+ * Writes each record's ciphertexts, the sums that appear in its hashed messages, and the commitments of its
+ * equations.
+ */
 function commitEquations(
   memory: KernelMemory,
   exact: ExactPlan,
@@ -143,7 +148,7 @@ function commitEquations(
   combine(memory, list)
 }
 
-/** Writes each record's credential and the commitment of its signature to its first pair. */
+/** Writes each record's credential and signature commitment to that record's first pair. */
 function commitSignatures(
   memory: KernelMemory,
   { signature: { challenge, response } }: ExactPlan,

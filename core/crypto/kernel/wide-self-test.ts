@@ -1,6 +1,7 @@
 /**
- * The self-test of the wide kernel's `combine`; `core/crypto/self-test.ts` tests the other functions. A unit
- * test checks that BigInt arithmetic gives the same hash.
+ * Runs a self-test of the wide kernel's `combine` function. `core/crypto/self-test.ts` tests the other
+ * functions. The results are hashed and compared with a fixed hash; a unit test checks that BigInt arithmetic
+ * gives that hash too.
  */
 import { bigEndian, sha256Hex } from '../../base/index.ts'
 import { GENERATOR, modOrder, POINT_BYTES, writeCoordinates } from '../group.ts'
@@ -11,8 +12,9 @@ import { combine } from './wide-commitments.ts'
 /** The expected SHA-256 of the encoded results. */
 export const RIGHT_COMBINATIONS = '784e762bbc7c9963535fe28d023b757bf219806c2e5be0e0d29d5855a6719a6d'
 /**
- * The number of combinations in each of the test's two calls. The first call fills all lanes once. The second
- * call is large enough for the code that shares the multiples of P (`wide/combination.c`).
+ * The number of combinations in each of the test's two calls. The first call has just enough to fill all
+ * lanes. The second call has enough to reach the code that builds a shared table of P's multiples
+ * (`wide/combination.c`).
  */
 export const COMBINATIONS: readonly [number, number] = [4, 16]
 export const SCALARS: readonly bigint[] = [0, 1, 2, 3, 4].map((i) =>

@@ -1,22 +1,25 @@
 /**
- * Baby steps and giant steps of discrete logarithms: the y coordinates of C + [k]D for k = -r..r around a
- * centre C, and a hash table of these coordinates.
+ * Computes the steps of the baby-step giant-step search for discrete logarithms, and keeps them in a hash
+ * table. The steps are the y coordinates of C + [k]D for k = -r..r, where C is called the centre.
  *
- * Baby steps and giant steps are computed from affine coordinates, for two values of k at once. With u = d x1
- * x2 y1 y2, the y of the sum is (y1 y2 + x1 x2) / (1 - u), and that of the difference is (y1 y2 - x1 x2) / (1
- * + u). Both denominators follow from one inverse of 1 - u^2, and all these inverses from one inversion
+ * The steps are computed from affine coordinates, for two values of k at once. For the points (x1, y1) and
+ * (x2, y2):
+ *   u = d x1 x2 y1 y2
+ *   y of their sum = (y1 y2 + x1 x2) / (1 - u)
+ *   y of their difference = (y1 y2 - x1 x2) / (1 + u)
+ * Both divisions need only the inverse of 1 - u^2, and a single inversion gives that inverse for every k
  * (Montgomery's trick). Four steps take 11 multiplications. The addition law is complete on this curve, so no
  * denominator is zero.
  *
- * A *key* is the low 64 bits of a y. A slot of the table has 8 bytes: the low half of the key, followed by
- * the number of the step plus one. An empty slot is 0. The high half of the key chooses the slot. If that
- * slot is taken, the next free slot is used.
+ * A *key* is the low 64 bits of a y coordinate. Each slot of the table has 8 bytes: the low half of the key,
+ * followed by the step number plus one. An empty slot is 0. The high half of the key selects the slot. If
+ * that slot is taken, the next free slot is used.
  */
 import { add, copy, FIELD, invert, LANE, laneToBytes, multiply, square, subtract } from './field'
 import { normalise } from './encoding'
 import { addPoint, blendPoint, copyPoint, D, doubleRepeatedly, ONE, POINT } from './point'
 
-/** Size of a pair of strides. A stride is a multiple [k]D, stored as x, y and x y. */
+/** Size of a pair of strides. A stride is a multiple [k]D, stored as x, y and the product x y. */
 export const STRIDE: usize = 3 * FIELD
 /**
  * Size of the scratch space for a pair of strides. `prepareStrides` needs a point and a field element;
@@ -44,7 +47,10 @@ const A = memory.data(80)
 const B = memory.data(80)
 const NUMBER = memory.data(32)
 
-/** Computes [1]D, [2]D, ... [2 count]D, two in each pair of strides. `pair` has D in both lanes. */
+/**
+ * Computes the strides [1]D, [2]D, ... [2 count]D and stores them as `count` pairs. `pair` must hold D in
+ * both lanes.
+ */
 export function prepareStrides(strides: usize, pair: usize, count: i32, scratch: usize): void {
   doubleRepeatedly(TWICE, pair, 1)
   blendPoint(LAST, pair, TWICE)
@@ -125,9 +131,9 @@ export function insertSteps(table: usize, mask: u32, keys: usize, count: i32, fi
 }
 
 /**
- * Searches `count` keys for the next one that is in the table. The cursor has three words: the key's index,
- * the number of slots already probed for that key, and the step that was found. Zero the cursor before the
- * first call; each later call continues after the last match.
+ * Finds the next of the `count` keys that is in the table, and returns whether there is one. The cursor has
+ * three 32-bit words: the key's index, the number of slots already probed for that key, and the step that was
+ * found. Zero the cursor before the first call; each later call continues after the last match.
  */
 export function nextMatch(table: usize, mask: u32, keys: usize, count: i32, cursor: usize): bool {
   let seen = load<u32>(cursor, 4)

@@ -1,16 +1,18 @@
 /**
- * Pairs of points of edwards25519, one in each lane, in extended coordinates (Hisil, Wong, Carter, Dawson
- * 2008, sections 3.1 and 3.3, a = -1). The addition law is complete on this curve, so no input is a special
- * case.
+ * Implements arithmetic on pairs of edwards25519 points, with one point in each lane. The points are in
+ * extended coordinates (Hisil, Wong, Carter, Dawson 2008, sections 3.1 and 3.3, a = -1). The addition law is
+ * complete on this curve, so no input is a special case.
  *
- * A pair of points has 320 bytes: X, Y, Z, T, each a pair of field elements. An *addend* is the second
- * operand of an addition: Y + X, Y - X, 2dT, 2Z (320 bytes). An *affine addend* has Z = 1 and therefore lacks
- * 2Z (240 bytes), or has T in place of 2Z.
+ * A pair of points has 320 bytes: X, Y, Z, T, each a pair of field elements. An *addend* is a point prepared
+ * as the second operand of an addition: Y + X, Y - X, 2dT, 2Z (320 bytes). An *affine addend* has Z = 1, so
+ * it does not store 2Z (240 bytes). A variant of it stores T in place of 2Z.
  *
- * Coordinates of points are reduced, except those from `fromAddend`, which are 2-fold. Both operands of each
- * multiplication are at most 4-fold. In the fused build, all coordinates are reduced, and tight sums ensure
- * that one operand is reduced and the other at most 3-fold. For the products E F, G H, F G and E H it is
- * enough that E and G are tight (see the bounds in field.ts).
+ * Bounds (field.ts defines the terms):
+ * - The coordinates of a point are reduced, except that `fromAddend` produces 2-fold coordinates. Both
+ *   operands of each multiplication are at most 4-fold.
+ * - In the fused build, all coordinates are reduced. `addTight` and `subtractTight` ensure that each
+ *   multiplication has one reduced operand and one that is at most 3-fold. For the products E F, G H, F G and
+ *   E H, it is enough to compute E and G with these two functions.
  */
 import {
   add, addTight, blend, copy, FIELD, invert, isZeroLane, joinFirsts, LANE, multiply, negateWhere, powerForRoot, setSmall, split, spread, square,
@@ -83,8 +85,8 @@ export function copyPoint(d: usize, p: usize): void {
 }
 
 /**
- * Computes [2]P. Without T (`hasT` is false), this takes 7 multiplications instead of 8. No multiplication
- * needs the result of the multiplication before it, so the processor can overlap them.
+ * Computes [2]P. If `hasT` is false, T is not computed, and this takes 7 multiplications instead of 8. No
+ * multiplication needs the result of the one just before it, so the processor can overlap them.
  */
 export function double(d: usize, p: usize, hasT: bool): void {
   addTight(E, p + X, p + Y)
@@ -177,7 +179,7 @@ export function fromAffine(d: usize, q: usize, isNegative: bool): void {
   multiply(d + T, q + T2D, INVERSE_D)
   fromCommon(d, q, isNegative)
 }
-/** Converts an affine addend with T to a point, which needs no multiplication. */
+/** Converts an affine addend that also stores T to a point. This needs no multiplication. */
 export function fromAffineWithT(d: usize, q: usize, isNegative: bool): void {
   setSmall(d + Z, 2)
   addTight(d + T, q + AFFINE_ADDEND, q + AFFINE_ADDEND)

@@ -1,11 +1,12 @@
 /**
- * Checks the records of one plan (`core/crypto/batch.ts`) and the points that come with them, and computes
- * each record's contribution to the sum of all equations. A *program* is a plan as
- * `core/crypto/kernel/batch-program.ts` encodes it. Addresses in a program are relative to the program's
- * start.
+ * Checks records, such as ballots, and the points that are sent with them. Also computes each record's
+ * contribution to the sum of all equations. `core/crypto/batch.ts` defines the terms record, plan and place.
  *
- * The points of a record are stored in pairs, with neighbouring places in the two lanes: first the points
- * that came with it, then its sums.
+ * All records in a call follow the same plan. A *program* is that plan in binary form, as encoded by
+ * `core/crypto/kernel/batch-program.ts`. Addresses in a program are relative to the program's start.
+ *
+ * The points of a record are stored in pairs, with two neighbouring places in the two lanes. The points that
+ * were sent with the record come first, followed by the sums that the plan defines.
  */
 import { readDoubled } from './encoding'
 import {
@@ -16,13 +17,13 @@ import {
 } from './scalar'
 import { HASH_TEXT, POINT_TEXT, readDecimal, readHex, writeBase64, writeDecimal, writeHex } from './text'
 
-/** Length of an encoded point, and of its affine coordinates. */
+/** Length in bytes of an encoded point, and of a point given as affine coordinates. */
 const ENCODED: usize = 32
 const AFFINE: usize = 64
 
 /**
- * Offsets in a program's header of the entries for its five lists. Each entry holds the list's address and
- * length, 32 bits each.
+ * A program's header has one entry for each of five lists, at these offsets. Each entry holds the list's
+ * address and length, 32 bits each.
  */
 const SUMS: usize = 0
 const WRITTEN: usize = 8
@@ -30,8 +31,10 @@ const MESSAGES: usize = 16
 const EQUATIONS: usize = 24
 const RANGES: usize = 32
 /**
- * Offsets of further header fields. SENT_PAIRS is the number of pairs sent with a record, and PAIRS also
- * counts the record's sums. SIGNATURE says where the signature's challenge and response are in the record.
+ * Offsets of the other header fields:
+ * - SENT_PAIRS: the number of pairs sent with a record.
+ * - PAIRS: that number plus the number of the record's sums.
+ * - SIGNATURE: where the signature's challenge and response are in the record.
  */
 const SENT_PAIRS: usize = 40
 const PAIRS: usize = 44
@@ -52,10 +55,12 @@ const BY_POINT: i32 = 1
 const BY_SCALAR: i32 = 2
 
 /**
- * Offsets of three 64-byte accumulators from which the scalars of g and the key are computed. They add up the
- * equations' responses, the signatures' responses, and the stated values, all weighted. An accumulator has
- * room for 2^13 terms. This is enough, because a batch has fewer than 2^13 pairs, and each signature and each
- * equation has a pair of its own.
+ * Offsets of three 64-byte accumulators. They hold the weighted sums of the equations' responses, of the
+ * signatures' responses, and of the equations' `value` terms. The scalars for g and for the public key are
+ * computed from these sums.
+ *
+ * An accumulator has room for 2^13 terms. This is enough, because a batch has fewer than 2^13 pairs, and each
+ * signature and each equation has a pair of its own.
  */
 const RESPONSES: usize = 0
 const SIGNED: usize = WIDE
@@ -73,9 +78,9 @@ const P = memory.data(320)
 @inline function lengthOf(program: usize, list: usize): i32 { return load<i32>(program + list, 4) }
 
 /**
- * Reads the `sentPairs` pairs that accompany each of `count` records and multiplies them by 8. Each record
- * has room for `all` pairs in the memory at `pairs`. Writes a flag for each record: 1 if all its points are
- * on the curve. If the flag is 0, the record's pairs are set to the neutral element.
+ * Reads the `sentPairs` pairs that are sent with each of `count` records, and multiplies them by 8. The
+ * output at `pairs` has room for `all` pairs per record. Writes a flag for each record: 1 if all its points
+ * are on the curve. If the flag is 0, the record's pairs are set to the neutral element.
  */
 export function readEighths(pairs: usize, flags: usize, sent: usize, count: i32, sentPairs: i32, all: i32): void {
   for (let i = 0; i < count; i++) {
@@ -119,8 +124,8 @@ export function isWritten(program: usize, record: usize, encodings: usize): bool
 }
 
 /**
- * Whether a challenge and a response of a record are reduced. `proof` is the address of their offsets in the
- * program.
+ * Whether a proof's challenge and response are both reduced. `proof` points to the two numbers in the program
+ * that give their offsets in the record.
  */
 // @ts-ignore: decorator
 @inline function isReducedProof(record: usize, proof: usize): bool {
@@ -174,8 +179,8 @@ export function readMessage(program: usize, message: i32, record: usize, text: u
 }
 
 /**
- * Copies `count` parts of `bytes` bytes each, a multiple of 8. `list` has the offsets of each part in `out`
- * and in `source`, 32 bits each.
+ * Copies `count` parts of `bytes` bytes each. `bytes` must be a multiple of 8. For each part, `list` holds
+ * its offset in `out` and its offset in `source`, 32 bits each.
  */
 export function copyParts(out: usize, source: usize, list: usize, count: i32, bytes: usize): void {
   for (let i = 0; i < count; i++) {
@@ -230,8 +235,8 @@ export function isChallenge(program: usize, message: i32, record: usize, hash: u
  */
 
 /**
- * Returns the number of pairs whose lanes have separate scalars. These pairs come before the pairs with one
- * scalar.
+ * Returns the number of pairs that have a separate scalar for each lane. These pairs come before the pairs
+ * that use one scalar for both lanes.
  */
 export function pairsApart(count: i32): i32 { return 2 + 2 * ((count + 1) >> 1) }
 
@@ -270,10 +275,12 @@ export function arrangePairs(program: usize, addends: usize, pairs: usize, count
 }
 
 /**
- * Computes the scalars of a record's credential, signature commitment and other pairs. Also writes the
- * record's contribution to the scalars of g and the key to `shared` (SHARED bytes). `weight` is the
- * signature's weight, and `weights` has one weight per equation. `wide` is scratch space with one wide number
- * per range.
+ * Computes the scalars by which a record's points are multiplied: one for the credential, one for the
+ * signature's commitment, and one for each other pair. Also fills `shared` (SHARED bytes) with the record's
+ * contribution to the scalars for g and for the public key.
+ *
+ * `weight` is the signature's weight, and `weights` has one weight per equation. `wide` is scratch space with
+ * one wide number (scalar.ts) per range.
  */
 export function weighRecord(
   program: usize, record: usize, weight: usize, weights: usize, scalars: usize, shared: usize, wide: usize,

@@ -1,9 +1,11 @@
 /**
- * Numbers modulo the subgroup's order q = 2^252 + 27742317777372353535851937790883648493. They have
- * little-endian limbs of 32 bits, so that the product of two limbs plus two more limbs fits into 64 bits.
+ * Implements arithmetic modulo the subgroup's order q = 2^252 + 27742317777372353535851937790883648493.
+ * Numbers are stored as little-endian limbs of 32 bits, so that a * b + c + d fits into 64 bits for any four
+ * limbs.
  *
- * Products are added up in *wide* numbers of sixteen limbs, and only the final sum is reduced. A weight is
- * below 2^247 and its product with a scalar below 2^499, so there is room for 2^13 such products.
+ * Products are added up in *wide* numbers of sixteen limbs, and only the final sum is reduced. The weights in
+ * batch verification are below 2^247, so a weight times a scalar is below 2^499. A wide number therefore has
+ * room for 2^13 such products.
  */
 
 /** Size of a reduced number, and of a wide one. */
@@ -98,9 +100,10 @@ export function addWide(wide: usize, other: usize): void {
 }
 
 /**
- * Reduces a wide number modulo q. With d = q - 2^252, the number h 2^252 + l is congruent to l - d h. This
- * step is applied three times, because h has 260 bits, then 133, then 6. The low parts l are alternately
- * added to PLUS and MINUS, which both stay below 2^254.
+ * Reduces a wide number modulo q. Split the number into a high and a low part, as h 2^252 + l. With d = q -
+ * 2^252, it is congruent to l - d h. This step is applied three times, because h has 260 bits at first, then
+ * 133, then 6. Each step flips the sign, so the low parts are added to PLUS and MINUS in turn. Both sums stay
+ * below 2^254.
  */
 export function reduce(out: usize, wide: usize): void {
   if ((load<u64>(wide, 32) | load<u64>(wide, 40) | load<u64>(wide, 48) | load<u64>(wide, 56)) == 0) {
@@ -117,7 +120,7 @@ export function reduce(out: usize, wide: usize): void {
     addProduct(PRODUCT, ORDER, LOW_ORDER_LIMBS, HIGH, limbs)
     rest = PRODUCT
   }
-  // MINUS is below 2q.
+  // MINUS is below 2q, so adding 2q first keeps the difference positive.
   addScalar(PLUS, ORDER)
   addScalar(PLUS, ORDER)
   subtractLimbs(PLUS, MINUS)

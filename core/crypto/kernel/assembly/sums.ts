@@ -1,4 +1,4 @@
-/** Running sums of weighted points, for the tally. */
+/** Keeps running sums of weighted points for the tally. */
 import { bits } from './digits'
 import { FIELD } from './field'
 import {
@@ -9,8 +9,9 @@ const P = memory.data(320)
 const ADDEND = memory.data(320)
 
 /**
- * Multiplies each of `count` pairs with Z = 1 by the scalar, and adds the product to the pair's own sum, or
- * subtracts it if `isNegative`. The scalar is below 2^253. A scalar of 1 costs only one addition per pair.
+ * Multiplies each of `count` pairs by the scalar and adds the product to the matching entry of `sums`. If
+ * `isNegative`, the product is subtracted instead. The pairs must have Z = 1, and the scalar must be below
+ * 2^253. A scalar of 1 costs only one addition per pair.
  */
 export function addMultiples(sums: usize, pairs: usize, count: i32, scalar: usize, isNegative: bool): void {
   const top = highestBit(scalar)

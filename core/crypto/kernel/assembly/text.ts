@@ -17,14 +17,14 @@ const HEX = memory.data<u8>([
   48, 49, 50, 51, 52, 53, 54, 55, 56, 57, 97, 98, 99, 100, 101, 102,
   15, 15, 15, 15, 15, 15, 15, 15, 15, 15, 15, 15, 15, 15, 15, 15,
 ], 16)
-/** The groups of eight decimal digits of a number, the lowest first. */
+/** Holds a number's decimal digits in groups of eight, with the lowest group first. */
 const GROUPS = memory.data(40)
 const MAX_GROUPS: i32 = 10
 const GROUP: u64 = 100_000_000
 /**
  * The powers 2^0, 2^32, ... 2^224 in groups of eight decimal digits: first the lowest group of every power,
- * then the next group, and so on. To convert a number to such groups, multiply each of its 32-bit limbs by
- * the limb's power, and add up the products.
+ * then the next group, and so on. To convert a number to such groups, multiply its 32-bit limb i by the power
+ * 2^(32 i) from this table, and add up the products.
  */
 const POWERS = memory.data(320)
 const ZEROS: u64 = 0x3030303030303030
@@ -122,7 +122,7 @@ export function writeDecimal(out: usize, scalar: usize): usize {
   let carry: u64 = 0
   for (let group = 0; group < MAX_GROUPS; group++) {
     const power = POWERS + 32 * group
-    // The sum is below 2^62: eight products below 2^32 * 10^8, and the carry.
+    // The sum is below 2^62, because it consists of the carry and eight products, each below 2^32 * 10^8.
     const sum = carry +
       x0 * (load<u32>(power) as u64) + x1 * (load<u32>(power, 4) as u64) + x2 * (load<u32>(power, 8) as u64) +
       x3 * (load<u32>(power, 12) as u64) + x4 * (load<u32>(power, 16) as u64) + x5 * (load<u32>(power, 20) as u64) +

@@ -46,7 +46,7 @@ export function recode(scalar: usize, halves: usize): void {
 }
 
 // ---- tables of single points ------------------------------------------------------------------------------
-/** Size of a table entry: the 30 limbs of one lane of an affine addend, and 8 bytes of padding. */
+/** Size of a table entry. It holds one lane of an affine addend (30 limbs) and 8 bytes of padding. */
 export const ENTRY: usize = 128
 export const ENTRIES: i32 = 16
 const NEUTRAL_ENTRY = memory.data<i32>([1, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1, 0, 0, 0, 0, 0], 16)
@@ -77,8 +77,8 @@ export function chooseEntries(out: usize, rowA: usize, a: i32, rowB: usize, b: i
 }
 
 /**
- * Reads all entries of a row and keeps entry number `size` (1 to 16), so that the memory accesses do not
- * depend on the secret. Size 0 gives the neutral element.
+ * Copies entry number `size` (1 to 16) of a row to `out`, or the neutral element if `size` is 0. Always reads
+ * every entry, so that the memory accesses do not depend on the secret.
  */
 function chooseEntry(out: usize, row: usize, size: v128): void {
   const isNone = i32x4.eq(size, i32x4.splat(0))
@@ -109,8 +109,8 @@ function chooseEntry(out: usize, row: usize, size: v128): void {
 
 // ---- tables of pairs --------------------------------------------------------------------------------------
 /**
- * Looks up digit `a` for the first lane and digit `b` for the second, both in -8..7. `table` holds the
- * multiples 1 to 8 of a pair, as addends.
+ * Looks up digit `a` for the first lane and digit `b` for the second, both in -8..7. `table` holds [1]P to
+ * [8]P as addends, where P is a pair of points.
  */
 export function chooseAddend(out: usize, table: usize, a: i32, b: i32): void {
   const sign = i32x4.shr_s(inLanes(a, b), 31)
@@ -134,7 +134,7 @@ export function chooseAddend(out: usize, table: usize, a: i32, b: i32): void {
   negateBy(out, sign)
 }
 
-/** Negates each lane of an addend whose mask is set: exchanges Y + X with Y - X, and negates 2dT. */
+/** Negates an addend in each lane where `mask` is set, by swapping Y + X with Y - X and negating 2dT. */
 function negateBy(addend: usize, mask: v128): void {
   for (let i: usize = 0; i < FIELD; i += 16) {
     const at = addend + i

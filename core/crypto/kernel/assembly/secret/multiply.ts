@@ -9,8 +9,8 @@ import {
 } from './digits'
 
 /**
- * Number of rows in a fixed point's table. A scalar has 51 five-bit digits, and every second digit has a row.
- * Row i holds the multiples 1 to 16 of [2^(10 i)]P.
+ * Number of rows in the table of a fixed point P. A scalar has 51 five-bit digits, and the table has one row
+ * for every second digit. Row i holds the multiples 1 to 16 of [2^(10 i)]P.
  */
 const ROWS: i32 = 26
 const ROW: usize = ENTRY * 16
@@ -53,8 +53,9 @@ export function prepareFixed(table: usize, pair: usize, scratch: usize): void {
 }
 
 /**
- * For each lane, computes the sum of `count` multiples of points that have tables. For each term, `tables`
- * holds the table addresses of both lanes, and `scalars` holds both scalars. The scalars are overwritten.
+ * For each lane, computes a sum of `count` terms [k]P, where each point P has a table from `prepareFixed`.
+ * For each term, `tables` holds two table addresses and `scalars` holds two scalars, one per lane. The
+ * scalars are overwritten.
  */
 export function multiplyFixed(out: usize, tables: usize, scalars: usize, count: i32): void {
   for (let i = 0; i < 2 * count; i++) recode(scalars + i * SCALAR, HALVES_5)
@@ -76,8 +77,8 @@ function addDigits(out: usize, tables: usize, scalars: usize, count: i32, i: i32
 }
 
 /**
- * For each lane, computes the sum of the multiples of `count` pairs. `scalars` holds two scalars per pair and
- * is overwritten. `scratch` has room for 8 addends for each pair.
+ * For each lane, multiplies `count` points by their scalars and adds up the products. `scalars` holds two
+ * scalars per pair of points and is overwritten. `scratch` needs room for 8 addends per pair.
  */
 export function multiplyGiven(out: usize, pairs: usize, scalars: usize, count: i32, scratch: usize): void {
   for (let k = 0; k < count; k++) {

@@ -1,6 +1,6 @@
 /**
- * Decodes public points with all checks, and computes sums of multiples, on the fastest arithmetic that this
- * engine supports.
+ * Decodes and fully validates public points, and computes sums of their multiples. Uses the fastest
+ * arithmetic that this JavaScript engine supports.
  */
 import { fromHex, ok, type Result, refuse } from '../base/index.ts'
 import { type Arithmetic, GOOD_POINT, MALFORMED_POINT } from './arithmetic.ts'
@@ -13,15 +13,18 @@ let chosen: Arithmetic | undefined
 let start = startKernel
 
 /**
- * Returns the arithmetic of this process: the kernel if it is available, otherwise plain BigInt. Both give
- * the same results.
+ * Returns the `Arithmetic` implementation that this process uses: the WebAssembly kernel if it is available,
+ * otherwise plain BigInt. Both give the same results.
  */
 export function arithmetic(): Arithmetic {
   chosen ??= start() ?? createPlainArithmetic()
   return chosen
 }
 
-/** Loads the kernel in a page, before work on many proofs. Outside pages, this does nothing. */
+/**
+ * Loads the kernel in a web page. Call this before working on many proofs. Outside a browser, this does
+ * nothing.
+ */
 export async function loadArithmetic(): Promise<void> {
   chosen = (await loadKernel()) ?? chosen
 }
@@ -33,7 +36,8 @@ export function provideKernel(from: () => Arithmetic | undefined): void {
 }
 
 /**
- * Decodes 32 big-endian bytes to a point. It must be canonical, on the curve and in the prime-order subgroup.
+ * Decodes 32 big-endian bytes to a point. The encoding must be canonical, and the point must be on the curve
+ * and in the prime-order subgroup.
  */
 export function decodePoint(bytes: Uint8Array): Result<Point, PointRefusal> {
   if (bytes.length !== POINT_BYTES) return wrongLength(bytes)

@@ -1,8 +1,9 @@
 /**
- * Multiplies points by secret scalars: on the kernel for secrets, in constant time
- * (`kernel/assembly/secret/index.ts`), or with BigInt if that kernel is missing. Scalars are passed as
- * BigInt. BigInt arithmetic modulo q is not constant-time, and the engine frees a BigInt's memory without
- * wiping it.
+ * Multiplies points by secret scalars. Uses a separate, constant-time WebAssembly kernel
+ * (`kernel/assembly/secret/index.ts`), or BigInt arithmetic if that kernel is unavailable.
+ *
+ * In both cases, scalars are passed as BigInt values. This has two weaknesses: BigInt arithmetic modulo q is
+ * not constant-time, and the JavaScript engine frees a BigInt's memory without wiping it.
  */
 import type { Point } from './group.ts'
 import { loadSecretSums, startSecretSums } from './kernel/start.ts'
@@ -18,8 +19,8 @@ export function multiplySecret(point: Point, scalar: bigint): Point {
 }
 
 /**
- * Computes many sums of secret multiples. On the kernel, one call is faster than one call per sum, because
- * the sums share an inversion.
+ * Computes many sums of the form [k1]P1 + [k2]P2 + ... for secret scalars. On the kernel, a single call is
+ * faster than one call per sum, because the sums share one field inversion.
  */
 export function multiplySecrets(sums: readonly SecretSum[]): readonly Point[] {
   chosen ??= start() ?? plainSecretSums
@@ -27,8 +28,8 @@ export function multiplySecrets(sums: readonly SecretSum[]): readonly Point[] {
 }
 
 /**
- * Loads the kernel for secrets in a page, once. Outside pages, this does nothing. Never rejects. BigInt
- * arithmetic is used until the kernel is loaded.
+ * Loads the constant-time kernel in a web page, at most once. Outside a browser, this does nothing. Never
+ * rejects. BigInt arithmetic is used until the kernel is loaded.
  */
 export function loadSecrets(): Promise<void> {
   loading ??= loadSecretSums().then((loaded) => {
@@ -37,7 +38,7 @@ export function loadSecrets(): Promise<void> {
   return loading
 }
 
-/** Sets the function with which {@link multiplySecrets} starts the kernel for secrets. */
+/** Sets the function that {@link multiplySecrets} calls to start the constant-time kernel. */
 export function provideSecrets(from: () => SecretSums | undefined): void {
   start = from
   chosen = undefined

@@ -1,8 +1,10 @@
 /**
- * The kernel's self-test, which keeps an engine that miscompiles vector instructions from deciding elections.
- * It runs before the first use and takes about five milliseconds. It feeds the kernel ordinary points, points
- * outside the subgroup, and bytes that are not a point, and compares the hash of all results with the
- * expected hash. A unit test checks that BigInt arithmetic gives the same hash.
+ * Tests the WebAssembly kernel before its first use. This guards against a JavaScript engine that miscompiles
+ * vector instructions, which could otherwise change an election's outcome.
+ *
+ * The test gives the kernel ordinary points, points outside the subgroup, and bytes that are not a point. It
+ * then hashes all results and compares that hash with the expected one. This takes about five milliseconds. A
+ * unit test checks that BigInt arithmetic gives the same hash.
  */
 import { bigEndian, concatAll, fromHex, toHex, unwrap, utf8 } from '../base/index.ts'
 import type { Arithmetic } from './arithmetic.ts'
@@ -17,8 +19,8 @@ const OF_ORDER_4 = new Uint8Array(POINT_BYTES)
 const NOT_CANONICAL = new Uint8Array(POINT_BYTES).fill(255)
 
 /**
- * g^a, g^b and g^c for the {@link scalar}s a, b and c. The points are written as constants, because computing
- * them would take longer than the rest of the test.
+ * g^a, g^b and g^c, where a is `scalar('a')`, and so on. The points are written as constants, because
+ * computing them would take longer than the rest of the test.
  */
 const POINTS = [
   'ff1ab2a21f1afb702bfef3f842e82a40568fd8870310f087fa7b41410b541c19',
@@ -32,10 +34,13 @@ function scalar(name: string): bigint {
 }
 
 /**
- * The plan of the test's batch. A record contains a point P, a challenge c, a response r and a number. The
- * record's points are P, the commitment C = [r]g + [c]P, two ciphertexts, and A = [r]g + [c]alpha and B =
- * [r]y + [c](beta - [3]g) for the sum (alpha, beta) of these ciphertexts. The number, P, alpha and C are
- * hashed.
+ * The plan for testing batch verification (`batch.ts` explains plans and records). A record contains a point
+ * P, a challenge c, a response r and a number to hash. The record's points are, in order:
+ * - P;
+ * - the commitment C = [r]g + [c]P;
+ * - two ciphertexts, whose sum is (alpha, beta);
+ * - the commitments A = [r]g + [c]alpha and B = [r]y + [c](beta - [3]g), where y is the public key.
+ * The challenge is computed by hashing the number, P, alpha and C.
  */
 const PLAN: BatchPlan = {
   recordBytes: 4 * POINT_BYTES,
@@ -51,9 +56,11 @@ const PLAN: BatchPlan = {
 }
 
 /**
- * A valid record for the key in {@link POINTS}, and the eighths of its points. P and the halves of the
- * ciphertexts are multiples of g by the {@link scalar}s k, l, m, o, p and q, and the number is n. The record
- * and its eighths are constants, like {@link POINTS}, to keep the test fast.
+ * A valid record for the public key, which is the last of {@link POINTS}. `EIGHTHS` holds each of the
+ * record's points divided by 8. Both are precomputed to keep the test fast.
+ *
+ * P and the four points of the ciphertexts are multiples of g. Their {@link scalar}s have the names k, l, m,
+ * o, p and q. The number to hash has the name n.
  */
 const RECORD = [
   '66c66a34f278731808a154add33d085fc24aeb9c7fb47c6cb0d72ecac98d2c12',
@@ -96,7 +103,7 @@ function anyWeights(length: number): Uint8Array {
   return Uint8Array.from({ length }, (_, index) => (index * 151 + 7) % 256)
 }
 
-/** Whether an arithmetic passes the self-test. An exception counts as a failure. */
+/** Whether an `Arithmetic` implementation passes the self-test. An exception counts as a failure. */
 export function isSound(arithmetic: Arithmetic): boolean {
   try {
     return answersOf(arithmetic) === RIGHT_ANSWERS
@@ -105,7 +112,9 @@ export function isSound(arithmetic: Arithmetic): boolean {
   }
 }
 
-/** Computes the hash of all results that an arithmetic gives in the self-test, in hexadecimal. */
+/**
+ * Runs the self-test on an `Arithmetic` implementation, and returns the hash of all results in hexadecimal.
+ */
 export function answersOf(arithmetic: Arithmetic): string {
   const [p, q, key] = POINTS.map((text) => unwrap(decodeCurvePoint(fromHex(text)!))) as [Point, Point, Point]
   const [first, second] = [encodePoint(p), encodePoint(q)]

@@ -1,25 +1,26 @@
 /**
- * Ed25519 signatures of validators, registrars, administrators and trustees, with one strict rule for the
- * whole network.
+ * Creates and verifies the Ed25519 signatures of validators, registrars, administrators and trustees. The
+ * whole network verifies them by the same strict rules.
  *
- * RFC 8032 section 5.1.7 leaves some checks optional, and implementations differ in them (Chalkias, Garillot,
- * Nikolaenko, "Taming the many EdDSAs", 2020). Some nodes of a ledger verify with OpenSSL (through
- * `node:crypto`) and others with the code below. Nodes must never disagree on a signature. The rule:
+ * Nodes must never disagree on whether a signature is valid. But RFC 8032 section 5.1.7 makes some checks
+ * optional, and implementations differ in which ones they perform (Chalkias, Garillot, Nikolaenko, "Taming
+ * the many EdDSAs", 2020). Some nodes verify with OpenSSL (through `node:crypto`), and others with the code
+ * below. So all nodes apply these rules to a signature (R, S):
  *
  * 1. S < q, so that a signature has no second encoding.
- * 2. The public key A is canonical, in the prime-order subgroup, and not the identity. Keys of small or mixed
- *    order are refused, so that no signature is valid for two messages, and the cofactor makes no difference
- *    on the key's side.
- * 3. R is not the identity. libsodium refuses it too, and an honest signer never produces it.
- * 4. The equation without the cofactor holds, compared as bytes: the encoding of [S]B - [k]A is R. So an R
- *    that is not canonical, or that has a component of small order, never matches.
+ * 2. The public key A is canonical, in the prime-order subgroup, and not the identity. This excludes keys of
+ *    small or mixed order. As a result, no signature is valid for two messages, and the cofactor makes no
+ *    difference for the key.
+ * 3. R is not the identity. libsodium also refuses such an R, and an honest signer never produces one.
+ * 4. The encoding of [S]B - [k]A equals R, byte for byte. This is the verification equation without the
+ *    cofactor. An R that is not canonical, or that has a component of small order, never matches.
  *
- * noble and OpenSSL differ from this rule (the tests run both):
+ * The noble library and OpenSSL both deviate from these rules (the tests run both):
  * - noble with `zip215: false` uses the equation with the cofactor, so it accepts an R or A of mixed order
  *   that OpenSSL refuses.
  * - OpenSSL accepts a key of small order. It also accepts a key that is not canonical, because it hashes the
- *   bytes as given. From version 3.5 on it refuses an A or R of small order, but rules 2 to 4 never accept
- *   these anyway.
+ *   bytes as given. Since version 3.5 it refuses an A or R of small order. That change does not matter here,
+ *   because rules 2 to 4 refuse those values too.
  *
  * {@link isStrictSignature} checks rules 1 to 3. For signatures that pass these rules, OpenSSL's answer
  * always agrees with rule 4, so Node.js uses OpenSSL for the equation. noble's answer may differ from rule 4,
@@ -43,7 +44,7 @@ export function publicKeyOf(privateKey: Uint8Array): Uint8Array {
   return OPENSSL?.publicKeyOf(privateKey) ?? ed25519.getPublicKey(privateKey)
 }
 
-/** The Signer port: signs with one private key, which it does not reveal. */
+/** Signs messages with one private key, without revealing that key. */
 export interface Signer {
   readonly publicKey: Uint8Array
   /** Signs by RFC 8032, which is deterministic. */
@@ -86,8 +87,8 @@ export function verifySignature(message: Uint8Array, signature: Uint8Array, publ
 }
 
 /**
- * Rule 4: whether [S]B - [k]A encodes to R. OpenSSL computes the same. Only for signatures that passed rules
- * 1 to 3.
+ * Checks rule 4 at the top of this file: whether [S]B - [k]A encodes to R. OpenSSL makes the same check. Call
+ * this only for signatures that have passed rules 1 to 3.
  */
 export function verifyEquation(message: Uint8Array, signature: Uint8Array, publicKey: Uint8Array): boolean {
   const key = keyPoint(publicKey)
@@ -104,8 +105,8 @@ export function verifyEquation(message: Uint8Array, signature: Uint8Array, publi
 const IDENTITY_BYTES = IDENTITY.toBytes()
 
 /**
- * A cache of checked keys, by their hexadecimal text; the value is undefined for a refused key. It is cleared
- * when full, which only affects speed.
+ * Caches the result of checking each public key, indexed by the key in hexadecimal. The value is undefined
+ * for a refused key. The cache is cleared when it is full, which only affects speed.
  */
 const remembered = new Map<string, Point | undefined>()
 

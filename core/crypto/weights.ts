@@ -1,13 +1,15 @@
 /**
- * Random weights for equations. Most of a weight's digits are zero, so that a multiplication by a weight
- * needs few additions (the sparse exponents of Cheon and Lee, "Use of Sparse and/or Complex Exponents in
- * Batch Verification of Exponentiations", 2006).
+ * Draws the random weights by which batch verification multiplies its equations. Most of a weight's digits
+ * are zero, so multiplying a point by a weight needs few additions (the sparse exponents of Cheon and Lee,
+ * "Use of Sparse and/or Complex Exponents in Batch Verification of Exponentiations", 2006).
  *
  * A weight has 31 signed digits in base 256. Of these, 13 are in 1..127 or -127..-1, and the others are 0.
- * The highest digit that is not 0 is positive. Each weight has only one such representation, so there are
- * C(31, 13) 254^13 / 2 > 2^130.4 weights. All weights are positive and below 2^247, so they differ modulo q.
- * Each weight is drawn with a probability below 2^-130. This bound allows for a small bias: when 24 random
- * bits choose one of m positions or digits, an outcome has a probability of up to (1 + m / 2^24) / m.
+ * The highest non-zero digit is positive. Each weight has only one such representation, so there are C(31,
+ * 13) 254^13 / 2 > 2^130.4 weights. All weights are positive and below 2^247, so no two are equal modulo q.
+ *
+ * The probability of drawing any particular weight is below 2^-130. This bound allows for a small bias: when
+ * 24 random bits choose one of m positions or digits, an outcome has a probability of up to (1 + m / 2^24) /
+ * m.
  */
 import type { Random } from './random.ts'
 
@@ -19,19 +21,21 @@ const LARGEST_DIGIT = 127
 /** Number of random bytes that determine the position and the value of one digit. */
 const DIGIT_BYTES = 3
 /**
- * Maximum number of weights drawn in one call of the random generator. Few calls are faster, because each
- * call's overhead equals the time to generate 8 KB. But a very large output would need new memory pages.
+ * Maximum number of weights drawn in one call of the random generator. Each call has an overhead that costs
+ * as much as generating 8 KB, so fewer calls are faster. The limit exists because a very large output would
+ * need new memory pages.
  */
 const DRAWN_AT_ONCE: number = Math.floor(16_384 / (DIGITS * DIGIT_BYTES))
 /**
- * Minimum number of points (or pairs) for using 8-bit digits instead of 4-bit digits. With fewer points,
- * adding up the 128 buckets costs more additions than the larger digits save.
+ * Minimum number of points (or pairs of points) for which a sum uses 8-bit digits instead of 4-bit digits.
+ * With fewer points, adding up the 128 buckets (one per absolute digit value) costs more additions than the
+ * larger digits save.
  */
 const WIDE_FROM = 320
 
 /**
- * Returns the fastest digit size, in bits, for a sum of this many points. A weight's 8-bit digits split
- * evenly into digits of either size.
+ * Returns the fastest digit size, in bits, for a sum of this many points. Weights work with both sizes,
+ * because each 8-bit digit splits into two 4-bit digits.
  */
 export function digitBits(points: number): 4 | 8 {
   return points < WIDE_FROM ? 4 : 8
@@ -55,8 +59,8 @@ export function drawWeights(random: Random, count: number): Uint8Array {
     // position is taken, position `last` is used, which is always free.
     let taken = 0
     for (let last = PLACES - DIGITS; last < PLACES; last++) {
-      // Read 24 random bits as a fraction, and multiply it by the number of candidates. The whole part is the
-      // place, and the remaining fraction gives the digit.
+      // Read 24 random bits as a fraction, and multiply it by the number of candidate positions. The integer
+      // part of the product gives the position, and the fractional part gives the digit.
       const product = (bytes[next]! | (bytes[next + 1]! << 8) | (bytes[next + 2]! << 16)) * (last + 1)
       next += DIGIT_BYTES
       const any = product >> 24

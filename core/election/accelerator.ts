@@ -1,12 +1,15 @@
 /**
- * Accelerators: bytes that travel beside a ballot, never as part of it, and allow many ballots to be verified
- * at once (`verify-accelerated.ts`). docs/accelerators.md explains why they are sound and why they reveal
- * nothing.
+ * Defines and computes accelerators. An accelerator is extra data that is sent along with a ballot but is not
+ * part of it. Accelerators allow many ballots to be verified at once (`verify-accelerated.ts`).
+ * docs/accelerators.md explains why they are sound and why they reveal nothing.
  *
- * An accelerator holds the eighth (`core/crypto/eighths.ts`) of each point that the exact verification
- * decodes or recomputes, as affine coordinates. First come the credential and the commitment of the
- * signature. Then each question has alpha and beta of all its ciphertexts, followed by A and B of every
- * branch of every proof (`homomorphic/proofs.ts`). So an accelerator's length depends only on the questions.
+ * An accelerator covers every point that the exact (unaccelerated) verification decodes or recomputes. It
+ * holds the affine coordinates of each point's *eighth*, which is the point divided by 8
+ * (`core/crypto/eighths.ts`).
+ *
+ * The public credential and the signature's commitment come first. Then, for each question, come alpha and
+ * beta of every ciphertext, followed by the commitments A and B of every proof branch
+ * (`homomorphic/proofs.ts`). So an accelerator's length depends only on the questions.
  */
 import { assert, concatAll, ok, type Result } from '../base/index.ts'
 import {
@@ -70,8 +73,8 @@ export function acceleratorBytes(questions: readonly Question[]): number {
 }
 
 /**
- * Computes the accelerator of a ballot that came without one. Checks only the ballot's shape and points, so
- * the accelerator is right only if the ballot is valid.
+ * Computes the accelerator for a ballot that came without one. Checks the ballot's shape and points, but not
+ * its proofs. The accelerator is correct only if the ballot is valid.
  */
 export function accelerateBallot(
   election: Election,

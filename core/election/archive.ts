@@ -1,9 +1,10 @@
 /**
- * The `.bel` archive of an election (specification 4.4): a BELENIOS header, then data and event files, each
- * named by the SHA-256 of its content.
+ * Reads and writes the `.bel` archive of an election (specification 4.4). An archive contains a BELENIOS
+ * header, followed by data files and event files. Each of these files is named after the SHA-256 of its
+ * content.
  *
- * No hash covers the archive's timestamp. It is in the BELENIOS header, and every tar header must repeat it.
- * So two archives that differ only in the timestamp are equally valid.
+ * The archive's timestamp is in the BELENIOS header, and every tar header must repeat it. No hash covers the
+ * timestamp, so two archives that differ only in the timestamp are equally valid.
  */
 import {
   assert,
@@ -85,7 +86,7 @@ export async function* archivePieces(
       entry.kind === 'long'
         ? longFile(name, entry, timestamp)
         : encodeTarFile({ name, content: utf8(entry.json) }, timestamp)
-    // Split large files, because a shuffle of many ballots takes megabytes, which exceeds the size limit of a
+    // Split large files into pieces. A shuffle of many ballots takes megabytes, which is too large for one
     // network message.
     for (const part of parts)
       for (let at = 0; at < part.length; at += pieceBytes) {
@@ -166,8 +167,9 @@ function archivePart({
 }
 
 /**
- * Lists the files of an archive. Refuses duplicate events. Allows duplicate data files, because in an
- * election without questions all decryptions are equal, and the official tool writes a file for each.
+ * Lists the files of an archive. Refuses duplicate events, but allows duplicate data files. Those occur in an
+ * election without questions: all its decryptions are equal, and the official Belenios tool writes a file for
+ * each.
  */
 export function archiveDirectory(
   bytes: Uint8Array,

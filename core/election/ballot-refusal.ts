@@ -1,4 +1,4 @@
-/** Builds the refusals of ballots. */
+/** Builds the errors that say why a ballot is refused. */
 import { refuse } from '../base/index.ts'
 import { MALFORMED_POINT, type PointVerdict } from '../crypto/index.ts'
 import type { BallotRefusal, BallotRefusalCode, Place } from './types.ts'
@@ -19,14 +19,15 @@ export function refuseBallot(
 }
 
 /**
- * Describes a fault in an answer with lists or numbers, or in the type of an answer. Only `detail` names the
- * question; `place` stays empty, because released versions return such refusals without a place.
+ * Describes a fault in an answer with lists, rankings or grades, or an answer of the wrong type. Only
+ * `detail` names the question. `place` stays empty for compatibility with released versions, which return
+ * these refusals without a place.
  */
 export function answerFault(question: number, code: BallotRefusalCode, detail: string): BallotRefusal {
   return { code, detail: `question ${question + 1}: ${detail}`, place: {} }
 }
 
-/** Describes an invalid point in an answer with lists or numbers. */
+/** Describes an invalid point in an answer with lists, rankings or grades. */
 export function pointFault(question: number): BallotRefusal {
   return answerFault(question, 'point-malformed', 'a ciphertext has no valid points')
 }

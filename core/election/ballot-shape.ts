@@ -1,4 +1,7 @@
-/** The first checks of a ballot, which cost almost nothing: its election, and the shape of its answers. */
+/**
+ * Checks that a ballot belongs to the election and that its answers have the right shape. These checks come
+ * first, and cost almost nothing.
+ */
 import { equalBytes, ok, type Result } from '../base/index.ts'
 import { answerFault, refuseBallot } from './ballot-refusal.ts'
 import { BLANK_BRANCHES, overallBranches } from './homomorphic/proofs.ts'
@@ -20,8 +23,8 @@ import type { BallotRefusal, EncryptedAnswer, Place, Question } from './types.ts
 type Checked = Result<void, BallotRefusal>
 
 /**
- * Checks that a ballot is for this election and has the right types and numbers of answers, choices, proofs
- * and branches. Does not check points.
+ * Checks that a ballot is for this election, that its answers have the right types, and that it has the right
+ * number of answers, choices, proofs and proof branches. Does not check points.
  */
 export function checkShape({ uuid, hash, questions }: AnyElection, ballot: AnyBallot): Checked {
   if (ballot.uuid !== uuid || !equalBytes(ballot.electionHash, hash))

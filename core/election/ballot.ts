@@ -9,14 +9,16 @@ import { type AnyBallot, type AnyElection, isHomomorphic } from './question-type
 /** A cache of each ballot's id. Ids are needed often, and computing one hashes kilobytes of JSON. */
 const ids = new WeakMap<AnyBallot, Uint8Array>()
 
-/** Whether a ballot is an `EncodedBallot`. Avoids `instanceof`, so that pages need not load the class. */
+/**
+ * Whether a ballot is an `EncodedBallot`. Avoids `instanceof`, so that web pages need not load that class.
+ */
 export function isEncoded(ballot: AnyBallot): ballot is EncodedBallot {
   return 'choicePoints' in ballot
 }
 
 /**
- * Computes a ballot's id: SHA-256 of its JSON, 32 bytes. In base64 it is the Belenios tracker. Cached for
- * each ballot object.
+ * Computes a ballot's id, the 32-byte SHA-256 of its JSON. The Belenios tracker is this id in base64. The id
+ * is cached for each ballot object.
  */
 export function ballotId(ballot: AnyBallot): Uint8Array {
   if (isEncoded(ballot)) return ballot.id()

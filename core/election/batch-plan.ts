@@ -1,9 +1,11 @@
 /**
- * Builds the plan by which `core/crypto/batch.ts` verifies an election's ballots, for any format of their
- * records. To find the offsets of the values, this module writes a *marked ballot* with the code that also
- * writes real ballots. Each point and each scalar of that ballot is a unique number, called a mark. The
- * offset of a mark is the offset of that value in every ballot. Texts are split at their marks in the same
- * way.
+ * Builds the plan that `core/crypto/batch.ts` follows to verify an election's ballots. This works for any
+ * binary format of the ballots.
+ *
+ * The plan needs the offset of every value in a ballot. To find these offsets, this module encodes a dummy
+ * ballot with the same code that encodes real ballots. In this *marked ballot*, each point and each scalar is
+ * a unique number, called a *mark*. Wherever a mark appears in the output, every real ballot has the
+ * corresponding value. The ballot's JSON and the texts to hash are split at their marks in the same way.
  *
  * An administrator chooses the uuid, and could make it equal to a mark. So the election's uuid, hash and
  * fingerprint are inserted only after the search for marks. The searched bytes hold nothing but marks and the
@@ -33,11 +35,14 @@ const SCALAR_BYTES = 32
 
 interface MarkedBallot {
   readonly ballot: Ballot
-  /** The real values of the uuid, election hash, fingerprint and signed hash, by the text of their marks. */
+  /**
+   * Maps the text of each mark that is not a point or a scalar to its real value. These marks stand for the
+   * uuid, the election hash, the fingerprint and the hash that the voter signs.
+   */
   readonly others: ReadonlyMap<string, string | MessagePart>
   /**
-   * The place of each point, by its mark in hexadecimal. Includes points that are hashed but not written in
-   * the ballot.
+   * Maps each point's mark, in hexadecimal, to the point's place (its index among the ballot's points).
+   * Includes points that are hashed but not written in the ballot.
    */
   readonly points: ReadonlyMap<string, number>
   readonly markAt: (place: number) => Uint8Array
@@ -52,13 +57,16 @@ type Offsets = ReadonlyMap<string, number>
 export interface BallotPlan extends BatchPlan {
   readonly text: readonly MessagePart[]
   readonly fixed: readonly { readonly at: number; readonly bytes: Uint8Array }[]
-  /** The place and the offset of each ciphertext's alpha, in order. Each beta directly follows its alpha. */
+  /**
+   * For each ciphertext in order, the place (point index) and byte offset of its alpha. Each beta directly
+   * follows its alpha.
+   */
   readonly choices: BatchPlan['written']
 }
 
 /**
- * Builds the plan of an election's ballots. `encode` writes a record, which must contain every value of a
- * ballot exactly once.
+ * Builds the batch plan for an election's ballots. `encode` turns a ballot into bytes (a *record*), which
+ * must contain each of the ballot's values exactly once.
  */
 export function planBallots(election: Election, encode: (ballot: Ballot) => Uint8Array): BallotPlan {
   const { answers, points } = acceleratorLayout(election.questions)
@@ -97,7 +105,10 @@ export function ballotPlan(election: Election): BallotPlan {
   return plan
 }
 
-/** Whether bytes have the form of this election's ballots, with any values. */
+/**
+ * Whether `bytes` has the length and the fixed parts of a ballot for this election. Does not check the points
+ * and scalars.
+ */
 export function isRecord({ recordBytes, fixed }: BallotPlan, bytes: Uint8Array): boolean {
   return bytes.length === recordBytes && fixed.every((part) => isPart(part.bytes, bytes, part.at))
 }
@@ -162,7 +173,8 @@ function scalarsOf({ answers, signature }: Ballot): readonly bigint[] {
 }
 
 /**
- * Concatenates all values of a ballot. Ballots that are read from their JSON use this layout as their record.
+ * Concatenates all points and scalars of a ballot. This is the record format for ballots that are read from
+ * JSON.
  */
 export function ballotValues(ballot: Ballot): Uint8Array {
   const choices = ballot.answers.flatMap((answer) =>

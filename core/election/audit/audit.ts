@@ -1,23 +1,26 @@
 /**
- * The audit of an archive (specification 3.5): verifies everything that can be verified without a secret, and
- * reports each failing check with the place where it fails.
+ * Audits an archive (specification 3.5). The audit verifies everything that can be verified without a secret,
+ * and reports which checks fail and where.
  *
- * The audit is stricter than the official tool. That tool's `election verify` (releases 3.0 to 3.3.0) accepts
- * archives with forged, copied, dropped and late ballots, and does not count these ballots. The audit also
- * accepts the archive of an unfinished election, and notes which parts are still missing.
+ * The audit is stricter than the official Belenios tool. That tool's `election verify` (releases 3.0 to
+ * 3.3.0) accepts archives with forged, copied, dropped and late ballots, and merely leaves these ballots out
+ * of the count.
+ *
+ * The audit accepts the archive of an unfinished election, and notes which parts are still missing.
  *
  * An archive alone does not prove that its decryptions are correct (`factors.ts`). The audit takes the
  * missing proofs from a second file (`proofs-file.ts`).
  *
- * An audit of one archive cannot detect the following changes, because the changed archive is valid, too:
- * - another timestamp in the header, which no hash covers;
- * - a missing ballot that did not count (because the voter replaced it), or another order of ballots of
- *   different voters; before the tally, any missing ballot;
- * - another credential or weight of a voter who did not vote;
- * - before the first ballot, any change of the election and its roll;
- * - another trustee as the author of a shuffle, if that trustee did not shuffle.
- * Each of these changes, except the timestamp, alters the hash of the board's last event. Therefore
- * validators certify that hash as the board grows, and `compareArchives` compares two copies.
+ * An audit of one archive cannot detect the following changes, because the changed archive is still valid:
+ * - changing the timestamp in the header, which no hash covers;
+ * - removing a ballot that did not count because the voter replaced it;
+ * - removing any ballot before the election is tallied;
+ * - reordering the ballots of different voters;
+ * - changing the credential or weight of a voter who did not vote;
+ * - changing the election or its roll before the first ballot is cast;
+ * - attributing a shuffle to another trustee, one that did not shuffle.
+ * Each of these changes, except the first, alters the hash of the board's last event. That is why validators
+ * certify this hash as the board grows, and why `compareArchives` compares two copies of an archive.
  */
 import { weightRefusal } from '../roll.ts'
 import { type ByteSource, sourceOf } from '../tar.ts'
@@ -44,8 +47,8 @@ export interface Audit extends Omit<BallotAudit, 'counted' | 'dropRoll'> {
   /** Receives the result of `findBadCredential` for the roll. Call this only if `rollElsewhere` was set. */
   judgeRoll(bad: BadCredential | undefined): void
   /**
-   * Makes the report once every ballot has been examined. `proofs` is the content of the file of factor
-   * proofs (`proofs-file.ts`).
+   * Creates the report. Call this after every ballot has been examined. `proofs` is the content of the file
+   * that proves the decryption factors correct (`proofs-file.ts`).
    */
   report(proofs?: Uint8Array): AuditReport
 }
@@ -61,9 +64,9 @@ export interface AuditHelp {
 }
 
 /**
- * Verifies an archive, complete or still growing. `verify` can replace the verification of ballots, and must
- * behave like `verifyBallots`. `proofs` is the content of the file of factor proofs; without that file, the
- * report lists the decrypting trustees as `unproven`.
+ * Verifies the archive of a finished or unfinished election. `verify` optionally replaces `verifyBallots`,
+ * and must behave the same way. `proofs` is the content of the file that proves the decryption factors
+ * correct. Without that file, the report lists the trustees who decrypted as `unproven`.
  */
 export function auditArchive(
   archive: Uint8Array | ByteSource,
@@ -107,8 +110,8 @@ export function openAudit(
   }
   // Other threads can examine ballots while this thread checks the roll.
   if (roll !== undefined && !rollElsewhere) judgeRoll(findBadCredential(rollAt(source, roll.place)))
-  // Here, check the names of only those files that precede the ballots in the archive. A ballot's file names
-  // are checked when the ballot is examined.
+  // Check only the names of the files that come before the ballots. A ballot's file names are checked when
+  // the ballot is examined.
   const { count, run } = board.files
   board.checkNames(0, run.from)
   return {

@@ -1,14 +1,18 @@
 /**
- * Finds an archive's *run*: the consecutive ballots right after its first event, each as a data file and an
- * event. A valid archive has all its ballots in the run. Only four bytes are kept for each ballot, because
- * everything else can be read again.
+ * Finds an archive's *run*: the unbroken sequence of ballots right after its first event. Each ballot
+ * consists of a data file and an event file. In a valid archive, all ballots are in the run. Only each
+ * ballot's position (four bytes) is kept in memory, because everything else can be read from the archive
+ * again.
  */
 import { fromUtf8 } from '../../base/index.ts'
 import { isBallotAfter, parseEvent } from '../events.ts'
 import { type ByteSource, TAR_BLOCK_BYTES } from '../tar.ts'
 import { hashOf, type PlainFile } from './plain-files.ts'
 
-/** Consecutive ballots whose events form a chain from the Setup event. Their heights begin with 1. */
+/**
+ * Consecutive ballots whose events form a chain that starts at the Setup event. The first ballot's event has
+ * height 1.
+ */
 export interface BallotRun {
   /**
    * The index of the first ballot's data file among the archive's files. From there on, each ballot's data
@@ -21,11 +25,14 @@ export interface BallotRun {
 
 export interface RunFinder {
   /**
-   * Takes the next file of the archive. Returns false if the file is not part of the run; the caller must
-   * then also call `left()`.
+   * Processes the next file of the archive. Returns false if the file is not part of the run. In that case
+   * the caller must call `left()`, to collect any data file that was still waiting for its event.
    */
   take(file: PlainFile): boolean
-  /** Returns and forgets the pending data file, whose event has not been seen; undefined if there is none. */
+  /**
+   * Removes and returns the data file that is still waiting for its event. Returns undefined if there is
+   * none.
+   */
   left(): PlainFile | undefined
   found(): BallotRun
 }
@@ -38,8 +45,9 @@ const LEAST_BLOCKS = 3
 
 export function createRunFinder(source: ByteSource): RunFinder {
   /**
-   * The header position of each ballot in the run, with room for as many ballots as the archive could hold.
-   * Memory pages that are never written use no physical memory.
+   * For each ballot in the run, the tar block that holds its data file's header. The array has room for as
+   * many ballots as the archive could hold. This is cheap, because memory pages that are never written use no
+   * physical memory.
    */
   const headers = new Uint32Array(source.length / TAR_BLOCK_BYTES / LEAST_BLOCKS)
   let [files, count] = [0, 0]

@@ -1,10 +1,11 @@
 /**
- * The audit's checks A11 to A14: the ballots, including the ballots that a later ballot of the same
- * credential replaced. First, each ballot's credential is read, to know which ballots will count. Then the
- * caller examines the ballots (`examine.ts`) in any order.
+ * Runs the audit's checks A11 to A14 on all ballots, including those that the voter later replaced. This
+ * module first reads each ballot's credential, to find out which ballots will count. The caller then examines
+ * the ballots (`examine.ts`) in any order.
  *
- * Every proof covers the credential, so a copied ballot is invalid (T03, T04). Equal ciphertexts alone are
- * valid, because a voter with two credentials can use the same randomness for both.
+ * A ballot copied from another voter is invalid, because every proof is bound to the credential (T03, T04).
+ * But equal ciphertexts in two ballots are not in themselves a fault, because a voter with two credentials
+ * can use the same randomness for both.
  */
 import { assert, fromUtf8, toHex } from '../../base/index.ts'
 import { writtenCredential } from '../formats/ballot-json.ts'
@@ -113,7 +114,10 @@ function weightOf({ weights }: ArchivedRoll, voter: number): number {
   return weights === undefined ? 1 : weights[voter]!
 }
 
-/** Finds each voter's last ballot among the ballots that `isWanted` accepts; NONE if the voter has none. */
+/**
+ * Returns, for each voter, the index of the voter's last ballot that `isWanted` accepts, or NONE if there is
+ * no such ballot.
+ */
 function lastOf(roll: ArchivedRoll, voters: Int32Array, isWanted: (index: number) => boolean): Int32Array {
   const last = new Int32Array(roll.voters).fill(NONE)
   for (let index = 0; index < voters.length; index++)

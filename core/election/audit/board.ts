@@ -1,12 +1,14 @@
 /**
- * The audit's checks A01 to A06: the archive, its files and its chain of events (specification 4.4), without
- * the payloads.
+ * Runs the audit's checks A01 to A06, which cover the archive, its files and its chain of events
+ * (specification 4.4). These checks do not interpret the events' payloads.
  *
- * The audit is stricter than the official tool. Heights must increase by one from 0, the types of events must
- * come in a fixed order, and nothing may follow the Result. Exactly one event must refer to each data file,
- * and must come after that file. A file that no event needs is a fault, like a missing file, because someone
- * could claim that the extra file is part of the board. If two events have equal data, the archive has a file
- * for each event.
+ * The audit is stricter than the official Belenios tool:
+ * - Heights must start at 0 and increase by one.
+ * - Event types must come in a fixed order, and nothing may follow the Result event.
+ * - Exactly one event must refer to each data file, and that event must come after the file. If two events
+ *   have equal data, the archive must have a file for each.
+ * - An unused file is a fault, just like a missing file, because someone could claim that the unused file is
+ *   part of the board.
  */
 import { assert, fromUtf8, sha256Hex, sha256HexOf, toHex } from '../../base/index.ts'
 import { type ArchiveFile, nameOf } from '../archive.ts'
@@ -39,13 +41,13 @@ export interface Board {
   readonly events: readonly PlacedEvent[]
   readonly ballotCount: number
   readonly head: BoardEnd | undefined
-  /** Reads the event with this index among the archive's files. */
+  /** Reads an event, given its index among the archive's files. */
   eventAt(index: number): PlacedEvent
-  /** Reads the event of the ballot with this index among the ballots. */
+  /** Reads a ballot's event, given the ballot's index among all ballots. */
   eventOf(ballot: number): PlacedEvent
   /**
-   * Marks a ballot's data file as used. Returns false if the ballot is not in the run (`ballot-run.ts`) or
-   * its file is used already; the caller must then call {@link takeFile}.
+   * Marks a ballot's data file as used. Returns false if the ballot is not in the run (`ballot-run.ts`), or
+   * if its file is already marked. In that case the caller must call {@link takeFile} instead.
    */
   takeBallot(ballot: number): boolean
   /**
@@ -55,8 +57,8 @@ export interface Board {
   takeFile(hash: Uint8Array, by: PlacedEvent, what: string): number | undefined
   takeText(hash: Uint8Array, by: PlacedEvent, what: string): string | undefined
   /**
-   * Reports a failure of check A02 for each of the files from..to-1 that is not named by the hash of its
-   * content. No other check depends on A02.
+   * Checks that the files with indexes from..to-1 are named after the hash of their content. Reports a
+   * failure of check A02 for each file that is not. No other check depends on A02.
    */
   checkNames(from: number, to: number): void
   /** Reports a failure of check A06 for every data file that no event refers to. */
@@ -146,7 +148,9 @@ export function textOf(file: ArchiveFile, findings: Findings): string | undefine
 /** Checks the heights and parents of events. `hash` is an event's own hash, in hexadecimal. */
 interface Chain {
   next(placed: PlacedEvent, hash: string): void
-  /** Skips `events` events that are already checked. `hash` is the hash of the last skipped event. */
+  /**
+   * Skips the given number of events, which have already been checked. `hash` is the hash of the last one.
+   */
   follow(hash: string, events: number): void
 }
 
@@ -270,8 +274,8 @@ function dataFiles(
     },
     reportUnused: () => {
       for (let index = 0; index < files.count; index++) {
-        // Skip the consecutive ballots (`ballot-run.ts`), because an event is known to refer to each ballot's
-        // file.
+        // Skip the run of ballots (`ballot-run.ts`), because each data file in the run is known to have an
+        // event that refers to it.
         if (index === from) index += 2 * headers.length
         if (index === files.count || !files.isData(index) || owners.get(index) !== undefined) continue
         const hash = files.hash(index)
@@ -288,8 +292,8 @@ function dataFiles(
 export const MISNAMED = 'its content has another hash'
 
 /**
- * Maximum number of bytes hashed at once, so that a roll of tens of megabytes need not be in memory as a
- * whole.
+ * Maximum number of bytes hashed at once. The roll can have tens of megabytes, and this limit avoids loading
+ * all of it into memory.
  */
 const HASHED_BYTES: number = 1024 * 1024
 

@@ -1,4 +1,7 @@
-/** Parses, verifies and adds up an audit's ballots. The findings can be copied to other threads. */
+/**
+ * Parses, verifies and adds up the ballots for an audit. The findings are plain data, so they can be sent
+ * between threads.
+ */
 import { assert, fromUtf8, type Result } from '../../base/index.ts'
 import { decodeCoordinates, encodeCoordinates } from '../../crypto/index.ts'
 import { parseAnyBallot, parseBallot } from '../formats/ballot-json.ts'
@@ -22,7 +25,7 @@ export interface BallotsSeen {
   readonly from: number
   readonly to: number
   readonly faults: readonly BallotFault[]
-  /** The names of these ballots' files, if a name is not the hash of the file's content. */
+  /** The names of these ballots' files that do not match the hash of their content. */
   readonly misnamed: readonly string[]
   /** The encrypted sums of the valid ballots that count, as input for {@link addSums}. */
   readonly sums: readonly Uint8Array[]
@@ -31,8 +34,9 @@ export interface BallotsSeen {
 export type Verify = typeof verifyBallots
 
 /**
- * Returns a function that examines the ballots from..to-1. Unless the caller passes its own `verify`, ballots
- * are first verified together, directly from their texts (`prove.ts`). `hints` makes that faster.
+ * Returns a function that examines the ballots from..to-1. By default, that function first tries to verify
+ * the ballots as a batch, directly from their JSON texts (`prove.ts`). `hints` speeds up that step. If the
+ * caller passes its own `verify`, the step is skipped.
  */
 export function createExaminer(
   work: BallotWork,

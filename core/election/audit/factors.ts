@@ -1,7 +1,7 @@
 /**
- * Checks that the factors of each decryption are correct (`factor-proof.ts`). This is the part of check A16
- * that an archive alone cannot prove, so the proofs come in a separate file. A decryption without such a
- * proof gets a note in the report.
+ * Checks that the decryption factors in each trustee's partial decryption are correct (`factor-proof.ts`).
+ * This is part of check A16. An archive alone cannot prove the factors correct, so the proofs come in a
+ * separate file. The report gets a note about any decryption that has no such proof.
  */
 import { equalBytes, listText, ok, type Result, refuse, toHex } from '../../base/index.ts'
 import { encodePoints, POINT_BYTES, type Point } from '../../crypto/index.ts'
@@ -18,8 +18,8 @@ import type { AuditReport } from './report.ts'
 import type { SetupParts } from './setup.ts'
 
 /**
- * The parts of an archive that the check of the factors needs. A part is undefined if it is missing or
- * invalid.
+ * The parts of an archive that are needed to check the decryption factors. A part is undefined if it is
+ * missing or invalid.
  */
 export interface Decrypting extends Omit<SetupParts, 'roll'> {
   readonly tally: EncryptedTally | undefined

@@ -1,6 +1,7 @@
 /**
- * Lists the files of an archive without keeping their contents, which are read again when needed. The list
- * takes four bytes of memory per ballot of a valid archive (`ballot-run.ts`), and about 50 per other file.
+ * Lists the files of an archive without keeping their contents, which are read again when needed. For a valid
+ * archive, the list takes four bytes of memory per ballot (`ballot-run.ts`), and about 50 bytes for each
+ * other file.
  */
 import { equalBytes, fromHex, ok, type Refusal, type Result, refuse, toHex } from '../../base/index.ts'
 import { type ArchiveFile, archiveParts, nameOf } from '../archive.ts'
@@ -20,8 +21,8 @@ export interface FileTable {
   /** Finds the first data file with this hash in its name. */
   dataOf(hash: Uint8Array): number | undefined
   /**
-   * For each hexadecimal hash that names several data files, the indexes of all but the first file. Such
-   * duplicates are rare.
+   * Maps a hexadecimal hash that several data files share to the indexes of those files, except the first.
+   * Such duplicates are rare.
    */
   readonly more: ReadonlyMap<string, readonly number[]>
 }
@@ -44,8 +45,8 @@ const NO_RUN: BallotRun = { from: 0, headers: new Uint32Array() }
 export function readFiles(source: ByteSource): Result<FileTable, Refusal<'archive-malformed'>> {
   const files = readWithRun(source) ?? readPlain(source)
   if (files !== undefined) return ok(files)
-  // The fast readers gave up. The slow reader accepts any archive, and names the fault of a malformed
-  // archive.
+  // The fast readers gave up. Fall back to the slow reader, which can read every well-formed archive and says
+  // what is wrong with a malformed one.
   const slow = createTable()
   for (const part of archiveParts(source)) {
     if (!part.ok) return part
@@ -76,14 +77,14 @@ function readPlain(source: ByteSource): FileTable | undefined {
 
 /**
  * Lists the files of an archive that has a run of ballots (`ballot-run.ts`). Returns undefined if there is no
- * run, a tar header is unusual, or two files may have the same name.
+ * run, if a tar header is unusual, or if two files might have the same name.
  */
 function readWithRun(source: ByteSource): FileTable | undefined {
   const finder = createRunFinder(source)
   const others = createTable()
   /**
-   * The first 53 bits of each file name, to find duplicates. Memory pages that are never written use no
-   * physical memory.
+   * The first 53 bits of the hash in each file's name, used to find duplicates. The array is oversized, but
+   * memory pages that are never written use no physical memory.
    */
   const names = new Float64Array(Math.min(source.length / TAR_BLOCK_BYTES, MAX_ARCHIVE_FILES))
   let count = 0
@@ -143,7 +144,8 @@ function createTable(): GrowingTable {
   let count = 0
   let hashes = new Uint8Array(FIRST_FILES * HASH_BYTES)
   /**
-   * The position of each file's content, counted in tar blocks, because a content always begins a new block.
+   * The position of each file's content, counted in tar blocks. In a tar archive, content always starts at a
+   * block boundary.
    */
   let blocks = new Uint32Array(FIRST_FILES)
   let lengths = new Uint32Array(FIRST_FILES)

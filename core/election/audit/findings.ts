@@ -1,6 +1,6 @@
 /**
- * The numbers and names of an audit's checks, and the findings for each check. A check's number never changes
- * its meaning.
+ * Defines the numbers and names of the audit's checks, and collects the findings for each check. The meaning
+ * of a check number never changes.
  */
 import { MAX_AUDIT_PLACES } from '../limits.ts'
 import type { AuditCheck } from './report.ts'
@@ -43,7 +43,7 @@ export interface Findings {
   unchecked(id: CheckId, why: string): void
   /** Adds a note to a check. The report shows the note only if the check passes. */
   note(id: CheckId, detail: string): void
-  /** Adds the checks of shuffles to the report. */
+  /** Adds the shuffle checks (A19 and A20) to the report. */
   withShuffles(): void
   /**
    * Returns every check in order. A failing check appears once for each place where it fails, up to

@@ -1,11 +1,11 @@
 /**
- * A file of hints for an archive: the accelerators of its ballots (`accelerator.ts`), with which an audit
- * verifies many ballots at once. The file need not be trusted: if a ballot's accelerator is missing or wrong,
- * the ballot is verified without it.
+ * Defines and writes the hints file of an archive. This file holds the accelerators of the archive's ballots
+ * (`accelerator.ts`), which let an audit verify many ballots at once. The file need not be trusted: if a
+ * ballot's accelerator is missing or wrong, the ballot is verified without it.
  *
- * The file begins with 16 bytes of text and the hash of the election's JSON. The accelerators follow in the
- * order of the ballots. All accelerators have the same length. An invalid ballot's accelerator is filled with
- * zeros.
+ * The file begins with 16 bytes of text that name the format, and the hash of the election's JSON. The
+ * accelerators follow, in the order of the ballots. They all have the same length. If no accelerator can be
+ * computed because a ballot is malformed, its slot is filled with zeros.
  */
 import { concat, equalBytes, fromUtf8, utf8 } from '../../base/index.ts'
 import { accelerateBallot, acceleratorBytes } from '../accelerator.ts'

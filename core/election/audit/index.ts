@@ -1,6 +1,6 @@
 /**
- * The audit and its report. This is a separate entry point, so that a process that only audits loads one
- * small file.
+ * Exports the audit and its report. This is a separate entry point, so that a process that only runs audits
+ * needs to load just one small file.
  */
 export { isLists } from '../question-types.ts'
 export { choiceNames } from '../questions.ts'

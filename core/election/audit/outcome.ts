@@ -1,15 +1,15 @@
 /**
- * The audit's checks A15 to A18: the steps from the end of the voting to the result (specification 4.18 to
- * 4.21). Steps that the archive does not have yet are only noted.
+ * Runs the audit's checks A15 to A18, which cover the steps from the end of voting to the result
+ * (specification 4.18 to 4.21). If the archive has not reached a step yet, the report only notes that.
  *
- * The audit checks each claimed number of votes m by comparing [m]G with the decrypted point, so it needs no
- * search for logarithms. It verifies decryptions against the tally in the archive, not against the tally that
- * it recomputed. So a wrong tally fails only check A15, which compares the two tallies.
+ * The audit checks each claimed vote count m by comparing [m]G with the decrypted point, so it never has to
+ * search for a discrete logarithm. It verifies decryptions against the tally in the archive, not against its
+ * own recomputed tally. So a wrong tally fails only check A15, which compares the two tallies.
  *
- * From release 3.3.0 on, the official server keeps threshold trustees' decryptions even if their proofs are
- * wrong. Such decryptions do no harm if enough other decryptions are right, so the audit notes them and
- * leaves them out of the result. A wrong decryption fails the audit if the result cannot be computed without
- * it, or if the decryption has the wrong shape.
+ * Since release 3.3.0, the official Belenios server keeps a threshold trustee's decryption even if its proofs
+ * are wrong. Such a decryption does no harm if enough other decryptions are correct, so the audit notes it
+ * and leaves it out of the result. The audit fails only if the result cannot be computed without that
+ * decryption, or if the decryption has the wrong shape.
  */
 import { combination, GENERATOR, type Point } from '../../crypto/index.ts'
 import { type DecryptionRefusal, decryptionProblems } from '../decryption.ts'
@@ -39,8 +39,8 @@ export interface AuditedOutcome extends Pick<AuditReport, 'unproven' | 'irregula
 }
 
 /**
- * Verifies tally, decryptions and result. `proofs` is the content of the file of factor proofs, if there is
- * one.
+ * Verifies the tally, the decryptions and the result. `proofs` is the content of the file that proves the
+ * decryption factors correct (`proofs-file.ts`), if there is one.
  */
 export function auditOutcome(
   board: Board,
@@ -172,7 +172,8 @@ function reportWrong(
   isDecrypted: boolean,
   findings: Findings,
 ): void {
-  // Until there is a result, every trustee that has not sent a wrong decryption can still send a right one.
+  // Until there is a result, assume that every trustee will send a correct decryption, unless it has already
+  // sent a wrong one.
   const all = verificationKeys(trustees).map((_, index) => index + 1)
   const others = all.filter((owner) => wrong.every((one) => one.owner !== owner))
   const isEnough = canCombine(trustees, new Set(isDecrypted ? good.map(({ owner }) => owner) : others))

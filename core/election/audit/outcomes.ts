@@ -1,12 +1,12 @@
-/** The questions of an archive with their votes, as an audit reports them. */
+/** Pairs each question of an archive with its votes, for the audit's report. */
 import { byList } from '../formats/rows.ts'
 import type { AnyResult, Decrypted } from '../formats/tally-json.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../question-types.ts'
 import type { AuditReport, QuestionOutcome } from './report.ts'
 
 /**
- * Splits a result by the types of its questions. A question without a row in the result gets an empty list of
- * votes.
+ * Splits a result into one outcome per question, in the form that fits the question's type. If the result has
+ * no row for a question, that question gets an empty list of votes.
  */
 export function outcomesOf(
   questions: readonly AnyQuestion[],

@@ -1,7 +1,7 @@
 /**
  * Lists the files of an archive from the raw bytes of their tar headers, without decoding any name to a
- * string. This is five times as fast as `archiveParts`. It works only for a *plain* archive, in which every
- * header is exactly as expected; otherwise the audit falls back on `archiveParts`.
+ * string. This is five times as fast as `archiveParts`, but works only for a *plain* archive, one in which
+ * every header is exactly as expected. For other archives, the audit falls back on `archiveParts`.
  */
 import { equalBytes, fromHex, fromUtf8, hexDigit } from '../../base/index.ts'
 import { archiveParts, nameOf } from '../archive.ts'
@@ -10,8 +10,11 @@ import { MAX_ARCHIVE_FILE_BYTES, MAX_ARCHIVE_FILES } from '../limits.ts'
 import { type ByteSource, TAR_BLOCK_BYTES, tarFrame } from '../tar.ts'
 
 /**
- * Offsets in a tar header: the end of the hash in the file name, the first character of "data" or "event",
- * and the start and end of the size field and of the checksum field.
+ * Offsets in a tar header:
+ * - HASH_END: the end of the hash in the file name;
+ * - KIND_AT: the first character of "data" or "event" in the file name;
+ * - SIZE_AT, SIZE_END: the start and end of the size field;
+ * - SUM_AT, SUM_END: the start and end of the checksum field.
  */
 const [HASH_END, KIND_AT, SIZE_AT, SIZE_END, SUM_AT, SUM_END] = [64, 65, 124, 135, 148, 154]
 const ZERO = 0x30
@@ -21,7 +24,10 @@ const NO_BYTES = new Uint8Array(TAR_BLOCK_BYTES)
 /** A file of a plain archive. */
 export interface PlainFile {
   readonly kind: (typeof KINDS)[number]
-  /** The hash in the file's name. The next file overwrites this array; `hashOf(digits)` makes a copy. */
+  /**
+   * The hash in the file's name. This array is reused for the next file. To keep the hash, call
+   * `hashOf(digits)`.
+   */
   readonly hash: Uint8Array
   /** The hash as it is written in the name, in hexadecimal digits. */
   readonly digits: Uint8Array
@@ -58,8 +64,8 @@ export function readPlainFiles(source: ByteSource, take: (file: PlainFile) => bo
 }
 
 /**
- * Reads the tar header at this offset, without checks: `readPlainFiles` must have accepted the archive. `end`
- * is the offset of the next header.
+ * Reads the tar header at this offset without validating it, so `readPlainFiles` must already have accepted
+ * the archive. In the result, `end` is the offset of the next header.
  */
 export function fileWithHeader(
   source: ByteSource,
@@ -79,8 +85,8 @@ export function hashOf(digits: Uint8Array): Uint8Array {
 const padded = (size: number): number => Math.ceil(size / TAR_BLOCK_BYTES) * TAR_BLOCK_BYTES
 
 /**
- * Returns a function that reads a file's tar header. That function writes the hash in the file's name to
- * `hash`. It returns the file's size, or -1 if the header is not exactly as expected.
+ * Returns a function that reads a file's tar header. That function decodes the hash from the file's name and
+ * stores it in `hash`. It returns the file's size, or -1 if the header is not exactly as expected.
  */
 function createHeaderReader(
   kind: (typeof KINDS)[number],

@@ -1,8 +1,10 @@
 /**
- * The file of factor proofs (`factor-proof.ts`), as defined in docs/protocol.md. It is stored beside an
- * archive, because Belenios' format has no place for these proofs. The file needs no signature, because each
- * proof is verified against the archive. Its checksum only keeps accidental damage from looking like a
- * trustee's fault.
+ * Reads and writes the file that proves the decryption factors correct (`factor-proof.ts`). docs/protocol.md
+ * defines its format. The file is stored next to an archive, because Belenios' format has no place for these
+ * proofs.
+ *
+ * The file needs no signature, because each proof is verified against the archive. It has a checksum only so
+ * that accidental damage is not blamed on a trustee.
  */
 import {
   fromHex,
@@ -61,8 +63,8 @@ export function encodeProofsFile(proofs: FactorProofs): Uint8Array {
 }
 
 /**
- * Parses the file from untrusted bytes, without verifying the proofs. The detail of a refusal is a whole
- * sentence.
+ * Parses the file from untrusted bytes, without verifying the proofs. If the file is refused, the error's
+ * `detail` is a complete sentence.
  */
 export function decodeProofsFile(bytes: Uint8Array): Result<FactorProofs, Refusal<'proofs-malformed'>> {
   const fault = (what: string): Result<never, Refusal<'proofs-malformed'>> =>

@@ -1,8 +1,11 @@
 /**
- * Verifies many ballots at once, directly from their texts. The result says which ballots are valid, but not
- * what is wrong with the other ballots. With hints (`hints.ts`), two randomly weighted sums check all
- * equations of a group of ballots (`verify-accelerated.ts`). If hints are missing or wrong, each commitment
- * is computed and hashed. Both methods accept only ballots that `verifyBallot` accepts.
+ * Verifies many ballots at once, directly from their JSON texts. The result says which ballots were proven
+ * valid, but not what is wrong with the others.
+ *
+ * With hints (`hints.ts`), all equations of a group of ballots are combined into two randomly weighted sums,
+ * and only these sums are checked (`verify-accelerated.ts`). If hints are missing or wrong, each proof's
+ * commitments are recomputed and hashed instead. Both methods accept only ballots that `verifyBallot`
+ * accepts.
  */
 import {
   arithmetic,
@@ -37,8 +40,8 @@ export interface Proven {
 }
 
 /**
- * Returns a function that finds the valid ballots among consecutive texts; `from` is the index of the first
- * ballot. Ignores hints for another election.
+ * Returns a function that finds the valid ballots in a list of JSON texts. The texts are consecutive ballots
+ * of the archive, starting at index `from`. Hints that belong to another election are ignored.
  */
 export function createProver(
   work: BallotWork,

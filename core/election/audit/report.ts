@@ -2,7 +2,9 @@
 import type { ListsQuestion, NumbersQuestion } from '../question-types.ts'
 import type { Counts, Question } from '../types.ts'
 
-/** One check of an audit. If the check fails, `detail` says where in the archive. */
+/**
+ * The outcome of one check in an audit. If the check fails, `detail` says where in the archive the fault is.
+ */
 export interface AuditCheck {
   /** The check's number, such as `A07`. A number keeps its meaning in all releases. */
   readonly id: string
@@ -11,12 +13,15 @@ export interface AuditCheck {
   readonly detail?: string
 }
 
-/** The detail of a check that passes because a growing archive does not have the checked part yet. */
+/**
+ * The `detail` text of a check that passes only because the archive is unfinished and has nothing to check
+ * yet.
+ */
 export const NOT_YET = 'not there yet'
 
 /**
- * Whether the detail of a passed check only says that the archive does not have the checked part yet. Any
- * other detail of a passed check is a note for the reader.
+ * Whether a passed check's `detail` only says that there is nothing to check yet. If a passed check has any
+ * other `detail`, that text is a note for the reader.
  */
 export function isNotYet(detail: string): boolean {
   return detail.startsWith(NOT_YET)
@@ -33,8 +38,8 @@ export type QuestionOutcome =
       readonly votes?: readonly (readonly bigint[])[]
     }
   /**
-   * The numbers that each voter gave, in an order that says nothing about the voters. Only the counting
-   * method knows which ballots are valid.
+   * The rankings or grades that each voter gave, in an order that reveals nothing about the voters. Invalid
+   * votes are included, because validity depends on the counting method.
    */
   | {
       readonly type: 'NonHomomorphic'
@@ -50,7 +55,7 @@ export interface AuditReport {
   readonly name: string
   readonly ballots: number
   readonly counted: number
-  /** The votes for `questions` that the archive claims; absent if the archive has no result. */
+  /** The vote counts that the archive claims for `questions`. Absent if the archive has no result. */
   readonly result?: Counts
   /** Only the homomorphic questions. `outcomes` has the questions of all types. */
   readonly questions: readonly Question[]

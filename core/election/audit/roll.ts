@@ -48,8 +48,9 @@ export interface BadCredential {
 }
 
 /**
- * Finds the first invalid credential of a roll. The work can be split among `of` threads: thread number
- * `share` checks only its own pieces, and the caller takes the result with the lowest `piece`.
+ * Finds the first invalid credential on a roll. To split the work among threads, pass the number of threads
+ * as `of` and this thread's index as `share`. Each thread then checks only its own pieces of the roll, and
+ * the caller picks the result with the lowest `piece`.
  */
 export function findBadCredential(roll: ByteSource, share = 0, of = 1): BadCredential | undefined {
   let [number, line] = [0, 0]

@@ -1,6 +1,6 @@
 /**
- * The audit's checks A07 to A10: the election, the roll and the trustees, which are fixed before the first
- * ballot (specification 4.10).
+ * Runs the audit's checks A07 to A10 on the election, the roll and the trustees. All three are fixed before
+ * the first ballot is cast (specification 4.10).
  */
 import type { Result } from '../../base/index.ts'
 import { parseSetup } from '../events.ts'
@@ -43,8 +43,8 @@ export function auditSetup(board: Board, findings: Findings): SetupParts {
   if (roll === undefined) failMissing('the roll', 'A08')
   const trustees = readTrustees(file(setup.value.trustees, 'the trustees', 'A09'), findings)
   const { credentials_certificate: certificate } = setup.value
-  // Only the holder of the credential server's seed can verify this certificate. The official tool does not
-  // read it either.
+  // Verifying this certificate requires the secret seed of Belenios' credential server, which an auditor does
+  // not have. The official Belenios tool does not read the certificate either.
   if (certificate !== undefined && file(certificate, "the roll's certificate", 'A08') !== undefined)
     findings.note(
       'A08',

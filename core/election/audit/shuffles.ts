@@ -1,14 +1,16 @@
 /**
- * The audit's checks A19 and A20: the shuffles (specification 4.19) that unlink rankings and grades from
- * their voters before they are decrypted one by one.
+ * Runs the audit's checks A19 and A20 on the shuffles (specification 4.19). Rankings and grades are decrypted
+ * one by one, so they are first shuffled to unlink them from their voters.
  *
- * The audit is stricter than the official tool, which accepts a shuffle by a trustee that does not exist, two
- * shuffles by one trustee, and a decryption before the end of the shuffles. No proof names the author of a
- * shuffle, so an archive stays valid if it credits a shuffle to another trustee.
+ * The audit is stricter than the official Belenios tool. That tool accepts a shuffle by a trustee that does
+ * not exist, two shuffles by one trustee, and a decryption before the shuffles have ended. However, even this
+ * audit cannot detect a shuffle that is credited to the wrong trustee, because no proof names a shuffle's
+ * author.
  *
- * Together, the trustees that shuffled can link votes to voters. That adds no risk if these trustees could
- * also decrypt together. In elections run with the official tool, the trustees that shuffle are often fewer
- * than the trustees needed to decrypt. The result is still correct, so the audit only adds a note.
+ * If all trustees that shuffled collude, they can link votes to voters. That adds no risk if the same
+ * trustees could also decrypt the ballots together. But in elections run with the official tool, the trustees
+ * that shuffle are often too few to decrypt. The result is still correct in that case, so the audit only adds
+ * a note.
  */
 import { listText } from '../../base/index.ts'
 import { parseOwned } from '../events.ts'

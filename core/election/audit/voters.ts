@@ -1,7 +1,7 @@
 /**
- * Matches each ballot to its voter by looking up its credential on the roll. To save memory, the ballots'
- * credentials are sorted in groups, and each group is merged with the sorted roll. So neither the roll nor
- * all ballots' credentials are ever in memory at once.
+ * Matches each ballot to its voter by looking up the ballot's credential on the roll. The ballots are
+ * processed in groups: each group's credentials are sorted, and then compared with the sorted roll in a
+ * single pass. This saves memory, because only one group and one piece of the roll are held at a time.
  */
 import { assert } from '../../base/index.ts'
 import { POINT_BYTES } from '../../crypto/index.ts'
@@ -72,8 +72,8 @@ function highestBits(credentials: Uint8Array, index: number): number {
 }
 
 /**
- * Completes the sort: ballots whose credentials share their 32 highest bits are ordered by the whole
- * credentials.
+ * Finishes sorting ballots that are already sorted by the 32 highest bits of their credentials. Ties are
+ * broken by comparing the whole credentials.
  */
 function inOrder(credentials: Uint8Array, sorted: Float64Array): Float64Array {
   const bitsOf = (place: number): number => Math.floor(sorted[place]! / BALLOTS_AT_ONCE)

@@ -1,6 +1,6 @@
 /**
- * Which ballots an audit examines, and where they are in the archive. Everything except the archive can be
- * copied to other threads.
+ * Describes which ballots an audit examines, and where they are in the archive. Every field of `BallotWork`
+ * except `archive` can be sent to other threads.
  */
 import { sha256Hex, toHex } from '../../base/index.ts'
 import { type ArchiveEntry, nameOf } from '../archive.ts'
@@ -10,7 +10,7 @@ import { fileWithHeader, hashOf } from './plain-files.ts'
 
 export interface BallotWork {
   readonly archive: ByteSource
-  /** The election's JSON. If it is undefined, only the form of ballots is checked. */
+  /** The election's JSON. If this is undefined, the audit only checks that each ballot is well formed. */
   readonly election: string | undefined
   /**
    * For each ballot in order, the number of the tar block that holds the header of its data file; 0 if the
@@ -34,8 +34,8 @@ export const BALLOTS_AT_ONCE = 16
 export const BALLOTS_WITH_HINTS = 256
 
 /**
- * Creates a {@link BallotWork} for `count` ballots. `run` holds the tar header positions of the first
- * ballots. The arrays are in shared memory if the platform allows it.
+ * Creates a {@link BallotWork} for `count` ballots. `run` holds the tar header positions of the ballots in
+ * the run (`ballot-run.ts`). The new arrays are in shared memory if the platform allows it.
  */
 export function ballotWork(
   archive: ByteSource,
@@ -59,8 +59,8 @@ export function ballotCount({ headers }: Pick<BallotWork, 'headers'>): number {
 }
 
 /**
- * A ballot's JSON, and the names of its files that are not the hash of their content. Names are only checked
- * for ballots in the run (`ballot-run.ts`).
+ * A ballot's JSON. `misnamed` lists the ballot's files whose names do not match the hash of their content.
+ * Names are only checked for ballots in the run (`ballot-run.ts`).
  */
 export interface ReadBallot {
   readonly json: Uint8Array | undefined

@@ -1,11 +1,14 @@
 /**
- * Certificates (specification 4.6.2): a member's two public keys, signed together with the ceremony's size,
- * its threshold and the member's index. So a certificate is invalid for any other size, threshold or index.
- * Stricter than the specification: no key may be the neutral element.
+ * Creates and verifies the certificates of the key ceremony, in which a group of trustees (the *members*)
+ * generates a key together (specification 4.6.2). A certificate holds a member's two public keys. The member
+ * signs them together with the ceremony's size, the threshold and the member's index, so the certificate is
+ * invalid for any other size, threshold or index. Unlike the specification, this module refuses a key that is
+ * the neutral element.
  *
- * A certificate does not prove that the member knows its decryption key. A member that publishes another
- * member's encryption key as its own can neither read its shares nor complain about them. Such a member gains
- * nothing, because every share is signed and is valid for only one member's index.
+ * A certificate does not prove that the member knows the decryption key. So a member could publish another
+ * member's encryption key as its own. It would then be unable to read the shares sent to it, or to complain
+ * about them. It would also gain nothing, because every share is signed and is valid for only one member's
+ * index.
  */
 import { assert, bigEndian } from '../../base/index.ts'
 import { GENERATOR, modOrder, multiplySecrets, type Point, type Random, sha256 } from '../../crypto/index.ts'
@@ -26,8 +29,9 @@ const SEED_CHARACTERS = 22
 const SEED_SOURCE_BYTES = 64
 
 /**
- * Derives a seed of 22 base58 characters from 64 uniformly random secret bytes. The characters are the lowest
- * 22 digits of that 512-bit number, lowest first, so their bias is below 2^-380.
+ * Derives a seed of 22 base58 characters from 64 uniformly random secret bytes. The bytes are read as a
+ * 512-bit number, and the seed is that number's lowest 22 base58 digits, lowest first. The resulting bias is
+ * below 2^-380.
  */
 export function trusteeSeedOf(bytes: Uint8Array): string {
   assert(bytes.length === SEED_SOURCE_BYTES, 'a seed is made of 64 bytes')
@@ -35,8 +39,8 @@ export function trusteeSeedOf(bytes: Uint8Array): string {
 }
 
 /**
- * Derives a member's private keys from its seed (4.6.1). Use a seed for only one attempt at one ceremony,
- * because a complaint reveals messages that were encrypted to the seed's key.
+ * Derives a member's private keys from its seed (specification 4.6.1). Use a new seed for every attempt at a
+ * ceremony, because a complaint reveals messages that were encrypted to the member's key.
  */
 export function ceremonyKeys(seed: string): CeremonyKeys {
   const derived = (purpose: 'sk' | 'dk'): bigint => modOrder(bigEndian(sha256(`${purpose}|${seed}`)))
@@ -58,8 +62,8 @@ export function createCertificate(
 }
 
 /**
- * Whether a ceremony of this size and threshold is possible: 1 <= threshold <= size, within the limits of an
- * audit. Never throws.
+ * Whether a ceremony of this size and threshold is allowed: 1 <= threshold <= size, and both are within the
+ * limits that an audit accepts (`limits.ts`). Never throws.
  */
 export function isCeremonyContext({ size, threshold }: CeremonyContext): boolean {
   return (

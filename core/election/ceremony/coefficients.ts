@@ -1,8 +1,10 @@
 /**
- * Polynomials over Z_q and the commitments to their coefficients (specification 4.6.4 to 4.6.6). The
- * coefficients a_0, a_1, ... begin with the constant term, and their commitments are A_k = g^(a_k). A dealer
- * (the member that chose a polynomial) evaluates it with {@link polynomialAt}; all other parties evaluate the
- * commitments with {@link commitmentAt}.
+ * Evaluates polynomials over Z_q and the commitments to their coefficients (specification 4.6.4 to 4.6.6).
+ * The coefficients are a_0, a_1, ..., where a_0 is the constant term. Their commitments are A_k = g^(a_k).
+ *
+ * The member of the key ceremony that chose a polynomial is called its *dealer*. The dealer evaluates the
+ * polynomial with {@link polynomialAt}. Everyone else knows only the commitments, and evaluates them with
+ * {@link commitmentAt}.
  */
 import { assert, concat } from '../../base/index.ts'
 import {
@@ -29,8 +31,9 @@ export function polynomialAt(polynomial: readonly bigint[], index: number): bigi
 }
 
 /**
- * Computes g^f(index) from the commitments to the coefficients of f, for public points only. Horner's rule
- * needs only small exponents, so it is twenty times as fast as a sum of multiples.
+ * Computes g^f(index) from the commitments to the coefficients of f. Use this for public points only. It uses
+ * Horner's rule, which needs only small exponents and is twenty times as fast as a general
+ * multi-exponentiation.
  */
 export function commitmentAt(coefficients: readonly Point[], index: number): Point {
   const x = BigInt(index)

@@ -1,13 +1,17 @@
 /**
- * Complaints about bad shares. In Belenios, a member whose check fails can only stop (specification 4.6.5,
- * step 5), and the other members cannot tell whether the dealer or the member is at fault. Here the member
- * publishes the shared secret alpha^dk of that one share, with a proof that this secret belongs to the
- * member's encryption key. Then anyone can open the share and check it.
+ * Creates and judges complaints about bad shares in the key ceremony. In Belenios, a member that receives a
+ * bad share can only stop (specification 4.6.5, step 5). The other members cannot tell whether the sender
+ * (the *dealer*) or the recipient is at fault.
  *
- * Assumption: a complaint ends the attempt, and every member takes new keys and a new polynomial for the next
- * attempt. The reason is an attack: a dealer can derive its alpha from another dealer's alpha (by copying it,
- * or multiplying it by a known power of g) and send a bad share on purpose. The victim's complaint then opens
- * the other dealer's share, too. Comparing alphas cannot prevent that.
+ * In psephos, the recipient publishes the shared secret alpha^dk for that one share, where alpha comes from
+ * the encrypted share and dk is the recipient's decryption key. The recipient also proves that this secret
+ * matches its encryption key. Anyone can then decrypt the share and check it.
+ *
+ * This module assumes that a complaint ends the attempt at the ceremony, and that every member uses new keys
+ * and a new polynomial in the next attempt. Otherwise the following attack would work. A dealer derives its
+ * alpha from another dealer's alpha, by copying it or multiplying it by a known power of g. It then sends a
+ * bad share on purpose. The victim's complaint reveals the other dealer's share, too. Checking for equal
+ * alphas cannot prevent this attack.
  */
 import { toHex } from '../../base/index.ts'
 import {

@@ -1,8 +1,10 @@
 /**
- * Members' keys (specification 4.6.6). Member j decrypts with S_j, the sum of its shares. The member signs
- * and publishes g^(S_j), with a proof that it knows S_j. The proof shows that the member has opened its
- * shares. Difference from the specification: members do not publish `private_key` (S_j, encrypted to the
- * member itself), because the ledger keeps the shares.
+ * Creates and verifies the public keys of the key ceremony's members (specification 4.6.6). Member j's
+ * private key is S_j, the sum of the shares that it received. The member signs and publishes g^(S_j), with a
+ * proof that it knows S_j. This proof shows that the member has decrypted its shares.
+ *
+ * The specification also has each member publish `private_key`, which is S_j encrypted to the member itself.
+ * Here members omit that field, because the ledger keeps the shares.
  */
 import { assert, ok, type Refusal, type Result, refuse } from '../../base/index.ts'
 import { type Point, pointToHex, type Random } from '../../crypto/index.ts'
@@ -20,8 +22,8 @@ const FORM = compactForm('member key', 'member-key-malformed', {
 })
 
 /**
- * The data needed to verify a member's key: the member's verified certificate, its index from 1, and the
- * {@link combinedCoefficients} of all dealers.
+ * The data needed to verify a member's key: the member's verified certificate, the member's index (starting
+ * at 1), and the {@link combinedCoefficients} of all dealers.
  */
 export interface MemberKeyPlace {
   readonly certificate: TrusteeCertificate
@@ -36,8 +38,8 @@ export function createMemberKey(signing: bigint, share: bigint, random: Random):
 }
 
 /**
- * Verifies that the key is not neutral and matches the dealers' commitments, and that the key's proof and
- * signature are valid. Never throws.
+ * Verifies a member's key. The key must match the dealers' commitments and must not be the neutral element.
+ * Its proof and signature must be valid. Never throws.
  */
 export function verifyMemberKey(
   { certificate, index, combined }: MemberKeyPlace,

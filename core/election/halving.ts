@@ -10,9 +10,11 @@
 export type Found = 'right' | 'wrong' | 'unknown'
 
 /**
- * Classifies each item as right, wrong or unknown. A test costs as much as it has items, and the search stops
- * when the total cost reaches `passes` times the number of all items. The first test of all items is one
- * pass; finding one wrong item takes up to two more passes.
+ * Classifies each item as right, wrong or unknown.
+ *
+ * The cost of a test is the number of items that it covers. The search stops when the total cost reaches
+ * `passes * items.length`. The first test covers the whole list, so it uses one pass. Finding one wrong item
+ * takes up to two more passes.
  */
 export function findWrong<T>(
   items: readonly T[],

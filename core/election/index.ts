@@ -1,4 +1,7 @@
-/** The Belenios protocol, version 1, group Ed25519. Pure, and independent of the chain. */
+/**
+ * Implements the Belenios protocol, version 1, over the Ed25519 group. This code is pure and does not depend
+ * on the chain.
+ */
 
 export { accelerateBallot, acceleratorBytes } from './accelerator.ts'
 export {

@@ -1,7 +1,6 @@
 /**
- * Every limit for the values of the Belenios protocol, with its reason. The limits bound the cost of hostile
- * input. All limits are far above the requirements of the design (1,000,000 voters, 100 trustees, ballots of
- * 50 options).
+ * Limits on the values in the Belenios protocol. They bound the cost of handling hostile input. They all
+ * exceed what the design requires: 1,000,000 voters, 100 trustees, and ballots with 50 options.
  */
 import { COORDINATES_BYTES, MAX_LOGARITHM } from '../crypto/index.ts'
 
@@ -21,8 +20,8 @@ export const MAX_TEXT_LENGTH = 8192
  */
 export const MAX_EXTRA_LENGTH: number = 64 * 1024
 /**
- * Maximum number of answers in a question with ranks or grades. One ciphertext holds a number for each
- * answer, and the official tool encrypts no more than 30 numbers (found by running it).
+ * Maximum number of answers in a question with ranks or grades. A single ciphertext holds the numbers for all
+ * answers, and the official Belenios tool encrypts at most 30 numbers (found by running the tool).
  */
 export const MAX_NUMBERS = 30
 /** Maximum length of a language tag (RFC 5646 recommends room for 35). */
@@ -33,7 +32,10 @@ export const MAX_DESCRIPTION_LENGTH: number = 64 * 1024
  * Maximum length of an election's JSON in UTF-16 units: enough for MAX_CHOICES answers of 2,000 characters.
  */
 export const MAX_ELECTION_JSON: number = 1024 * 1024
-/** Minimum and maximum length of a uuid. Belenios requires at least 14 characters, and creates 14. */
+/**
+ * Minimum and maximum length of a uuid. Belenios requires at least 14 characters, and its own uuids have
+ * exactly 14.
+ */
 export const MIN_UUID_LENGTH = 14
 export const MAX_UUID_LENGTH = 64
 /**
@@ -58,8 +60,9 @@ export const MAX_ACCELERATOR_BYTES: number = MAX_ACCELERATOR_POINTS * COORDINATE
 export const MAX_BATCH_BALLOTS = 256
 /**
  * Maximum cost of a search for invalid ballots, as a multiple of the cost of checking the whole batch once.
- * This is enough to find eight invalid ballots among 256. The limit keeps an attacker who sends more invalid
- * ballots from doubling the work.
+ * This is enough to find eight invalid ballots among 256. If an attacker sends more, the search stops and the
+ * undecided ballots are verified one by one. So a full batch costs less than twice as much as verifying all
+ * its ballots one by one.
  */
 export const MAX_SEARCH_PASSES = 6
 
@@ -79,15 +82,19 @@ export const MAX_ROLL_JSON: number = MAX_ROLL_ENTRIES * 81 + 2
  */
 export const MAX_TRUSTEES = 256
 /**
- * Maximum product of a ceremony's size and threshold. It allows a threshold of 128 with 128 members, or a
- * threshold of 64 with 256 members. Verifying a threshold of 256 with 256 members would take a minute.
+ * Maximum product of a threshold group's size and its threshold. It allows a threshold of 128 with 128
+ * members, or a threshold of 64 with 256 members. Verifying a key ceremony with 256 members and a threshold
+ * of 256 would take a minute.
  */
 export const MAX_THRESHOLD_COEFFICIENTS = 16384
-/** Maximum length of the trustees' JSON. Enough for 256 threshold members with 64 coefficients each. */
+/**
+ * Maximum length of the trustees' JSON. Enough for a threshold group of 256 members with 64 coefficients
+ * each.
+ */
 export const MAX_TRUSTEES_JSON: number = 4 * 1024 * 1024
 /**
- * Maximum size of an encrypted share. A valid share has at most 483 bytes: two points, JSON with the longest
- * scalars, and a tag.
+ * Maximum size of an encrypted share. A valid share takes at most 483 bytes: two points, the share's JSON
+ * when its scalars are as long as possible, and an authentication tag.
  */
 export const MAX_SHARE_BYTES = 512
 /** Maximum length of a tally's JSON. A ciphertext takes 156 characters. */
@@ -108,7 +115,10 @@ export const MAX_TOTAL_WEIGHT: bigint = MAX_LOGARITHM
  * each.
  */
 export const MAX_ARCHIVE_FILES: number = 2 ** 23
-/** Maximum size of a file in an archive: twice the largest roll, which has 1,000,000 lines of 80 bytes. */
+/**
+ * Maximum size of a file in an archive: about twice the size of the largest roll (roughly 1,000,000 entries
+ * of 80 bytes).
+ */
 export const MAX_ARCHIVE_FILE_BYTES: number = 160 * 1024 * 1024
 /**
  * Maximum number of failures that an audit lists for one check. Further failures are only counted, so that a

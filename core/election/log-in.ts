@@ -1,12 +1,13 @@
 /**
- * Enrolment with a log-in: one log-in at an identity provider (OpenID Connect) authorises the tickets of one
- * voter.
+ * Binds a voter's tickets to a log-in at an identity provider (OpenID Connect). One log-in authorises the
+ * enrolment of one voter's tickets.
  *
- * A ticket is a public credential whose owner the registrars know by name. It is on the roll of the election
- * itself, or on the roll of an exchange (`exchange/exchange.ts`). The voter's device sends the provider a
- * nonce, and the provider includes the nonce in its signed token. The nonce is a hash of the tickets and of
- * random bytes. So a token is valid for these tickets only, and the provider learns nothing about the
- * tickets.
+ * Here, a ticket is any public credential whose owner the registrars know by name. It goes on the roll of the
+ * election itself, or on the roll of an exchange (`exchange/exchange.ts`).
+ *
+ * The voter's device hashes the tickets together with random bytes, and sends the hash to the provider as the
+ * nonce. The provider includes the nonce in its signed token. So the token is valid for these tickets only,
+ * and the provider learns nothing about them.
  */
 import { assert, toHex } from '../base/index.ts'
 import { sha256 } from '../crypto/index.ts'
@@ -20,8 +21,8 @@ export interface Ticket {
 
 export const SALT_BYTES = 32
 /**
- * Maximum number of tickets for one log-in. For each weight, a voter needs one ticket for the exchange and
- * one for the reserve exchange.
+ * Maximum number of tickets for one log-in. Each voting weight has its own exchange and reserve exchange, so
+ * a voter needs two tickets per weight.
  */
 export const MAX_TICKETS = 64
 

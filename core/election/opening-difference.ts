@@ -79,8 +79,8 @@ function numbersDifference(
 }
 
 /**
- * Subtracts the plaintexts of two ciphertexts with the same randomness; undefined if a point is
- * invalid.
+ * Returns the difference between the plaintexts of two ciphertexts, as a point. Both ciphertexts must use the
+ * same randomness. Returns undefined if a point is invalid.
  */
 function shiftOf(given: EncodedCiphertext, right: EncodedCiphertext): Point | undefined {
   const [shown, expected] = [decodePoint(given.beta), decodePoint(right.beta)]

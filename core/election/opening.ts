@@ -1,9 +1,11 @@
 /**
- * Opened ballots (Benaloh, Simple verifiable elections, 2006; T39). They let a voter detect a device that
- * shows one answer but encrypts another. The device commits to a ballot before it learns whether the voter
- * casts or opens the ballot. To open the ballot, the device reveals all random bytes of the encryption, so
- * that any other device can repeat the encryption. The random bytes of the signature are never kept, because
- * they would reveal the credential's secret.
+ * Lets a voter open a ballot instead of casting it, to detect a device that shows one answer but encrypts
+ * another (Benaloh, "Simple verifiable elections", 2006; T39).
+ *
+ * The device commits to a ballot before it learns whether the voter will cast it or open it. To open the
+ * ballot, the device reveals all the random bytes that it used to encrypt. Any other device can then repeat
+ * the encryption and compare the results. The random bytes used for the signature are never kept, because
+ * they would reveal the voter's secret key.
  */
 import { assert, concatAll, equalBytes, ok, type Refusal, type Result, refuse, toHex } from '../base/index.ts'
 import type { Random } from '../crypto/index.ts'
@@ -29,7 +31,8 @@ import { choiceCount } from './questions.ts'
  */
 export interface Opening {
   /**
-   * A flat row for each question: a 0 or 1 for each choice, list and candidate, or a number for each answer.
+   * One flat row per question. A row has a 0 or 1 for each choice, or for each list and candidate. For a
+   * question with ranks or grades, it has a number for each answer.
    */
   readonly answers: readonly (readonly number[])[]
   /** The random bytes, as concatenated draws of {@link DRAW_BYTES} bytes each. */
@@ -46,8 +49,8 @@ export function encryptionBytes(questions: readonly AnyQuestion[]): number {
 }
 
 /**
- * Counts the random scalars for an answer: one for each ciphertext, two for each branch of a proof, three for
- * the proof that a candidate is chosen, and one for a proof of knowledge.
+ * Counts the random scalars needed to encrypt an answer: one for each ciphertext, two for each branch of a
+ * proof, three for the proof that at least one candidate is chosen, and one for a proof of knowledge.
  */
 function drawsFor(question: AnyQuestion): number {
   if (isNumbers(question)) return 2
@@ -83,8 +86,8 @@ function replayed(bytes: Uint8Array): Random {
 export type OpeningRefusalCode = 'wrong-election' | 'answers-invalid' | 'randomness' | 'other-ballot'
 
 /**
- * Verifies that these answers and random bytes give exactly this ballot. A refusal names the first
- * difference.
+ * Verifies that encrypting these answers with these random bytes produces exactly this ballot. If not, the
+ * refusal names the first difference.
  */
 export function verifyOpening(
   election: AnyElection,

@@ -1,11 +1,11 @@
 /**
- * Codes with which voters give up their credential to vote on paper. The voter's device shows the code to a
- * polling station, and registrars strike the credential off.
+ * Creates and verifies the codes that let a voter give up a credential and vote on paper instead. The voter's
+ * device shows the code at a polling station, and the registrars then strike the credential off.
  *
- * The code holds the public credential, and a proof that the code's maker knows the private credential
- * (Schnorr, as in specification 4.5). The proof is bound to the election and the polling station. So only a
- * credential's owner can give the credential up, and a code made for one station is invalid at every other
- * station. Belenios has no such codes.
+ * The code holds the public credential and a Schnorr proof that whoever made the code knows the private
+ * credential (as in specification 4.5). So only a credential's owner can give it up. The proof is bound to
+ * the election and the polling station, so a code made for one station is invalid at every other station.
+ * Belenios has no such codes.
  */
 import {
   equalBytes,
@@ -52,8 +52,8 @@ export function createPaperCode(
 }
 
 /**
- * Verifies that the owner of the credential made the code, for this polling station. Safe for untrusted
- * bytes.
+ * Verifies that the credential's owner made this code, and made it for this polling station. Safe to call
+ * with untrusted input.
  */
 export function verifyPaperCode(
   { election, credential, proof }: PaperCode,

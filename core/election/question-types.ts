@@ -1,6 +1,7 @@
 /**
- * Elections whose questions may be of any type of the specification (4.9). The types in `types.ts` allow only
- * homomorphic questions, so every `Election` is an `AnyElection`, and every `Ballot` an `AnyBallot`.
+ * Defines the types for elections whose questions may be of any type (specification 4.9). The types in
+ * `types.ts` are the special case in which all questions are homomorphic. So every `Election` is an
+ * `AnyElection`, and every `Ballot` is an `AnyBallot`.
  */
 import type { Ballot, Election, EncodedCiphertext, EncryptedAnswer, Proof, Question } from './types.ts'
 
@@ -8,7 +9,7 @@ import type { Ballot, Election, EncodedCiphertext, EncryptedAnswer, Proof, Quest
 export interface ListsQuestion {
   readonly type: 'Lists'
   readonly question: string
-  /** The name of each list, followed by its candidates. */
+  /** One array per list: the list's name, followed by its candidates. */
   readonly answers: readonly (readonly string[])[]
   /**
    * Any JSON, exactly as it is written in the election. It does not change which answers a ballot may have.
@@ -22,8 +23,8 @@ export interface NumbersQuestion {
   readonly question: string
   readonly answers: readonly string[]
   /**
-   * Any JSON, exactly as it is written in the election. The official server uses this field to name the
-   * counting method.
+   * Any JSON, exactly as it is written in the election. The official Belenios server uses this field to name
+   * the counting method.
    */
   readonly extra?: string
 }

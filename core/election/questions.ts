@@ -1,11 +1,13 @@
 /**
- * Homomorphic questions (specification 4.9.1): choose between min and max of the answers, or vote blank if
- * that is allowed.
+ * Parses and checks homomorphic questions (specification 4.9.1). In such a question, the voter chooses
+ * between min and max of the answers, or votes blank if that is allowed.
  *
- * Stricter than the specification: every question must have an answer, and min must not be negative. Drafts
- * must also have at least one question, and each question must have min <= max <= number of answers, so that
- * voters can answer it. As in the official tool, these two rules for drafts do not apply to archives of other
- * servers. This module refuses the two other types of question, `Lists` and `NonHomomorphic` (4.9.2, 4.9.3);
+ * The checks are stricter than the specification: every question must have an answer, and min must not be
+ * negative. Two more rules apply to drafts. A draft needs at least one question. Each question needs min <=
+ * max <= number of answers, so that voters can answer it. Like the official Belenios tool, this module does
+ * not apply these two rules to archives from other servers.
+ *
+ * This module refuses the other two question types, `Lists` and `NonHomomorphic` (4.9.2, 4.9.3).
  * `formats/questions-json.ts` reads all types.
  */
 import { ok, type Refusal, type Result, refuse } from '../base/index.ts'
@@ -27,7 +29,7 @@ import type { Question } from './types.ts'
 export type QuestionsRefusal = Refusal<'questions-invalid' | 'question-type-unsupported'>
 
 /**
- * A question in the form of its JSON. An absent `blank` means false. In existing elections, some questions
+ * A question as it is written in JSON. An absent `blank` means false. In existing elections, some questions
  * omit the field and others have `"blank":false`.
  */
 export interface WrittenQuestion {
@@ -49,8 +51,8 @@ export const questionShape: Shape<WrittenQuestion> = objectShape(QUESTION_FIELDS
 export const questionsShape: Shape<readonly WrittenQuestion[]> = arrayShape(questionShape, MAX_QUESTIONS)
 
 /**
- * Parses questions from JSON values in Belenios' form, with their fields in any order. For a `Lists` or
- * `NonHomomorphic` question, the refusal names the type.
+ * Parses questions from JSON values in Belenios' form, with their fields in any order. Refuses `Lists` and
+ * `NonHomomorphic` questions, and names the type in the refusal.
  */
 export function parseQuestions(json: unknown): Result<readonly Question[], QuestionsRefusal> {
   const unsupported = unsupportedQuestion(json)
@@ -99,8 +101,9 @@ export function choiceCount(question: AnyQuestion): number {
 }
 
 /**
- * Returns the names of a question's choices in the order of a result. The blank vote comes first, if it is
- * allowed, and each list is followed by its candidates. Empty for rankings and grades.
+ * Returns the names of a question's choices, in the order in which a result lists them. The blank vote comes
+ * first if it is allowed, and each list is followed by its candidates. Returns an empty array for rankings
+ * and grades.
  */
 export function choiceNames(question: AnyQuestion, blank: string): readonly string[] {
   if (isNumbers(question)) return []
@@ -109,8 +112,8 @@ export function choiceNames(question: AnyQuestion, blank: string): readonly stri
 }
 
 /**
- * Whether one ballot can give votes to several answers, so that the answers' shares may add up to more than
- * 100 %.
+ * Whether one ballot can give votes to several answers. If so, the answers' percentages may add up to more
+ * than 100.
  */
 export function isForSeveral(question: AnyQuestion): boolean {
   return isLists(question) || (!isNumbers(question) && question.max > 1)

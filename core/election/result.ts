@@ -1,10 +1,11 @@
 /**
- * The result (specification 4.21): combines partial decryptions to [m]G for every ciphertext, and computes
- * the logarithm m. For rankings and grades, the numbers are read from the decrypted point instead.
+ * Computes the result of an election (specification 4.21). For each ciphertext, the partial decryptions
+ * combine to the point [m]G, and the vote count m is that point's discrete logarithm. Rankings and grades are
+ * read directly from the decrypted point instead.
  *
- * A `Single` trustee's decryption factor is used as it is. For a threshold group (`Pedersen`), the factor is
- * interpolated from the factors of the `threshold` members with the lowest numbers among the members that
- * decrypted. Any other `threshold` members would give the same factor.
+ * A `Single` trustee's decryption factor is used as it is. A threshold group's (`Pedersen`) factor is
+ * interpolated from the factors of `threshold` members. This code picks the lowest-numbered members who have
+ * decrypted, but any other choice would give the same factor.
  */
 import { assert, concatAll, ok, type Refusal, type Result, refuse } from '../base/index.ts'
 import { arithmetic, modOrder, ORDER, type Point } from '../crypto/index.ts'
@@ -16,7 +17,7 @@ import { numbersIn } from './numbers/points.ts'
 import { type AnyQuestion, isNumbers } from './question-types.ts'
 import type { Counts, EncryptedTally, PartialDecryption, TrusteeKind } from './types.ts'
 
-/** A VERIFIED partial decryption with its trustee's number, from 1. */
+/** A VERIFIED partial decryption, with the number of the trustee who made it (counted from 1). */
 export interface OwnedDecryption {
   readonly owner: number
   readonly decryption: PartialDecryption
@@ -34,8 +35,9 @@ export function canCombine(trustees: readonly TrusteeKind[], owners: ReadonlySet
 }
 
 /**
- * Returns one sentence for each single trustee or threshold group that still lacks decryptions. `owners`
- * holds the numbers of the trustees that have decrypted. The list is empty if the tally can be decrypted.
+ * Returns one message for each single trustee or threshold group that has not supplied enough partial
+ * decryptions. `owners` holds the numbers of the trustees that have decrypted. Returns an empty list if the
+ * tally can be decrypted.
  */
 export function missingDecryptions(
   trustees: readonly TrusteeKind[],
@@ -49,8 +51,8 @@ export function missingDecryptions(
 }
 
 /**
- * Combines VERIFIED partial decryptions, by Lagrange interpolation within each threshold group, and finds
- * each choice's votes as a discrete logarithm up to `totalWeight`.
+ * Combines VERIFIED partial decryptions, using Lagrange interpolation within each threshold group. Then finds
+ * each choice's vote count by searching for a discrete logarithm between 0 and `totalWeight`.
  */
 export function computeResult(
   trustees: readonly TrusteeKind[],
@@ -82,9 +84,10 @@ export function computeAnyResult(
 }
 
 /**
- * Decrypts a tally. Each row is decrypted to vote counts, unless its entry in `questions` has rankings or
- * grades. The ledger stores a refusal's detail in its state, so the texts that `placeText` returns must never
- * change.
+ * Decrypts a tally. Each row becomes vote counts, unless its entry in `questions` has rankings or grades.
+ *
+ * `placeText` describes a ciphertext's position for the detail of a refusal. The ledger stores that detail in
+ * its state, so the wording must never change.
  */
 function decrypt(
   questions: readonly AnyQuestion[],
@@ -163,8 +166,8 @@ function lagrange(numbers: readonly number[], own: number): bigint {
 }
 
 /**
- * Inverts a nonzero number modulo a prime. For public numbers only, because its running time depends on the
- * input.
+ * Inverts a nonzero number modulo a prime. Use it only on public numbers, because its running time depends on
+ * the input.
  */
 export function invert(value: bigint, modulus: bigint): bigint {
   let [a, b, u, v] = [((value % modulus) + modulus) % modulus, modulus, 1n, 0n]

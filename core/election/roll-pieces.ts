@@ -18,8 +18,8 @@ export type RollRefusal = Refusal<
 >
 
 /**
- * A roll, or some of its lines, in flat arrays of 40 bytes per voter. A voter's *place* is the index of the
- * voter's line.
+ * A whole roll or a part of it, stored in flat arrays that take 40 bytes per voter. A *line* is one voter's
+ * item in the roll's JSON, and the voter's *place* is the index of that line.
  */
 export interface FlatRoll {
   readonly voters: number

@@ -1,11 +1,15 @@
 /**
- * The roll: Belenios' `public_credentials` (specification 4.8), a list of `point` or `point,weight`.
+ * Reads and writes the roll, which Belenios calls `public_credentials` (specification 4.8). It is a list with
+ * one line per voter: `point` or `point,weight`.
  *
- * The specification says "sorted" but not how. The official tool sorts the encoded points as little-endian
- * numbers (by their last digits first), and so does this module. The rules are stricter than the
- * specification's. Weights have no leading zeros, and are on every line or on none. No credential appears
- * twice, or is the neutral element (whose secret is 0). Weights are at least 1. The official server also
- * accepts the weight 0, so archives of other servers are read with `leastWeight` 0.
+ * The specification says that the list is "sorted", but not how. The official Belenios tool sorts the encoded
+ * points as little-endian numbers (last byte first), and so does this module.
+ *
+ * This module's rules are stricter than the specification's:
+ * - Either every line has a weight or none does. Weights have no leading zeros.
+ * - No credential appears twice, and none is the neutral element (whose secret is 0).
+ * - Weights are at least 1. The official server also accepts a weight of 0, so archives from other servers
+ *   are read with `leastWeight` set to 0.
  */
 import { assert, equalBytes, ok, type Result, refuse, toHex, utf8 } from '../base/index.ts'
 import { encodePoint, IDENTITY, POINT_BYTES, pointRefusals } from '../crypto/index.ts'
@@ -143,8 +147,8 @@ export function credentialsRefusal(
 }
 
 /**
- * Compares two encoded points as little-endian numbers, the order of a roll. The points begin at the offsets
- * `at` and `bAt`.
+ * Compares two encoded points as little-endian numbers, which is how a roll is sorted. The points begin at
+ * offset `at` in `a` and at offset `bAt` in `b`.
  */
 export function compareCredentials(a: Uint8Array, b: Uint8Array, at = 0, bAt = 0): number {
   for (let i = POINT_BYTES - 1; i >= 0; i--) {

@@ -1,7 +1,9 @@
 /**
- * Schnorr proofs as Belenios makes them (specification 4.5, 4.6.1): (challenge, response) with A = g^w,
- * challenge = H(A) and response = w - x * challenge. The verifier computes A = g^response X^challenge and
- * compares the challenges.
+ * Creates and verifies Schnorr proofs the way Belenios does (specification 4.5, 4.6.1).
+ *
+ * To prove that it knows x in X = g^x, the prover picks a random w and computes A = g^w. The proof consists
+ * of challenge = H(A) and response = w - x * challenge. The verifier recomputes A = g^response X^challenge,
+ * and checks that H(A) equals the challenge.
  */
 import {
   combination,
@@ -48,7 +50,7 @@ export function proveSamePower(
   return proveSamePowers(secret, [base], text, random)[0]!
 }
 
-/** Like {@link proveSamePower}, for many bases at once, which is faster than one by one. */
+/** Like {@link proveSamePower}, but for many bases at once, which is faster than one call per base. */
 export function proveSamePowers(
   secret: bigint,
   bases: readonly Point[],

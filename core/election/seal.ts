@@ -1,11 +1,11 @@
 /**
- * The seal of a register, which is a list of public credentials with their owners. The seal is one proof that
- * the register's author knows the secrets of all these credentials. The proof also binds each credential to
- * its owner. docs/protocol.md defines its bytes.
+ * Creates and verifies the seal of a register. A register is a list of public credentials with their owners.
+ * Its seal is a single proof that the register's author knows the secrets of all these credentials. The proof
+ * also binds each credential to its owner. docs/protocol.md defines the seal's bytes.
  *
- * A hash of all lines determines a weight for each credential. A Schnorr proof then shows knowledge of the
- * secret of the credentials' weighted sum. Without weights, a forger could choose one credential that cancels
- * all other credentials in the sum.
+ * Each credential is multiplied by a weight, which is derived from a hash of all lines (it is not the voter's
+ * weight). A Schnorr proof then shows that the author knows the secret behind the sum of these products.
+ * Without the weights, a forger could choose one credential that cancels all the others in the sum.
  */
 import { concatAll, toHex } from '../base/index.ts'
 import { arithmetic, combination, IDENTITY, modOrder, type Random, sha256Hex } from '../crypto/index.ts'
@@ -38,7 +38,7 @@ export function rollDigest(entries: readonly { credential: Uint8Array; weight: b
   return sha256Hex(`seal-roll|${hashes.sort().join('')}`)
 }
 
-/** Seals a register. `secretAt` returns the secret of the credential in a line. */
+/** Seals a register. `secretAt(index)` must return the secret of the credential on that line. */
 export function createSeal(
   register: SealedRegister,
   secretAt: (index: number) => bigint,
@@ -51,7 +51,10 @@ export function createSeal(
   return encodeProof(proveKnowledge(modOrder(sum), sealText(digest), random))
 }
 
-/** Verifies the seal of a register, whose lines may be in any order. Safe for an untrusted seal. */
+/**
+ * Verifies the seal of a register. The register's lines may be in any order. Safe to call with an untrusted
+ * seal.
+ */
 export function verifySeal(register: SealedRegister, seal: Uint8Array): boolean {
   const proof = decodeProof(seal)
   if (proof === undefined) return false

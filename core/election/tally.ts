@@ -1,9 +1,11 @@
 /**
- * The encrypted tally (specification 4.18): for each question and choice, the product of the ballots'
- * ciphertexts, each raised to the weight of its voter. The row of a question with rankings or grades is
- * empty, because that question's ciphertexts are shuffled instead of added up. A replaced ballot is removed
- * by adding it with the negated weight. Without ballots, every ciphertext is a pair of neutral elements, as
- * in the official tool (found by running it).
+ * Builds and encodes the encrypted tally (specification 4.18). For each choice of each question, the tally
+ * holds the product of the ballots' ciphertexts, each raised to the power of its voter's weight. To remove a
+ * ballot that was replaced, add it again with the weight negated.
+ *
+ * A question with rankings or grades has an empty row, because its ciphertexts are shuffled instead of added
+ * up. If there are no ballots, every ciphertext is a pair of neutral elements, as in the official Belenios
+ * tool (found by running the tool).
  */
 import { assert, concatAll, ok, type Refusal, type Result, refuse } from '../base/index.ts'
 import {
@@ -47,9 +49,7 @@ export function emptyTally(questions: readonly AnyQuestion[]): EncryptedTally {
   }
 }
 
-/**
- * A VERIFIED ballot with the weight of its voter. The weight is negative to remove the ballot from the tally.
- */
+/** A VERIFIED ballot with the weight of its voter. A negative weight removes the ballot from the tally. */
 export interface WeightedBallot {
   readonly ballot: AnyBallot
   readonly weight: bigint

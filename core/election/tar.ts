@@ -1,13 +1,14 @@
 /**
- * The tar format of a `.bel` (specification 4.4: "an old-style tar archive" that grows by appending).
+ * Reads and writes the tar format of `.bel` files (specification 4.4: "an old-style tar archive" that grows
+ * by appending).
  *
- * The bytes are exactly those of the official tool. Each file has a 512-byte header in the form of Unix
- * version 7 (no `ustar` magic, no prefix, no owner names), with mode 644, owner and group 0, type `0`, and
- * the same modification time for all files. Contents are padded with zeros to 512 bytes. There are no blocks
- * of zeros at the end, so that new files can simply be appended.
+ * The output matches that of the official Belenios tool byte for byte. Each file has a 512-byte header in the
+ * Unix version 7 format (no `ustar` magic, no prefix, no owner names). All headers have mode 644, owner and
+ * group 0, type `0`, and the same modification time. Contents are padded with zeros to a multiple of 512
+ * bytes. The archive does not end with the usual blocks of zeros, so new files can simply be appended.
  *
  * The reader accepts only the header that {@link encodeTar} would write for the same name, size and time. So
- * a list of files has only one valid archive, and unused fields cannot hide data.
+ * for a given list of files and a given time, only one archive is valid, and unused fields cannot hide data.
  */
 import {
   assert,
@@ -39,7 +40,7 @@ export interface TarFile {
   readonly content: Uint8Array
 }
 
-/** Writes a tar. `time` applies to every file, in seconds since 1970. */
+/** Writes a tar archive. `time` is the modification time of every file, in seconds since 1970. */
 export function encodeTar(files: Iterable<TarFile>, time: number): Uint8Array {
   const parts: Uint8Array[] = []
   for (const file of files) parts.push(...encodeTarFile(file, time))
@@ -79,15 +80,15 @@ export interface ByteSource {
   read(at: number, length: number): Uint8Array
 }
 
-/** Wraps bytes in memory as a source, which returns views instead of copies. */
+/** Wraps a byte array as a `ByteSource`. Reads return views of the array, not copies. */
 export function sourceOf(bytes: Uint8Array): ByteSource {
   return { length: bytes.length, read: (at, length) => bytes.subarray(at, at + length) }
 }
 
 /**
- * Creates a source that reads at least `aheadBytes` at once, because most callers read sequentially. The
- * argument `read` must return exactly the requested bytes. Callers may keep the bytes that the source
- * returns, because they are never overwritten.
+ * Creates a source that reads ahead, fetching at least `aheadBytes` at a time, because most callers read
+ * sequentially. The `read` callback must return exactly the requested bytes. The source never overwrites
+ * bytes that it has returned, so callers may keep them.
  */
 export function readingAhead(
   length: number,
@@ -117,8 +118,8 @@ export interface DatedFile extends TarFile {
 type Refused = Refusal<'archive-malformed'>
 
 /**
- * Yields the files of a tar in order, one at a time. Yields a refusal and stops at the first part that
- * {@link encodeTar} would not write.
+ * Yields the files of a tar in order, one at a time. If it meets bytes that {@link encodeTar} would not have
+ * written, it yields a refusal and stops.
  */
 export function* tarFiles(
   source: ByteSource,
@@ -134,7 +135,7 @@ export function* tarFiles(
   }
 }
 
-/** Reads a tar that arrives in pieces of any size. Keeps at most its largest file and one piece in memory. */
+/** Reads a tar that arrives in pieces of any size. Holds at most one file plus one piece in memory. */
 export async function* arrivingTarFiles(
   pieces: AsyncIterable<Uint8Array>,
   limits: TarLimits = ARCHIVE_LIMITS,
@@ -142,8 +143,8 @@ export async function* arrivingTarFiles(
   const next = createReader(limits)
   let waiting: Uint8Array[] = []
   /**
-   * The offset of the buffered bytes in the tar, the number of buffered bytes, and the number of bytes needed
-   * to read the next file.
+   * `start` is the offset of the buffered bytes in the tar, and `length` is how many there are. `needed` is
+   * how many bytes must be buffered before the next file can be read.
    */
   let [start, length, needed] = [0, 0, BLOCK]
   for await (const piece of pieces) {

@@ -1,12 +1,13 @@
 /**
- * Verifies the parameters that a Pedersen ceremony produces (specification 4.6), as far as that is possible
- * without a secret. Each reported problem names the member at fault, numbered from 1. Stricter than the
- * official tool: no key may be the neutral element, and messages must be canonical JSON.
+ * Verifies the parameters that a Pedersen key ceremony produces (specification 4.6), as far as that is
+ * possible without knowing any secret. Each reported problem names the member at fault, numbered from 1. The
+ * checks are stricter than those of the official Belenios tool: no key may be the neutral element, and
+ * messages must be canonical JSON.
  *
  * Belenios releases before 2.5.1 wrote neither signatures over the certificates nor the certificates'
- * `context`. Such parameters can be read but are invalid, as in the official tool (3.0): without these
- * signatures, members cannot know that all of them saw the same certificates. If the signatures were
- * optional, an attacker could remove them unnoticed.
+ * `context` field. Such parameters can be parsed, but they fail verification, as they do in the official tool
+ * (3.0). Without these signatures, members cannot know that they all saw the same certificates. The
+ * signatures cannot be optional, because an attacker could then remove them unnoticed.
  */
 import { type Refusal, type Result, refuse } from '../base/index.ts'
 import { IDENTITY, type Point, pointToHex } from '../crypto/index.ts'
@@ -18,8 +19,9 @@ import { knowledgeText, verifyKnowledge, verifyMessage } from './schnorr.ts'
 import type { ThresholdParameters } from './types.ts'
 
 /**
- * Computes the joint public key of a threshold group: the product of the commitments to all members' constant
- * coefficients. Refused if a commitment cannot be parsed.
+ * Computes the joint public key of a threshold group. Each member commits to the constant term of its
+ * polynomial, and the key is the product of these commitments. Returns a refusal if a commitment cannot be
+ * parsed.
  */
 export function thresholdKey(parameters: ThresholdParameters): Result<Point, Refusal<'trustees-invalid'>> {
   let key = IDENTITY
@@ -99,8 +101,8 @@ function verifyMember(
 }
 
 /**
- * Checks members' keys: the key of member j must be the product over all i and k of A_ik to the power of j^k
- * (4.6.6). A_ik is member i's commitment to its coefficient k.
+ * Checks the members' verification keys (4.6.6). The key of member j must be the product of A_ik^(j^k) over
+ * all i and k, where A_ik is member i's commitment to its coefficient k.
  */
 function verificationKeyProblems(
   { verificationKeys }: ThresholdParameters,

@@ -1,10 +1,10 @@
 /**
- * The JSON of questions of any type (specification 4.9). `Lists` and `NonHomomorphic` questions begin with a
- * `type` field.
+ * Reads and writes the JSON for questions of any type (specification 4.9). The JSON of a `Lists` or
+ * `NonHomomorphic` question begins with a `type` field.
  *
  * The questions of a draft must meet stricter rules than the questions in an archive, because voters must be
- * able to answer a draft's questions. In a question about lists, voters choose a list and at least one of its
- * candidates, so each list needs a candidate.
+ * able to answer a draft's questions. For example, each list in a `Lists` question needs a candidate, because
+ * voters choose a list and at least one of its candidates.
  */
 import { type Refusal, type Result, refuse } from '../../base/index.ts'
 import { MAX_CHOICES, MAX_EXTRA_LENGTH, MAX_NUMBERS, MAX_QUESTIONS, MAX_TEXT_LENGTH } from '../limits.ts'
@@ -73,8 +73,8 @@ function questionShapes(): Shape<AnyQuestion> {
 let shape: Shape<readonly AnyQuestion[]> | undefined
 
 /**
- * Returns the shape of a list of questions. It is created on first use, because many programs read no
- * question.
+ * Returns the shape of a list of questions. The shape is created on first use, because many programs never
+ * read questions.
  */
 export function anyQuestionsShape(): Shape<readonly AnyQuestion[]> {
   shape ??= arrayShape(questionShapes(), MAX_QUESTIONS)

@@ -1,7 +1,9 @@
 /**
- * Tables with a row for each question, such as tallies, decryptions and results. In JSON, the row of a
- * question about lists has a nested array for each list. In the program, every row is flat, with all lists
- * and their candidates one after the other. So the same code adds up and decrypts answers of all types.
+ * Defines the JSON for tables that have one row per question, such as tallies, decryptions and results.
+ *
+ * In JSON, the row of a `Lists` question has a nested array for each list. In memory, every row is flat: the
+ * lists and their candidates follow one another. This lets the same code add up and decrypt answers of all
+ * types.
  */
 
 import { MAX_CHOICES, MAX_ROLL_ENTRIES } from '../limits.ts'
@@ -34,7 +36,7 @@ function rowShape<T>(question: AnyQuestion, element: Shape<T>): Shape<readonly T
   )
 }
 
-/** Splits a flat row into the lists of a question. */
+/** Splits the flat row of a `Lists` question into one array per list. */
 export function byList<T>(lists: readonly (readonly unknown[])[], row: readonly T[]): Rows<T> {
   let from = 0
   return lists.map(({ length }) => {

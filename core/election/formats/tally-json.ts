@@ -1,4 +1,7 @@
-/** The JSON of tallies, decryptions and results for questions of any type (specification 4.18 to 4.21). */
+/**
+ * Reads and writes the JSON of tallies, decryptions and results, for questions of any type (specification
+ * 4.18 to 4.21).
+ */
 import { ok, type Refusal, type Result, refuse } from '../../base/index.ts'
 import { MAX_ARCHIVE_FILE_BYTES, MAX_TOTAL_WEIGHT } from '../limits.ts'
 import { decodeRow, encodeRow } from '../numbers/tally.ts'
@@ -12,7 +15,7 @@ import { rowsShape } from './rows.ts'
 type Questions = readonly AnyQuestion[]
 type Rows<T> = readonly (readonly T[])[]
 
-/** The content of a decrypted ciphertext: the votes for a choice, or the numbers that one voter gave. */
+/** The plaintext of one ciphertext: either the vote count for a choice, or one voter's ranks or grades. */
 export type Decrypted = bigint | readonly number[]
 
 /**

@@ -1,4 +1,4 @@
-/** JSON arrays in which each position has its own shape. */
+/** Defines the shape of a tuple: a JSON array in which each position has its own shape. */
 import { type Cursor, noteFault, type Shape, scanPart, shapeOf, skip } from './json.ts'
 
 /** Builds the shape of an array with one value of each shape, in order. */

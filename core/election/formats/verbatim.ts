@@ -1,4 +1,4 @@
-/** A part of a JSON text that may have any content, and is kept as it is written. */
+/** Defines the shape of a JSON value that may have any content and is kept exactly as it was written. */
 import { type Cursor, endOfLeaf, noteFault, parseJson, QUOTE, type Shape, shapeOf } from './json.ts'
 
 const OPENING = '[{'

@@ -31,8 +31,8 @@ export function choicesProblem(question: Question, answer: readonly number[]): s
 }
 
 /**
- * Encrypts an answer. Also returns the eighths of its points, in the order that an accelerator has them
- * (`accelerator.ts`).
+ * Encrypts an answer. Also returns each of the answer's points divided by 8 (its "eighth"), in the order that
+ * an accelerator stores them (`accelerator.ts`).
  */
 export function encryptChoices(
   key: Point,

@@ -1,8 +1,9 @@
 /**
- * The statements that the proofs of one homomorphic answer prove (specification 4.11.1, 4.12, 4.13), and the
- * texts that these proofs hash. The prover and all verifiers share this code. The proofs of an answer always
- * have the same order: a 0/1 proof for each choice, the overall proof, and the blank proof if blank is
- * allowed.
+ * Defines what each proof in a homomorphic answer claims, and which text it hashes (specification 4.11.1,
+ * 4.12, 4.13). The prover and all verifiers share this code.
+ *
+ * The proofs of an answer always come in the same order: a 0/1 proof for each choice, then the overall proof,
+ * then the blank proof if blank votes are allowed.
  */
 import { choiceCount } from '../questions.ts'
 import type { EncodedCiphertext, EncryptedAnswer, Proof, Question } from '../types.ts'
@@ -16,7 +17,9 @@ export interface Branch {
   readonly value: number
 }
 
-/** The statement of one proof: one of its branches is true. The proof does not reveal which branch. */
+/**
+ * The statement that one proof makes: one of these branches is true. The proof does not reveal which branch.
+ */
 export interface AnswerStatement {
   readonly proof: 'individual' | 'overall' | 'blank'
   readonly choice?: number
@@ -85,14 +88,17 @@ export function intervalText(s: string, ciphertext: string): string {
   return `prove|${s}|${ciphertext}|`
 }
 
-/** Returns the prefix of the hashed text for the proof that a vote is not blank or has no answer chosen. */
+/**
+ * Returns the prefix of the hashed text for the blank proof. That proof shows that either the vote is not
+ * blank, or no option is chosen.
+ */
 export function blankText(s: string): string {
   return `bproof0|${s}|`
 }
 
 /**
- * Returns the prefix of the hashed text for the proof that a vote is blank or has an allowed number of
- * answers chosen.
+ * Returns the prefix of the hashed text for the overall proof, when blank votes are allowed. That proof shows
+ * that either the vote is blank, or the number of chosen options is in min..max.
  */
 export function blankOverallText(s: string): string {
   return `bproof1|${s}|`

@@ -1,4 +1,7 @@
-/** Verifies the answers to homomorphic questions (specification 4.11.1; `proofs.ts` has their statements). */
+/**
+ * Verifies the answers to homomorphic questions (specification 4.11.1). `proofs.ts` defines the statements
+ * that their proofs make.
+ */
 import { toHex } from '../../base/index.ts'
 import {
   type Arithmetic,
@@ -24,7 +27,10 @@ interface StatedAnswer {
   readonly answer: EncryptedAnswer
 }
 
-/** Verifies answers together, which is faster than one by one. Returns the faults of each answer. */
+/**
+ * Verifies several answers together, which is faster than verifying them one by one. Returns the faults of
+ * each answer.
+ */
 export function choicesFaults(
   key: Point,
   answers: readonly StatedAnswer[],

@@ -1,6 +1,5 @@
 /**
- * Encrypts the answer to a question about lists, and proves that the answer is allowed (specification
- * 4.11.2).
+ * Encrypts the answer to a `Lists` question, and proves that the answer is allowed (specification 4.11.2).
  */
 import { fromHex } from '../../base/index.ts'
 import {
@@ -94,8 +93,8 @@ function encodedCiphertext(text: string): EncodedCiphertext {
 }
 
 /**
- * Adds up the lists' own ciphertexts, which say whether each list is chosen, and returns the sum as text.
- * `points` begins with the ciphertexts of all lists and candidates.
+ * Adds up the ciphertexts that say whether each list is chosen, leaving out those of the candidates. Returns
+ * the sum as text. `points` begins with the ciphertexts of all lists and candidates.
  */
 function chosenListsText(points: readonly Point[], lists: readonly (readonly number[])[]): string {
   let next = 0
@@ -108,9 +107,14 @@ function chosenListsText(points: readonly Point[], lists: readonly (readonly num
 }
 
 /**
- * Prepares the proof that a ciphertext (alpha, beta) does not encrypt 0, without revealing its plaintext. The
- * prover knows the ciphertext's randomness r and plaintext m. So it computes all three commitments from g and
- * y alone: beta^s y^(-sr), which equals g^(ms); alpha^w1 g^w2; and beta^w1 y^w2.
+ * Prepares the proof that a ciphertext (alpha, beta) does not encrypt 0, without revealing its plaintext.
+ *
+ * The prover knows the ciphertext's randomness r and plaintext m, so it can compute all three commitments
+ * from the generator g and the key y alone:
+ *
+ *   beta^s y^(-sr) = g^(ms)
+ *   alpha^w1 g^w2  = g^(r w1 + w2)
+ *   beta^w1 y^w2   = y^(r w1 + w2) g^(m w1)
  */
 function draftNonzero(
   key: Point,

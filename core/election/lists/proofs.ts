@@ -1,11 +1,11 @@
 /**
- * The statements that the proofs of an answer about lists prove (specification 4.11.2), and the texts that
- * these proofs hash. The prover and the verifier share this code. The ciphertexts of the chosen list and of
- * its chosen candidates encrypt 1.
+ * Defines what each proof in an answer to a `Lists` question claims, and which text it hashes (specification
+ * 4.11.2). The prover and the verifier share this code. An answer has one ciphertext for each list and each
+ * candidate. It encrypts 1 if the voter chose that list or candidate.
  *
- * An answer's `CiphertextGroup` has the ciphertexts of all lists, then the ciphertexts of all candidates, and
- * last a neutral ciphertext. So every sum covers a contiguous range, and the sum of a list without candidates
- * is neutral.
+ * An answer's `CiphertextGroup` holds the ciphertexts of all lists, then the ciphertexts of all candidates,
+ * and finally a neutral ciphertext. With this order, every sum covers a contiguous range. If a list has no
+ * candidates, the neutral ciphertext serves as the sum of its candidates.
  */
 import type { CiphertextGroup, EncodedPair, Equation } from '../../crypto/index.ts'
 import { encodePoint, IDENTITY } from '../../crypto/index.ts'
@@ -14,8 +14,8 @@ import type { ListsAnswer } from '../question-types.ts'
 import type { Proof } from '../types.ts'
 
 /**
- * The statement of one proof: one of its branches is true. `of` is the index of a ciphertext or a sum in the
- * answer's `CiphertextGroup`.
+ * The statement that one proof makes: one of these branches is true. `of` is the index of a ciphertext or a
+ * sum in the answer's `CiphertextGroup`.
  */
 export interface ListsStatement {
   readonly proof: 'individual' | 'overall' | 'list'
@@ -33,8 +33,8 @@ export interface ListsLayout {
   readonly places: readonly (readonly number[])[]
   readonly sums: readonly (readonly [from: number, to: number])[]
   /**
-   * Indexes into `sums`: `chosenLists` is the sum of the lists' own ciphertexts, and `chosenCandidates` the
-   * sum of all candidates' ciphertexts.
+   * Indexes into `sums`. `chosenLists` points to the sum that counts the chosen lists, and `chosenCandidates`
+   * to the sum that counts the chosen candidates.
    */
   readonly chosenLists: number
   readonly chosenCandidates: number
@@ -101,7 +101,7 @@ export function proofsOfLists(answer: ListsAnswer): readonly (readonly Proof[])[
 
 /**
  * Returns the prefix of each statement's hashed text, in order. `ciphertexts` holds the text of each
- * ciphertext, and `chosenLists` the text of the sum of the lists' own ciphertexts.
+ * ciphertext. `chosenLists` is the text of the encrypted sum that counts the chosen lists.
  */
 export function listsTexts(
   { statements }: ListsLayout,

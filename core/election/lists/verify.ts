@@ -1,5 +1,6 @@
 /**
- * Verifies the proofs of answers about lists (specification 4.11.2; `proofs.ts` has their statements).
+ * Verifies the answers to `Lists` questions (specification 4.11.2). `proofs.ts` defines the statements that
+ * their proofs make.
  */
 import { toHex } from '../../base/index.ts'
 import {
@@ -35,7 +36,7 @@ const UNPROVED = {
   list: ['list-proof', 'does not prove that no candidate of another list is chosen'],
 } as const
 
-/** Verifies an answer about lists and returns its faults. */
+/** Verifies an answer to a `Lists` question and returns its faults. */
 export function listsFaults(
   key: Point,
   { at, s0, answer }: StatedAnswer,

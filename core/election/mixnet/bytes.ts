@@ -1,7 +1,8 @@
 /**
- * The compact forms of shuffles, and of decryptions with any number of ciphertexts: points of 32 bytes and
- * proofs one after the other, without lengths. So the decoder must be told how many ciphertexts there are.
- * Each value has only one form, because scalars must be reduced.
+ * Encodes and decodes the compact binary forms of shuffles, and of decryptions with any number of
+ * ciphertexts. Points and scalars take 32 bytes each and follow one another without length fields, so the
+ * decoder must be told how many ciphertexts there are. Scalars must be reduced modulo the group order, so
+ * each value has only one encoding.
  *
  *     shuffle     for each row: t1 t2 t3 t41 t42 s1 s2 s3 s4,
  *                 then for each ciphertext: alpha beta c c^ t^ s^ s'

@@ -1,6 +1,6 @@
 /**
- * The hashes in the proof of a shuffle, for the prover and the verifier. In the hashed texts, a comma follows
- * every element of a list, including the last element.
+ * Computes the hashes in a shuffle proof. The prover and the verifier share this code. In the hashed texts, a
+ * comma follows every element of a list, including the last element.
  */
 import { toHex } from '../../base/index.ts'
 import { hashToScalar, type Point, pointToHex, sha256Hex } from '../../crypto/index.ts'

@@ -1,10 +1,16 @@
 /**
- * Shuffles the ciphertexts of a question and proves that the shuffle is correct (`shuffle.ts`). The order and
- * all randomness are secret. A known weakness: the memory accesses depend on the order, and other programs on
- * the same machine may observe these accesses.
+ * Shuffles the ciphertexts of a question and proves that the shuffle is correct (`shuffle.ts`). The new order
+ * and all randomness are secret. There is a known weakness: the memory access pattern depends on the order,
+ * and other programs on the same machine might observe that pattern.
  *
- * The chain c^_i = g^(r^_i) c^_(i-1)^(u'_i) is computed as g^R_i h^U_i with R_i = r^_i + u'_i R_(i-1) and U_i
- * = u'_i U_(i-1). So only g and h are multiplied, and no point of the chain needs the previous point.
+ * The proof contains a chain of commitments, each defined by the previous one (`c^` is read "c hat"):
+ *
+ *   c^_i = g^(r^_i) c^_(i-1)^(u'_i)
+ *
+ * This code computes the same points as follows, so that it only multiplies g and h, and no point has to wait
+ * for the previous one:
+ *
+ *   c^_i = g^R_i h^U_i,  where R_i = r^_i + u'_i R_(i-1) and U_i = u'_i U_(i-1)
  */
 import { assert, bigEndian, concatAll } from '../../base/index.ts'
 import {
@@ -157,7 +163,7 @@ function prove(
 }
 
 /**
- * Draws a uniform order of the numbers from 0 to count - 1 (Fisher and Yates). Each step uses 16 random
+ * Draws a uniformly random permutation of 0 to count - 1 (Fisher-Yates shuffle). Each step uses 16 random
  * bytes, so the bias is below 2^-100.
  */
 function randomOrder(count: number, random: Random): readonly number[] {

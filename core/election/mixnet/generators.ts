@@ -1,7 +1,7 @@
 /**
- * The points h, h_1, h_2, ... from which shuffle proofs build their commitments (specification 4.19). The
- * points are derived from hashes, so the discrete logarithm of any of them to g or to another of them is
- * unknown. They are the same for all elections.
+ * Derives the points h, h_1, h_2, ... from which shuffle proofs build their commitments (specification 4.19).
+ * The points come from hashes, so no discrete logarithm between two of them, or between one of them and g, is
+ * known. All elections use the same points.
  */
 import { assert, bigEndian, concatAll, toBigEndian } from '../../base/index.ts'
 import {
@@ -47,8 +47,8 @@ export function generators(count: number): Generators {
 }
 
 /**
- * Derives the generators from..to-1, where h has number 0. For each generator, it takes a hash as a number,
- * and adds 1 until the number encodes a curve point. The generator is 8 times that point.
+ * Derives the generators with indexes from..to-1, where h has index 0. For each generator, reads a hash as an
+ * integer and increments it until it encodes a curve point. The generator is 8 times that point.
  */
 function createFrom(from: number, to: number): readonly Point[] {
   const numbers = Array.from({ length: to - from }, (_, i) => bigEndian(sha256(`ggen|${from + i - 1}`)) >> 2n)

@@ -1,9 +1,12 @@
 /**
- * Shuffles (specification 4.19): a trustee re-encrypts the ciphertexts of a question and puts them into a
- * secret order. The proof is that of Terelius and Wikstrom ("Proofs of Restricted Shuffles", 2010) in the
- * form of CHVote 1.3.2 (Haenni, Koenig, Locher, Dubuis), and this folder uses CHVote's variable names. e and
- * e' are the ciphertexts before and after the shuffle, c and c^ commit to the order, t are the commitments of
- * the proof, and s are its responses.
+ * Defines shuffles and their JSON (specification 4.19). In a shuffle, a trustee re-encrypts the ciphertexts
+ * of a question and puts them into a secret order.
+ *
+ * The proof is by Terelius and Wikstrom ("Proofs of Restricted Shuffles", 2010), as specified in CHVote 1.3.2
+ * (Haenni, Koenig, Locher, Dubuis). This folder uses CHVote's variable names:
+ * - e and e' are the ciphertexts before and after the shuffle.
+ * - c and c^ ("c hat") are commitments to the order.
+ * - The t values are the proof's commitments, and the s values are its responses.
  */
 import type { Refusal, Result } from '../../base/index.ts'
 import { ciphertextShape } from '../formats/ballot-json.ts'
@@ -14,8 +17,8 @@ import { MAX_ARCHIVE_FILE_BYTES, MAX_QUESTIONS, MAX_ROLL_ENTRIES } from '../limi
 import type { EncodedCiphertext } from '../types.ts'
 
 /**
- * The proof for the ciphertexts of one question. Points are encoded and not checked. Each array has an
- * element for each ciphertext.
+ * The shuffle proof for the ciphertexts of one question. Its points are still encoded and have not been
+ * validated. Each array has one element per ciphertext.
  */
 export interface ShuffleProof {
   readonly t1: Uint8Array
@@ -34,7 +37,7 @@ export interface ShuffleProof {
   readonly cHats: readonly Uint8Array[]
 }
 
-/** A row of ciphertexts and a proof for each question of type NonHomomorphic. */
+/** A shuffle. For each `NonHomomorphic` question, it has one row of ciphertexts and one proof. */
 export interface Shuffle {
   readonly ciphertexts: readonly (readonly EncodedCiphertext[])[]
   readonly proofs: readonly ShuffleProof[]

@@ -1,9 +1,12 @@
 /**
- * Verifies the proof of a shuffle (`shuffle.ts`), which consists of N + 5 equations between points. The proof
- * includes all its commitments, so the equations can be checked together: each equation is multiplied by a
- * random weight, and their sum must be the neutral element (Bellare, Garay, Rabin 1998). The weights come
- * from a hash of the whole shuffle, so every verifier gets the same result. The weights have as many bits as
- * the group's order, so an attacker cannot search for a shuffle whose faults cancel out.
+ * Verifies the proof of a shuffle (`shuffle.ts`). For N ciphertexts, this means checking N + 5 equations
+ * between points.
+ *
+ * The proof includes all its commitments, so the equations can be checked together. Each equation is
+ * multiplied by a random weight, and the weighted sum must be the neutral element (Bellare, Garay, Rabin
+ * 1998). The weights come from a hash of the whole shuffle, so every verifier gets the same result. Each
+ * weight has as many bits as the group order, so an attacker cannot find by brute force a shuffle whose
+ * faults cancel out.
  */
 import { concatAll } from '../../base/index.ts'
 import {
@@ -21,8 +24,8 @@ import { generators } from './generators.ts'
 import type { ShuffleProof } from './shuffle.ts'
 
 /**
- * Verifies the shuffle of one question's ciphertexts, and describes its fault; undefined if the shuffle is
- * valid. The points in `before` must be valid.
+ * Verifies the shuffle of one question's ciphertexts. Returns a description of the fault, or undefined if the
+ * shuffle is valid. The points in `before` must be valid.
  */
 export function shuffleProblem(
   election: ShuffledElection,

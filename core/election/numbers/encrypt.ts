@@ -12,8 +12,8 @@ import { proveKnowledge } from '../schnorr.ts'
 import { numbersText } from './verify.ts'
 
 /**
- * Says why these ranks or grades cannot be encrypted; undefined if they can be. Even then, the counting
- * method may treat the ballot as invalid.
+ * Says why these ranks or grades cannot be encrypted; undefined if they can be. An answer that passes this
+ * check may still be invalid under the counting method.
  */
 export function numbersProblem({ answers }: NumbersQuestion, answer: readonly number[]): string | undefined {
   if (answer.length !== answers.length) return `${answer.length} numbers for ${answers.length} answers`

@@ -1,12 +1,13 @@
 /**
- * Numbers as points (specification 4.11.3): one ciphertext holds a number from 0 to 255 for each answer of a
- * question.
+ * Encodes ranks or grades as a curve point (specification 4.11.3). A single ciphertext can then hold one
+ * number from 0 to 255 for each answer of a question. The counting method defines what the numbers mean.
  *
- * The numbers are the digits of a large number in base 256, with the first answer's number as the highest
- * digit. The lowest 14 bits are padding (the *filling*): the smallest value that makes the 32 bytes encode a
- * point of the subgroup. A voter can encrypt any other point, too. The official tool then still reads the
- * numbers from the same bits (found by running it). This code does the same. The counting method says what
- * the numbers mean.
+ * The numbers form the digits of a large base-256 integer, with the first answer's number as the highest
+ * digit. After these digits come 14 bits of padding (called `FILLING` in the code). The padding is the
+ * smallest value for which the resulting 32 bytes encode a point of the subgroup.
+ *
+ * A voter could also encrypt a point that does not follow this rule. The official Belenios tool still reads
+ * the numbers from the same bit positions (found by running the tool), and so does this code.
  */
 import { assert, bigEndian, concatAll, toBigEndian } from '../../base/index.ts'
 import {
@@ -22,12 +23,13 @@ import type { NumbersQuestion } from '../question-types.ts'
 
 const FILLING_BITS = 14n
 /**
- * Number of padding values tried in one call of the arithmetic. One value in 16 gives a point of the
- * subgroup, so the first call nearly always succeeds, and the search takes the same steps for every vote.
+ * Number of padding values that the encoder tries in one call to `arithmetic()`. About one value in 16 gives
+ * a point of the subgroup, so the first call nearly always succeeds. The search then takes the same steps,
+ * whatever the voter chose.
  */
 const TRIED_AT_ONCE = 128
 
-/** Encodes numbers from 0 to 255 as a point. The time depends slightly on the numbers. */
+/** Encodes numbers from 0 to 255 as a point. The running time depends slightly on the numbers. */
 export function encodeNumbers(numbers: readonly number[]): Point {
   assert(numbers.length <= MAX_NUMBERS, 'the numbers fit into a point')
   assert(
@@ -53,7 +55,8 @@ export function decodeNumbers(encoded: Uint8Array, count: number): readonly numb
 }
 
 /**
- * Number of padding values checked in one call of the arithmetic. Most searches end after about 16 values.
+ * Number of padding values that `isEncodedNumbers` checks in one call to `arithmetic()`. The smallest valid
+ * padding is typically found after about 16 values.
  */
 const CHECKED_AT_ONCE = 32
 

@@ -1,20 +1,25 @@
 /**
- * The counting method that a question states in its `extra`.
+ * Reads and writes the counting method that a question states in its `extra` field.
  *
- * Schulze, STV and majority judgment have the official server's forms, with the best grade first:
+ * Schulze, STV and majority judgment use the same JSON as the official Belenios server. Grades are listed
+ * best first:
  *
  *     {"type":"PreferentialVoting","blank":true,"method":"Schulze"}
  *     {"type":"PreferentialVoting","blank":true,"seats":2,"method":"STV"}
  *     {"type":"ScoreVoting","blank":true,"method":"MajorityJudgment","grades":["Good","Poor"]}
  *
- * Belenios' documents do not name the field that holds the grades, so the parser takes the first array of
- * strings. The official server does not know the other methods, so psephos writes them in the same form under
- * names of its own. Majority judgment by Balinski and Laraki's rule also has its own name, because it can
- * elect a different candidate than Belenios' rule.
+ * Belenios' documentation does not name the field that holds the grades, so the parser takes the first array
+ * of strings.
  *
- * Psephos adds these fields where they are needed: `seats` for methods other than STV, `points` (the maximum
- * for an answer), `ties` (whether earlier rounds break ties) and `tieOrder` (all answers, numbered from 0, in
- * the order in which they win ties).
+ * The official server supports no other methods, so psephos writes its additional methods in the same form,
+ * under names of its own. Balinski and Laraki's variant of majority judgment also gets its own name, because
+ * it can elect a different candidate than Belenios' variant.
+ *
+ * Psephos adds these fields when they are needed:
+ * - `seats`: the number of seats, for methods other than STV.
+ * - `points`: the most points that a voter may give to one answer.
+ * - `ties`: whether earlier rounds break ties.
+ * - `tieOrder`: all answers, numbered from 0, in the order in which they win ties.
  */
 import type { CountSettings, Method } from '../counting/index.ts'
 import { parseJson } from '../formats/json.ts'
@@ -80,8 +85,8 @@ export function statedMethod({ answers, extra }: NumbersQuestion): StatedMethod 
 }
 
 /**
- * Writes the `extra` of a question that is counted by this method. {@link statedMethod} reads the same method
- * from it.
+ * Writes the `extra` field of a question that is counted by this method. This is the inverse of {@link
+ * statedMethod}.
  */
 export function methodExtra({ method, settings, grades, isBlankAllowed }: StatedMethod): string {
   const [type, name] = NAMES[method]

@@ -1,8 +1,10 @@
 /**
- * The rows of a tally for questions of type NonHomomorphic (specification 4.18): the encrypted numbers of
- * each ballot, which are shuffled later. The official tool requires a weight of 1 for each ballot. The tool
- * also requires each row to be sorted like a roll, by alpha and then by beta (found by running it; the
- * specification says "in the order of the ballots").
+ * Builds the tally rows for `NonHomomorphic` questions (specification 4.18). A row holds each ballot's
+ * encrypted ranks or grades, and is shuffled later.
+ *
+ * The official Belenios tool requires every ballot to have weight 1. It also requires each row to be sorted
+ * the way a roll is, comparing alpha first and then beta. We found this order by running the tool; the
+ * specification says "in the order of the ballots".
  */
 import { concatAll } from '../../base/index.ts'
 import { decodePoints, encodePoints, POINT_BYTES } from '../../crypto/index.ts'
@@ -29,8 +31,8 @@ export function numbersRows(
 }
 
 /**
- * Sorts ciphertexts by alpha, as a tally requires. Two alphas are equal if two voters use the same
- * randomness; beta then decides.
+ * Sorts ciphertexts by alpha, as a tally requires. Ties are broken by beta. A tie occurs if two voters use
+ * the same randomness.
  */
 export function sortedRow(row: readonly EncodedCiphertext[]): readonly EncodedCiphertext[] {
   return [...row].sort((a, b) => compareCredentials(a.alpha, b.alpha) || compareCredentials(a.beta, b.beta))

@@ -1,9 +1,10 @@
 /**
  * Verifies answers with rankings or grades (specification 4.11.3). The proof shows that the voter knows the
- * randomness r of alpha = g^r. So no voter can copy another voter's answer.
+ * randomness r in alpha = g^r. This stops a voter from copying another voter's encrypted answer.
  *
  * The specification says that the proof hashes the text `S`, which includes the ciphertexts. The official
- * tool hashes `S0` instead, which lacks them (found by running it). This code follows the tool.
+ * Belenios tool hashes `S0` instead, which does not include them (found by running the tool). This code
+ * follows the tool.
  */
 import { concatAll, toHex } from '../../base/index.ts'
 import { type Arithmetic, GOOD_POINT, hashToScalar, type Point, pointToHex } from '../../crypto/index.ts'
@@ -26,7 +27,10 @@ interface StatedAnswer {
   readonly answer: NumbersAnswer
 }
 
-/** Verifies answers together, which is faster than one by one. Returns the faults of each answer. */
+/**
+ * Verifies several answers together, which is faster than verifying them one by one. Returns the faults of
+ * each answer.
+ */
 export function numbersFaults(
   key: Point,
   answers: readonly StatedAnswer[],

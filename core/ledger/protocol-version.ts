@@ -1,11 +1,12 @@
 /**
- * The versions of the protocol, and all differences between them. A version is in force from a height that
- * the validators decide (governance.ts), so every node changes its rules with the same block. Execution asks
- * this module for the rules of its height. No other module in this folder knows version numbers.
+ * Defines the versions of the protocol and all differences between them. The validators decide at which
+ * height a version takes effect (governance.ts), so all nodes switch rules at the same block. The code that
+ * executes a block asks this module for the rules at that height. No other module in this folder knows
+ * version numbers.
  *
  * A release supports the versions from OLDEST_VERSION to NEWEST_VERSION. To add a version, add its rules to
- * `VERSIONS`, with a field of {@link VersionRules} for each difference. From version 2 on, all headers have
- * the same fields and end with the version (block.ts), so that a release can read the version number even if
+ * `VERSIONS`, with a field of {@link VersionRules} for each difference. From version 2 on, all block headers
+ * have the same fields and end with the version (block.ts). So a release can read the version number even if
  * it does not support that version.
  */
 import { assert } from '../base/index.ts'
@@ -20,7 +21,7 @@ export interface VersionRules {
   readonly takes: (kind: TransactionKind) => boolean
   /** Whether the steps of a key ceremony have a minimum length (ceremony-time.ts). */
   readonly hasLeastSteps: boolean
-  /** Whether an election may ask for lists, rankings and grades. */
+  /** Whether an election may have questions with lists of candidates, rankings or grades. */
   readonly hasAllQuestions: boolean
   /**
    * Whether the safeguards apply: rules that stop a single cheating party from changing or blocking an

@@ -1,6 +1,6 @@
 /**
- * Proofs for a client that trusts only a certified state root (T26). The verifiers are safe to call with
- * hostile input.
+ * Builds and verifies Merkle proofs for a client that trusts only a certified state root (T26). The `verify`
+ * functions are safe to call with hostile input.
  */
 import { equalBytes, ok, refuse } from '../../base/index.ts'
 import { ceremonyRoot, decodeCeremony, encodeCeremony } from '../ceremony/ceremony-ssz.ts'
@@ -66,7 +66,10 @@ export function verifyRecord(stateRoot: Uint8Array, proof: RecordProof): Verifie
     : refuse('bad-proof', 'the state root does not commit to this record')
 }
 
-/** Proves the whole list of convicted validators, and so also that no other validator is convicted. */
+/**
+ * Builds a proof of the whole list of convicted validators. It thus also proves that no other validator is
+ * convicted.
+ */
 export function proveConvictions(state: State): ConvictionsProof {
   return { convictions: encodeConvictions(state.inside.convictions), branch: convictionsBranch(state) }
 }
@@ -102,8 +105,8 @@ export function verifyValidators(
 }
 
 /**
- * Governance and amendments with their branch to the state root. The validators' keys are included because
- * approvals refer to validators by index.
+ * The governance state and the amendments, with their Merkle branch to the state root. The validators' keys
+ * are included because approvals refer to validators by index.
  */
 export interface GovernanceProof {
   readonly keys: readonly Uint8Array[]
@@ -149,7 +152,10 @@ export function proveCeremony(state: State, uuid: string): Uint8Array | undefine
   return election === undefined ? undefined : encodeCeremony(election.ceremony)
 }
 
-/** Verifies that a verified record commits to this ceremony, and returns the decoded ceremony. */
+/**
+ * Verifies that `record` commits to this key ceremony, and returns the decoded ceremony. The caller must have
+ * verified `record`.
+ */
 export function verifyCeremony(record: ElectionRecord, bytes: Uint8Array): Verified<Ceremony> {
   const ceremony = decodeCeremony(bytes)
   if (!ceremony.ok) return refuse('bad-proof', `the ceremony is malformed: ${ceremony.error.detail}`)
@@ -159,8 +165,8 @@ export function verifyCeremony(record: ElectionRecord, bytes: Uint8Array): Verif
 }
 
 /**
- * Proves a ballot's position on its board, even if a later ballot replaced it; undefined if the ballot is not
- * there.
+ * Proves a ballot's position on its board, even if a later ballot replaced it. Returns undefined if the
+ * ballot is not on the board.
  */
 export function proveOnBoard(state: State, uuid: string, ballotId: Uint8Array): BoardProof | undefined {
   const election = findElection(state, uuid)
@@ -169,7 +175,9 @@ export function proveOnBoard(state: State, uuid: string, ballotId: Uint8Array): 
   return { ballotId, position, branch: listBranch(election.ballots, position) }
 }
 
-/** Verifies that a verified record commits to this ballot on the board. */
+/**
+ * Verifies that the ballot is on the board that `record` commits to. The caller must have verified `record`.
+ */
 export function verifyOnBoard(
   record: Pick<ElectionRecord, 'ballotsRoot' | 'ballots'>,
   proof: BoardProof,
@@ -182,8 +190,8 @@ export function verifyOnBoard(
 }
 
 /**
- * Proves which ballot counts for a credential, or that none does; undefined if no accepted roll has the
- * credential.
+ * Proves which ballot counts for a credential, or that none does. Returns undefined unless the election has
+ * an accepted roll that contains the credential.
  */
 export function proveCounting(state: State, uuid: string, credential: Uint8Array): CountingProof | undefined {
   const election = findElection(state, uuid)
@@ -199,8 +207,8 @@ export function proveCounting(state: State, uuid: string, credential: Uint8Array
 }
 
 /**
- * Verifies that a verified record commits to this entry of the roll, and that this ballot counts for the
- * entry's voter. A ballot id of zeros means that no ballot counts.
+ * Verifies against `record` that the proof's entry is on the roll, and that the proof's ballot counts for
+ * that voter. An all-zero ballot id means that no ballot counts. The caller must have verified `record`.
  */
 export function verifyCounting(
   record: Pick<ElectionRecord, 'roll' | 'countingRoot'>,

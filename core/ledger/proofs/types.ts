@@ -2,7 +2,7 @@
 import type { RollEntry } from '../../election/index.ts'
 
 export interface RecordProof {
-  /** SSZ of the record. */
+  /** The SSZ encoding of the election record. */
   readonly record: Uint8Array
   readonly index: number
   readonly branch: readonly Uint8Array[]

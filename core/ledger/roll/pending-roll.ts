@@ -1,11 +1,11 @@
 /**
- * A roll while its registrar publishes it. Its chunks all name the hash of the whole roll, and may come in
- * any order. The roll is complete when all chunks are there, and accepted when enough registrars have signed
- * it (T11).
+ * Tracks a roll while its registrar publishes it in chunks. Each chunk carries the hash of the whole roll,
+ * and the chunks may arrive in any order. The roll is complete when all chunks have arrived, and accepted
+ * when enough registrars have signed it (T11).
  *
- * No single block may have to hash a roll of a million voters. So each chunk is hashed when it arrives, both
- * for the Merkle tree and for Belenios' list of credentials. The last chunk then causes little more work than
- * any other chunk.
+ * Hashing a roll of a million voters is too much work for a single block. So each chunk is hashed when it
+ * arrives, both for the Merkle tree and for Belenios' list of credentials. The last chunk then costs only
+ * slightly more than any other chunk.
  */
 import { sha256 as nobleSha256 } from '@noble/hashes/sha2.js'
 import { equalBytes, ok, type Result, refuse, toHex, utf8 } from '../../base/index.ts'
@@ -60,7 +60,8 @@ export function newPendingRoll({
 }
 
 /**
- * Checks the form of a single chunk. `verifyTransaction` later checks that its credentials are curve points.
+ * Checks that a single chunk is well-formed. `verifyTransaction` later checks that its credentials are curve
+ * points.
  */
 export function checkChunk(chunk: Unsigned<Chunk>): Checked {
   const { index, count, entries, isWeighted } = chunk
@@ -99,7 +100,8 @@ function lastOf({ bytes }: HashedChunk): Uint8Array {
 }
 
 /**
- * Adds a checked chunk. If this completes the roll, verifies that the roll has the hash that its chunks name.
+ * Adds a chunk that has passed its checks. If the chunk completes the roll, also verifies the roll against
+ * the hash that the chunks carry.
  */
 export function withChunk(
   pending: PendingRoll,

@@ -1,6 +1,7 @@
 /**
- * A persistent set of places on a roll, with one bit for each place. The set is not part of any state root.
- * It fits into the processor's cache, so a lookup is much faster than in an election's Merkle lists.
+ * An immutable set of places (indexes) on a roll, with one bit for each place. The set is not part of any
+ * state root. It fits into the CPU cache, so a lookup is much faster than a lookup in an election's Merkle
+ * lists.
  */
 
 /** Size of one part of the set. A new version of the set copies only the parts that change. */

@@ -1,6 +1,7 @@
 /**
- * Limits the total size of a registrar's rolls that are not accepted yet, from protocol version 4 on. The
- * limit is needed because every node keeps such a roll in memory, even if no other registrar has signed it.
+ * Limits the total size of a registrar's pending rolls, which are the rolls that are not accepted yet. The
+ * limit applies from protocol version 4 on. It is needed because every node keeps a pending roll in memory,
+ * even if no other registrar has signed it.
  */
 import { ok, refuse, remembered, toHex } from '../../base/index.ts'
 import { CHUNK_ENTRIES, MAX_PENDING_CHUNKS } from '../limits.ts'
@@ -8,7 +9,10 @@ import type { Inside, State } from '../state/state.ts'
 import { elementAt } from '../state/vector.ts'
 import type { Checked } from '../transactions/transaction.ts'
 
-/** Counts the chunks of rolls that are not accepted yet, by the registrar's key in hexadecimal. */
+/**
+ * Counts the chunks in each registrar's pending rolls. The map's keys are the registrars' keys in
+ * hexadecimal.
+ */
 const pendingChunks = remembered(({ elections, live }: Inside): ReadonlyMap<string, number> => {
   const counts = new Map<string, number>()
   for (const index of live)

@@ -1,12 +1,13 @@
 /**
- * The accepted roll. It keeps the chunks as they were published: packed entries, sorted like Belenios' list
- * of credentials (`compareCredentials`). So a voter's *place* on the roll is the voter's index in that list.
- * The roll never changes, so all versions of the state share it.
+ * Stores an accepted roll. The chunks are kept as they were published: their entries are packed, and sorted
+ * like Belenios' list of credentials (`compareCredentials`). So a voter's *place* on the roll is the voter's
+ * index in that list. The roll never changes, so all versions of the state share it.
  *
- * The lowest levels of the Merkle tree are not stored: each group of 16 entries has only its root. So entries
- * and tree together take 45 bytes a voter, and building a branch hashes one group again.
+ * The lowest levels of the Merkle tree are not stored: for each group of 16 entries, only the root is kept.
+ * As a result, the entries and the tree together take 45 bytes per voter. The cost is that building a branch
+ * must rehash one group.
  *
- * The root is the SSZ root of List[RollEntry{credential: Bytes32, weight: uint64}, 2^20].
+ * The roll's root is the SSZ root of List[RollEntry{credential: Bytes32, weight: uint64}, 2^20].
  */
 import { hashInto, zeroHash } from '@chainsafe/persistent-merkle-tree'
 import { assert, concat } from '../../base/index.ts'
@@ -40,7 +41,10 @@ const SECTION_ENTRIES = 4
 export interface HashedChunk {
   /** The chunk's entries, packed into `ENTRY_BYTES` each. */
   readonly bytes: Uint8Array
-  /** The tree above the chunk's groups: node 1 is the root, and node n has the children 2n and 2n + 1. */
+  /**
+   * The Merkle tree above the chunk's groups of 16 entries. Node 1 is the root, and the children of node n
+   * are 2n and 2n + 1.
+   */
   readonly nodes: Uint8Array
 }
 
@@ -56,8 +60,8 @@ export interface Roll {
   readonly tops: readonly Uint8Array[]
   readonly root: Uint8Array
   /**
-   * An index for searches: the place of the first entry in each section ({@link sectionOf}), followed by the
-   * number of voters. An empty section starts at the same place as the next section.
+   * A search index. It holds the place of the first entry in each section ({@link sectionOf}), and ends with
+   * the number of voters. An empty section starts at the same place as the next section.
    */
   readonly sections: Uint32Array
 }
@@ -89,8 +93,8 @@ export function linesOf(bytes: Uint8Array, isWeighted: boolean): string {
 }
 
 /**
- * Number of entries in one piece of the roll's text. Writing a piece takes about a millisecond, so other work
- * can run between the pieces.
+ * Number of entries in each piece that `rollTexts` yields. A piece takes only about a millisecond to format,
+ * and other work can run between pieces.
  */
 const TEXT_ENTRIES = 1024
 
@@ -169,8 +173,8 @@ export function placeFor(roll: Roll, credential: Uint8Array): number {
 }
 
 /**
- * Returns a credential's section. The range of a credential's three most significant bytes is divided into
- * `count` sections of equal width.
+ * Returns the index of the section that a credential falls into. Reads the credential's three most
+ * significant bytes as a number, and divides the range of such numbers into `count` equal sections.
  */
 function sectionOf(bytes: Uint8Array, at: number, count: number): number {
   const last = at + CREDENTIAL_BYTES - 1
@@ -223,8 +227,8 @@ function sumOfWeights(bytes: Uint8Array): bigint {
 }
 
 /**
- * Computes the `hash_tree_root` of each entry, which is the hash of the credential and the weight padded to
- * 32 bytes. The result is padded with zeros to `length` roots.
+ * Computes the `hash_tree_root` of each entry: the hash over the credential followed by the weight, which is
+ * padded to 32 bytes. Appends all-zero roots until there are `length` roots.
  */
 function entryRoots(bytes: Uint8Array, length: number): Uint8Array {
   const voters = bytes.length / ENTRY_BYTES

@@ -1,7 +1,7 @@
 /**
- * Maps each position on a board to the voter's place on the roll. The map is a `ListTree` with eight places
- * packed into each 32-byte value, so it takes little more than four bytes for each ballot. The list is not
- * hashed, because it can be derived from the ballots.
+ * Maps each ballot's position on a board to its voter's place on the roll. The map is a `ListTree` with eight
+ * places packed into each 32-byte value, so it takes only slightly more than four bytes per ballot. It is
+ * never hashed, because it can be derived from the ballots.
  */
 import { BOARD_DEPTH } from '../limits.ts'
 import { ROOT_BYTES } from '../proofs/merkle.ts'
@@ -12,8 +12,8 @@ const PLACES_DEPTH = 3
 const PLACE_BYTES: number = ROOT_BYTES / PLACES
 
 /**
- * Scratch space for building a value. A `DataView` on each new array would move the array off V8's heap,
- * which is slow.
+ * Reusable buffer for building one list value. Creating a `DataView` on each new array instead would make V8
+ * move that array off its heap, which is slow.
  */
 const VALUE: Uint8Array = new Uint8Array(ROOT_BYTES)
 const VALUE_VIEW: DataView = new DataView(VALUE.buffer)

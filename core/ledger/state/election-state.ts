@@ -1,7 +1,8 @@
 /**
- * One election inside the state: its record, and the full data behind the record's roots. Immutable; a new
- * version shares everything that did not change. While a block is executed, the record's roots, counters and
- * tally are out of date. `sealed` updates them once, at the end of the block.
+ * The state of one election: its record, and the full data that the record's Merkle roots commit to. It is
+ * immutable, and a new version shares everything that did not change. While a block is being executed, the
+ * record's roots, counters and tally are out of date. The function `sealed` updates them once, at the end of
+ * the block.
  */
 import { assert, changed, equalBytes, present } from '../../base/index.ts'
 import { decodePoint, type Point } from '../../crypto/index.ts'
@@ -36,43 +37,55 @@ export const STRUCK_OFF: Uint8Array = new Uint8Array(32).fill(255)
 
 /** The ciphertexts, shuffles and decryptions of an election's mixnet. The record has only their hashes. */
 export interface Mixnet {
-  /** The ciphertexts at the closing: a row for each question for rankings or grades. */
+  /** The ciphertexts as they were when voting closed, with one row for each ranking or grading question. */
   readonly rows: readonly (readonly belenios.EncodedCiphertext[])[]
   readonly shuffles: readonly Shuffle[]
-  /** The parts received so far of incomplete shuffles and decryptions, by the trustee's owner number. */
+  /**
+   * The parts that have arrived so far for shuffles and decryptions that are still incomplete. The key is the
+   * trustee's owner number in Belenios (trustees.ts).
+   */
   readonly parts: ReadonlyMap<number, readonly Uint8Array[]>
   /** The accepted partial decryptions, in the same order as the record's `decryptions`. */
   readonly decryptions: readonly belenios.PartialDecryption[]
 }
 
 export interface ElectionState {
-  /** Place in the state's list of elections. */
+  /** The index of this election in the state's list of elections. */
   readonly index: number
   readonly record: ElectionRecord
   readonly ceremony: Ceremony
-  /** Rolls that registrars are publishing, in order of their first chunk; empty once a roll is accepted. */
+  /**
+   * The rolls that registrars are publishing, in the order in which their first chunks arrived. Empty once a
+   * roll is accepted.
+   */
   readonly rolls: readonly PendingRoll[]
   readonly roll?: Roll
-  /** The Belenios election; from `frozen` on. */
+  /** The Belenios election. Present from the phase `frozen` on. */
   readonly election?: belenios.AnyElection
   /** Ballot ids in board order. */
   readonly ballots: ListTree
-  /** Positions on the board by ballot id, for every ballot ever accepted, including replaced ones (T14). */
+  /**
+   * Maps a ballot id to its position on the board. Has every ballot ever accepted, including replaced ones
+   * (T14).
+   */
   readonly seen: IdTrie
-  /** The id of the ballot that counts, by place on the roll; zeros if none does. */
+  /** For each place on the roll, the id of the ballot that counts, or zeros if no ballot counts. */
   readonly counting: ListTree
-  /** The voter's place on the roll, by position on the board; see voter-places.ts. */
+  /** For each ballot on the board, its voter's place on the roll; see voter-places.ts. */
   readonly voters: ListTree
   /**
    * The places on the roll of all voters who have cast a ballot. Most ballots are a voter's first, and for
    * these ballots the set avoids the slower lookups in `seen` and `counting`.
    */
   readonly voted: PlaceSet
-  /** How many ballots each voter cast in the minute of the latest ballot; see ballot-rate.ts. */
+  /**
+   * How many ballots each voter has cast in the minute in which the latest ballot was cast; see
+   * ballot-rate.ts.
+   */
   readonly recent: RecentBallots
-  /** The registrars that have struck off the voter, by place on the roll; see paper.ts. */
+  /** For each place on the roll, the registrars that have struck off that voter; see paper.ts. */
   readonly strikes: ListTree
-  /** Sum of the ballots that count; from `open` on. */
+  /** The encrypted sum of the ballots that count. Present from the phase `open` on. */
   readonly tally?: belenios.EncryptedTally
   /**
    * The encrypted rankings and grades of each voter's last ballot, by place on the roll. Empty if no question
@@ -81,9 +94,9 @@ export interface ElectionState {
   readonly numbers: ReadonlyMap<number, Uint8Array>
   /** The SHA-256 of each entry of `numbers`, by place. */
   readonly numbersHashes: ListTree
-  /** The mixnet. Present from the closing on, if a question asks for rankings or grades. */
+  /** The mixnet. Present once voting has closed, if a question asks for rankings or grades. */
   readonly mixnet?: Mixnet
-  /** The tickets that registrars have struck off; see tickets.ts. */
+  /** The tickets that registrars have named for striking off; see tickets.ts. */
   readonly tickets: TicketBook
 }
 
@@ -159,7 +172,9 @@ export function electionWith(draft: ElectionDraft, publicKey: Point): belenios.A
   )
 }
 
-/** Computes the head of a frozen election's board after its first event, Setup. */
+/**
+ * Computes the head of a frozen election's board at the point when the board has only its first event, Setup.
+ */
 export function setupHead({ record, ceremony, election }: ElectionState): belenios.BoardHead {
   assert(election !== undefined && record.roll !== undefined, 'a frozen election has its key and roll')
   const trustees = belenios.payloadHash(belenios.trusteesJson(trusteesOf(record.draft, ceremony)))
@@ -168,13 +183,14 @@ export function setupHead({ record, ceremony, election }: ElectionState): beleni
 }
 
 /**
- * Caches Belenios elections by draft, because all versions of an election's record share the same draft
- * object.
+ * Caches Belenios elections. The draft serves as the key, because all versions of an election's record share
+ * the same draft object.
  */
 const electionsByDraft = new WeakMap<ElectionDraft, belenios.AnyElection>()
 
 /**
- * Returns the Belenios election of a record; undefined before `frozen`, or if the record contradicts itself.
+ * Returns the Belenios election of a record. Returns undefined before the phase `frozen`, or if the record is
+ * inconsistent.
  */
 export function electionOf(record: ElectionRecord): belenios.AnyElection | undefined {
   const { draft, electionKey, electionHash } = record
@@ -189,7 +205,9 @@ export function electionOf(record: ElectionRecord): belenios.AnyElection | undef
   return election
 }
 
-/** Like {@link electionOf}, but undefined if the election has lists, rankings or grades. */
+/**
+ * Like {@link electionOf}, but returns undefined if a question has lists of candidates, rankings or grades.
+ */
 export function choiceElectionOf(record: ElectionRecord): belenios.Election | undefined {
   const election = electionOf(record)
   return election !== undefined && belenios.isHomomorphic(election) ? election : undefined

@@ -1,18 +1,20 @@
 /**
- * A persistent map from 32-byte ids to their positions in a list, which also commits to the set of ids. It is
- * a radix trie over the nibbles of the ids. Its leaves are buckets of up to fifteen positions; the ids
- * themselves are read from the list. The trie's shape depends only on the set of ids: sixteen or more ids
- * with a common prefix get a branch. Ids are SHA-256 hashes, so the depth stays near log16(n). An attacker
- * who wants ids that share k leading bits must compute 2^k hashes, and adds only k/4 levels to the trie.
+ * An immutable map from 32-byte ids to their positions in a list. The map's root hash commits to the set of
+ * ids. The map is a radix trie over the nibbles of the ids. Its leaves are buckets of up to fifteen
+ * positions; the ids themselves are read from the list.
  *
- * A bucket stores each position in one number together with a *mark*: the last 16 bits of the position's id.
- * Reading an id from a long list takes longer than all other work here. Comparing marks first avoids nearly
- * all such reads when an id is not in the map.
+ * The trie's shape depends only on the set of ids: a prefix gets a branch node if sixteen or more ids share
+ * it. Ids are SHA-256 hashes, so the depth stays near log16(n). An attacker must compute 2^k hashes to find
+ * ids that share k leading bits, and such ids add only k/4 levels to the trie.
  *
- * An empty node has the hash zero (32 bytes). The hash of a bucket is SHA-256 over a tag and its ids,
- * ascending. The hash of a branch is SHA-256 over another tag and the hashes of its sixteen children. Hashes
- * are computed when a root or a proof needs them. The path of an absent id, down to the bucket where it would
- * be, proves its absence.
+ * A bucket packs each position into one number together with a *mark*, which is the last 16 bits of the id at
+ * that position. Reading an id from a long list takes longer than all other work here, so a lookup compares
+ * the marks first. This avoids nearly all such reads when the id is not in the map.
+ *
+ * The hash of an empty node is 32 zero bytes. The hash of a bucket is SHA-256 over a tag and the bucket's ids
+ * in ascending order. The hash of a branch is SHA-256 over another tag and the hashes of its sixteen
+ * children. Hashes are computed only when a root or a proof needs them. To show that an id is absent, a proof
+ * gives the path down to the bucket where the id would be.
  */
 import { assert, compareBytes, concat, equalBytes, utf8, writeSha256 } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'
@@ -68,9 +70,12 @@ export const EMPTY_TRIE: IdTrie = { node: undefined }
 
 /** Proof that an id is not in a set: the siblings along its path, and the bucket where it would be. */
 export interface AbsenceProof {
-  /** The other fifteen children of each branch, from the root down. */
+  /**
+   * For each branch on the path, from the root down, the hashes of the fifteen children that are not on the
+   * path.
+   */
   readonly siblings: readonly Uint8Array[]
-  /** The ids of the bucket, in order; empty if there is no bucket. */
+  /** The ids in the bucket, in ascending order; empty if there is no bucket. */
   readonly bucket: readonly Uint8Array[]
 }
 
@@ -79,8 +84,8 @@ export const MAX_TRIE_SIBLINGS: number = NIBBLES * (WIDTH - 1)
 export const MAX_BUCKET_IDS: number = WIDTH - 1
 
 /**
- * A bucket stores `mark * MARK_UNIT + position`. Positions are below `MARK_UNIT` and marks have 16 bits, so
- * the number has at most 48 bits and is exact.
+ * A bucket stores `mark * MARK_UNIT + position`. Positions are below `MARK_UNIT` and marks have 16 bits. So
+ * the result has at most 48 bits, and a JavaScript number holds it exactly.
  */
 const MARK_UNIT = 2 ** 32
 
@@ -129,7 +134,8 @@ export function withId(trie: IdTrie, id: Uint8Array, position: number, idAt: IdA
 }
 
 /**
- * Adds ids at the positions from `first` on. The ids must differ from each other and from all ids in the map.
+ * Adds ids at consecutive positions, starting at `first`. The ids must differ from each other and from all
+ * ids in the map.
  */
 export function withIds(trie: IdTrie, ids: readonly Uint8Array[], first: number, idAt: IdAt): IdTrie {
   if (ids.length === 0) return trie
@@ -143,8 +149,8 @@ export function withIds(trie: IdTrie, ids: readonly Uint8Array[], first: number,
 }
 
 /**
- * Returns a node with the bucket entries `more` added. The node is `level` levels below the root. Consecutive
- * entries for the same child are added together.
+ * Returns a new version of `node` that also contains the bucket entries in `more`. `level` is the node's
+ * depth below the root. Consecutive entries for the same child are added together.
  */
 function grown(node: TrieNode | undefined, level: number, more: Bucket, idAt: IdAt): TrieNode {
   let [branch, below] = [node, more]
@@ -172,10 +178,10 @@ function grown(node: TrieNode | undefined, level: number, more: Bucket, idAt: Id
     stale |= 1 << at
   }
   const { content } = branch
-  // Copying `content` for nearly every new id would cost more than the hashing. So if all children are
-  // buckets, the new version of the branch takes over `content`. The old version must then hash its buckets
-  // again, if it is ever needed. A higher branch shares `content` with its new version instead, because
-  // hashing its whole subtree again would cost far more than a copy.
+  // Copying `content` for nearly every new id would cost more than the hashing does. So if all children are
+  // buckets, `content` is moved from the old version of the branch to the new one. If the old version is ever
+  // needed, it must rehash its buckets. For a branch higher in the trie, both versions share `content`
+  // instead, because rehashing its whole subtree would cost far more than a copy.
   const isShared = branch.isShared || hasBranches
   if (isShared) branch.isShared = true
   else {
@@ -245,8 +251,8 @@ export function isAbsent(root: Uint8Array, id: Uint8Array, proof: AbsenceProof):
 }
 
 /**
- * Computes the root of the set that this proof of absence describes; undefined if the proof is invalid. Safe
- * to call with hostile input.
+ * Computes the trie root that a proof of absence leads to. Returns undefined if the proof is invalid. Safe to
+ * call with hostile input.
  */
 export function rootOfAbsence({ siblings, bucket }: AbsenceProof, id: Uint8Array): Uint8Array | undefined {
   const levels = siblings.length / (WIDTH - 1)

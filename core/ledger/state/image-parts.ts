@@ -1,6 +1,6 @@
 /**
- * Collects the entries of a stored state (image.ts) by kind, for loading. Boards are collected in flat byte
- * arrays, because an object for each ballot would take many times the board's size in memory.
+ * Groups the entries of a stored state (image.ts) by kind while the state is loaded. Each board is kept in
+ * flat byte arrays, because one object per ballot would use many times more memory than the board's data.
  */
 import { type Refusal, type Result, toHex } from '../../base/index.ts'
 import { BOARD_ENTRY_BYTES, type Head, headCodec } from './image.ts'
@@ -24,15 +24,17 @@ export interface ElectionParts {
   /** The chunks of rolls, by the registrar's key in hexadecimal, then by the chunk's index. */
   readonly chunks: Map<string, Map<number, Uint8Array>>
   readonly board: BoardParts
-  /** The registrars that have struck off a voter, by the voter's place on the roll. */
+  /** For each place on the roll, a bit mask of the registrars that have struck off that voter. */
   readonly strikes: Map<number, number>
   /** Ciphertexts for rankings and grades, by the voter's place on the roll. */
   readonly numbers: Map<number, Uint8Array>
   /** The accepted shuffles, followed by the decryptions, numbered from 0. */
   readonly mixed: Map<number, Uint8Array>
-  /** Parts of incomplete shuffles and decryptions, by trustee, then by index. */
+  /**
+   * The parts of shuffles and decryptions that are still incomplete, by trustee and then by the part's index.
+   */
   readonly parts: Map<number, Map<number, Uint8Array>>
-  /** The encoded tickets that registrars have struck off, numbered from 0. */
+  /** The encoded tickets that registrars have named for striking off, numbered from 0. */
   readonly tickets: Map<number, Uint8Array>
 }
 
@@ -86,7 +88,7 @@ export class ImageParts {
   governance: Uint8Array | undefined
   amendments: Uint8Array | undefined
 
-  /** Adds an entry. Throws {@link Damage} if the entry cannot occur in a valid image. */
+  /** Adds an entry. Throws {@link Damage} if the entry cannot occur in a valid stored state. */
   take(key: Uint8Array, value: Uint8Array): void {
     const kind = String.fromCharCode(key[0] ?? 0)
     const view = new DataView(key.buffer, key.byteOffset, key.length)

@@ -1,30 +1,32 @@
 /**
- * The durable image of a state: a map with many small entries, so that a block rewrites only the entries that
- * it affects. Storage keeps the last value of each key, and `load.ts` rebuilds the state from these values.
- * Keys by their first byte (numbers are big-endian):
+ * Defines the *image* of a state, which is the form in which the state is stored on disk. The image is a
+ * key-value map with many small entries, so that a block rewrites only the entries that it affects. Storage
+ * keeps the last value of each key, and `load.ts` rebuilds the state from these values.
+ *
+ * The first byte of a key gives its kind. Sizes are in bytes, and numbers are big-endian:
  *
  *   a                                           amendments, SSZ; absent until a measure amends the genesis
  *                                               file
- *   h                                           the head: height, id, time, state root, number of elections
+ *   h                                           the last block's height, id, time and state root, and the
+ *                                               number of elections
  *   r <election: 4>                             the election's record, SSZ
- *   k <election: 4>                             the ceremony that makes the election's key, SSZ
- *   c <election: 4> <registrar: 32> <chunk: 4>  flat entries of a roll chunk, from its publication on; kept
- *                                               if the roll is accepted
- *   b <election: 4> <position: 4>               the ballots that one block appended to the board from this
- *                                               position on. Each has its id (32) and its voter's place on
- *                                               the roll (4). The last ballot of a place counts
+ *   k <election: 4>                             the election's key ceremony, SSZ
+ *   c <election: 4> <registrar: 32> <chunk: 4>  the packed entries of a roll chunk; stored when the chunk is
+ *                                               published, and kept if the roll is accepted
+ *   b <election: 4> <position: 4>               the ballots that one block appended to the board, starting
+ *                                               at this position. Each has its id (32) and its voter's place
+ *                                               on the roll (4). A voter's last ballot counts
  *   s <election: 4> <place: 4>                  the registrars that have struck off the voter at this place
  *                                               on the roll: bit n is registrar n of the draft (4,
  *                                               little-endian)
- *   n <election: 4> <place: 4>                  the ciphertexts for rankings and grades of the last ballot of
- *                                               the voter at this place on the roll
- *   p <election: 4> <trustee: 4> <part: 4>      a part of a trustee's shuffle or decryption that is not
- *                                               complete yet
- *   m <election: 4> <number: 4>                 a shuffle, or after the shuffles a decryption, in order from
- *                                               0; only if ballots are mixed
- *   t <election: 4> <number: 4>                 a ticket that registrars have named, SSZ, in order from 0;
- *                                               see ticket-book.ts
- *   v <number: 4>                               a conviction, SSZ, in order from 0
+ *   n <election: 4> <place: 4>                  the encrypted rankings and grades in the last ballot of the
+ *                                               voter at this place on the roll
+ *   p <election: 4> <trustee: 4> <part: 4>      one part of a trustee's incomplete shuffle or decryption
+ *   m <election: 4> <number: 4>                 the shuffles and then the decryptions, numbered from 0; only
+ *                                               if ballots are shuffled
+ *   t <election: 4> <number: 4>                 a ticket that registrars have named for striking off, SSZ,
+ *                                               numbered from 0; see ticket-book.ts
+ *   v <number: 4>                               a validator's conviction, SSZ, numbered from 0
  *   g                                           governance, SSZ; absent until the first motion
  */
 import { concat, toBigEndian, toHex, utf8 } from '../../base/index.ts'
@@ -50,7 +52,10 @@ export const headCodec: ssz.Codec<Head> = ssz.codecOf(
   84,
 )
 
-/** Builds a key from its kind, numbers (four bytes, big-endian) and registrars' keys. */
+/**
+ * Builds a key from the letter for its kind, followed by `parts`. A part is either a number, written as four
+ * big-endian bytes, or a registrar's key.
+ */
 function keyOf(kind: string, ...parts: readonly (number | Uint8Array)[]): Uint8Array {
   const bytes = parts.map((part) => (typeof part === 'number' ? toBigEndian(BigInt(part), 4) : part))
   return concat(utf8(kind), ...bytes)

@@ -1,4 +1,4 @@
-/** The nodes of a persistent list (`list-tree.ts`): pages of values, and the branches above them. */
+/** The nodes of an immutable list (`list-tree.ts`): pages of values, and the branches above them. */
 import { assert } from '../../base/index.ts'
 import { ROOT_BYTES, ZERO_ROOT } from '../proofs/merkle.ts'
 
@@ -7,14 +7,14 @@ import { ROOT_BYTES, ZERO_ROOT } from '../proofs/merkle.ts'
  * which values are set.
  */
 export const PAGE_DEPTH = 5
-/** Buffer for hashing many nodes in one call, which lets the library use vector instructions. */
+/** Buffer for hashing many nodes in one call, which lets the hash library use SIMD instructions. */
 export const HASHED: Uint8Array = new Uint8Array(1024 * ROOT_BYTES)
 const HASHED_WORDS: Int32Array = new Int32Array(HASHED.buffer)
 const ROOT_WORDS: number = ROOT_BYTES / 4
 
 /**
- * A node that stores its root as eight numbers. A `Uint8Array` would add three heap objects to each node, and
- * reading each object would miss the processor's cache.
+ * A node that stores its root hash in eight number fields. A `Uint8Array` instead would add three heap
+ * objects to each node, and reading each of them would cause a CPU cache miss.
  */
 class Rooted {
   hasRoot = false
@@ -27,7 +27,7 @@ class Rooted {
   #w6 = 0
   #w7 = 0
 
-  /** Takes this node's root from the buffer `HASHED`. `place` is an offset in units of 32 bytes. */
+  /** Copies this node's root from the buffer `HASHED`. `place` is an offset in units of 32 bytes. */
   readRoot(place: number): void {
     const at = place * ROOT_WORDS
     this.#w0 = HASHED_WORDS[at]!
@@ -55,18 +55,19 @@ class Rooted {
 }
 
 /**
- * A page of up to 32 list values. A new version of a page shares the previous version's bytes if it only
- * fills empty places. Most changes are of that kind: a list grows, or a voter casts a first ballot. Sharing
- * is safe because a filled place is never overwritten, and each version knows which places it has filled.
+ * A page of up to 32 list values. If a change only fills empty places, the new version of the page shares its
+ * bytes with the previous version. Most changes are of that kind: a list grows, or a voter casts a first
+ * ballot. Sharing is safe because a filled place is never overwritten, and each version knows which places
+ * are filled in that version.
  */
 export class Page extends Rooted {
   readonly #bytes: Uint8Array
   /**
-   * One bit for each place that this version has filled. Other places read as zeros, whatever the bytes
-   * contain.
+   * One bit for each place that is filled in this version. All other places are treated as zeros, whatever
+   * the bytes contain.
    */
   #filled: number
-  /** Whether a later version of this page shares the bytes, and may have filled more places in them. */
+  /** Whether a later version of this page shares the bytes, and so might have filled more places in them. */
   #isHandedOn = false
 
   constructor(bytes: Uint8Array, filled = 0) {

@@ -1,17 +1,18 @@
 /**
- * A persistent SSZ list of 32-byte values. The values are stored flat in pages of 32, below a binary tree. A
- * new version copies at most the changed pages and the paths to them, and shares the rest. Pages and subtrees
- * of zeros take no memory. Each root is computed once, when it is first needed.
+ * An immutable SSZ list of 32-byte values. The values are packed into pages of 32, and the pages are the
+ * leaves of a binary tree. A new version copies at most the changed pages and the paths to them, and shares
+ * the rest. Pages and subtrees that contain only zeros take no memory. Each root is computed once, when it is
+ * first needed.
  *
- * A long list takes about 60 bytes a value (`npm run bench -- storage`). A tree with a node for each value
- * would take 190 bytes.
+ * A long list takes about 60 bytes per value (`npm run bench -- storage`). A tree with a node for each value
+ * would take 190 bytes per value.
  */
 import { hashInto, zeroHash } from '@chainsafe/persistent-merkle-tree'
 import { assert } from '../../base/index.ts'
 import { hashPair, lengthChunk, ROOT_BYTES, ZERO_ROOT } from '../proofs/merkle.ts'
 import { Branch, HASHED, PAGE_DEPTH, Page, type Tree } from './list-nodes.ts'
 
-/** Maximum depth of a list, because indexes are split with 32-bit operations. */
+/** Maximum depth of a list. The limit exists because the code uses 32-bit operations on indexes. */
 const MAX_DEPTH = 31
 
 export interface ListTree {
@@ -29,7 +30,10 @@ export function zeroList(depth: number, length = 0): ListTree {
   return { depth, length, tree: undefined }
 }
 
-/** Makes a list of `length` values. `value` returns undefined for zeros. */
+/**
+ * Makes a list of `length` values by calling `value` for each index. If `value` returns undefined, the value
+ * at that index is all zeros.
+ */
 export function listFrom(
   depth: number,
   length: number,
@@ -82,7 +86,7 @@ function pageOf(list: ListTree, index: number): Page | undefined {
   return tree as Page | undefined
 }
 
-/** Returns the place of a value in a page with `level` levels. */
+/** Returns the offset of a list index within its page. The page holds 2^level values. */
 function placeIn(level: number, index: number): number {
   return index & ((1 << level) - 1)
 }
@@ -111,7 +115,7 @@ export function withValues(list: ListTree, changes: Changes): ListTree {
   return { depth, length, tree: replaced(tree, depth, changes, 0, changes.length) }
 }
 
-/** Applies `changes[from]` to `changes[to - 1]` to a subtree. */
+/** Returns the subtree with some changes applied: those from index `from` up to, but not including, `to`. */
 function replaced(tree: Tree, level: number, changes: Changes, from: number, to: number): Tree {
   if (from === to) return tree
   if (level <= PAGE_DEPTH) {
@@ -134,7 +138,9 @@ export function appended(list: ListTree, value: Uint8Array): ListTree {
   return withValuesFrom(list, list.length, [value])
 }
 
-/** Writes these values from an index on: replaces existing values, then appends the rest. */
+/**
+ * Writes `values` starting at index `first`. Overwrites existing values, and extends the list if necessary.
+ */
 export function withValuesFrom(list: ListTree, first: number, values: readonly Uint8Array[]): ListTree {
   const length = Math.max(list.length, first + values.length)
   assert(first <= list.length && length <= 2 ** list.depth, 'a list is not longer than its limit')

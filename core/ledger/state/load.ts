@@ -1,7 +1,7 @@
 /**
- * Rebuilds the state from its stored entries, the durable image (image.ts). Every root is computed again and
- * compared with the stored root: an election's roots with its record, and the state root with the entry for
- * the last block. Any difference is refused as `state-damaged`.
+ * Rebuilds the state from its stored entries (image.ts). Every root is recomputed and compared with its
+ * stored value. An election's roots are stored in its record, and the state root is stored in the entry for
+ * the last block. If any root differs, loading fails with `state-damaged`.
  */
 import { equalBytes, ok, type Refusal, type Result, refuse, toHex } from '../../base/index.ts'
 import { decodeTally } from '../../election/index.ts'
@@ -37,7 +37,10 @@ import { genesisState, type State, stateRoot, withConvicted, withElection, withK
 
 type Loaded = Result<State, Refusal<'state-damaged'>>
 
-/** Loads the state from its stored entries: the last value of each key over all finalised blocks. */
+/**
+ * Loads the state from its stored entries. For each key, `entries` has the last value that a finalised block
+ * wrote.
+ */
 export function loadState(
   genesis: Genesis,
   networkId: Uint8Array,

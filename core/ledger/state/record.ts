@@ -1,6 +1,6 @@
 /**
- * The SSZ form of an election's record. Its `hash_tree_root` is a leaf of the state. Proofs and the stored
- * state contain the encoded record.
+ * Defines the SSZ encoding of an election's record. The record's `hash_tree_root` is a leaf of the state's
+ * Merkle tree. Proofs and the stored state contain the encoded record.
  */
 import type { ContainerType } from '@chainsafe/ssz'
 import { assert, refuse } from '../../base/index.ts'
@@ -205,8 +205,8 @@ export function fieldCount(record: Pick<ElectionRecord, LaterField>): number {
 interface Form {
   readonly codec: ssz.Codec<ElectionRecord>
   /**
-   * The first byte of every record in this form, which identifies the form. SSZ begins with the offset of the
-   * draft, and that offset equals the size of the form's fixed part.
+   * The first byte of every record in this form. It identifies the form, because the SSZ encoding begins with
+   * the draft's offset, and that offset equals the size of the form's fixed-size part.
    */
   readonly firstByte: number
 }

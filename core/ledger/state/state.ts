@@ -1,18 +1,22 @@
 /**
- * The replicated state and its commitment.
+ * Defines the replicated state and the state root, which commits to it.
  *
- * A state is an immutable value. Executing a block makes a new one that shares structure with the old one, so
- * validators can execute several proposals side by side and discard them.
+ * A state is an immutable value. Executing a block makes a new state that shares structure with the old one,
+ * so validators can execute several proposals side by side and discard them.
  *
  * `stateRoot` is the SSZ root of
  *   State { validators, administrators, registrars: List[Bytes32];
  *           elections: List[ElectionRecord root, 2^20];
  *           convictions: List[Conviction, 256]; uuidsRoot: Bytes32; governance: Governance;
  *           amendments: List[Amendment, 512] }
- * The first three lists have the keys of the office holders at the next height. One branch proves a record.
- * `uuidsRoot` commits to the set of uuids (the SHA-256 of each; see id-trie.ts), so that one path proves that
- * no election has a given uuid. The root of `governance` is all zeros in version 1 while there are no
- * decisions and no open motions. The root of `amendments` is all zeros while there are no amendments.
+ *
+ * - The first three lists have the public keys of those who hold these roles at the next height.
+ * - A single Merkle branch proves an election's record.
+ * - `uuidsRoot` commits to the set of uuids, each hashed with SHA-256 (id-trie.ts). So a single path can
+ *   prove that no election has a given uuid.
+ * - In protocol version 1, the root of `governance` is all zeros as long as there are no decisions and no
+ *   open motions.
+ * - The root of `amendments` is all zeros as long as there are no amendments.
  */
 import { assert, changed, equalBytes, remembered } from '../../base/index.ts'
 import { BYTES32, type Codec, codecOf, listOf } from '../../base/ssz/index.ts'
@@ -76,8 +80,8 @@ export interface Inside {
 }
 
 /**
- * The roots of the office holders' keys for the next block. `left` is the hash of the validators' root and
- * the administrators' root.
+ * The roots of the lists of validators', administrators' and registrars' keys that apply to the next block.
+ * `left` is the hash over the first two of these roots.
  */
 export interface KeyRoots {
   readonly left: Uint8Array
@@ -90,13 +94,13 @@ const ELECTIONS_FIELD = 3
 export const CONVICTIONS_FIELD = 4
 export const UUIDS_FIELD = 5
 /**
- * The index of the tree node above governance and amendments, among the four nodes of its level. One branch
- * from this node proves both fields.
+ * The index of the tree node that is the parent of `governance` and `amendments`, among the four nodes on its
+ * level. A single Merkle branch from this node proves both fields.
  */
 export const GOVERNANCE_NODE = 3
 /**
- * Number of siblings from a record's root to the state root: the levels of the list of elections, one sibling
- * for the list's length, and the levels above the state's fields.
+ * Number of siblings on the path from a record's root to the state root: one for each level in the list of
+ * elections, one for the list's length, and one for each level above the state's fields.
  */
 export const RECORD_BRANCH_LENGTH: number = ELECTIONS_DEPTH + 1 + STATE_DEPTH
 
@@ -158,7 +162,9 @@ export function recordBranch(state: State, index: number): readonly Uint8Array[]
   return [...listBranch(records, index), keyRoots.registrars, keyRoots.left, lastFields(state)]
 }
 
-/** Whether a state root commits to a record with this root. `index` and `branch` may be hostile. */
+/**
+ * Whether a state root commits to a record with this root. Safe to call with a hostile `index` or `branch`.
+ */
 export function isRecordIn(
   stateRoot: Uint8Array,
   root: Uint8Array,
@@ -202,7 +208,10 @@ function governanceNode({ inside }: State): Uint8Array {
   return hashPair(governanceRoot(inside.governance), amendmentsRoot(inside.amendments))
 }
 
-/** Caches the SHA-256 of uuids, which each ballot needs several times. Emptied when it is full. */
+/**
+ * Caches the SHA-256 of each uuid, because processing a ballot needs that hash several times. The cache is
+ * cleared when it is full.
+ */
 const uuidKeys = new Map<string, Uint8Array>()
 
 export function uuidKey(uuid: string): Uint8Array {
@@ -219,8 +228,8 @@ export function uuidAt({ inside: { elections } }: State): IdAt {
 }
 
 /**
- * Index of the election that was found last, in any state. The next search is nearly always for the same
- * election.
+ * Index of the election that the most recent lookup found, in whichever state. The next lookup is nearly
+ * always for the same election.
  */
 let lastFound = 0
 
@@ -234,7 +243,9 @@ export function findElection(state: State, uuid: string): ElectionState | undefi
   return elementAt(elections, at)
 }
 
-/** Stores the new version of an election, or appends a new election. The election must be `sealed` first. */
+/**
+ * Stores the new version of an election, or appends a new election. Pass the election through `sealed` first.
+ */
 export function withElection(state: State, election: ElectionState): State {
   const { elections, places, records, live, usedPlaces } = state.inside
   const { index, record } = election
@@ -271,7 +282,7 @@ export function electionRecord(state: State, uuid: string): ElectionRecord | und
   return findElection(state, uuid)?.record
 }
 
-/** Returns the Belenios election with this uuid, from `frozen` on. */
+/** Returns the Belenios election with this uuid, or undefined before the phase `frozen`. */
 export function beleniosElection(state: State, uuid: string): AnyElection | undefined {
   return findElection(state, uuid)?.election
 }

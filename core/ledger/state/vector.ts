@@ -1,6 +1,6 @@
 /**
- * A persistent vector: a tree of 32-way arrays. A change of one element copies a few short arrays and shares
- * the rest.
+ * An immutable vector, stored as a tree of arrays with up to 32 children each. Changing one element copies a
+ * few short arrays and shares the rest.
  */
 import { assert } from '../../base/index.ts'
 
@@ -28,7 +28,7 @@ export function elementAt<T>(vector: Vector<T>, index: number): T {
   return branch[index & (WIDTH - 1)] as T
 }
 
-/** Replaces the element at an index, or appends it if the index is the length. */
+/** Replaces the element at `index`, or appends the element if `index` equals the vector's length. */
 export function withElement<T>(vector: Vector<T>, index: number, element: T): Vector<T> {
   assert(index >= 0 && index <= vector.length, 'an index lies inside its vector or just behind it')
   const isFull = index === WIDTH ** vector.levels

@@ -1,26 +1,28 @@
 /**
- * The trustees of an exchange open the tickets that registrars have struck off (tickets.ts): they decrypt the
- * credentials that voters handed in for these tickets.
+ * The rules for opening tickets in batches. The trustees of an exchange open the tickets that registrars have
+ * struck off (tickets.ts). That is, they decrypt the credentials that voters handed in with these tickets.
  *
- *  - **A batch** has tickets of one exchange: at least MIN_BATCH_TICKETS before the closing, and any number
- *    after it. An exchange has one batch at a time, so the tickets that are named meanwhile make the next
- *    batch larger. A voter is anonymous only within the batch. **A batch of one shows which credential was
- *    that voter's.**
- *  - **From protocol version 4 on**, a batch before the closing leaves MIN_BATCH_TICKETS tickets waiting.
- *    Otherwise a registrar could leave one voter out of a list, and have that ticket opened alone at the end.
- *  - **No deadlines and no turns.** Any trustee that is still needed may publish the next shuffle, which fits
- *    one transaction. If two trustees publish at the same time, the slower one shuffles again, using the
- *    faster one's output. The shuffles end when the trustees that have shuffled could also decrypt together,
- *    as in mixing.ts. Then the same number of trustees decrypt. So an absent trustee causes no delay, unless
- *    it is mandatory.
- *  - **A false shuffle or decryption** is refused like a ballot with a false proof, and never gets into a
- *    block.
- *  - **The last decryption names the credentials** in the batch, and every validator recomputes these
- *    credentials. So a node knows which ballots it has to load before it executes the block, and anybody who
- *    reads the chain sees who was struck off.
+ * - **A batch** has tickets from a single exchange. It needs at least MIN_BATCH_TICKETS tickets before the
+ *   election closes, and may have fewer afterwards. An exchange has one batch at a time, so tickets that
+ *   registrars name in the meantime make the next batch larger. A voter is anonymous only within the batch.
+ *   **A batch with a single ticket reveals that voter's credential.**
+ * - **From protocol version 4 on**, MIN_BATCH_TICKETS waiting tickets are held back until the election
+ *   closes. Otherwise a registrar could leave one voter out of a list, and have that voter's ticket opened
+ *   alone at the end.
+ * - **No deadlines and no turns.** Any trustee that is still needed may publish the next shuffle, which fits
+ *   into one transaction. If two trustees publish at the same time, the slower one shuffles again, using the
+ *   faster one's output. Shuffling ends once the trustees that have shuffled would be enough to decrypt, as
+ *   in mixing.ts. Then the same number of trustees decrypt. So an absent trustee causes no delay, unless it
+ *   is mandatory.
+ * - **An invalid shuffle or decryption** is refused like a ballot with an invalid proof, and never gets into
+ *   a block.
+ * - **The last decryption lists the batch's credentials**, and every validator recomputes them. So a node
+ *   knows which ballots it has to load before it executes the block, and anybody who reads the chain sees
+ *   which credentials were struck off.
  *
- * Every credential of a batch is recorded as struck off by all registrars that named any ticket of the batch.
- * Recording the registrars of each ticket separately could reveal which ticket a credential belongs to.
+ * If a registrar named any ticket in a batch, it is recorded as having struck off every credential in that
+ * batch. Recording the registrars for each ticket separately could reveal which ticket a credential belongs
+ * to.
  */
 import { assert, equalBytes, ok, refuse, toHex } from '../../base/index.ts'
 import { decryptionBytes, shuffleBytes, sortedRow } from '../../election/internal.ts'
@@ -47,8 +49,8 @@ import {
 import { ballotOf, exchangeNumbered, ticketsOf } from './tickets.ts'
 
 /**
- * Forms batches of waiting tickets, if enough tickets wait. With `isLastCall`, the election has closed, and
- * any number of tickets is enough. Returns the same object if nothing changes.
+ * Forms batches from the waiting tickets, if there are enough of them. `isLastCall` means that the election
+ * has closed, so any number of tickets is enough. Returns `election` itself if nothing changes.
  */
 export function withDueBatches(
   election: ElectionState,
@@ -127,7 +129,7 @@ function withBatch(
 
 type Work = TransactionOf<'ticketShuffle' | 'ticketDecryption'>
 
-/** A batch with the exchange whose trustees open it. */
+/** A batch of tickets, together with the exchange whose trustees open the batch. */
 interface Opening {
   readonly batch: TicketBatch
   readonly exchange: ElectionState
@@ -140,8 +142,8 @@ function openingOf(election: ElectionState, number: number, find: Find): Opening
 }
 
 /**
- * Returns whether a batch of tickets needs a shuffle or a decryption next, and the owner numbers of the
- * trustees that may publish it.
+ * Returns the step that a batch of tickets needs next (a shuffle or a decryption), and the owner numbers
+ * (trustees.ts) of the trustees that may publish that step.
  */
 export function awaitedFor(
   { shuffles, decryptions }: Pick<TicketBatch, 'shuffles' | 'decryptions'>,
@@ -188,7 +190,7 @@ export function checkTicketWork(election: ElectionState, work: Work, find: Find)
 
 /**
  * Verifies the proofs of a batch's shuffle or decryption. If a decryption completes the batch, also verifies
- * the credentials that it names. The outcome depends on the state.
+ * the credentials that the transaction lists. The outcome depends on the state, not only on the transaction.
  */
 export function verifyTicketWork(election: ElectionState, work: Work, find: Find): Checked {
   const opening = openingOf(election, work.batch, find)
@@ -265,8 +267,8 @@ export function applyTicketDecryption(
 }
 
 /**
- * Replaces an open batch by `next`. If `next` is undefined, removes the batch and counts its tickets as
- * opened.
+ * Replaces an unfinished batch with `next`. If `next` is undefined, removes the batch and counts its tickets
+ * as opened.
  */
 function withOpen(election: ElectionState, batch: TicketBatch, next: TicketBatch | undefined): ElectionState {
   const before = ticketsOf(election.record)

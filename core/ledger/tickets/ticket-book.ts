@@ -1,6 +1,6 @@
 /**
- * The tickets that registrars have named for striking off (tickets.ts): a persistent list in the order of
- * first naming, with an index by ticket.
+ * Stores the tickets that registrars have named for striking off (tickets.ts). They are kept in an immutable
+ * list, in the order in which they were first named. An index maps each ticket to its position in the list.
  */
 import { equalBytes } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
@@ -11,9 +11,11 @@ import { appended, type ListTree, withValue, zeroList } from '../state/list-tree
 import { elementAt, emptyVector, type Vector, withElement } from '../state/vector.ts'
 
 /**
- * The status of a ticket that is to be struck off. `named`: too few registrars have named it so far.
- * `waiting`: it waits for a batch. `absent`: it has no ballot on the board of its exchange. `opened`: it is
- * or was in a batch.
+ * The status of a ticket that is to be struck off:
+ * - `named`: too few registrars have named the ticket so far.
+ * - `waiting`: the ticket is waiting to be put into a batch.
+ * - `absent`: the ticket has no ballot on the board of its exchange.
+ * - `opened`: the ticket has been put into a batch, which might not be finished yet.
  */
 export type TicketStanding = 'named' | 'waiting' | 'absent' | 'opened'
 
@@ -23,8 +25,8 @@ export interface NamedTicket {
   readonly exchange: number
   readonly standing: TicketStanding
   /**
-   * The registrars that named the ticket, at most `registrarThreshold` of them. `registrar` is the index in
-   * the draft, and `list` is the id of the transaction that named the ticket.
+   * The registrars that named the ticket, at most `registrarThreshold` of them. `registrar` is the
+   * registrar's index in the draft, and `list` is the id of the transaction that named the ticket.
    */
   readonly by: readonly { readonly registrar: number; readonly list: Uint8Array }[]
 }

@@ -42,8 +42,8 @@ const unproven = (detail: string): { readonly ok: false; readonly error: Refusal
   refuse('unproven', detail)
 
 /**
- * Verifies a batch and returns its ciphertexts after the last shuffle. Enough registrars must have signed for
- * each ticket, and enough trustees must have shuffled.
+ * Verifies a batch and returns its ciphertexts as they are after the last shuffle. Each ticket must be on the
+ * signed lists of enough registrars, and enough trustees must have shuffled.
  */
 export function provenCiphertexts(place: BatchPlace, evidence: BatchEvidence): Proven<Uint8Array> {
   const { election, exchange } = place
@@ -116,7 +116,10 @@ function ownerBy({ draft }: ElectionRecord, ceremony: Ceremony, trustee: Uint8Ar
   return place === undefined ? undefined : ownerOf(draft, ceremony, place)
 }
 
-/** Verifies the trustees' decryptions of a batch's proven ciphertexts, and returns the credentials. */
+/**
+ * Verifies the trustees' decryptions of a batch, and returns the credentials. `ciphertexts` is the result of
+ * {@link provenCiphertexts}.
+ */
 export function provenCredentials(
   { networkId, exchange }: BatchPlace,
   ciphertexts: Uint8Array,
@@ -145,13 +148,15 @@ export function provenCredentials(
 }
 
 /**
- * Whether a credential with this weight on the roll may be struck off when a ticket of this exchange reveals
- * it. In a reserve exchange, the weight must equal the reserve's weight, because a cheating voter can hand in
- * a credential that an earlier exchange has made public. That credential keeps its real owner's weight, and
- * the owner must not be struck off.
+ * Whether a credential may be struck off when an opened ticket from this exchange reveals it. `weight` is the
+ * credential's weight on the roll.
  *
- * For elections drafted before protocol version 4 the answer is always true, so that clients need not know
- * when a batch was opened.
+ * For a reserve exchange, `weight` must equal the weight that the reserve gives its voters. The reason is
+ * that a cheating voter can hand in somebody else's credential, which an earlier exchange has made public.
+ * That credential keeps its real owner's weight, and the owner must not be struck off.
+ *
+ * Always returns true for an election that was drafted before protocol version 4. The rule depends on the
+ * time of drafting so that clients do not need to know when a batch was opened.
  */
 export function strikesWeight(election: ElectionRecord, exchange: ElectionRecord, weight: bigint): boolean {
   if ((election.safeguards?.draftedAt ?? 0) === 0) return true

@@ -1,13 +1,13 @@
 /**
- * The steps by which trustees open a batch of tickets (ticket-batches.ts): shuffles of its ciphertexts, then
- * partial decryptions, each with its proof. Shuffles and decryptions are encoded like those of an election
- * with one ranking question.
+ * Creates and verifies the steps by which trustees open a batch of tickets (ticket-batches.ts). The trustees
+ * first shuffle the batch's ciphertexts and then publish partial decryptions. Each step comes with a proof,
+ * and is encoded as in an election with one ranking question.
  *
- * Unlike in Belenios (specification 4.20), a decryption's proofs here also cover the hash of the ciphertexts
- * and of all factors. Belenios does not hash the factors, so a trustee that chooses the proof's commitments
- * first can make the proof verify for a false, random factor. In a tally such a factor is noticed, because
- * the sum no longer decrypts to a count. In a batch of tickets it would go unnoticed and keep a voter from
- * being struck off.
+ * Unlike in Belenios (specification 4.20), a decryption's proofs here also cover a hash of the ciphertexts
+ * and all decryption factors. Belenios does not hash the factors. So there, a trustee can choose the proof's
+ * commitments first, and then make the proof verify for a wrong, random factor. In a tally such a factor is
+ * noticed, because the sum no longer decrypts to a count. In a batch of tickets it would go unnoticed, and
+ * would keep a voter from being struck off.
  */
 import {
   assert,
@@ -97,7 +97,7 @@ export function ciphertextsIn(shuffle: Uint8Array, count: number): Uint8Array {
   return ticketBytes(unwrap(decodeShuffle(shuffle, 1, count)).ciphertexts[0]!)
 }
 
-/** Reads the factors from a verified decryption of `count` tickets. */
+/** Reads the decryption factors from a verified partial decryption of `count` tickets. */
 export function factorsIn(decryption: Uint8Array, count: number): Uint8Array {
   return factorBytes(unwrap(decodeLongDecryption(decryption, [count])).factors)
 }
@@ -139,8 +139,8 @@ export function verifyTicketDecryption(
 }
 
 /**
- * Combines the partial decryptions of a batch, and returns the credentials sorted like a roll. Undefined if
- * more decryptions are needed.
+ * Combines the partial decryptions of a batch, and returns the credentials in the same sort order as on a
+ * roll. Returns undefined if more decryptions are needed.
  */
 export function openedCredentials(
   { record, ceremony }: TicketExchange,

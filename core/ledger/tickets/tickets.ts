@@ -1,30 +1,33 @@
 /**
- * Strikes off voters who vote on paper without showing their credential, in an election whose roll comes from
- * an exchange (`core/election/exchange/exchange.ts`). Only the voter knows the credential, but registrars
- * know the voter's ticket, and the trustees can *open* the ticket: they decrypt the ballot in which the
- * ticket's owner handed in the credential.
+ * Strikes off paper voters by their tickets, so that they need not show their credentials. This applies to an
+ * election whose roll comes from an exchange (`core/election/exchange/exchange.ts`). There, only the voter
+ * knows the credential, but the registrars know the voter's ticket. The trustees can *open* that ticket: they
+ * decrypt the ballot in which the voter handed in the credential.
  *
- *  - **Registrars name tickets**, each in its own lists and in any order. As with credentials (paper.ts), a
- *    ticket is struck off once `registrarThreshold` registrars have named it. The ticket must be on the roll
- *    of an exchange that made credentials for this election. A registrar cannot withdraw a ticket from its
- *    lists.
- *  - **Opening a ticket strikes off its voter.** Tickets are opened in batches (ticket-batches.ts), and the
- *    block with the last decryption strikes off their credentials, even if a voter has voted electronically.
- *    So registrars cannot learn a voter's credential without publicly striking that voter off. Each ticket is
- *    opened once.
- *  - **A ticket without a ballot** on the board of its exchange stands for no credential. It is only noted.
+ * - **Registrars *name* the tickets to strike off.** Each registrar submits its own lists of tickets, in any
+ *   order. As with credentials (paper.ts), a ticket is struck off once `registrarThreshold` registrars have
+ *   named it. The ticket must be on the roll of an exchange that made credentials for this election. A
+ *   registrar cannot withdraw a ticket from its lists.
+ * - **Opening a ticket strikes off its voter.** Tickets are opened in batches (ticket-batches.ts). The block
+ *   that contains a batch's last decryption strikes off the batch's credentials, even if a voter has voted
+ *   electronically. So registrars cannot learn a voter's credential without publicly striking that voter off.
+ *   Each ticket is opened only once.
+ * - **A ticket without a ballot** on the board of its exchange has no credential. It is recorded, but not
+ *   opened.
  *
- * **The closing waits.** Registrars can name tickets until the election closes. Then comes the last call: all
- * waiting tickets are opened, however few they are. The election stays in the phase `sorting` until the last
- * ticket's voter is struck off, and only then are the ballots counted. So a voter who was named in time
- * cannot vote twice, however slow the trustees are. A last call before the closing would miss the paper votes
- * of the last minutes, and would fail if the trustees took longer than expected. Waiting costs little: the
- * trustees of an exchange are those of its election, so the result depends on them anyway. But the trustees
- * must keep the keys of the exchange until the election has its result.
+ * **Counting waits for the tickets.** Registrars can name tickets until the election closes. Then comes the
+ * *last call*: all waiting tickets are opened, however few there are. The election stays in the phase
+ * `sorting` until the last ticket's voter is struck off, and only then are the ballots counted. So a voter
+ * whose ticket was named in time cannot vote twice, however slow the trustees are.
  *
- * An exchange in reserve counts only if the exchange that it backs up was abandoned. Otherwise a voter's two
- * tickets could be opened in two batches. The one credential that appears in both batches would then be known
- * to be that voter's.
+ * If the last call came before the election closed, it would miss the paper votes cast in the final minutes.
+ * It would also fail if the trustees took longer than expected. Waiting costs little, because an exchange has
+ * the same trustees as its election, and the result depends on those trustees anyway. However, they must keep
+ * their keys for the exchange until the election has its result.
+ *
+ * A reserve exchange counts only if the exchange that it backs up was abandoned. Otherwise a voter's two
+ * tickets, one from each exchange, could be opened in two batches. The only credential that appeared in both
+ * batches would then be exposed as that voter's.
  */
 import { ok, refuse, toHex } from '../../base/index.ts'
 import { compareCredentials } from '../../election/index.ts'
@@ -73,8 +76,8 @@ export function votersOnPaper({ paper, tickets }: Pick<ElectionRecord, 'paper' |
 }
 
 /**
- * Counts the credentials and tickets that some registrars, but fewer than `registrarThreshold`, have struck
- * off.
+ * Counts the credentials and tickets that at least one registrar has named for striking off, but that have
+ * not reached `registrarThreshold` registrars.
  */
 export function undecidedStrikes({ paper, tickets }: Pick<ElectionRecord, 'paper' | 'tickets'>): number {
   const credentials = paper === undefined ? 0 : paper.named - paper.struck
@@ -99,8 +102,8 @@ export function exchangeNumbered(
 
 /**
  * Finds the exchanges that made credentials for this election's roll. An exchange never drops out of this
- * list, because results and abandonments are final. From protocol version 3 on, block execution depends on
- * this function, so changing the rules in exchange.ts changes the protocol.
+ * list, because an exchange that is tallied or abandoned stays so. From protocol version 3 on, block
+ * execution depends on this function, so changing the rules in exchange.ts changes the protocol.
  */
 function heldExchanges(election: ElectionState, find: Find): readonly NumberedExchange[] {
   const all = exchangesOf(election, find)
@@ -110,8 +113,9 @@ function heldExchanges(election: ElectionState, find: Find): readonly NumberedEx
 }
 
 /**
- * Finds the exchanges that are valid for an election. Protocol version 3 also accepts exchanges with other
- * registrars, and several exchanges for the same voters; later versions do not.
+ * Finds the exchanges that are valid for an election. Protocol version 3 is more lenient than later versions:
+ * it accepts an exchange whose registrars differ from the election's, and several exchanges for the same
+ * voters.
  */
 function exchangesOf(election: ElectionState, find: Find): readonly NumberedExchange[] {
   const numbered: ElectionState[] = []
@@ -157,8 +161,8 @@ function exchangeOf(
 }
 
 /**
- * Checks a list of tickets to strike off, but not its signature. The caller must have checked the election's
- * phase.
+ * Checks a registrar's list of tickets to strike off. Does not verify the signature. The caller must have
+ * checked the election's phase.
  */
 export function checkTicketStrike(
   election: ElectionState,
@@ -171,8 +175,8 @@ export function checkTicketStrike(
       'strike-invalid',
       `${tickets.length} tickets in a list, allowed are 1 to ${MAX_BATCH_TICKETS}`,
     )
-  // Only new tickets count towards the limit. In protocol version 3, tickets that were named before count
-  // again.
+  // From protocol version 4 on, only new tickets count towards the limit. Version 3 also counts the tickets
+  // in this list that were named before.
   const added =
     election.record.safeguards === undefined
       ? tickets

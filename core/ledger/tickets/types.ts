@@ -1,15 +1,13 @@
-/** The state of the tickets that registrars have struck off. */
+/** Types for the tickets that registrars have named for striking off. */
 
-/**
- * The part of an election's record about paper voters who are struck off by their tickets; see tickets.ts.
- */
+/** The part of an election's record that tracks the tickets of paper voters; see tickets.ts. */
 export interface Tickets {
   /**
-   * SSZ root of a list with the SHA-256 of each encoded `NamedTicket`, in the order in which registrars first
-   * named the tickets.
+   * The SSZ root of a list that holds the SHA-256 of each encoded `NamedTicket`. The list is in the order in
+   * which registrars first named the tickets.
    */
   readonly entriesRoot: Uint8Array
-  /** Number of lists of tickets that each registrar has submitted, in the order of the draft. */
+  /** For each registrar, in the draft's order, the number of ticket lists that it has submitted. */
   readonly lists: readonly number[]
   /**
    * Number of tickets that at least one registrar has named. `waiting`, `absent` and `opened` include only
@@ -38,13 +36,16 @@ export interface TicketBatch {
   /** The exchange's number among the election's exchanges. */
   readonly exchange: number
   readonly tickets: readonly Uint8Array[]
-  /** For each ticket the id of its ballot on the board of the exchange. */
+  /** For each ticket, the id of its ballot on the exchange's board. */
   readonly ballots: readonly Uint8Array[]
   /** Ids of the transactions in which registrars named these tickets. */
   readonly lists: readonly Uint8Array[]
   /** The registrars that have named any of the tickets: bit n is registrar n of the draft. */
   readonly strikers: number
-  /** The tickets' ciphertexts after the latest shuffle, if any. Each ciphertext is alpha followed by beta. */
+  /**
+   * The tickets' ciphertexts. Each shuffle replaces them with its output. A ciphertext is encoded as alpha
+   * followed by beta.
+   */
   readonly ciphertexts: Uint8Array
   /** The accepted shuffles, in order, with the ids of their transactions. */
   readonly shuffles: readonly { readonly owner: number; readonly transaction: Uint8Array }[]

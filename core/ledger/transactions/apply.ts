@@ -1,7 +1,7 @@
 /**
- * The effect of each accepted transaction on its election. `check.ts` and `verify.ts` must have accepted the
- * transaction. This module refuses only two faults, which show up while a transaction is applied: a completed
- * roll with the wrong hash, and a verification key that another trustee already uses.
+ * Applies an accepted transaction to its election. `check.ts` and `verify.ts` must have accepted the
+ * transaction. This module refuses a transaction for only two faults, which show up while it is applied: a
+ * completed roll with the wrong hash, and a verification key that another trustee already uses.
  */
 import {
   assert,
@@ -66,8 +66,9 @@ import type { Rejection, TransactionOf } from './transaction.ts'
 type Applied = Result<ElectionState, Rejection>
 
 /**
- * Adds a trustee's publication to the key ceremony. `id` is the transaction's id. Freezes the election if the
- * ceremony is then done and the roll is accepted. A complaint ends the attempt.
+ * Adds a trustee's message to the key ceremony. `id` is the transaction's id. Freezes the election if the
+ * ceremony is then done and the roll is accepted. If the message is a complaint, the current attempt at the
+ * ceremony ends.
  */
 export function applyCeremonyStep(
   election: ElectionState,
@@ -106,12 +107,12 @@ export function applyCeremonyStep(
 }
 
 /**
- * Whether two certificates have the same verification key. If so, one party holds two seats, because each
- * certificate's signature proves knowledge of the private key.
+ * Whether two trustees' certificates have the same verification key. If so, one party is acting as both
+ * trustees, because each certificate's signature proves knowledge of the private key.
  *
- * Two certificates may have the same encryption key, because a certificate does not prove knowledge of that
- * key's private half. If duplicates were refused, a party could publish another trustee's encryption key
- * first and so lock that trustee out. A party gains nothing else by copying an encryption key
+ * Two certificates are allowed to have the same encryption key, because a certificate does not prove
+ * knowledge of that key's private half. If duplicates were refused, a party could publish another trustee's
+ * encryption key first and so lock that trustee out. A party gains nothing else by copying an encryption key
  * (core/election/ceremony/certificate.ts).
  */
 function hasSameSigner(one: Uint8Array | undefined, other: Uint8Array): boolean {
@@ -149,11 +150,12 @@ function cutText(text: string, maxBytes: number): string {
 }
 
 /**
- * Adds a chunk to its roll. A chunk with a new roll hash replaces the same registrar's unfinished roll.
+ * Adds a chunk to its roll. A chunk with a new roll hash starts a new roll, which replaces the registrar's
+ * pending one.
  *
- * From protocol version 4 on, a chunk that completes an invalid roll is accepted, and the roll is dropped.
- * Finding the roll's fault can take seconds. If the chunk were refused, the registrar could resend it and
- * make every proposer repeat that work.
+ * From protocol version 4 on, if a chunk completes a roll that turns out to be invalid, the transaction is
+ * accepted and the roll is dropped. Finding the roll's fault can take seconds. If the transaction were
+ * refused, the registrar could resend it and make every proposer repeat that work.
  */
 export function applyRollChunk(
   election: ElectionState,
@@ -183,10 +185,12 @@ export function removeChunks(election: ElectionState, roll: PendingRoll, log: Ch
 }
 
 /**
- * Withdraws a registrar's earlier signature under a roll when the registrar signs again, from protocol
- * version 4 on. This prevents an attack: a dishonest registrar publishes a copy of an honest registrar's roll
- * first. The honest registrar signs that roll, but later corrects it and deletes the old voting codes. If the
- * old signature stayed valid, the outdated copy could be accepted.
+ * Removes a registrar's earlier roll signature when the registrar signs again. Applies from protocol version
+ * 4 on.
+ *
+ * This prevents the following attack. A dishonest registrar copies an honest registrar's roll and publishes
+ * it first. The honest registrar signs that copy, but later corrects its own roll and deletes the old voting
+ * codes. If the old signature stayed valid, the outdated copy could be accepted.
  */
 function withoutSignature(election: ElectionState, registrar: Uint8Array): ElectionState {
   if (election.record.safeguards === undefined) return election
@@ -198,8 +202,8 @@ function withoutSignature(election: ElectionState, registrar: Uint8Array): Elect
 }
 
 /**
- * Counts a registrar's signature. With enough signatures the roll is accepted, and never changes again (T11,
- * T12).
+ * Adds a registrar's signature to a roll. Once the roll has enough signatures, it is accepted and never
+ * changes again (T11, T12).
  */
 export function applyRollSignature(
   before: ElectionState,
@@ -256,8 +260,8 @@ export interface CastBallot extends Pick<Decoded, 'hash' | 'id' | 'accelerator'>
 }
 
 /**
- * Appends a block's ballots to the board. The last ballot of each voter counts from now on (T13: the last one
- * by chain order).
+ * Appends a block's ballots to the board. From now on, the ballot that counts for each voter is the last one
+ * in chain order (T13).
  */
 export function applyBallots(
   election: ElectionState,
@@ -328,7 +332,7 @@ function withResult(election: ElectionState): ElectionState {
     return { owner, decryption: decoded.value }
   })
   const result = computeResult(trusteesOf(record.draft, ceremony), tally, decryptions, record.votedWeight)
-  // A result can fail only because of a false decryption factor that was accepted before protocol version 4.
+  // Computing the result can fail only if a wrong decryption factor was accepted before protocol version 4.
   // Abandon the election instead of stopping the network.
   if (!result.ok)
     return withRecord(election, { phase: 'abandoned', reason: `no result: ${result.error.detail}` })

@@ -1,10 +1,11 @@
 /**
- * The limit on the ballots of one credential in one minute of block time. The board keeps every ballot, so
- * without a limit one voter could fill the validators' disks. A credential's total number of ballots has no
- * limit, because a thief of the credential could exhaust such a limit and lock the voter out.
+ * Limits how many ballots one credential may cast per minute of block time. The board keeps every ballot, so
+ * without a limit one voter could fill the validators' disks. There is no limit on a credential's total
+ * number of ballots, because someone who stole the credential could use up that allowance and lock the voter
+ * out.
  *
- * The election's record stores the minute of the latest ballot, and the board position of that minute's first
- * ballot. Each voter's number of ballots follows from the board, so it is not stored.
+ * The election's record stores the minute in which the latest ballot was cast, and the board position of the
+ * first ballot in that minute. The count for each voter can be derived from the board, so it is not stored.
  */
 import { ok, refuse } from '../../base/index.ts'
 import { MAX_BALLOTS_PER_MINUTE } from '../limits.ts'
@@ -13,14 +14,15 @@ import type { Checked } from './transaction.ts'
 /** Numbers of ballots, by the voter's place on the roll. */
 export type BallotCounts = ReadonlyMap<number, number>
 
-/** How many ballots each voter cast in the minute of the latest ballot. */
+/** How many ballots each voter has cast in the minute in which the latest ballot was cast. */
 export interface RecentBallots {
   /** Minutes since 1970. */
   readonly minute: number
   /** Position on the board of the minute's first ballot. */
   readonly from: number
   /**
-   * The ballot counts of each block in this minute. Separate maps save copying the counts for each new block.
+   * One map of ballot counts for each block in this minute. With a single map, each new block would have to
+   * copy all the counts.
    */
   readonly counts: readonly BallotCounts[]
 }

@@ -1,6 +1,6 @@
 /**
- * The cheap checks of a transaction: registered author, phase, roll, duplicates. They come first (T10);
- * `verify.ts` then verifies signatures and proofs.
+ * Runs the cheap checks on a transaction: whether its author is registered, the election's phase, the roll,
+ * and duplicates. These checks come first (T10). `verify.ts` then verifies the signatures and proofs.
  */
 import { equalBytes, ok, refuse, toHex } from '../../base/index.ts'
 import { type AnyBallot, ballotId, tracker } from '../../election/index.ts'
@@ -33,9 +33,11 @@ import type { Checked, Transaction, TransactionOf } from './transaction.ts'
 import { isInLongerForm } from './transaction-ssz.ts'
 
 /**
- * Checks a transaction for the pool: form, phase at `time`, authorship, roll, duplicates. Verifies no proofs.
- * The pool always applies the limits of protocol version 4, even if the network runs an older version, whose
- * blocks may exceed these limits.
+ * Checks whether a transaction may enter the pool: its form, the phase at `time`, its author, the roll, and
+ * duplicates. Verifies no proofs.
+ *
+ * The pool always applies the limits of protocol version 4, even if the network runs an older version. Blocks
+ * of an older version are allowed to exceed these limits.
  */
 export function checkTransaction(state: State, transaction: Transaction, time: number): Checked {
   // Verify a `ticketStrike`'s signature first. Its other checks look up the election's exchanges, which can
@@ -238,8 +240,8 @@ function checkBallot(election: ElectionState, ballot: AnyBallot, time: number, h
     return refuse('unknown-credential', `the credential ${toHex(ballot.credential)} is not on the roll`)
   if (isStruckOff(election, place))
     return refuse('struck-off', `the voter ${toHex(ballot.credential)} is struck off: voted on paper`)
-  // A ballot's id covers its credential, so the ballot can be a duplicate only if this voter has voted
-  // before.
+  // A ballot's id is a hash that includes the credential. So the ballot can be a duplicate only if this voter
+  // has voted before.
   if (hasPlace(election.voted, place)) {
     const id = ballotId(ballot)
     if (boardPosition(election, id) !== undefined)

@@ -1,7 +1,8 @@
 /**
- * Compact forms: points of 32 bytes, and proofs of 64 (challenge and response, big-endian), one after the
- * other. Each value has only one form, because points must be canonical and scalars reduced. Decoding checks
- * that points are in the group; it verifies no proof.
+ * Encodes points and proofs in their compact binary form, one after the other. A point takes 32 bytes. A
+ * proof takes 64: the challenge, then the response, both big-endian. Each value has only one encoding,
+ * because points must be canonical and scalars must be less than the group order. Decoding checks that points
+ * are in the group, but does not verify proofs.
  */
 import {
   bigEndian,
@@ -23,7 +24,10 @@ export function encodeProof({ challenge, response }: Proof): Uint8Array {
   return concat(toBigEndian(challenge, SCALAR_BYTES), toBigEndian(response, SCALAR_BYTES))
 }
 
-/** Decodes a proof; undefined unless there are 64 bytes and both scalars are reduced modulo the order. */
+/**
+ * Decodes a proof. Returns undefined unless there are 64 bytes and both scalars are less than the group
+ * order.
+ */
 export function decodeProof(bytes: Uint8Array): Proof | undefined {
   if (bytes.length !== PROOF_BYTES) return undefined
   const challenge = bigEndian(bytes.subarray(0, SCALAR_BYTES))
@@ -39,8 +43,8 @@ type Fields = Readonly<Record<string, 'point' | 'proof'>>
 type Value<F extends Fields> = { readonly [K in keyof F]: F[K] extends 'point' ? Point : Proof }
 
 /**
- * Builds the compact form of a record of points and proofs. `what` names the record in the text of a refusal,
- * and `code` is the refusal's code.
+ * Builds an encoder and a decoder for a record of points and proofs. If the decoder refuses its input, the
+ * refusal has the given `code`, and its message calls the record `what`.
  */
 export function compactForm<const F extends Fields, C extends string>(
   what: string,

@@ -1,7 +1,7 @@
 /**
  * Compares two copies of one archive (specification 3.5.1; T25). The later copy must begin with the earlier
  * copy. Unlike the official tool's `verify-diff`, the comparison lists every event that is missing, changed,
- * moved or inserted. It recognises an event by its type and payload, because one missing event changes the
+ * moved or inserted. Events are matched by type and payload alone, because a single missing event changes the
  * heights and parents of all later events.
  */
 import { fromUtf8, ok, type Refusal, type Result, refuse, toBase64, toHex } from '../base/index.ts'
@@ -43,14 +43,15 @@ interface Part {
   readonly name: string
   readonly event?: BoardEvent
   /**
-   * For a shuffle or decryption event, the trustee's number and the hash of the data file with the content.
+   * For a shuffle or decryption event: the trustee's number, and the hash of the data file that holds the
+   * shuffle or decryption.
    */
   readonly owned?: OwnedPayload
 }
 
 /**
- * Yields the parts of an archive, and checks that each file is named by the hash of its content. Adds the
- * first fault to `faults` and stops.
+ * Yields the parts of an archive, and checks that each file's name is the hash of its content. At the first
+ * fault, adds the fault to `faults` and stops.
  */
 function* partsOf(
   archive: Uint8Array | ByteSource,
@@ -138,8 +139,8 @@ function differences(earlier: readonly Part[], later: readonly Part[]): readonly
 }
 
 /**
- * Drops the data files that are payloads of these events, because an event's line in the report also covers
- * its payload.
+ * Removes from `parts` the data files that are payloads of `events`. The report already has a line for such
+ * an event, so the payload needs no line of its own.
  */
 function withoutPayloads(parts: readonly Known[], events: readonly Known[] = parts): readonly Known[] {
   const named = new Set(
@@ -171,8 +172,8 @@ function shortened(lines: readonly string[]): readonly string[] {
 }
 
 /**
- * Finds the indexes of a smallest set of numbers whose removal leaves the remaining numbers in increasing
- * order (Schensted 1961). All numbers must be different.
+ * Returns the indexes of the fewest numbers that must be removed to leave the rest in increasing order
+ * (Schensted 1961). All numbers must be different.
  */
 function outOfOrder(numbers: readonly number[]): readonly number[] {
   /** For each length, the index of the smallest number that ends an increasing subsequence of that length. */

@@ -1,10 +1,12 @@
 /**
  * Encrypts and signs ballots with questions of any type (specification 4.11, 4.16, 4.17).
  *
- * Encrypting any answer to a question takes the same steps and the same number of random bytes, and gives the
- * same length (T35). Only the time to encode rankings and grades varies slightly (`numbers/points.ts`). Only
- * the signature, which comes last, needs the secret credential. Before signing, the voter can have the
- * ballot opened instead of cast (`opening.ts`).
+ * Whichever answer the voter chooses, encryption takes the same steps, uses the same number of random bytes,
+ * and produces a ballot of the same length (T35). The one exception is the time needed to encode rankings and
+ * grades, which varies slightly (`numbers/points.ts`).
+ *
+ * The secret credential is needed only for the last step, the signature. Before that step, the voter can
+ * choose to audit the encryption instead of casting the ballot (`opening.ts`).
  */
 import { assert, ok, type Refusal, type Result, refuse, toHex } from '../base/index.ts'
 import {
@@ -48,22 +50,25 @@ export interface AcceleratedBallot {
   readonly accelerator: Uint8Array
 }
 
-/** An unsigned ballot, with the eighths of its ciphertexts and commitments for the accelerator. */
+/**
+ * An unsigned ballot, with the data for its accelerator (`accelerator.ts`). `eighths` holds the points of the
+ * ballot's ciphertexts and commitments, each divided by 8.
+ */
 export interface EncryptedBallot {
   readonly unsigned: UnsignedBallot
   readonly eighths: readonly Point[]
 }
 
 /**
- * A voter's answer to one question: a 0 or 1 for each choice, or a rank or grade for each option. For a
- * question with lists, each list's own 0 or 1 is followed by a 0 or 1 for each of its candidates, either in
- * one flat row or in one row per list.
+ * A voter's answer to one question: a 0 or 1 for each choice, or a rank or grade for each option. In a
+ * question with lists, each list has a 0 or 1 for the list itself, followed by a 0 or 1 for each of its
+ * candidates. These numbers may be given in one flat array or in one array per list.
  */
 export type PlainAnswer = readonly number[] | readonly (readonly number[])[]
 
 /**
- * Encrypts and signs a ballot. `answers` has a 0 or 1 for each choice of each question. If blank is allowed,
- * the first choice is "blank".
+ * Encrypts and signs a ballot. `answers` has a 0 or 1 for each choice of each question. If a question allows
+ * a blank vote, its first choice stands for "blank".
  */
 export function createBallot(
   election: Election,
@@ -88,7 +93,9 @@ export function createAcceleratedBallot(
   return encrypted.ok ? ok(signBallot(encrypted.value, secret, random)) : encrypted
 }
 
-/** Encrypts and signs a ballot with questions of any type. Throws if a question does not allow its answer. */
+/**
+ * Encrypts and signs a ballot with questions of any type. Throws if an answer is not valid for its question.
+ */
 export function createAnyBallot(
   election: AnyElection,
   secret: bigint,
@@ -111,7 +118,7 @@ export function encryptBallot(
   return encrypt(election, credential, answers, random) as Created<EncryptedBallot>
 }
 
-/** Encrypts a ballot with questions of any type. `answers` has a flat row for each question. */
+/** Encrypts a ballot with questions of any type. `answers` has one flat array for each question. */
 export function encryptAnyBallot(
   election: AnyElection,
   credential: Uint8Array,
@@ -152,8 +159,8 @@ function answerProblem(question: AnyQuestion, answer: readonly number[]): string
 }
 
 /**
- * Encrypts one answer. Only homomorphic answers have eighths, because accelerators exist only for such
- * answers.
+ * Encrypts one answer. `eighths` is empty unless the question is homomorphic, because other types of question
+ * have no accelerator.
  */
 function encryptAnswer(
   key: Point,

@@ -18,8 +18,8 @@ import { encodePoints, GENERATOR, modOrder, multiplySecrets, type Random, sha256
 export const BASE58 = '123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz'
 const RADIX = BigInt(BASE58.length)
 /**
- * Random bytes below this limit map to all base58 characters equally often. Larger bytes are discarded and
- * drawn again.
+ * Taken modulo 58, the bytes below this limit give each base58 character equally often. Any other random byte
+ * is discarded, and a new one is drawn.
  */
 const FAIR_BYTES = 256 - (256 % BASE58.length)
 
@@ -52,8 +52,8 @@ export function isCredential(text: string): boolean {
 }
 
 /**
- * Derives the secret exponent of a private credential: two SHA-256 hashes, read as one number modulo q.
- * Asserts that the credential has the right form.
+ * Derives the secret exponent from a private credential, by reading two SHA-256 hashes as one number modulo
+ * q. Asserts that the credential is well-formed.
  */
 export function credentialSecret(uuid: string, credential: string): bigint {
   assert(isCredential(credential), 'a secret is derived from a credential of the right form')
@@ -77,15 +77,15 @@ export function publicCredentials(secrets: readonly bigint[]): Uint8Array {
  */
 const IGNORED = /[\p{Z}\p{P}\p{C}\p{S}\u30fc]/gu
 /**
- * Maps a character that never occurs in credentials to the similar characters that the voter may have
- * misread.
+ * For each character that never occurs in credentials, the similar-looking characters that the voter may have
+ * meant.
  */
 const LOOKS_LIKE: Readonly<Record<string, string>> = { 0: 'o, D or Q', I: '1 or i', l: '1, i or L' }
 
 /**
- * Converts a text that a person typed or copied to the credential's standard form. A refusal names the typing
- * error, but reveals no other part of the credential. The function never guesses a character, because there
- * is no check digit, and after a wrong guess the voter would seem to be missing from the roll.
+ * Converts a typed or pasted credential to its standard form. A refusal describes the typing error, but
+ * reveals no other part of the credential. The function never guesses a character. Credentials have no check
+ * digit, so a wrong guess would go unnoticed, and the voter would seem to be missing from the roll.
  */
 export function parseCredential(text: string): Result<string, Refusal<'credential-mistyped'>> {
   // Credentials never contain a capital O, so read it as a lower-case o.

@@ -1,7 +1,8 @@
 /**
- * Partial decryptions (specification 4.20). A trustee with private key x publishes alpha^x for every
- * ciphertext of the tally, each with a proof that x belongs to its public key. A refusal names the faulty
- * ciphertext, and the public key identifies the trustee at fault (T19).
+ * Creates and verifies partial decryptions (specification 4.20). A trustee with private key x publishes
+ * alpha^x for every ciphertext of the tally. Each value comes with a proof that x matches the trustee's
+ * public key. If a proof fails, the refusal names the ciphertext, and the public key identifies the trustee
+ * at fault (T19).
  */
 import { assert, ok, type Refusal, type Result, remembered, toHex } from '../base/index.ts'
 import {
@@ -25,7 +26,7 @@ import { MAX_CHOICES, MAX_DECRYPTION_JSON, MAX_QUESTIONS } from './limits.ts'
 import { proveSamePowers } from './schnorr.ts'
 import type { Election, EncryptedTally, PartialDecryption, Place } from './types.ts'
 
-/** The only field of an election that a decryption's proofs include in their hashes. */
+/** The fingerprint is the only field of an election that decryption proofs hash. */
 type Decrypted = Pick<Election, 'fingerprint'>
 
 export type DecryptionRefusal = Refusal<
@@ -41,8 +42,8 @@ const decryptionShape = (): Shape<PartialDecryption> =>
   })
 
 /**
- * Decrypts the whole tally with a trustee's key. `privateKey` is in 1..q-1; for a threshold member it is the
- * share S_j.
+ * Creates a trustee's partial decryption of the whole tally. `privateKey` is in 1..q-1. For a member of a
+ * threshold group, it is the member's share S_j.
  */
 export function createPartialDecryption(
   election: Decrypted,

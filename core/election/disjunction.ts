@@ -1,15 +1,17 @@
 /**
- * Proofs that one of several statements is true, without revealing which one (specification 4.12 and 4.13;
- * Cramer, Damgard, Schoenmakers 1994). Branch j states: "this ciphertext encrypts the value M_j". The
- * interval, overall and blank proofs of a ballot have this form.
+ * Creates and checks proofs that one of several statements is true, without revealing which one
+ * (specification 4.12 and 4.13; Cramer, Damgard, Schoenmakers 1994). A proof has one branch for each
+ * statement. Branch j states: "this ciphertext encrypts the value M_j". A ballot's interval, overall and
+ * blank proofs all have this form.
  *
- * The verifier recomputes A_j = g^response alpha^challenge and B_j = y^response (beta / g^M_j)^challenge. The
- * challenges must add up to the hash of a text and all commitments. The text binds election, credential and
- * ciphertexts (T01, T02, T03).
+ * The verifier recomputes the commitments A_j = g^response alpha^challenge and B_j = y^response (beta /
+ * g^M_j)^challenge. The challenges must add up to the hash of a text followed by all commitments. The text
+ * binds the proof to the election, the credential and the ciphertexts (T01, T02, T03).
  *
- * The prover knows the randomness r and the plaintext m of every ciphertext. So the prover computes each
- * commitment from g and y alone, even in false branches. With e = response + r challenge, the commitments are
- * A_j = g^e and B_j = y^e g^(challenge (m - M_j)). All branches take the same steps with secret scalars.
+ * The prover knows the randomness r and the plaintext m of every ciphertext, so it can compute each
+ * commitment from g and y alone, even in false branches. With e = response + r * challenge, the commitments
+ * are A_j = g^e and B_j = y^e g^(challenge (m - M_j)). True and false branches perform the same operations on
+ * secret scalars.
  */
 import { toHex } from '../base/index.ts'
 import {
@@ -25,7 +27,10 @@ import {
 } from '../crypto/index.ts'
 import type { Proof } from './types.ts'
 
-/** The value M that a branch states, with the ciphertext's randomness r and plaintext m. */
+/**
+ * The prover's input for one branch: the ciphertext's randomness r and plaintext m, and the value M that the
+ * branch claims is encrypted.
+ */
 export interface Witness {
   readonly randomness: bigint
   readonly plaintext: number
@@ -37,7 +42,7 @@ export interface Witness {
  * in one call.
  */
 export interface DraftedDisjunction {
-  /** The eighths of the commitments A and B of each branch. */
+  /** The commitments A and B of each branch, divided by 8 (`core/crypto/eighths.ts`). */
   readonly eighths: readonly SecretSum[]
   /** Completes the proof. `hashed` is the text that the proof is bound to, followed by the commitments. */
   readonly complete: (hashed: string) => readonly Proof[]

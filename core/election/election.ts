@@ -1,11 +1,12 @@
 /**
- * Elections (specification 4.10): the JSON that every voter gets. Its hash phi is part of every proof.
+ * Writes and parses the election JSON that every voter gets (specification 4.10). Its hash, phi, is part of
+ * every proof.
  *
- * `Ed25519` is the only group that is read or written (T07). Stricter than the specification: the election
- * key may not be the neutral element, because ballots encrypted with that key would be readable by anyone.
+ * `Ed25519` is the only supported group (T07). Unlike the specification, this code refuses the neutral
+ * element as the election key, because anyone could read ballots encrypted with that key.
  *
- * `language` is not in the specification. The official server writes it from release 3.3.0 on: the language
- * of the election's texts and its writing direction.
+ * The field `language` gives the language and writing direction of the election's texts. It is not in the
+ * specification, but the official Belenios server has written it since release 3.3.0.
  */
 import { assert, ok, type Refusal, type Result, refuse, toBase64 } from '../base/index.ts'
 import { type Random, sha256 } from '../crypto/index.ts'
@@ -63,8 +64,8 @@ export function createElection(parameters: ElectionParameters): Election {
 }
 
 /**
- * Parses an election from its canonical JSON, which may come from another server's archive; see
- * {@link readQuestions}.
+ * Parses an election from its canonical JSON. The JSON may come from another server's archive, so the
+ * questions get only the lenient checks of {@link readQuestions}.
  */
 export function parseElection(
   json: string,

@@ -1,10 +1,10 @@
 /**
- * A ballot of a known election that stays in its compact form. A node holds thousands of ballots until they
- * are final. A decoded ballot consists of about thirty objects, and managing that many objects costs more
- * than verifying the ballot.
+ * Wraps a ballot of a known election without decoding its compact form. A node holds thousands of ballots
+ * until they are final. A decoded ballot consists of about thirty objects, and managing that many objects
+ * costs more than verifying the ballot.
  *
- * Most properties are getters of the class, so a copy by `...` lacks them. Only a node's internal code uses
- * this class.
+ * Most properties are getters on the class, so a spread copy (`{ ...ballot }`) lacks them. Only a node's
+ * internal code uses this class.
  */
 import { concatAll, equalBytes, fromUtf8, unwrap } from '../base/index.ts'
 import { arithmetic, type BatchProof, COORDINATES_BYTES, ORDER, POINT_BYTES } from '../crypto/index.ts'
@@ -41,9 +41,9 @@ export class EncodedBallot implements Ballot {
   }
 
   /**
-   * Wraps the compact ballot in `bytes`, from `at` to the end. The bytes must not change afterwards. Returns
-   * undefined if quick checks cannot show that the ballot is well-formed for its election; the caller then
-   * uses `decodeAnyBallot`. Never throws.
+   * Wraps the compact ballot that starts at offset `at` and runs to the end of `bytes`. The bytes must not
+   * change afterwards. Returns undefined if quick checks cannot show that the ballot is well-formed for its
+   * election; the caller should then fall back to `decodeAnyBallot`. Never throws.
    */
   static read(
     bytes: Uint8Array,
@@ -104,8 +104,8 @@ export class EncodedBallot implements Ballot {
   }
 
   /**
-   * Returns the accelerator's eighths for the points of {@link choicePoints}, without checking them.
-   * Undefined if the accelerator has the wrong length.
+   * Returns the accelerator's entries for the points of {@link choicePoints}, without checking them. An entry
+   * is a point divided by 8 (`accelerator.ts`). Returns undefined if the accelerator has the wrong length.
    */
   choiceEighths(accelerator: Uint8Array): Uint8Array | undefined {
     const { choices, points } = ballotPlan(this.#election)
@@ -138,7 +138,10 @@ export class EncodedBallot implements Ballot {
   }
 }
 
-/** Returns the part of an accelerator for the ciphertexts whose alphas are at the places `from` to `to`. */
+/**
+ * Returns the slice of an accelerator that covers a run of ciphertexts. `from` and `to` are the indexes of
+ * the first and the last ciphertext's alpha.
+ */
 function eighthsIn(accelerator: Uint8Array, from: number, to: number): Uint8Array {
   return accelerator.subarray(from * COORDINATES_BYTES, (to + 2) * COORDINATES_BYTES)
 }

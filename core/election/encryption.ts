@@ -1,7 +1,7 @@
 /**
- * El Gamal encryption of small numbers, expressed as sums for `multiplySecrets`. Each sum gives a point
- * divided by 8 (`core/crypto/eighths.ts`), because accelerators need these eighths. The caller gets the point
- * itself by doubling its eighth three times.
+ * Expresses the El Gamal encryption of a small number as sums for `multiplySecrets` to evaluate. Each sum
+ * evaluates to an "eighth": a point of the ciphertext divided by 8 (`core/crypto/eighths.ts`). Accelerators
+ * need these eighths. The caller gets the point itself by doubling its eighth three times.
  */
 import { eighthOf, GENERATOR, modOrder, type Point, type SecretSum } from '../crypto/index.ts'
 

@@ -1,10 +1,10 @@
 /**
- * Enrolment: a voter's device creates the credential itself and submits only the public part, so no registrar
- * ever has the private part.
+ * Creates and verifies enrolments. To enrol, a voter's device creates the credential itself and submits only
+ * the public part, so no registrar ever has the private part.
  *
- * The device adds a proof that it knows the private part (Schnorr, as in specification 4.5), which is bound
- * to the election and the voter's name. So another person cannot enrol a copy of the public credential.
- * Belenios has no such step, but the resulting roll is an ordinary one.
+ * The device adds a proof that it knows the private part (Schnorr, as in specification 4.5). The proof is
+ * bound to the election and to the voter's name, so another person cannot enrol a copy of the public
+ * credential. Belenios has no enrolment, but the resulting roll is an ordinary Belenios roll.
  */
 import { equalBytes, ok, type Refusal, type Result, refuse, toHex } from '../base/index.ts'
 import { decodePoint, encodePoint, IDENTITY, type Random } from '../crypto/index.ts'
@@ -35,7 +35,7 @@ export function enrolmentTexts({ name, credential, proof }: Enrolment): Enrolmen
   return { name, credential: toHex(credential), proof: toHex(proof) }
 }
 
-/** Creates the enrolment of the voter with this private credential, which must have the right form. */
+/** Creates a voter's enrolment from the private credential, which must be well-formed. */
 export function createEnrolment(uuid: string, name: string, credential: string, random: Random): Enrolment {
   const secret = credentialSecret(uuid, credential)
   const point = publicCredential(secret)
@@ -44,8 +44,8 @@ export function createEnrolment(uuid: string, name: string, credential: string, 
 }
 
 /**
- * Verifies that the author knows the private credential and made the enrolment for this election and name.
- * Safe for untrusted bytes.
+ * Verifies that the enrolment's author knows the private credential, and made the enrolment for this election
+ * and this voter name. Safe for untrusted bytes.
  */
 export function verifyEnrolment(
   uuid: string,

@@ -1,6 +1,6 @@
 /**
- * The public board of an election (specification 4.4): a hash chain of events. Each event names its payload
- * by hash.
+ * Writes and parses the events on an election's public board (specification 4.4). The events form a hash
+ * chain, and each one refers to its payload by hash.
  *
  * An event is `{parent?, height, type, payload?}`; `parent` is the SHA-256 of the previous event's JSON.
  * `EndBallots` and `EndShuffles` have no payload; every other type has one.
@@ -45,7 +45,10 @@ export interface Setup {
  * decryption's data file.
  */
 export interface OwnedPayload {
-  /** The trustee's number, from 1. All single trustees and threshold members are numbered in one sequence. */
+  /**
+   * The trustee's number, counted from 1. Single trustees and members of threshold groups share one
+   * numbering.
+   */
   readonly owner: number
   readonly payload: Uint8Array
 }
@@ -97,7 +100,7 @@ export function hasPayload(type: EventType): boolean {
   return type !== 'EndBallots' && type !== 'EndShuffles'
 }
 
-/** Computes the SHA-256 of a payload's JSON, which names its data file. */
+/** Computes the SHA-256 of a payload's JSON. The payload's data file is named after this hash. */
 export function payloadHash(json: string): Uint8Array {
   return sha256(json)
 }
@@ -107,8 +110,8 @@ export function setupJson(election: Uint8Array, trustees: Uint8Array, credential
 }
 
 /**
- * Writes the payload of a PartialDecryption event. `owner` counts all trustees from 1; `payload` is the hash
- * of the decryption's JSON.
+ * Writes the payload of a PartialDecryption event. `owner` is the trustee's number, counted from 1. `payload`
+ * is the hash of the decryption's JSON.
  */
 export function ownedDecryptionJson(owner: number, payload: Uint8Array): string {
   assert(owner >= 1, 'trustees are counted from 1')
@@ -116,8 +119,8 @@ export function ownedDecryptionJson(owner: number, payload: Uint8Array): string 
 }
 
 /**
- * Creates the event that follows `parent`. Returns the event's JSON, and its hash and height in `head`. Only
- * the Setup event has no parent.
+ * Creates the event that follows `parent`. Returns the event's JSON, and a `head` with the event's hash and
+ * height. Only the Setup event has no parent.
  */
 export function nextEvent(
   parent: BoardHead | undefined,

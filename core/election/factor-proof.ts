@@ -1,17 +1,19 @@
 /**
- * The factor proof: one proof that all factors of a partial decryption are right. A factor is a ciphertext's
- * alpha to the power of the trustee's private key. docs/protocol.md defines the proof's bytes.
+ * Creates and verifies the factor proof: a single proof that all factors of a partial decryption are correct.
+ * A factor is a ciphertext's alpha to the power of the trustee's private key. docs/protocol.md defines the
+ * proof's bytes.
  *
- * The challenge of Belenios' own proof (specification 4.20) does not hash the factor. So a trustee can choose
- * a false factor after it knows the challenge, and Belenios' proof still verifies. In the factor proof, a
- * digest first fixes the key, all alphas and all factors. The digest determines a 128-bit weight for each
- * alpha and its factor. Let A be the weighted sum of the alphas, and F the weighted sum of the factors. One
- * Chaum-Pedersen proof shows that F = [x]A for the same x as in key = [x]g (the small exponents test of
- * Bellare, Garay and Rabin 1998).
+ * In Belenios' own proof (specification 4.20), the factor is not hashed into the challenge. A trustee can
+ * therefore choose a false factor after seeing the challenge, and that proof still verifies.
+ *
+ * The factor proof prevents this by first hashing the key, all alphas and all factors into a digest. The
+ * digest determines a 128-bit weight for each pair of alpha and factor. Let A be the weighted sum of the
+ * alphas, and F the weighted sum of the factors. One Chaum-Pedersen proof shows that F = [x]A for the same x
+ * as in key = [x]g (the small exponents test of Bellare, Garay and Rabin 1998).
  *
  * A weighted sum can hide a component of small order, so the verifier checks that every factor is in the
- * subgroup. The key and the alphas are `Point`s, which are in the subgroup. For an empty tally, the proof
- * only shows knowledge of the key.
+ * subgroup. The key and the alphas need no such check, because every `Point` is in the subgroup. For an empty
+ * tally, the proof only shows that the trustee knows the private key.
  */
 import { assert, concatAll, toHex, utf8 } from '../base/index.ts'
 import {
@@ -48,7 +50,7 @@ type Factors = PartialDecryption['factors']
 interface Statement {
   readonly alphas: Uint8Array
   readonly factors: Uint8Array
-  /** The hash that fixes the key, the alphas and the factors, in hexadecimal. */
+  /** The hash, in hexadecimal, that commits to the key, the alphas and the factors. */
   readonly digest: string
 }
 

@@ -1,4 +1,6 @@
-/** The texts that members of a ceremony sign (specification 4.6.1, 4.6.2, 4.6.4), as shapes of their JSON. */
+/**
+ * Builds the JSON texts that the members of a key ceremony sign (Belenios specification 4.6.1, 4.6.2, 4.6.4).
+ */
 import { assert } from '../../base/index.ts'
 import type { Point } from '../../crypto/index.ts'
 import {
@@ -25,7 +27,7 @@ interface CertificateKeys {
   readonly encryption: Point
 }
 
-/** `cert_keys` (4.6.2). */
+/** The JSON shape of `cert_keys` (specification 4.6.2). */
 export const certificateShape: Shape<CertificateKeys> = objectShape({
   context: objectShape({
     group: literalShape('Ed25519'),
@@ -37,12 +39,12 @@ export const certificateShape: Shape<CertificateKeys> = objectShape({
   encryption: pointShape,
 })
 
-/** `raw_coefexps` (4.6.4). */
+/** The JSON shape of `raw_coefexps` (specification 4.6.4): the commitments to a polynomial's coefficients. */
 export const coefficientsShape: Shape<{ readonly coefexps: readonly Point[] }> = objectShape({
   coefexps: arrayShape(pointShape, MAX_TRUSTEES, 1),
 })
 
-/** `signed_msg` (4.6.1): a message and its signature. */
+/** The JSON shape of `signed_msg` (specification 4.6.1): a message and its signature. */
 export const signedMessageShape: Shape<SignedMessage> = objectShape({
   message: textShape(MAX_TRUSTEES_JSON),
   signature: proofShape,

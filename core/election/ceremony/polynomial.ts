@@ -1,11 +1,13 @@
 /**
- * The public part of a dealer's polynomial (specification 4.6.4): the signed commitments to its coefficients,
- * and a signature over all certificates and these commitments. The second signature shows the members that
- * they all saw the same certificates.
+ * Creates, verifies and encodes the public part of a dealer's polynomial (specification 4.6.4). A dealer is a
+ * trustee that sends out shares in the key ceremony. The public part has the commitments to the coefficients,
+ * and two signatures. The first signs the commitments. The second signs the commitments and all members'
+ * certificates, so the members can check that they all saw the same certificates.
  *
- * Difference from the specification: dealers do not publish the field `polynomial` (the polynomial, encrypted
- * to its own dealer), because a trustee derives the polynomial again from its seed. Stricter than the
- * specification: no commitment may be the neutral element.
+ * This differs from the specification in two ways:
+ * - A dealer does not publish the field `polynomial`, which holds the polynomial encrypted with the dealer's
+ *   own key. The dealer can derive the polynomial again from its seed.
+ * - A commitment must not be the neutral element.
  */
 import { assert, concat, ok, type Refusal, type Result, refuse } from '../../base/index.ts'
 import { decodePoint, POINT_BYTES, type Point, type Random } from '../../crypto/index.ts'
@@ -79,8 +81,8 @@ export function encodePublicPolynomial(polynomial: PublicPolynomial): Uint8Array
 }
 
 /**
- * Decodes a polynomial. Checks that its points are in the group and its scalars reduced; does not verify its
- * signatures.
+ * Decodes a polynomial. Checks that its points are in the group and that its scalars are less than the group
+ * order. Does not verify its signatures.
  */
 export function decodePublicPolynomial(
   bytes: Uint8Array,

@@ -1,15 +1,19 @@
 /**
- * Shares (specification 4.6.4, 4.6.5). Dealer i sends s_ij = f_i(j) to member j, who checks that g^(s_ij) is
- * the product of A_ik^(j^k). A member opens its share with {@link shareWithin}. Validators judge a complaint
- * with the same function and inputs, so they cannot disagree with an honest member. A share's compact form is
- * alpha, beta (32 bytes each) and the encrypted data.
+ * Creates and opens the secret shares of the key ceremony (specification 4.6.4, 4.6.5). Dealer i sends the
+ * share s_ij = f_i(j) to member j. The member checks that g^(s_ij) is the product of A_ik^(j^k) over all k,
+ * where A_ik are the commitments to the coefficients of f_i. This check is in {@link shareWithin}. Validators
+ * judge a complaint with the same function and inputs, so they cannot disagree with an honest member. An
+ * encoded share consists of alpha, beta (32 bytes each) and the encrypted data.
  *
- * Messages between members (4.6.1, 4.6.3): `send(sk, recipient, message)` names the recipient, signs, and
- * encrypts with El Gamal and AES-256-CCM. The key is SHA256("key|" + g^s), the nonce the first 13 bytes of
- * SHA256("iv|" + g^r), and the tag has 8 bytes. The specification does not define the nonce and the tag's
- * length; both were found by opening messages of the official tool. To open a message, the shared secret
- * alpha^dk suffices. So a recipient can show the message to the validators without revealing its decryption
- * key dk. The content must be canonical JSON, and is untrusted.
+ * A share travels in a message between two members (4.6.1, 4.6.3). `send(sk, recipient, message)` adds the
+ * recipient's key to the message, signs both, and encrypts the result with El Gamal and AES-256-CCM. The AES
+ * key is SHA256("key|" + g^s). The nonce is the first 13 bytes of SHA256("iv|" + g^r), and the tag has 8
+ * bytes. The specification defines neither the nonce nor the tag's length, so we found both by decrypting
+ * messages from the official Belenios tool.
+ *
+ * The shared secret alpha^dk is enough to decrypt a message. A recipient can therefore show the message to
+ * the validators without revealing its decryption key dk. The decrypted content is untrusted, and must be
+ * canonical JSON.
  */
 import { assert, concat, fromUtf8, ok, type Refusal, type Result, refuse, utf8 } from '../../base/index.ts'
 import {
@@ -39,8 +43,9 @@ import { signedMessageShape } from './messages.ts'
 import type { CeremonyKeys, EncryptedMessage, EncryptedShare, SharePlace } from './types.ts'
 
 /**
- * `share-undecryptable`: the bytes are not a message from this dealer to this member. `share-wrong`: the
- * message opens, but its share does not fit the coefficients.
+ * The reasons for refusing a share:
+ * - `share-undecryptable`: the bytes are not a message from this dealer to this member.
+ * - `share-wrong`: the message decrypts, but the share does not match the dealer's coefficients.
  */
 export type ShareRefusal = Refusal<'share-undecryptable' | 'share-wrong'>
 
@@ -49,12 +54,12 @@ const MIN_SHARE_BYTES = CIPHERTEXT.bytes + CCM_TAG_BYTES
 /** Maximum length of `{"secret":"..."}` with the largest scalar, in characters. */
 const MAX_SECRET_JSON = 89
 
-/** `secret` (4.6.4). */
+/** The JSON shape of `secret` (specification 4.6.4). */
 const secretShape: Shape<{ readonly secret: bigint }> = objectShape({ secret: scalarShape })
 
 /**
- * Creates the encoded share of a member. `recipient` is the member's encryption key, `secret` the value of
- * the dealer's polynomial at the member's index.
+ * Encrypts and encodes a share for one member. `recipient` is the member's encryption key. `secret` is the
+ * value of the dealer's polynomial at the member's index.
  */
 export function createShare(
   dealerKeys: CeremonyKeys,
@@ -118,7 +123,7 @@ export function decodeShare(bytes: Uint8Array): Result<EncryptedShare, Refusal<'
 
 // ---- messages between two members -------------------------------------------------------------------------
 
-/** `channel_msg` (4.6.3). */
+/** The JSON shape of `channel_msg` (specification 4.6.3). */
 const channelShape: Shape<{ readonly recipient: Point; readonly message: string }> = objectShape({
   recipient: pointShape,
   message: textShape(MAX_CCM_BYTES),
@@ -152,7 +157,10 @@ export function sendMessage(
   return { alpha, beta, data: encryptCcm(keyOf(point), nonceOf(alpha), utf8(signed)) }
 }
 
-/** Opens a message; undefined unless the owner of `sender` sent it to `recipient`. Never throws. */
+/**
+ * Decrypts a message. Returns undefined unless the owner of the key `sender` sent it to `recipient`. Never
+ * throws.
+ */
 export function openMessage(
   sender: Point,
   recipient: Point,

@@ -1,4 +1,4 @@
-/** The types of the threshold key ceremony (specification 4.6). Members count from 1. */
+/** The types of the threshold key ceremony (specification 4.6). Members are numbered from 1. */
 import type { Point } from '../../crypto/index.ts'
 import type { Proof } from '../types.ts'
 
@@ -23,7 +23,7 @@ export interface TrusteeCertificate {
 
 /**
  * The data needed to create or verify a polynomial: the context, the verified certificates of all members,
- * and the dealer's index from 1.
+ * and the dealer's index, counted from 1.
  */
 export interface PolynomialPlace {
   readonly context: CeremonyContext
@@ -40,8 +40,8 @@ export interface PublicPolynomial {
 }
 
 /**
- * An encrypted message of 4.6.1, as `send` (4.6.3) creates it. The points are known to be in the group;
- * `data` is unchecked.
+ * An encrypted message (specification 4.6.1), as created by `send` (4.6.3). The points are known to be in the
+ * group; `data` is unchecked.
  */
 export interface EncryptedMessage {
   readonly alpha: Point
@@ -53,8 +53,8 @@ export interface EncryptedMessage {
 export type EncryptedShare = EncryptedMessage
 
 /**
- * The data needed to verify a share: the verified certificates of dealer and recipient, the recipient's index
- * from 1, and the dealer's verified coefficients.
+ * The data needed to verify a share: the verified certificates of the dealer and the recipient, the
+ * recipient's index (counted from 1), and the dealer's verified coefficients.
  */
 export interface SharePlace {
   readonly dealer: TrusteeCertificate
@@ -63,7 +63,7 @@ export interface SharePlace {
   readonly coefficients: readonly Point[]
 }
 
-/** A recipient's claim that a share is bad, with the secret that opens the share. */
+/** A recipient's claim that a share is bad. It includes the secret that decrypts the share. */
 export interface Complaint {
   /** The share's alpha to the power of the recipient's decryption key dk. */
   readonly sharedSecret: Point

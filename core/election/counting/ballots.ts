@@ -1,11 +1,13 @@
 /**
- * Sorts ballots into valid, blank and invalid ones. Equal ballots are grouped, because a counting method only
- * needs to know how often each ballot occurs.
+ * Sorts ballots into valid, blank and invalid ones. Identical ballots are grouped, because a counting method
+ * only needs to know how often each ballot occurs.
  */
 import { assert } from '../../base/index.ts'
 import type { Ballot, Outcome, Settings } from './types.ts'
 
-/** A group of equal ballots: their content, as converted by the counting method, and how many there are. */
+/**
+ * A group of identical ballots: their content, as converted by the counting method, and how many there are.
+ */
 export interface Group<T> {
   readonly content: T
   readonly count: number

@@ -1,4 +1,4 @@
-/** All counting methods by name. */
+/** Lists the counting methods, and counts ballots with the method of a given name. */
 import { countMajorityJudgment, type GradesOutcome } from './majority-judgment.ts'
 import type { RoundsOutcome } from './papers.ts'
 import { countBorda, countScore, type PointsOutcome } from './points.ts'
@@ -29,8 +29,8 @@ export interface CountSettings extends StvSettings {
 }
 
 /**
- * The outcome of a counting method. `kind` says which table explains it: rounds, pairwise comparisons, grades
- * or points.
+ * The outcome of a counting method. `kind` says which details come with it: rounds, pairwise comparisons,
+ * grades or points.
  */
 export type MethodOutcome =
   | ({ readonly kind: 'rounds' } & RoundsOutcome)
@@ -41,7 +41,7 @@ export type MethodOutcome =
 /** Maximum value that a Belenios ballot can give to an answer. */
 const NUMBER_MAX = 255
 
-/** Counts ballots by a method. Settings of other methods have no effect. */
+/** Counts ballots with the given method. Ignores settings that only apply to other methods. */
 export function countBallots(
   method: Method,
   ballots: readonly Ballot[],

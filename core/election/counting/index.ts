@@ -1,4 +1,7 @@
-/** Methods that count rankings, grades and points. Pure and exact. */
+/**
+ * Counting methods for ballots with rankings, grades or points. They are pure functions, and compute with
+ * integers and fractions.
+ */
 
 export { clearRanking, strictRanking } from './ballots.ts'
 export { type CountSettings, countBallots, METHODS, type Method, type MethodOutcome } from './count.ts'

@@ -1,10 +1,10 @@
 /**
- * Majority judgment (M. Balinski and R. Laraki, "Majority Judgment", 2011): voters give each answer a grade,
- * and the answer with the best middle grade wins.
+ * Counts ballots by majority judgment (M. Balinski and R. Laraki, "Majority Judgment", 2011). Voters give
+ * each answer a grade, and the answer with the best middle (median) grade wins.
  *
  * To break a tie, one middle grade is removed from each tied answer, repeatedly, until their middle grades
- * differ. With an even number of ballots there are two middle grades: Balinski and Laraki take the worse one.
- * Belenios takes the better one, which can give another winner.
+ * differ. With an even number of ballots there are two middle grades. Balinski and Laraki take the worse one.
+ * Belenios takes the better one, which can lead to a different winner.
  */
 import { sortBallots } from './ballots.ts'
 import { fillSeats, groupsOf } from './ties.ts'
@@ -14,8 +14,8 @@ export interface GradeSettings extends Settings {
   /** Number of grades. Grade 1 is the best. */
   readonly grades: number
   /**
-   * Which middle grade counts if the number of ballots is even: the worse grade, as Balinski and Laraki
-   * define, or the better grade, as in Belenios.
+   * Which of the two middle grades counts if the number of ballots is even. Balinski and Laraki use the worse
+   * grade; Belenios uses the better one.
    */
   readonly middle: 'worse' | 'better'
 }

@@ -10,23 +10,22 @@ export interface Transfer {
   /** The votes that each answer received. */
   readonly votes: readonly Fraction[]
   /**
-   * Exhausted votes, which cannot be transferred because their ballots rank no answer that is neither elected
-   * nor excluded yet.
+   * The exhausted votes. They cannot be transferred, because every answer that their ballots rank is already
+   * elected or excluded.
    */
   readonly ended: Fraction
 }
 
 export interface Round {
   /**
-   * The votes of each answer when the round began; undefined for answers that no longer took part in the
-   * counting.
+   * Each answer's votes at the start of the round; undefined for an answer that is no longer in the running.
    */
   readonly votes: readonly (Fraction | undefined)[]
   /** The answers that reach the quota in this round. */
   readonly elected: readonly number[]
   /**
-   * The answers that are elected without the quota, because there are enough seats for all answers that are
-   * left.
+   * The answers that are elected without reaching the quota, because there are enough seats for all remaining
+   * answers.
    */
   readonly remaining: readonly number[]
   /** The answer that drops out. */
@@ -44,15 +43,16 @@ interface Pile {
   readonly ranking: readonly number[]
   readonly count: bigint
   /**
-   * Index in `ranking` of the answer for which these ballots count; past the end if no ranked answer is left.
+   * The index in `ranking` of the answer that these ballots currently count for. It is past the end once the
+   * ballots are exhausted.
    */
   at: number
   weight: bigint
 }
 
 /**
- * Maximum denominator of the exact ballot weights. The denominator's number of digits doubles with each
- * surplus transfer. Above this limit, {@link Papers.scale} rounds the weights down to {@link KEPT_BITS}
+ * Maximum denominator of the exact ballot weights. The denominator doubles in length with each surplus
+ * transfer. Once it exceeds this limit, {@link Papers.scale} rounds the weights down to {@link KEPT_BITS}
  * binary places.
  */
 const UNIT_MAX: bigint = 1n << 4096n
@@ -81,8 +81,8 @@ export class Papers {
   }
 
   /**
-   * Transfers the ballots of answer `from`, each to its next preference for which `isOpen` is true. `weigh`
-   * gives a ballot's new weight.
+   * Transfers each ballot that counts for the answer `from` to the ballot's next preference. Skips
+   * preferences for which `isOpen` is false. `weigh` computes a ballot's new weight from its old weight.
    */
   move(
     from: number,

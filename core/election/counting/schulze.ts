@@ -1,11 +1,12 @@
 /**
- * Condorcet's comparison of pairs with Schulze's method (M. Schulze, "A new monotonic, clone-independent,
- * reversal symmetric, and Condorcet-consistent single-winner election method", 2011), measuring a defeat by
- * the winner's votes, as Belenios and Debian do.
+ * Counts rankings by Schulze's method, a Condorcet method that compares the answers in pairs (M. Schulze, "A
+ * new monotonic, clone-independent, reversal symmetric, and Condorcet-consistent single-winner election
+ * method", 2011). The strength of a pairwise defeat is the number of votes for its winner, as in Belenios and
+ * Debian.
  *
- * An answer that beats every other one wins. Otherwise, chains of defeats decide. A chain is as strong as its
- * weakest defeat. Answer A is better than answer B if the strongest chain from A to B is stronger than the
- * strongest chain from B to A.
+ * If one answer beats all the others, it wins. Otherwise, the winner is found from chains of defeats, such as
+ * "A beats C, and C beats B". A chain is as strong as its weakest defeat. Answer A is better than answer B if
+ * the strongest chain from A to B is stronger than the strongest chain from B to A.
  */
 import { sortBallots } from './ballots.ts'
 import { fillSeats } from './ties.ts'
@@ -21,7 +22,8 @@ export interface PairsOutcome extends RankedOutcome {
   /** In row i and column j: how many ballots rank answer i before answer j. */
   readonly pairs: readonly (readonly number[])[]
   /**
-   * In row i and column j: the strongest chain of defeats from answer i to answer j; [0, 0] if there is none.
+   * In row i and column j: the strength of the strongest chain of defeats from answer i to answer j, or [0,
+   * 0] if there is no chain.
    */
   readonly chains: readonly (readonly Strength[])[]
 }
@@ -60,8 +62,8 @@ function strongestChains(pairs: readonly (readonly number[])[]): readonly (reado
 }
 
 /**
- * Ranks the answers in groups. The next group consists of all remaining answers that no other remaining
- * answer beats.
+ * Ranks the answers in groups, best first. Each step forms a group from the remaining answers that are not
+ * beaten by any other remaining answer.
  */
 function rankingOf(chains: readonly (readonly Strength[])[]): readonly (readonly number[])[] {
   const ranking: (readonly number[])[] = []

@@ -1,11 +1,12 @@
 /**
- * The single transferable vote of Scotland's local elections (The Scottish Local Government Elections Order
- * 2007, schedule 1, rules 45 to 52).
+ * Counts rankings by single transferable vote (STV), as in Scotland's local elections (The Scottish Local
+ * Government Elections Order 2007, schedule 1, rules 45 to 52).
  *
- * All answers with the quota are elected at once and receive no more votes. Then each round transfers the
- * greatest surplus. If no answer has a surplus, the answer with the fewest votes drops out, and its votes are
- * transferred. Transferred votes have five decimal places. A tie is decided by the latest round in which the
- * tied answers had different votes, or else by lot (here: `tieOrder`).
+ * All answers that reach the quota are elected at once and receive no more votes. Then each round transfers
+ * the largest surplus (an answer's votes above the quota). If no answer has a surplus, the answer with the
+ * fewest votes drops out, and its votes are transferred. Transferred votes have five decimal places. A tie is
+ * decided by the latest round in which the tied answers had different totals. If there is no such round, the
+ * rules draw lots, and this code uses `tieOrder`.
  */
 import { clearRanking, sortBallots } from './ballots.ts'
 import { Papers, pick, type Round, type RoundsOutcome } from './papers.ts'
@@ -16,8 +17,8 @@ import type { Ballot, Settings, Tie } from './types.ts'
 const UNIT = 100_000n
 
 /**
- * Counts rankings by Scottish STV. Each ballot counts up to the first rank that is missing or used twice.
- * Blank ballots do not raise the quota.
+ * Counts rankings by Scottish STV. If a ballot skips a rank or uses it twice, only the ranks before that one
+ * count. Blank ballots do not raise the quota.
  */
 export function countScottishStv(ballots: readonly Ballot[], settings: Settings): RoundsOutcome {
   const { answers, seats = 1 } = settings

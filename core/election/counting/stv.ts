@@ -1,14 +1,16 @@
 /**
- * The single transferable vote as Belenios counts it; with one seat, it is the instant runoff.
+ * Counts rankings by single transferable vote (STV), as Belenios does. With one seat, this is instant-runoff
+ * voting.
  *
  * Each ballot counts for its best-ranked answer that is neither elected nor excluded. Each round elects at
- * most one answer that has the Droop quota. All ballots of that answer move on, each with the same share of
- * its weight, so that together they carry the surplus. If no answer has the quota, the answer with the fewest
- * votes drops out. If there are enough seats for all remaining answers, they are all elected.
+ * most one answer that has reached the Droop quota. All of that answer's ballots then move to their next
+ * preference. Their weights are reduced by the same factor, so that they add up to the surplus (the votes
+ * above the quota). If no answer has reached the quota, the answer with the fewest votes drops out. If there
+ * are enough seats for all remaining answers, they are all elected.
  *
- * Deviation: Belenios counts with floating-point numbers. So it can take a total that equals the quota for a
- * total below the quota, and can overlook ties. Here the weights are exact for about the first eight surplus
- * transfers. Then they are rounded down to 1,024 binary places.
+ * Belenios uses floating-point numbers, so it can overlook a tie, or miss that an answer has exactly reached
+ * the quota. This code differs: it keeps the weights exact for about the first eight surplus transfers, and
+ * then rounds them down to 1,024 binary places.
  */
 import { sortBallots, strictRanking } from './ballots.ts'
 import { Papers, pick, type Round, type RoundsOutcome } from './papers.ts'

@@ -1,6 +1,6 @@
 /**
- * Breaks ties by a rule that is fixed in advance: the votes in earlier rounds, and then an order of all
- * answers.
+ * Breaks ties by a rule that is fixed in advance: first by the votes in earlier rounds, then by a given order
+ * of the answers.
  */
 import { assert } from '../../base/index.ts'
 import type { RankedOutcome, Settings, Tie } from './types.ts'

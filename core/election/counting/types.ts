@@ -1,11 +1,12 @@
 /**
- * The ballots and results of all counting methods. Answers are numbered from 0 in the order of the question.
+ * The types for the ballots and results of all counting methods. Answers are numbered from 0, in the order in
+ * which the question lists them.
  */
 
 /**
- * A ballot: a number for each answer, as in the result of a Belenios `NonHomomorphic` question. The method
- * says what the number means: a rank (1 is the first), a grade (1 is the best) or points. 0 means that the
- * voter gave this answer no rank, grade or point.
+ * A ballot: a number for each answer, as in the result of a Belenios `NonHomomorphic` question. Depending on
+ * the counting method, the number is a rank (1 is the first), a grade (1 is the best) or points. 0 means that
+ * the voter gave this answer no rank, grade or points.
  */
 export type Ballot = readonly number[]
 
@@ -36,7 +37,10 @@ export interface Tie {
    * first (`turn`), or which answer drops out (`exclusion`).
    */
   readonly about: 'seat' | 'turn' | 'exclusion'
-  /** The rule that broke the tie: the votes in an earlier round (from 1), or {@link Settings.tieOrder}. */
+  /**
+   * The rule that broke the tie: either the votes in an earlier round, or {@link Settings.tieOrder}. Rounds
+   * are numbered from 1.
+   */
   readonly by: 'order' | { readonly round: number }
 }
 
@@ -49,7 +53,7 @@ export interface Outcome {
   /** The indexes of the invalid ballots in the list of all ballots. */
   readonly invalid: readonly number[]
   /**
-   * The answers that win the seats, in the order of winning. Seats stay empty if voters ranked too few
+   * The answers that win seats, in the order in which they won. Seats stay empty if voters ranked too few
    * answers.
    */
   readonly winners: readonly number[]

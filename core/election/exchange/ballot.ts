@@ -1,4 +1,4 @@
-/** Ballots of exchanges (`exchange.ts`), which voters' devices make. */
+/** Creates the ballots that voters' devices cast in an exchange (`exchange.ts`). */
 import { assert, equalBytes, toHex } from '../../base/index.ts'
 import { decodePoint, precompute, type Random } from '../../crypto/index.ts'
 import { signAnyBallot } from '../create-ballot.ts'

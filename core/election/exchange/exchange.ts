@@ -1,17 +1,18 @@
 /**
- * An exchange of tickets for credentials that cannot be linked to the voters' names. An exchange is itself an
- * election. It is held first, and produces the roll of the main election.
+ * Defines exchanges, in which voters trade their tickets for credentials that cannot be linked to their
+ * names. An exchange is itself an election. It is held first, and produces the roll of the main election.
  *
  * The roll of the exchange lists tickets, and the registrars know who owns each ticket. The exchange's only
  * question asks for the voter's public credential. Each ballot is signed with a ticket, and encrypts a
  * credential (a point) that only the voter's device knows. The trustees shuffle the ballots, then decrypt
- * them. The decrypted credentials are the roll of the main election. Belenios has no such question, but it
- * decodes any point to a list of numbers, so its tools can verify the archive. These numbers mean nothing.
+ * them. The decrypted credentials are the roll of the main election. Belenios has no such question, but its
+ * tools can still verify the archive, because they decode any point to a list of numbers. These numbers mean
+ * nothing.
  *
- * All voters of an exchange get the same weight. A large roll has several exchanges, and the ticket decides
- * which exchange a voter takes part in. A reserve exchange has ballots of the same voters as a regular
- * exchange, and counts only if the regular exchange is abandoned. Once a reserve's roll is signed, the
- * reserve is held even if it is not needed.
+ * All voters in one exchange get the same weight. A large roll is split over several exchanges, and a voter's
+ * ticket determines which one the voter takes part in. A reserve exchange is a backup for a regular exchange,
+ * with the same voters. It counts only if the regular exchange is abandoned. Once its roll is signed, a
+ * reserve exchange takes place even if it is not needed.
  */
 import { bigEndian, equalBytes } from '../../base/index.ts'
 import { encodePoint, encodePoints, IDENTITY, POINT_BYTES, type Point, sha256 } from '../../crypto/index.ts'
@@ -29,8 +30,8 @@ export interface Exchange {
   /** The weight that every voter of this exchange gets. */
   readonly weight: bigint
   /**
-   * The index of this exchange among the exchanges for the same weight. {@link groupOf} assigns each ticket
-   * to one index.
+   * The index of this exchange among the exchanges for the same weight. {@link groupOf} computes the index
+   * that a ticket belongs to.
    */
   readonly group: number
   readonly groups: number
@@ -41,7 +42,7 @@ export interface Exchange {
   readonly isReserve: boolean
 }
 
-/** Whether the first exchange is the reserve of the second, which requires the same weight and group. */
+/** Whether the first exchange is the reserve for the second. Both must have the same weight and group. */
 export function isReserveOf(
   one: Exchange,
   { isReserve, weight, group }: Pick<Exchange, 'isReserve' | 'weight' | 'group'>,
@@ -92,8 +93,8 @@ function isWithin(value: unknown, from: number, to: number): value is number {
 const UUID_LENGTH = 22
 
 /**
- * Derives the uuid of an election's exchange from the election's uuid and the exchange's index. So anyone who
- * knows the election's uuid can find all its exchanges, and prove that none is missing.
+ * Derives an exchange's uuid from the main election's uuid and the exchange's index. Anyone who knows the
+ * election's uuid can therefore find all its exchanges, and prove that none is missing.
  */
 export function exchangeUuid(election: string, number: number): string {
   return base58Digits(bigEndian(sha256(`psephos/exchange/1|${election}|${number}`)), UUID_LENGTH)
@@ -112,10 +113,12 @@ export function* exchangeUuidsWhile(election: string, isTaken: (uuid: string) =>
 
 /**
  * Finds the exchanges in a list of elections, and maps each exchange's uuid to its main election's uuid. The
- * list must be in the order in which the elections were drafted. An exchange is drafted before its main
- * election, by the same administrator. From protocol version 4 on, the ledger ensures that such an exchange
- * really has the exchange question for that election. Only the main election's records show which exchanges
- * produced its roll.
+ * list must be in the order in which the elections were drafted.
+ *
+ * An election counts as an exchange if its uuid is derived from the uuid of a later election by the same
+ * administrator. From protocol version 4 on, the ledger ensures that it then really has the exchange question
+ * for that later election. This function cannot tell which exchanges actually produced the roll; only the
+ * main election's records show that.
  */
 export function exchangesAmong(
   uuids: readonly string[],
@@ -141,11 +144,11 @@ interface ListOfElections {
 const READS_AT_ONCE = 4
 
 /**
- * Like {@link exchangesAmong}, but also safe before protocol version 4. In those versions, an administrator
- * could hide an ordinary election from the lists: a second draft could make that election look like an
- * exchange. So on such a network, this function fetches the questions of each frozen or open exchange. If
- * `questionsOf` returns undefined, the remaining exchanges are accepted unchecked, so that an unresponsive
- * network causes only one timeout.
+ * Like {@link exchangesAmong}, but also safe on networks with a protocol version below 4. There, an
+ * administrator could keep an ordinary election out of election lists, by drafting a second election that
+ * makes the first look like its exchange. On such a network, this function therefore fetches and checks the
+ * questions of each frozen or open exchange. If `questionsOf` returns undefined, the remaining exchanges are
+ * accepted unchecked, so that an unresponsive network causes only one timeout.
  */
 export async function checkedExchangesAmong(
   { elections, administrators, hasSafeguards }: ListOfElections,

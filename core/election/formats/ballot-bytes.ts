@@ -1,7 +1,8 @@
 /**
- * The compact form of ballots with answers of any type. A ballot with only homomorphic answers is encoded by
- * `ballot-ssz.ts`. Any other ballot is encoded as its JSON, which has a different first byte. The larger size
- * of JSON is acceptable, because such ballots are few, and a ranking takes only 700 bytes.
+ * Encodes and decodes the compact form of ballots with answers of any type. A ballot with only homomorphic
+ * answers is encoded by `ballot-ssz.ts`. Any other ballot is encoded as its JSON. The first byte tells the
+ * two forms apart. The larger size of JSON is acceptable, because such ballots are rare, and a ranking takes
+ * only 700 bytes.
  */
 import { fromUtf8, type Refusal, type Result, refuse, utf8 } from '../../base/index.ts'
 import { MAX_BALLOT_BYTES } from '../limits.ts'
@@ -10,8 +11,8 @@ import { anyBallotJson, parseAnyBallot } from './ballot-json.ts'
 import { decodeBallot, encodeBallot } from './ballot-ssz.ts'
 
 /**
- * The first byte of a JSON object, "{". A ballot's SSZ form begins with the length of its fixed part (136),
- * so never with this byte.
+ * The first byte of a JSON object, "{". A ballot's SSZ form never starts with this byte, because it starts
+ * with the length of its fixed part (136).
  */
 const BRACE = 0x7b
 

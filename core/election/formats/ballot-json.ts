@@ -1,9 +1,10 @@
 /**
- * The JSON of ballots (specification 4.11, 4.17), whose hash is the tracker. Only the canonical JSON is
- * accepted (T05).
+ * Writes and parses the JSON of ballots (specification 4.11, 4.17). The hash of this JSON is the ballot's
+ * tracker. Only the canonical JSON is accepted (T05).
  *
- * A decoded ballot does not keep the `hash` inside the signature, because that hash can be computed from the
- * other fields (4.16). The writer recomputes it. A text with any other hash is not canonical.
+ * In the JSON, the signature has a field `hash`, which can be computed from the ballot's other fields (4.16).
+ * A parsed ballot therefore omits this field, and the writer recomputes it. JSON with a wrong `hash` is
+ * refused as not canonical.
  */
 import { equalBytes, ok, type Refusal, type Result, refuse, toBase64, utf8 } from '../../base/index.ts'
 import { POINT_BYTES, sha256 } from '../../crypto/index.ts'

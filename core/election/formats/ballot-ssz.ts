@@ -1,5 +1,6 @@
 /**
- * The compact form of ballots: SSZ, about 40 % of the size of the JSON, lossless in both directions.
+ * Encodes and decodes the compact form of ballots. It uses SSZ (Simple Serialize), takes about 40 % of the
+ * size of the JSON, and converts to and from JSON without loss.
  *
  *     Ballot  uuid: List[byte, 64], electionHash: Bytes32, credential: Bytes32,
  *             answers: List[Answer, 64], signature: Proof
@@ -8,8 +9,8 @@
  *     Choice  alpha: Bytes32, beta: Bytes32, proofs: Vector[Proof, 2]
  *     Proof   challenge: uint256, response: uint256
  *
- * So a ballot's length depends only on the election, not on how the voter voted (T35). Each
- * value has only one encoding (T05), because the decoder checks every offset and requires scalars below q.
+ * A ballot's length depends only on the election, not on how the voter voted (T35). Each value has only one
+ * encoding (T05), because the decoder checks every offset and requires scalars below q.
  */
 import {
   fromUtf8,
@@ -91,8 +92,10 @@ function writeProofs(view: DataView, from: number, proofs: readonly Proof[]): vo
 
 /**
  * Decodes a ballot from its compact form. Its points and proofs are not verified. Never throws. The bytes
- * must not change afterwards, because proofs are converted to numbers only when they are first read. The SSZ
- * library is not used, because its decoder was too slow: only verifying the proofs took more time per ballot.
+ * must not change afterwards, because proofs are converted to numbers only when they are first read.
+ *
+ * This function does not use the SSZ library, whose decoder was too slow: it was the second-largest cost per
+ * ballot, after verifying the proofs.
  */
 export function decodeBallot(bytes: Uint8Array): Result<Ballot, Refusal<'ballot-malformed'>> {
   if (bytes.length > MAX_BALLOT_BYTES)
@@ -208,8 +211,8 @@ function readProof(view: DataView, at: number): Proof {
 }
 
 /**
- * Whether all scalars of `proofs` consecutive proofs are below q. Comparing a scalar's highest byte is nearly
- * always enough.
+ * Whether all scalars in a run of consecutive proofs are below q. `proofs` is the number of proofs. Comparing
+ * a scalar's highest byte is nearly always enough.
  */
 function areReduced(view: DataView, from: number, proofs: number): boolean {
   for (let at = from; at < from + proofs * PROOF_BYTES; at += SCALAR_BYTES)

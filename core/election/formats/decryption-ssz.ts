@@ -1,4 +1,4 @@
-/** The compact form of partial decryptions: SSZ. */
+/** Encodes and decodes the compact (SSZ) form of partial decryptions. */
 import { type Refusal, type Result, refuse } from '../../base/index.ts'
 import {
   BYTES32,
@@ -28,7 +28,10 @@ const CODEC = codecOf(
 
 export const encodePartialDecryption: Encode<PartialDecryption> = CODEC.encode
 
-/** Decodes a partial decryption, whose scalars must be reduced. Checks neither its points nor its proofs. */
+/**
+ * Decodes a partial decryption, and checks that its scalars are less than the group order. Checks neither its
+ * points nor its proofs.
+ */
 export function decodePartialDecryption(
   bytes: Uint8Array,
 ): Result<PartialDecryption, Refusal<'decryption-malformed'>> {

@@ -6,8 +6,8 @@ import type { ElectionParameters } from '../types.ts'
 import { anyQuestionsShape, readAnyQuestions } from './questions-json.ts'
 
 /**
- * Parses an election from its canonical JSON. Only a question's `extra` need not be canonical; it may be any
- * JSON.
+ * Parses an election from its canonical JSON. The one exception is a question's `extra` field, which may hold
+ * any JSON, canonical or not.
  */
 export function parseAnyElection(
   json: string,

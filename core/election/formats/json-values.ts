@@ -83,8 +83,8 @@ export const pointShape: Shape<Point> = shapeOf({
 export const proofShape: Shape<Proof> = objectShape({ challenge: scalarShape, response: scalarShape })
 
 /**
- * The smallest number that the official tool prints as a string (releases 2.5 to 3.3, found by running it).
- * Numbers from 2^30 on do not fit into the tool's integers on 32-bit platforms.
+ * The smallest number that the official Belenios tool prints as a string. We found it by running releases 2.5
+ * to 3.3. Numbers of 2^30 or more do not fit into the tool's integers on 32-bit platforms.
  */
 const FIRST_AS_STRING = 2n ** 30n
 

@@ -1,16 +1,21 @@
 /**
- * JSON exactly as Belenios prints it (specification 4.1 and 4.2): compact, with fields in the order of the
- * specification.
+ * Reads and writes JSON exactly as Belenios prints it (specification 4.1 and 4.2): without whitespace, and
+ * with fields in the order of the specification.
  *
  * A {@link Shape} writes one kind of value and accepts only the text that it would write. So each value has
- * only one JSON, and its hash is well defined. Spaces, reordered, unknown or repeated fields, other escapes,
- * `1.0`, `-0`, upper-case hexadecimal and scalars not reduced modulo q are refused (T05). A text is read in a
- * single pass, because an audit may parse millions of ballots.
+ * only one JSON text, and its hash is well defined. A text is read in a single pass, because an audit may
+ * parse millions of ballots. A shape refuses all of these (T05):
+ * - extra spaces
+ * - fields that are reordered, unknown or repeated
+ * - escapes other than those described below
+ * - numbers such as `1.0` and `-0`
+ * - upper-case hexadecimal
+ * - scalars that are not reduced modulo q
  *
- * The escapes in strings were found by running the official tool. `\b \t \n \f \r \" \\` have their short
- * escapes. The other control characters (below U+0020, and U+007F) are written as `\u00xx` in lower case. All
- * other characters are unescaped, including `/`, U+2028 and characters beyond the basic plane. A lone
- * surrogate has no UTF-8 form and is refused.
+ * We found the rules for escapes in strings by running the official Belenios tool. It uses the short escapes
+ * `\b \t \n \f \r \" \\`. The other control characters (below U+0020, and U+007F) are written as `\u00xx` in
+ * lower case. All other characters are unescaped, including `/`, U+2028 and characters outside the Basic
+ * Multilingual Plane. A lone surrogate has no UTF-8 form and is refused.
  */
 import { ok, type Refusal, type Result, refuse } from '../../base/index.ts'
 
@@ -23,8 +28,8 @@ export interface Cursor {
 
 export interface Shape<T> {
   /**
-   * Reads a value in its canonical form at the cursor, and moves the cursor past it. On failure, returns
-   * undefined and notes the fault.
+   * Reads a value in its canonical form at the cursor, and moves the cursor past the value. On failure,
+   * returns undefined and records the reason in `cursor.fault`.
    */
   scan(cursor: Cursor): T | undefined
   write(value: T): string
@@ -60,7 +65,7 @@ function faultAt<C extends string>({ fault }: Cursor, start: string, code: C): R
 
 export type Shaped<S> = S extends Shape<infer T> ? T : never
 
-/** A field of an object that may be absent, or whose name in the JSON is not the name in the program. */
+/** A field that is optional, or that has a different name in the JSON than in the code. */
 export interface Field<T, IsOptional extends boolean> {
   readonly shape: Shape<T>
   readonly isOptional: IsOptional
@@ -171,7 +176,7 @@ export function leafShape<T>(
   return shapeOf({ scan, write })
 }
 
-/** Finds the end of the string, number or word that begins at the cursor. */
+/** Finds the end of the string, number or keyword (such as `true`) that begins at the cursor. */
 export function endOfLeaf({ text, at }: Cursor): number {
   let end = at + 1
   if (text.charCodeAt(at) !== QUOTE) {

@@ -1,10 +1,10 @@
 /**
- * The genesis file: JSON that is the same, byte for byte, on every node of a network. Its SHA-256 is the
- * network id. All signed data contains that id, so a signature for one network is invalid in every other
- * (T15).
+ * Parses the genesis file, a JSON file that is the same, byte for byte, on every node of a network. Its
+ * SHA-256 hash is the network id. All signed data contains that id, so a signature for one network is invalid
+ * in every other (T15).
  *
- * The parser is strict. It refuses unknown keys, wrong types, parties that share a name or a key, and values
- * beyond the limits.
+ * The parser is strict. It refuses unknown fields, wrong types, parties that share a name or a public key,
+ * and values beyond the limits.
  */
 import { fromUtf8, type Refusal, type Result, refuse, toHex, utf8 } from '../base/index.ts'
 import { sha256 } from '../crypto/index.ts'

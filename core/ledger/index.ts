@@ -1,4 +1,7 @@
-/** The replicated state machine: transactions, blocks, state, its commitment and proofs. Pure. */
+/**
+ * The replicated state machine: transactions, blocks, the state, its Merkle root, and proofs against that
+ * root. All of it is pure code, without I/O.
+ */
 
 export {
   blockId,

@@ -1,5 +1,5 @@
 /**
- * Reads untrusted JSON strictly. Unknown keys and wrong types are faults, and each fault says where in the
+ * Reads untrusted JSON strictly. Unknown fields and wrong types are errors, and each error says where in the
  * JSON it occurs.
  */
 import { fromHex, ok, type Refusal, type Result, refuse } from '../base/index.ts'
@@ -14,7 +14,10 @@ export function fault(where: string, what: string): never {
   throw new JsonFault(`${where}: ${what}`)
 }
 
-/** Runs `read` and returns its value, or a refusal with this code and the first fault. */
+/**
+ * Runs `read` and returns its value. If `read` finds the JSON invalid, returns a refusal with the given
+ * `code` that describes the first error.
+ */
 export function checkedJson<T, C extends string>(code: C, read: () => T): Result<T, Refusal<C>> {
   try {
     return ok(read())

@@ -1,7 +1,7 @@
 /**
- * Every limit of the ledger, with its reason. The limits are protocol constants: nodes with different limits
- * would disagree about blocks, so a change needs a new protocol version. The assertions below check how the
- * limits relate when the module loads.
+ * The ledger's limits. They are protocol constants: nodes with different limits would disagree about blocks,
+ * so changing a limit needs a new protocol version. When the module loads, assertions check that the limits
+ * are consistent with each other.
  */
 import { assert } from '../base/index.ts'
 
@@ -10,13 +10,13 @@ import { assert } from '../base/index.ts'
 /** Maximum size of a genesis file. Even with 300 parties in each list, a file is far smaller. */
 export const MAX_GENESIS_BYTES: number = 1 << 20
 /**
- * Maximum number of validators; the design requires 100. Each validator verifies the votes of all other
- * validators, so the work grows quadratically.
+ * Maximum number of validators. The design calls for up to 100. Each validator verifies the votes of all
+ * other validators, so the total work grows quadratically.
  */
 export const MAX_VALIDATORS = 256
 /**
- * Maximum number of entries in each of a network's lists of administrators, registrars and trustees.
- * Operators write these lists by hand.
+ * Maximum length of each of a network's three lists: administrators, registrars and trustees. Operators write
+ * these lists by hand.
  */
 export const MAX_PARTIES = 1024
 /** Maximum length of a name in UTF-16 units, so that it fits on one line. */
@@ -32,14 +32,15 @@ export const MAX_PARAMETER_MS = 3_600_000
 // ---- governance -------------------------------------------------------------------------------------------
 
 /**
- * Maximum number of open motions of one validator: a motion and its correction. The limit applies to each
- * validator separately, so that no validator can crowd out the motions of other validators.
+ * Maximum number of open motions of one validator: enough for a motion and a corrected version of it. The
+ * limit applies to each validator separately, so that no validator can crowd out the motions of other
+ * validators.
  */
 export const MAX_MOTIONS_PER_VALIDATOR = 2
 export const MAX_MOTIONS: number = MAX_MOTIONS_PER_VALIDATOR * MAX_VALIDATORS
 /**
- * Maximum size of an encoded measure, which is the content of a motion. It allows one key for each office,
- * and a few addresses.
+ * Maximum size of an encoded measure, the change that a motion proposes. This is enough for one key for each
+ * office, plus a few addresses.
  */
 export const MAX_MEASURE_BYTES = 1024
 /**
@@ -52,7 +53,7 @@ export const MAX_OFFICE_CHANGES = 8
  * from every validator.
  */
 export const MAX_GOVERNANCE_BYTES: number = 1 << 20
-/** Maximum number of amendments to a genesis file: one a fortnight for twenty years. */
+/** Maximum number of amendments to a genesis file: enough for one every two weeks for twenty years. */
 export const MAX_AMENDMENTS = 512
 export const MAX_AMENDMENTS_BYTES: number = MAX_AMENDMENTS * (MAX_MEASURE_BYTES + 17)
 /**
@@ -61,14 +62,11 @@ export const MAX_AMENDMENTS_BYTES: number = MAX_AMENDMENTS * (MAX_MEASURE_BYTES 
  */
 export const MAX_GOVERNANCE_PROOF_BYTES: number =
   MAX_GOVERNANCE_BYTES + MAX_AMENDMENTS_BYTES + 32 * MAX_VALIDATORS + 256
-/**
- * Default number of blocks between a decision and its effect, if the genesis file does not set one: about an
- * hour at one block a second.
- */
+/** Default number of blocks between a decision and its effect: about an hour at one block a second. */
 export const NOTICE_BLOCKS = 3600
 /**
- * Minimum number of blocks between a decision and its effect. A height's rules must be known in advance,
- * because the votes at that height and the header of the previous block depend on them.
+ * Minimum number of blocks between a decision and its effect. The rules for a height must be known in
+ * advance, because both the previous block's header and the votes at that height depend on them.
  */
 export const MIN_NOTICE_BLOCKS = 2
 /** Maximum `noticeBlocks`: twelve days at one block a second. More would delay decisions too long. */
@@ -90,7 +88,7 @@ export const MAX_TEXT_BYTES = 1024
 /** Maximum size of an election's description in UTF-8: a page of text. */
 export const MAX_DESCRIPTION_BYTES = 8192
 export const MAX_QUESTIONS = 64
-/** Maximum number of answers to one question. The design requires 50. */
+/** Maximum number of answers to one question. The design calls for up to 50. */
 export const MAX_ANSWERS = 256
 /**
  * Maximum number of ciphertexts in one ballot, over all questions, including those for blank votes. This
@@ -104,7 +102,7 @@ export const MAX_DRAFT_BYTES = 131_072
  * election, so the largest poll uses a sixteenth of MAX_LIVE_ELECTIONS.
  */
 export const MAX_ELECTORATES = 256
-/** Maximum number of registrars of one election. Each registrar needs a person to sign the roll. */
+/** Maximum number of registrars of one election. A person at each registrar has to sign the roll. */
 export const MAX_REGISTRARS = 32
 /**
  * Depth of the Merkle tree of an election's trustees, including mandatory ones. The tree has room for every
@@ -113,27 +111,28 @@ export const MAX_REGISTRARS = 32
 export const TRUSTEES_DEPTH = 8
 export const MAX_TRUSTEES: number = 2 ** TRUSTEES_DEPTH
 /**
- * Maximum number of polynomial coefficients in one key ceremony (threshold times trustees). This allows a
- * threshold of 128 with 128 trustees, or of 64 with 256. More coefficients would take minutes to verify.
+ * Maximum number of polynomial coefficients in one key ceremony (the threshold times the number of trustees).
+ * This allows a threshold of 128 with 128 trustees, or a threshold of 64 with 256 trustees. More coefficients
+ * would take minutes to verify.
  */
 export const MAX_COEFFICIENTS = 16_384
 /** Depth of the state's Merkle tree of elections, which holds all elections that a network ever has. */
 export const ELECTIONS_DEPTH = 20
 export const MAX_ELECTIONS: number = 2 ** ELECTIONS_DEPTH
 /**
- * Maximum number of live elections, which are neither tallied nor abandoned. Each block checks every live
- * election for its opening or closing.
+ * Maximum number of live elections. An election is live until it is tallied or abandoned. Each block checks
+ * whether any live election is due to open or close.
  */
 export const MAX_LIVE_ELECTIONS = 4096
 /**
- * Maximum total size of one administrator's live elections, as a multiple of the capacity that the network
- * has left. Sizes are measured in places (used-places.ts). On an otherwise empty network, one administrator
- * can use 3,072 of the 4,096 places.
+ * One administrator's live elections may take at most this many times the capacity that remains free on the
+ * network. Sizes are measured in places (used-places.ts). So on an otherwise empty network, one administrator
+ * can use 3,072 of the 4,096 places, which leaves 1,024 free.
  */
 export const LIVE_SHARE = 3
 /**
- * Minimum quota of an administrator for live elections, in places (used-places.ts). The quota applies however
- * much other administrators use.
+ * Minimum quota for one administrator's live elections, in places (used-places.ts). The quota does not fall
+ * below this value, no matter how many places other administrators use.
  */
 export const MIN_LIVE_SHARE = 256
 /**
@@ -154,8 +153,8 @@ export const MAX_CLOSING_MS = 253_402_300_799_999
  */
 export const FIRST_ATTEMPT_FRACTION = 3
 /**
- * How long a step of a key ceremony may take: a day. Trustees are daemons and normally answer at once, so a
- * longer wait would only hide a missing trustee from its operator.
+ * How long a step of a key ceremony may take: a day. Trustees run daemons that normally answer at once. With
+ * a longer wait, operators would only find out later that a trustee is missing.
  */
 export const MAX_CEREMONY_STEP_MS = 86_400_000
 /** Maximum size, in UTF-8, of the reason why an election was abandoned. */
@@ -164,9 +163,9 @@ export const MAX_REASON_BYTES = 2048
 // ---- rankings and grades ----------------------------------------------------------------------------------
 
 /**
- * Maximum number of ciphertexts that a mixnet shuffles, over all questions for rankings and grades. This
- * allows 16,384 voters with one such question. A validator verifies a shuffle while it executes a block, and
- * needs 0.12 ms for each ciphertext.
+ * Maximum number of ciphertexts that a mixnet shuffles, summed over all ranking and grading questions. This
+ * allows 16,384 voters if there is one such question. A validator verifies a shuffle while it executes a
+ * block, and needs 0.12 ms for each ciphertext.
  */
 export const MAX_MIXED: number = 2 ** 14
 /** Maximum UTF-8 size of a question's `extra`: JSON with the counting method and the grades' names. */
@@ -177,14 +176,14 @@ export const MAX_EXTRA_BYTES = 8192
  */
 export const MAX_EXTRA_DEPTH = 32
 /**
- * Maximum number of answers to a question for rankings or grades. A voter's ranks or grades for all answers
- * must fit into one point of the elliptic curve.
+ * Maximum number of answers to a ranking or grading question. A voter's ranks or grades for all answers must
+ * fit into one point of the elliptic curve.
  */
 export const MAX_NUMBERS = 30
 /** Maximum size of one part of a shuffle or a decryption: enough for a shuffle of 1,000 ciphertexts. */
 export const MAX_MIXING_PART_BYTES = 245_760
 /**
- * How long a trustee's turn to shuffle lasts for each ciphertext: enough to verify and shuffle the ciphertext
+ * How long a trustee may take to shuffle, per ciphertext. This is enough to verify and shuffle one ciphertext
  * on a slow machine.
  */
 export const MIXING_MS = 20
@@ -202,21 +201,21 @@ export const MAX_VOTERS: number = 2 ** ROLL_DEPTH
  */
 export const MAX_TOTAL_WEIGHT: bigint = 2n ** 32n
 /**
- * Depth of the Merkle tree of one chunk of a roll. All chunks except the last are full. Chunks are small
- * because validators must check every entry of a block's chunks within one round: the subgroup check takes 13
- * us an entry with the fast arithmetic of `core/crypto/kernel`, and half a millisecond without it. A chunk is
- * a subtree of the roll's tree, so it can be hashed when it arrives.
+ * Depth of the Merkle tree of one chunk of a roll. All chunks except the last are full. A chunk is a subtree
+ * of the roll's tree, so it can be hashed when it arrives. Chunks are small because validators must check all
+ * roll entries in a block within one round. The subgroup check of one entry takes 13 microseconds with the
+ * fast arithmetic of `core/crypto/kernel`, and half a millisecond without it.
  */
 export const CHUNK_DEPTH = 9
 export const CHUNK_ENTRIES: number = 2 ** CHUNK_DEPTH
-/** Depth of the tree above the chunks of the largest roll. */
+/** Depth of the upper part of a roll's Merkle tree, whose leaves are the roots of the chunks. */
 export const ROLL_CHUNKS_DEPTH: number = ROLL_DEPTH - CHUNK_DEPTH
 export const MAX_ROLL_CHUNKS: number = 2 ** ROLL_CHUNKS_DEPTH
 /** Maximum number of times that a registrar replaces its roll. Each roll costs every node work and space. */
 export const MAX_ROLL_REPLACEMENTS = 8
 /**
- * Maximum number of chunks in one registrar's rolls that are not accepted yet, over all elections. This
- * equals four rolls of the largest size, or about 200 MB of every node's memory.
+ * Maximum number of chunks that one registrar has in rolls that are not yet accepted, over all elections.
+ * This equals four rolls of the largest size, or about 200 MB of every node's memory.
  */
 export const MAX_PENDING_CHUNKS: number = 4 * MAX_ROLL_CHUNKS
 
@@ -251,8 +250,8 @@ export const MAX_BATCH_TICKETS = 128
  */
 export const MIN_BATCH_TICKETS = 20
 /**
- * Maximum number of ticket batches of one election that trustees shuffle or decrypt at the same time. Each
- * exchange has at most one such batch. The limit is needed because the election's record contains them.
+ * Maximum number of ticket batches that an election's trustees shuffle or decrypt at the same time. Each
+ * exchange has at most one such batch. The limit is needed because the election's record holds these batches.
  */
 export const MAX_OPEN_BATCHES = 16
 /** Maximum sizes of a batch's shuffle and partial decryption; see core/election/mixnet/bytes.ts. */
@@ -265,18 +264,18 @@ export const MAX_TICKET_DECRYPTION_BYTES: number = 96 * MAX_BATCH_TICKETS
 export const BOARD_DEPTH = 30
 export const MAX_BALLOTS: number = 2 ** BOARD_DEPTH
 /**
- * Maximum number of ballots of one credential in one minute of block time. A voter who corrects a mistake
- * needs two or three.
+ * Maximum number of ballots cast with one credential in one minute, by the blocks' timestamps. A voter who
+ * corrects a mistake needs two or three.
  */
 export const MAX_BALLOTS_PER_MINUTE = 6
 
 // ---- transactions and blocks ------------------------------------------------------------------------------
 
-/** Maximum size of an encoded transaction. The largest is a ballot of MAX_CHOICES (about 155 kB). */
+/** Maximum size of an encoded transaction. A ballot with MAX_CHOICES ciphertexts takes about 155 kB. */
 export const MAX_TRANSACTION_BYTES = 262_144
 /**
- * Maximum size of a ballot in compact form. Each ciphertext takes 64 bytes, its own proof 2 * 64 bytes, and
- * its part of the question's overall proof 64 bytes.
+ * Maximum size of a ballot in compact form. Each ciphertext takes 64 bytes, plus 2 * 64 bytes for its own
+ * proof and 64 bytes for its part of the question's overall proof.
  */
 export const MAX_BALLOT_BYTES = 196_608
 /** Maximum size of a trustee's key with its proof, in compact form. */
@@ -317,19 +316,19 @@ export const CONVICTION_BYTES: number = 32 + STATEMENT_SLOT_BYTES + 8 + 32
 /** Maximum size of a tally: two 32-byte points for each choice, plus the framing of the questions. */
 export const MAX_TALLY_BYTES = 65_536
 /**
- * Maximum size of an encoded block. It must fit one gossip message, and every validator must execute it
- * within one round.
+ * Maximum size of an encoded block. A block must fit into one gossip message, and every validator must be
+ * able to execute it within one round.
  */
 export const MAX_BLOCK_BYTES: number = 1 << 20
 /**
- * Maximum number of transactions in one block. A block of even the smallest ballots (about 500 bytes) reaches
- * MAX_BLOCK_BYTES before this limit.
+ * Maximum number of transactions in one block. A block of ballots reaches MAX_BLOCK_BYTES before this limit,
+ * even if they are the smallest possible (about 500 bytes).
  */
 export const MAX_BLOCK_TRANSACTIONS = 4096
 /**
- * Maximum work in one block. The unit is the subgroup check of one curve point, and other work is converted
- * to that unit. Even without the fast arithmetic of `core/crypto/kernel`, this much work takes half a second,
- * which is less than the first round's timeout.
+ * Maximum computing work in one block. One unit is the cost of a subgroup check on one curve point, and other
+ * work is converted to that unit. Even without the fast arithmetic of `core/crypto/kernel`, a full block
+ * takes only half a second, which is less than the first round's timeout.
  */
 export const MAX_BLOCK_POINTS = 1024
 /** Maximum size of an election's record: the draft, the decryptions of all trustees, the tally. */

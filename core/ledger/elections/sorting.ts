@@ -23,7 +23,10 @@ export function phaseAfterOpen(record: Pick<ElectionRecord, 'paper' | 'tickets'>
   return (record.paper?.withdrawn ?? 0) > 0 || awaitsTickets(record) ? 'sorting' : 'decrypting'
 }
 
-/** Closes an election. Ends its board, or starts to rebuild the board if ballots may have to be removed. */
+/**
+ * Closes an election. Appends the closing events to its board or, if ballots may have to be removed, starts
+ * to rebuild the board.
+ */
 export function closed(open: ElectionState, moment: CeremonyMoment): ElectionState {
   const election = { ...open, recent: NO_RECENT_BALLOTS }
   return phaseAfterOpen(election.record) === 'sorting'
@@ -32,15 +35,16 @@ export function closed(open: ElectionState, moment: CeremonyMoment): ElectionSta
 }
 
 /**
- * Counts the ballots sorted so far: the ballots on the rebuilt board plus the ballots left out. The board's
- * height equals its number of ballots, because the Setup event has height 0.
+ * Counts the ballots that the `sorting` phase has processed so far: those on the rebuilt board plus those
+ * left out. The board's height equals its number of ballots, because the Setup event has height 0.
  */
 export function sortedBallots({ phase, ballots, board, paper }: ElectionRecord): number {
   return phase === 'sorting' ? (board?.height ?? 0) + (paper?.leftOut ?? 0) : ballots
 }
 
 /**
- * Continues rebuilding the board with up to `room` more ballots, and ends the board after the last ballot.
+ * Continues rebuilding the board with up to `room` more ballots. After the last ballot, appends the closing
+ * events (`EndBallots` and `EncryptedTally`).
  */
 export function sorted(election: ElectionState, room: number, moment: CeremonyMoment): ElectionState {
   const { record, ballots, voters } = election

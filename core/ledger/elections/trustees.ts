@@ -1,11 +1,13 @@
 /**
- * The trustees of an election: their places in the draft, their names, their owner numbers in Belenios, and
- * the Belenios structure of their keys, built from what they published.
+ * Looks up an election's trustees, and combines their published keys into the list of trustees that Belenios
+ * uses (the *Belenios structure*). A trustee has two numbers:
  *
- * A trustee's *place* is its index in the draft, from 0, with the mandatory trustees first. A place never
- * changes. An *owner* number (Belenios' word) is a trustee's index in the Belenios structure, from 1: the
- * mandatory ones as `Single` items, then the members of the successful ceremony as one `Pedersen` item. A
- * trustee that the ceremony left out has a place but no owner number.
+ * - Its *place* is its index in the draft, from 0, with the mandatory trustees first. A place never changes.
+ * - Its *owner* number (Belenios' word) is its position in the Belenios structure, from 1. The mandatory
+ *   trustees come first, each as a `Single` item. The members of the successful key ceremony follow, together
+ *   in one `Pedersen` item.
+ *
+ * A trustee that was left out of the ceremony has a place but no owner number.
  */
 import { assert, equalBytes, remembered, toHex, unwrap } from '../../base/index.ts'
 import { type Point, pointToHex } from '../../crypto/index.ts'
@@ -21,7 +23,7 @@ export function trusteePlace(draft: ElectionDraft, publicKey: Uint8Array): numbe
   return place < 0 ? undefined : place
 }
 
-/** Names a trustee for a refusal: number, name and key (T19). */
+/** Formats a trustee's number, name and key for use in an error message (T19). */
 export function trusteeName(draft: ElectionDraft, place: number): string {
   const trustee = allTrustees(draft)[place]
   assert(trustee !== undefined, 'a place is that of a trustee')
@@ -60,8 +62,8 @@ export function polynomialOf({ dealing }: CeremonyMember): belenios.PublicPolyno
 const structures = new WeakMap<Ceremony, readonly belenios.TrusteeKind[]>()
 
 /**
- * Builds the Belenios structure of the trustees after the ceremony has ended. Asserts that every part is
- * readable.
+ * Builds the Belenios structure from the trustees' published keys. The key ceremony must have ended. Throws
+ * if anything that a trustee published is missing or cannot be decoded.
  */
 export function trusteesOf(draft: ElectionDraft, ceremony: Ceremony): readonly belenios.TrusteeKind[] {
   const known = structures.get(ceremony)
@@ -90,8 +92,8 @@ function thresholdItem({ trusteeThreshold }: ElectionDraft, { members }: Ceremon
 }
 
 /**
- * Says why the trustees' keys cannot be combined although each is valid; undefined if they can. Only
- * colluding trustees can cause this. The ceremony must have ended.
+ * Returns the reason why the trustees' keys cannot be combined, or undefined if they can. Keys that are each
+ * valid can fail this check only if trustees collude. The key ceremony must have ended.
  */
 export function structureFault(draft: ElectionDraft, ceremony: Ceremony): string | undefined {
   const trustees = trusteesOf(draft, ceremony)

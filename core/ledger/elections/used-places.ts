@@ -1,6 +1,6 @@
 /**
- * Measures the size of an election in *places*, and counts the places that each administrator has used.
- * `draft-places.ts` enforces the limits.
+ * Measures the size of an election in a unit called *places*, and counts the places that each administrator
+ * has used. `draft-places.ts` enforces the limits.
  */
 import { remembered, toHex } from '../../base/index.ts'
 import { choiceCount } from '../../election/index.ts'
@@ -17,7 +17,10 @@ export const placesOf: (draft: ElectionDraft) => number = remembered((draft) => 
   return parts.reduce((sum, part) => sum + Math.floor(part), 1)
 })
 
-/** The total size, in places, of all elections ever drafted, by the administrator's key in hexadecimal. */
+/**
+ * Maps each administrator's key, in hexadecimal, to the total size in places of all the elections that it has
+ * ever drafted.
+ */
 export type UsedPlaces = ReadonlyMap<string, number>
 
 /** Adds the size of a new election to its administrator's total. */

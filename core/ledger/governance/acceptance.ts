@@ -1,10 +1,10 @@
 /**
  * Turns decided measures into amendments, and records when new validators accept their seats.
  *
- * A newcomer must accept its seat as a validator in time. Its node accepts automatically as soon as it has
- * caught up with the chain. Without this rule, a network could elect a validator whose node is not running,
- * and would be one vote short from then on. If the newcomer has not accepted before the first header that
- * must name the new validator set, the whole amendment lapses.
+ * A newly elected validator must accept its seat before the block whose header has to announce the new
+ * validator set. Otherwise, the whole amendment lapses. Without this rule, a network could elect a validator
+ * whose node is not running, and would be one vote short from then on. The new validator's node accepts
+ * automatically as soon as it has caught up with the chain.
  */
 import { ok, refuse, toHex } from '../../base/index.ts'
 import { amendmentsKey, type ChangeLog } from '../state/image.ts'

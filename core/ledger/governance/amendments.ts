@@ -1,7 +1,7 @@
 /**
- * The genesis file as the validators have amended it. The file itself never changes, because its hash is the
- * network id. The state holds the validators' decisions since then. This module determines the office holders
- * and the parameters at each height.
+ * Computes the office holders and the parameters at each height, by applying the validators' decisions
+ * (*amendments*) to the genesis file. The file itself never changes, because its hash is the network id. The
+ * amendments are stored in the state.
  */
 import { equalBytes, ok, type Refusal, type Result, remembered } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
@@ -12,12 +12,13 @@ import type { Genesis, GenesisValidator, Party } from '../types.ts'
 import { type Amending, MEASURE, type Office, type OfficeChange } from './measure.ts'
 
 /**
- * Minimum number of blocks between the last block that can affect an amendment and the amendment's effect.
- * The gap is needed because each header already names the validators of the next height.
+ * Minimum number of blocks from the last block that can affect an amendment to the block in which the
+ * amendment takes effect. The gap is needed because each header already names the validators of the next
+ * height.
  */
 export const SETTLED_AHEAD = 2
 
-/** A decided measure, in force or not yet. */
+/** A decided change to the genesis file. It may not be in force yet. */
 export interface Amendment {
   readonly measure: Amending
   readonly decided: number
@@ -76,7 +77,10 @@ export interface Amended {
   readonly inside: { readonly amendments: readonly Amendment[] }
 }
 
-/** Caches the amended genesis files of a list of amendments, by the number of amendments in force. */
+/**
+ * Caches amended genesis files. Each list of amendments has its own map, keyed by the number of amendments in
+ * force.
+ */
 const filesOf = remembered((_: readonly Amendment[]) => new Map<number, Genesis>())
 
 /**

@@ -1,12 +1,14 @@
 /**
- * The encodings of evidence and convictions. Evidence shows that a validator signed two consensus statements
- * for one slot. The state then keeps a conviction.
+ * Encodes evidence and convictions. Evidence shows that a validator signed two different consensus statements
+ * for one slot (kind, height and round). The state then records a conviction.
  *
- * The ledger knows only the form of the statements that validators sign (consensus/README.md, "Encodings"; a
- * test compares the two): domain tag, network id, slot (kind, height, round), and the rest, here called
- * content. The verifier inserts tag and network id, so that evidence convicts only in its own network (T15).
- * Evidence lists the contents of the two statements in ascending byte order, so that swapping them does not
- * give a second encoding.
+ * The ledger knows only the layout of a signed statement: domain tag, network id, slot, and the rest, here
+ * called *content*. The layout is defined in consensus/README.md, "Encodings", and a test checks that the
+ * ledger and the consensus code agree on it.
+ *
+ * Evidence omits the tag and the network id. The verifier inserts them, so evidence is valid only in its own
+ * network (T15). The two contents are listed in ascending byte order, so that swapping them does not give a
+ * second valid encoding.
  */
 import { assert, compareBytes, concat, remembered, utf8 } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
@@ -23,14 +25,19 @@ export interface StatementSlot {
   readonly round: number
 }
 
-/** The rest of a statement after its slot (kind, height, round), and the signature of the whole statement. */
+/**
+ * The part of a statement that follows its slot (kind, height, round), with the signature of the whole
+ * statement.
+ */
 export interface SignedContent {
   /** 37 bytes: the block id, a flag for a prepared block, and the prepared round. */
   readonly content: Uint8Array
   readonly signature: Uint8Array
 }
 
-/** Two statements that one validator signed for one slot; `first` has the smaller content. */
+/**
+ * Two statements that one validator signed for one slot. The content of `first` comes first in byte order.
+ */
 export interface Equivocation {
   readonly validator: Uint8Array
   readonly slot: StatementSlot
@@ -39,7 +46,8 @@ export interface Equivocation {
 }
 
 /**
- * The state's record that a validator signed contradictory statements, made from the first accepted evidence.
+ * The state's record that a validator signed contradictory statements. It is created from the first evidence
+ * that the ledger accepts against that validator.
  */
 export interface Conviction {
   readonly validator: Uint8Array
@@ -99,12 +107,15 @@ const convictionLists: ssz.Codec<readonly Conviction[]> = ssz.codecOf(
 export const encodeEquivocation: ssz.Encode<Equivocation> = equivocations.encode
 
 /**
- * Decodes the body of an evidence transaction. It must have the form of two different statements for one
- * slot; signatures are not verified. Never throws.
+ * Decodes the body of an evidence transaction. Checks that the body holds two different statements for one
+ * slot, but does not verify their signatures. Never throws.
  */
 export const decodeEquivocation: ssz.Decode<Equivocation> = equivocations.decode
 
-/** Returns the two statements as the validator must have signed them in this network, 114 bytes each. */
+/**
+ * Rebuilds the bytes of the two statements, 114 each, that the validator signed if the evidence is genuine
+ * and comes from this network.
+ */
 export function signedStatements(
   networkId: Uint8Array,
   { slot, first, second }: Equivocation,

@@ -1,9 +1,11 @@
 /**
- * Convictions of validators that signed two statements for one slot (equivocation). Evidence needs no further
- * proof, so it has no author and anyone may submit it. The state keeps the first conviction of each validator
- * and refuses further evidence against it, so that repetitions cannot fill blocks. A convicted validator
- * loses its vote in governance and can never get a seat again. The other validators decide whether to remove
- * it from the validator set.
+ * Convicts validators that signed two different statements for one slot (equivocation). The validator's two
+ * signatures are proof enough, so evidence has no author and anyone may submit it. The state keeps the first
+ * conviction of each validator and refuses further evidence against that validator, so that repeated evidence
+ * cannot fill blocks.
+ *
+ * A convicted validator loses its vote in governance and can never get a seat again. The other validators
+ * decide whether to remove it from the validator set.
  */
 import { equalBytes, ok, refuse, toHex } from '../../base/index.ts'
 import { verifySignature } from '../../crypto/index.ts'

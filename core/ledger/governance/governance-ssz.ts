@@ -27,7 +27,8 @@ export interface Upgrade {
 
 export interface Governance {
   /**
-   * Number of measures decided so far. A motion must name this number, so it expires with the next decision.
+   * Number of measures decided so far. A motion must state this number, so the motion expires as soon as
+   * another measure is decided.
    */
   readonly decisions: number
   /** The protocol version in force at the state's head. */

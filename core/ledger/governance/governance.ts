@@ -1,24 +1,25 @@
 /**
- * Joint decisions of the validators, made on the chain. One validator makes a motion for a measure and
- * thereby approves it. When a quorum has approved, the measure is decided. It takes effect at the height that
- * it names. The rules, with their reasons:
+ * Lets the validators make joint decisions on the chain. One validator proposes a change (a {@link Measure})
+ * by making a *motion*, which also counts as its approval. When a quorum has approved the motion, the measure
+ * is decided. The measure names the height at which it takes effect. The rules:
  *
- *  G1  Only validators make and approve motions. Validators convicted of equivocation may not, because their
- *      keys may be in other hands. A quorum is a quorum of all validators, convicted ones included.
- *  G2  A measure takes effect at least `noticeBlocks` after the block that decides it, so that operators can
- *      react. When a motion can no longer be decided early enough for that, the state drops it. The state
- *      also drops a motion for a protocol version that is already in force.
- *  G3  A motion names the number of decisions made before it, and each decision ends all open motions. So
- *      approvals from an earlier situation decide nothing, two contradictory motions are never both decided,
- *      and neither a motion nor its approvals can be replayed. An amendment that takes effect can also end
- *      motions. So from protocol version 4 on, a motion also names the number of amendments in force (its
- *      step; see steps.ts).
- *  G4  A validator has at most two open motions, so it cannot use up the room of the others.
- *  G5  A measure must be valid on top of everything already decided (measure-rules.ts).
- *  G6  A change of the validator set ends all open motions, because approvals name places in the old set.
+ * - G1: Only validators make and approve motions. Validators convicted of equivocation may not, because their
+ *   keys may have been stolen. They still count towards the total from which the quorum is computed.
+ * - G2: A measure takes effect at least `noticeBlocks` after the block that decides it, so that operators can
+ *   react. A motion is dropped when it can no longer be decided early enough for that. A motion is also
+ *   dropped if its protocol version is already in force.
+ * - G3: A motion states the number of decisions made before it, and each decision ends all open motions. So
+ *   approvals given before a decision do not count after it, two contradictory motions are never both
+ *   decided, and neither a motion nor its approvals can be replayed. Motions can also end without a decision,
+ *   when an amendment takes effect. To prevent their replay too, from protocol version 4 on a motion also
+ *   states the number of amendments in force (its *step*; see steps.ts).
+ * - G4: A validator has at most two open motions, so it cannot crowd out the motions of other validators.
+ * - G5: A measure must be valid on top of everything already decided (measure-rules.ts).
+ * - G6: A change of the validator set ends all open motions, because approvals are stored as indexes into the
+ *   old set.
  *
- * Signatures contain the network id (T15). Validators can only decide the kinds of measure in
- * {@link Measure}.
+ * Signatures contain the network id (T15). Validators can decide only the kinds of change that `Measure`
+ * lists.
  */
 import { equalBytes, ok, quorum, type Result, refuse, toHex } from '../../base/index.ts'
 import { MAX_AHEAD_BLOCKS, MAX_MOTIONS_PER_VALIDATOR } from '../limits.ts'
@@ -50,12 +51,15 @@ function versionAt({ version, upgrade }: Governance, height: number): number {
   return upgrade !== undefined && height >= upgrade.from ? upgrade.version : version
 }
 
-/** Returns the rules of the next block; undefined if this release does not know its version. */
+/**
+ * Returns the rules for the next block, or undefined if this release does not know that block's protocol
+ * version.
+ */
 export function nextRules(state: State): VersionRules | undefined {
   return rulesOf(state.release, protocolVersionAt(state, state.head.height + 1))
 }
 
-/** Returns the last height at which a block can decide a measure. */
+/** Returns the last height at which this measure can still be decided. */
 export function lastChance(genesis: Pick<Genesis, 'parameters'>, { from }: Measure): number {
   return from - noticeBlocks(genesis)
 }

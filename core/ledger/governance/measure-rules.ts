@@ -1,18 +1,19 @@
 /**
- * The rules for a valid measure. They assume that all earlier decisions apply, even those not yet in force.
+ * Checks that a measure is valid. The rules assume that all earlier decisions apply, even those not yet in
+ * force.
  *
- *  M1  An upgrade leads to the version after the present one. Until a decided upgrade is in force, another
- *      decision may move it to another height.
- *  M2  One validator seat changes at a time. The next change can be decided only after the last one has taken
- *      effect or lapsed. So two successive sets differ in at most one seat, and if f is at least 1, no quorum
- *      has more than f new, untried members.
- *  M3  Only the office of trustee may be empty, because drafts can name their own trustees. Two holders of
- *      one office never share a key or a name.
- *  M4  A key that was convicted of equivocation never belongs to a validator again.
- *  M5  Parameters stay within the limits of a genesis file.
+ * - M1: An upgrade leads to the version after the present one. Until a decided upgrade is in force, another
+ *   decision may move it to another height.
+ * - M2: One validator seat changes at a time. The next change can be decided only after the previous one has
+ *   taken effect or lapsed. So two successive validator sets differ in at most one seat. If the network
+ *   tolerates f >= 1 faulty validators, a quorum therefore never has more than f new, untried members.
+ * - M3: Every office must keep at least one holder. The office of trustee is the exception, because drafts
+ *   can name their own trustees. Two holders of one office never share a key or a name.
+ * - M4: A key that was convicted of equivocation never belongs to a validator again.
+ * - M5: Parameters stay within the limits of a genesis file.
  *
- * Validators with different releases of Node.js must agree, so the rules must not depend on the JavaScript
- * engine. For example, they must not use \p{...} in regular expressions.
+ * Validators that run different releases of Node.js must reach the same verdict, so the rules must not depend
+ * on the JavaScript engine. For example, they must not use \p{...} in regular expressions.
  */
 import { equalBytes, ok, refuse, toHex } from '../../base/index.ts'
 import { isStrictPublicKey } from '../../crypto/index.ts'
@@ -36,7 +37,10 @@ export function isSame(one: Measure, other: Measure): boolean {
   return equalBytes(encodeMeasure(one), encodeMeasure(other))
 }
 
-/** Checks everything about a measure except its height, for a decision in the next block. */
+/**
+ * Checks whether the next block may decide this measure. Does not check the height at which the measure takes
+ * effect.
+ */
 export function checkContent(state: State, governance: Governance, measure: Measure): Checked {
   if (measure.kind === 'upgrade') return checkUpgrade(governance, measure)
   if (state.inside.amendments.length >= limits.MAX_AMENDMENTS)
@@ -116,7 +120,10 @@ function changeFault(
 // biome-ignore lint/suspicious/noControlCharactersInRegex: the pattern searches for them
 const UNREADABLE = /[\u0000-\u001f\u007f-\u009f\u200b-\u200f\u2028-\u202e\u2060-\u206f\ufeff\ufff0-\uffff]/
 
-/** Whether a name is free of control characters, invisible characters and changes of direction. */
+/**
+ * Whether a name is free of control characters, invisible characters and characters that change the text
+ * direction.
+ */
 export function isReadableName(name: string): boolean {
   return !UNREADABLE.test(name)
 }

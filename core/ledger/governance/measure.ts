@@ -1,9 +1,9 @@
 /**
- * The measures that validators can decide, and their bytes. Every measure names the height at which it takes
- * effect, `from`.
+ * Defines and encodes the measures that validators can decide. Every measure names the height at which it
+ * takes effect, `from`.
  *
- * Other formats embed a measure as an opaque list of bytes (its kind, then its body), so a new kind of
- * measure does not change them.
+ * Other formats embed a measure as opaque bytes (its kind, then its body), so adding a kind of measure does
+ * not change those formats.
  */
 import { concat, ok, refuse } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
@@ -11,8 +11,8 @@ import * as limits from '../limits.ts'
 import type { GenesisValidator, Parameters } from '../types.ts'
 
 /**
- * The offices, one for each list of the genesis file. An office is encoded as its index, so never reorder
- * them.
+ * The offices. The genesis file has a list of holders for each. An office is encoded as its index, so never
+ * reorder them.
  */
 export const OFFICES = ['validator', 'administrator', 'registrar', 'trustee'] as const
 export type Office = (typeof OFFICES)[number]
@@ -24,7 +24,7 @@ export type Office = (typeof OFFICES)[number]
 export interface OfficeChange {
   readonly office: Office
   readonly leaving?: Uint8Array
-  /** The new holder. Only validators have addresses. */
+  /** The new holder. It has network addresses only if the office is that of validator. */
   readonly joining?: GenesisValidator
 }
 

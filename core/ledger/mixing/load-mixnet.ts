@@ -1,6 +1,6 @@
 /**
- * Rebuilds an election's mixnet and its ciphertexts for rankings and grades from the stored state. The
- * election's record has only hashes of this data.
+ * Loads an election's mixnet and its encrypted rankings and grades from the stored state. The election's
+ * record has only hashes of this data.
  */
 import { equalBytes } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'
@@ -13,7 +13,10 @@ import { listFrom } from '../state/list-tree.ts'
 import { nextDigest } from './mixing.ts'
 import { castRows, mixedQuestions } from './mixnet.ts'
 
-/** Loads the voters' encrypted rankings and grades. The caller compares their root with the record's. */
+/**
+ * Loads the voters' encrypted rankings and grades, and hashes them into a Merkle tree. The caller must
+ * compare the tree's root with the root in the election's record.
+ */
 export function loadNumbers(
   roll: Roll | undefined,
   { numbers }: ElectionParts,

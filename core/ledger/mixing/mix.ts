@@ -1,6 +1,6 @@
 /**
- * A trustee's slow work in a mixnet: shuffles, decryptions, and checks of other trustees' shuffles. Nodes run
- * it on threads.
+ * Does a trustee's slow work in a mixnet: shuffling, decrypting, and verifying other trustees' shuffles.
+ * Nodes run these jobs on worker threads.
  */
 import { assert, bigEndian, concat } from '../../base/index.ts'
 import type { Random } from '../../crypto/index.ts'
@@ -17,8 +17,8 @@ import type { MixedRows } from './mixing-work.ts'
 import { mixedTally } from './mixnet.ts'
 
 /**
- * A job for {@link mix}. `election` is the election's JSON, and `rows` are the ciphertexts after the latest
- * shuffle, if any.
+ * A job for {@link mix}. `election` is the election's JSON. `rows` are the ciphertexts after the latest
+ * shuffle, or the original ciphertexts before the first shuffle.
  */
 export type MixJob = { readonly election: string; readonly rows: MixedRows } & (
   | { readonly kind: 'shuffle' }
@@ -27,7 +27,10 @@ export type MixJob = { readonly election: string; readonly rows: MixedRows } & (
    * trustee's private key, big-endian, and is wiped afterwards.
    */
   | { readonly kind: 'decryption'; readonly tally: Uint8Array; readonly key: Uint8Array }
-  /** Makes a partial decryption and appends the proof of its factors, which protocol version 4 requires. */
+  /**
+   * Makes a partial decryption and appends a proof for its decryption factors. Protocol version 4 requires
+   * this proof.
+   */
   | { readonly kind: 'proved-decryption'; readonly tally: Uint8Array; readonly key: Uint8Array }
   /** Verifies the JSON of a shuffle. */
   | { readonly kind: 'check'; readonly shuffle: string }

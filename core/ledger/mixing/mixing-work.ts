@@ -1,4 +1,7 @@
-/** Gives a trustee the ciphertexts of a mixnet, and splits its shuffles and decryptions into transactions. */
+/**
+ * Helps a trustee take part in a mixnet: finds the ciphertexts to work on, and splits the resulting shuffles
+ * and decryptions into transactions.
+ */
 import { sha256 } from '../../crypto/index.ts'
 import { type EncryptedTally, FACTOR_PROOF_BYTES } from '../../election/index.ts'
 import { allTrustees, placeOfOwner } from '../elections/trustees.ts'
@@ -13,16 +16,22 @@ import type { AcceptedShuffle, Ceremony, ElectionRecord } from '../types.ts'
 import { tallyToDecrypt } from './mixing.ts'
 import { presentRows } from './mixnet.ts'
 
-/** The ciphertexts of a mixnet: a row for each question for rankings or grades. */
+/** The ciphertexts of a mixnet, with one row for each ranking or grading question. */
 export type MixedRows = Mixnet['rows']
 
-/** Returns the ciphertexts to shuffle or decrypt next. Undefined if no ballots are mixed. */
+/**
+ * Returns the ciphertexts to shuffle or decrypt next, or undefined if the election has no mixnet or mixing
+ * has not begun.
+ */
 export function rowsToShuffle(state: State, uuid: string): MixedRows | undefined {
   const mixnet = findElection(state, uuid)?.mixnet
   return mixnet && presentRows(mixnet)
 }
 
-/** Returns the tally to decrypt once the shuffles have ended. Undefined if no ballots are mixed. */
+/**
+ * Returns the tally that the trustees decrypt after the last shuffle, or undefined if the election has no
+ * mixnet or mixing has not begun.
+ */
 export function mixedTallyOf(state: State, uuid: string): EncryptedTally | undefined {
   const election = findElection(state, uuid)
   return election?.mixnet && tallyToDecrypt(election)

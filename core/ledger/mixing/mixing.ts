@@ -1,20 +1,20 @@
 /**
- * The mixnet of an election with rankings or grades (Belenios specification 4.19). After the closing, the
- * trustees shuffle the ballots one after the other. Every validator verifies each shuffle. The ballots are
- * decrypted only after the shuffles, when they can no longer be linked to their voters.
+ * Runs the mixnet of an election with rankings or grades (Belenios specification 4.19). After the election
+ * closes, the trustees take turns to shuffle the ballots. Every validator verifies each shuffle. The ballots
+ * are decrypted only after the shuffles, when they can no longer be linked to their voters.
  *
- *  - The trustees take turns: first the one with the fewest faults, then the one with the lowest number. A
- *    trustee that misses its deadline or publishes a false shuffle loses its turn, and the record notes the
- *    fault. It gets another turn only if no other trustee can take it.
- *  - The shuffles end when the trustees that have shuffled could also decrypt together. The votes can be
- *    linked to voters only if all these trustees collude, in which case they could have decrypted the ballots
- *    anyway. So the mixnet needs no more trust than the decryption.
- *  - A shuffle or decryption can be larger than a transaction. Its parts come in order. A trustee that begins
- *    anew with a first part replaces its earlier parts.
+ * - The next turn goes to the trustee with the fewest faults. In a tie, it goes to the lowest owner number. A
+ *   trustee that misses its deadline or publishes an invalid shuffle loses its turn, and the election's
+ *   record notes the fault. That trustee gets another turn only if no trustee with fewer faults can take it.
+ * - The shuffling ends as soon as the trustees that have shuffled are enough to decrypt. The votes can be
+ *   linked to voters only if all these trustees collude, in which case they could have decrypted the ballots
+ *   anyway. So the mixnet needs no more trust than the decryption.
+ * - A shuffle can be too large for one transaction, so it is sent in parts, in order. If a trustee starts
+ *   again with a first part, its earlier parts are discarded.
  *
- * Partial decryptions are split into parts like shuffles, because they have a factor for each ballot. From
- * protocol version 4 on, parts name their step (steps.ts), and the last part of a decryption has the proof of
- * its factors.
+ * Partial decryptions are sent in parts too, because they contain a decryption factor for each ballot. From
+ * protocol version 4 on, each part states a sequence number (its *step*; see steps.ts), and the last part of
+ * a decryption carries a proof for the decryption factors.
  */
 import { assert, concat, concatAll, equalBytes, ok, refuse, toHex } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'
@@ -75,7 +75,7 @@ function mixedOf(election: ElectionState): Mixed {
   return { election, mixing: record.mixing, mixnet }
 }
 
-/** Returns the initial record of an election's mixnet; undefined if no question needs a mixnet. */
+/** Returns the initial `mixing` field of an election's record, or undefined if no question needs a mixnet. */
 export function newMixing(election: ElectionState): Mixing | undefined {
   return mixedQuestions(election.record.draft) === 0
     ? undefined
@@ -97,7 +97,7 @@ export function mixingBegun(election: ElectionState, moment: CeremonyMoment): El
   return nextTurn({ ...election, mixnet }, mixing, moment)
 }
 
-/** Gives the turn to the next trustee, or ends the shuffles. */
+/** Gives the turn to the next trustee, or ends the shuffling if enough trustees have shuffled. */
 function nextTurn(election: ElectionState, mixing: Mixing, moment: CeremonyMoment): ElectionState {
   const { record, ceremony } = election
   const faultsOf = (owner: number): number =>
@@ -164,8 +164,8 @@ export const NO_FACTOR_PROOF =
   'the decryption has no proof of its factors; the trustee needs a newer release of psephos'
 
 /**
- * Checks that this part of a shuffle or decryption comes next. The part's signature is verified later, and
- * the proofs are verified when all parts have arrived.
+ * Checks that this is the next expected part of a shuffle or decryption. The part's signature is verified
+ * later, and the proofs are verified when all parts have arrived.
  */
 export function checkMixingPart(election: ElectionState, part: Part): Checked {
   const { trustee, hash, index } = part
@@ -197,8 +197,8 @@ export function checkMixingPart(election: ElectionState, part: Part): Checked {
 }
 
 /**
- * Checks a part's length and its proof of factors. From protocol version 4 on, the last part of a decryption
- * must have that proof; no other part may have one.
+ * Checks a part's length, and whether it should carry a proof for the decryption factors. From protocol
+ * version 4 on, the last part of a decryption must carry that proof. No other part may.
  */
 function checkContent(election: ElectionState, { index, content, factorProof }: Part): Checked {
   const { mixing, safeguards } = election.record
@@ -216,7 +216,7 @@ function checkContent(election: ElectionState, { index, content, factorProof }: 
   )
 }
 
-/** Returns the length of the shuffle or decryption that the election waits for. */
+/** Returns the length in bytes of the whole shuffle or decryption that the election expects next. */
 function wholeBytes(election: ElectionState): number {
   const { record, tally } = election
   const rows = mixedQuestions(record.draft)
@@ -229,7 +229,7 @@ function lengthsOf({ ciphertexts }: EncryptedTally): readonly number[] {
   return ciphertexts.map(({ length }) => length)
 }
 
-/** Stores a part of a shuffle or decryption. After the last part, verifies the proofs of the whole. */
+/** Stores a part of a shuffle or decryption. After the last part, joins the parts and verifies the proofs. */
 export function applyMixingPart(
   election: ElectionState,
   { trustee, hash, index, content, signature, step = 0, factorProof }: Part,
@@ -377,8 +377,8 @@ function withMixedResult(election: ElectionState, tally: EncryptedTally): Electi
   const { questions } = record.draft
   const trustees = trusteesOf(record.draft, ceremony)
   const result = computeAnyResult(questions, trustees, tally, ownedDecryptions(election), record.votedWeight)
-  // A result can fail only because of a false decryption factor that was accepted before protocol version 4.
-  // Abandon the election instead of stopping the network.
+  // Computing the result can fail only if a wrong decryption factor was accepted before protocol version 4.
+  // In that case, abandon the election instead of stopping the network.
   if (!result.ok)
     return withRecord(election, { phase: 'abandoned', reason: `no result: ${result.error.detail}` })
   const { counts, votes } = splitResult(result.value)

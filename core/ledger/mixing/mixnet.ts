@@ -1,7 +1,7 @@
 /**
- * The ciphertexts of questions for rankings and grades (`NonHomomorphic`). These ciphertexts are not added
- * up. The ledger keeps them until the closing, and then the trustees shuffle them (mixing.ts). The record has
- * only hashes, because the ciphertexts can take megabytes.
+ * Stores the ciphertexts of ranking and grading questions (`NonHomomorphic` in Belenios). These ciphertexts
+ * are not added up. The ledger keeps them until the election closes, and then the trustees shuffle them
+ * (mixing.ts). The election's record has only their hashes, because the ciphertexts can take megabytes.
  */
 import { assert, concatAll } from '../../base/index.ts'
 import { POINT_BYTES, sha256 } from '../../crypto/index.ts'
@@ -20,14 +20,14 @@ import type { ElectionDraft } from '../types.ts'
 
 const CIPHERTEXT_BYTES: number = 2 * POINT_BYTES
 
-/** Counts the questions for rankings and grades. */
+/** Counts the ranking and grading questions. */
 export function mixedQuestions({ questions }: Pick<ElectionDraft, 'questions'>): number {
   return questions.filter(isNumbers).length
 }
 
 /**
- * Stores the encrypted rankings and grades of a block's ballots, by the voter's place on the roll. A voter's
- * new ciphertexts replace the ciphertexts of the voter's previous ballot.
+ * Stores the encrypted rankings and grades from a block's ballots, keyed by each voter's index on the roll.
+ * They replace those from the voter's previous ballot.
  */
 export function withBallotNumbers(
   election: ElectionState,
@@ -35,7 +35,7 @@ export function withBallotNumbers(
   log: ChangeLog,
 ): ElectionState {
   if (election.record.mixing === undefined) return election
-  // Copy the map once for each block. A copy for each ballot would take half a minute for 10,000 ballots.
+  // Copy the map only once per block. Copying it for each ballot would take half a minute for 10,000 ballots.
   const numbers = new Map(election.numbers)
   const hashes: (readonly [number, Uint8Array])[] = []
   for (const [place, { ballot }] of cast) {
@@ -70,8 +70,8 @@ export function castRows(election: ElectionState): Mixnet['rows'] {
 }
 
 /**
- * Inserts `rows` into the tally, one for each question for rankings or grades. The tally has empty rows for
- * these questions.
+ * Inserts `rows` into the tally, one for each ranking or grading question. The `tally` argument has empty
+ * rows for these questions.
  */
 export function mixedTally(
   questions: readonly AnyQuestion[],
@@ -85,7 +85,7 @@ export function mixedTally(
   return mixed
 }
 
-/** Returns the JSON of the tally at the closing, before any shuffle. */
+/** Returns the tally's JSON as it is when the election closes, before any shuffle. */
 export function castTallyJson(election: ElectionState): string {
   const { record, tally, mixnet } = election
   assert(tally !== undefined, 'an open election has a tally')

@@ -1,6 +1,6 @@
 /** The state of an election's mixnet. */
 
-/** A trustee's fault in the mixnet: it published nothing in its turn, or a proof that does not verify. */
+/** A trustee's fault in the mixnet: the trustee missed its turn, or it published an invalid proof. */
 export type MixingFaultKind = 'silent' | 'false-shuffle' | 'false-decryption'
 
 /**
@@ -13,7 +13,10 @@ export interface Mixing {
    * rankings and grades, or zeros if the voter has no ballot.
    */
   readonly numbersRoot: Uint8Array
-  /** The trustee that has to shuffle next; 0 before the closing, and once enough trustees have shuffled. */
+  /**
+   * Owner number of the trustee that shuffles next. It is 0 before the election closes, and again once enough
+   * trustees have shuffled.
+   */
   readonly turn: number
   /** Block time at which the current trustee's turn to shuffle ends; 0 if `turn` is 0. */
   readonly deadline: number
@@ -27,8 +30,8 @@ export interface Mixing {
   /** Incomplete shuffles and decryptions, by trustee. */
   readonly publications: readonly Publication[]
   /**
-   * The decrypted votes, once there is a result: a byte for each answer of each ballot, question by question,
-   * in the order of the last shuffle.
+   * The decrypted votes, once there is a result. They are grouped by question. Within a question, the ballots
+   * are in the order of the last shuffle, and each ballot has one byte for each answer.
    */
   readonly votes?: Uint8Array
 }

@@ -1,6 +1,7 @@
 /**
- * The totals of the paper ballots, which registrars state after the closing. They become the result on paper
- * once `registrarThreshold` registrars agree. Nothing else in the election depends on them.
+ * Records the totals of the paper ballots, which registrars report after the election closes. The totals
+ * become the official result of the paper vote once `registrarThreshold` registrars agree on them. Nothing
+ * else in the election depends on them.
  *
  * From protocol version 4 on, agreed totals stand until `registrarThreshold` registrars agree on different
  * totals. Only statements made since the last agreement count towards a new agreement. Otherwise one
@@ -15,9 +16,9 @@ import type { ElectionRecord, Paper, PaperAgreement, PaperTotals } from '../type
 import { numberOf, paperOf } from './paper.ts'
 
 /**
- * Checks a registrar's statement of paper totals, but not its signature or the election's phase. With
- * `hasLimits`, the totals must not exceed the roll, and a registrar can make only a limited number of
- * statements.
+ * Checks a registrar's statement of paper totals, but not its signature or the election's phase. If
+ * `hasLimits` is true, the totals must not exceed what the roll's voters can cast, and a registrar can make
+ * only a limited number of statements.
  */
 export function checkPaperTotals(
   { record }: ElectionState,
@@ -40,7 +41,7 @@ function votesOf(question: AnyQuestion): bigint {
   return BigInt(isLists(question) ? choiceCount(question) : Math.max(1, question.max))
 }
 
-/** Whether the counts in `row` exceed what voters with a total weight of `votes` can cast. */
+/** Whether the counts in `row` are higher than is possible for voters whose weights add up to `votes`. */
 function exceeds(row: readonly bigint[], question: AnyQuestion, votes: bigint): boolean {
   const sum = row.reduce((before, count) => before + count, 0n)
   return row.some((count) => count > votes) || sum > votes * votesOf(question)
@@ -62,8 +63,8 @@ function formFault({ draft, roll }: ElectionRecord, { ballots, counts }: PaperTo
 }
 
 /**
- * Describes how the paper totals exceed what the roll's voters can cast; undefined if they do not. Each
- * struck-off ticket allows one more ballot, because the ticket's voter may be missing from the roll.
+ * Returns a message if the paper totals exceed what the roll's voters can cast, and undefined otherwise. Each
+ * struck-off ticket raises the limit by one ballot, because the ticket's voter may be missing from the roll.
  */
 export function excessOverRoll(
   { draft, roll, tickets }: ElectionRecord,
@@ -72,8 +73,8 @@ export function excessOverRoll(
   const byTicket = tickets === undefined ? 0 : tickets.absent + tickets.opened + tickets.waiting
   const voters = (roll?.voters ?? 0) + byTicket
   if (ballots > voters) return `${ballots} paper ballots, but the election has at most ${voters} voters`
-  // Skip the check of weights if there are tickets: the record lacks the weights of voters without a
-  // credential.
+  // Skip the check of weights if any tickets were struck off. Their voters may have no credential on the
+  // roll, and then the election's record does not know their weights.
   if (roll?.isWeighted !== true || byTicket > 0) return undefined
   const at = draft.questions.findIndex((question, i) => exceeds(counts[i] ?? [], question, roll.totalWeight))
   return at < 0
@@ -108,7 +109,8 @@ export function unspentStatements({ paper, safeguards }: ElectionRecord): Paper[
 }
 
 /**
- * Returns the result on paper; undefined until enough registrars agree on totals that do not exceed the roll.
+ * Returns the official result of the paper vote. It is undefined until enough registrars agree on totals that
+ * do not exceed what the roll's voters can cast.
  */
 export function agreedTotals(record: ElectionRecord): PaperTotals | undefined {
   return record.safeguards === undefined ? agreementOf(record)?.totals : record.safeguards.agreement?.totals

@@ -1,13 +1,14 @@
 /**
- * Votes on paper beside electronic ballots. A voter who votes on paper is struck off. From then on none of
- * that voter's electronic ballots counts, whether cast before or after.
+ * Lets an election combine paper votes with electronic ballots. A voter who votes on paper is struck off.
+ * From then on, none of that voter's electronic ballots counts, whether it was cast before or after.
  *
- * Each registrar submits its own lists of voters, in any order. A voter is struck off once
+ * Each registrar submits its own lists of voters to strike off, in any order. A voter is struck off once
  * `registrarThreshold` registrars have listed the voter. A registrar cannot withdraw a voter from its lists.
  *
- * The state lists each voter's ballot that counts. For a struck-off voter, the list has {@link STRUCK_OFF}
- * instead, so the usual Merkle proof of that entry also proves the strike. The voter's ballot is subtracted
- * from the tally at once, and never decrypted on its own. sorting.ts removes that ballot from the board.
+ * The state has an entry for each voter that says which of the voter's ballots counts. For a struck-off
+ * voter, that entry is {@link STRUCK_OFF}, so the usual Merkle proof of the entry also proves that the voter
+ * is struck off. The voter's ballot is subtracted from the tally at once, and is never decrypted on its own.
+ * sorting.ts removes that ballot from the board when the election closes.
  */
 import { equalBytes, ok, type Result, refuse, toHex } from '../../base/index.ts'
 import { compareCredentials } from '../../election/index.ts'
@@ -28,8 +29,8 @@ import type { Unsigned } from '../transactions/transaction-ssz.ts'
 import type { ElectionDraft, ElectionRecord, Paper } from '../types.ts'
 
 /**
- * Returns the record's figures about paper votes. All are zero until a registrar strikes off a voter or
- * states totals.
+ * Returns the paper-voting counters from an election's record. All are zero until a registrar strikes off a
+ * voter or reports totals.
  */
 export function paperOf({ draft, paper }: ElectionRecord): Paper {
   const none = { named: 0, struck: 0, withdrawn: 0, leftOut: 0, totals: [] }
@@ -100,9 +101,9 @@ export function applyRollStrike(
 }
 
 /**
- * Records that the registrars in `by` (bit n is registrar n of the draft) have struck off these credentials.
- * A voter's ballot is withdrawn once enough registrars have done so. Skips credentials that are not on the
- * roll.
+ * Records that the registrars in the bit mask `by` have struck off these credentials. Bit n stands for
+ * registrar n of the draft. Once enough registrars have struck off a voter, the voter's ballot is subtracted
+ * from the tally. Skips credentials that are not on the roll.
  */
 export function struckOff(
   election: ElectionState,
@@ -143,8 +144,8 @@ export function struckOff(
 }
 
 /**
- * Splits credentials into unsigned `rollStrike` transactions of at most `MAX_STRIKES` each. `credentials` may
- * have any order, but no duplicates.
+ * Splits credentials into unsigned `rollStrike` transactions with at most `MAX_STRIKES` credentials each.
+ * `credentials` may be in any order, but must not contain duplicates.
  */
 export function splitStrikes(
   uuid: string,

@@ -2,7 +2,7 @@
 import type { Counts } from '../../election/index.ts'
 
 export interface PaperTotals {
-  /** Number of ballots in the box, including invalid ones. */
+  /** Number of paper ballots in the ballot box, including invalid ones. */
   readonly ballots: number
   /** The number of paper votes by question and answer, arranged like the election's result. */
   readonly counts: Counts
@@ -14,7 +14,10 @@ export interface Paper {
    * has struck off the voter.
    */
   readonly strikesRoot: Uint8Array
-  /** Number of lists of voters that each registrar has submitted, in the order of the draft. */
+  /**
+   * Number of lists of voters to strike off that each registrar has submitted. Registrars are in the same
+   * order as in the draft.
+   */
   readonly lists: readonly number[]
   /**
    * `named` counts the voters that at least one registrar has listed. `struck` counts those that enough
@@ -25,8 +28,8 @@ export interface Paper {
   /** Number of voters whose ballot was subtracted from the tally because they were struck off. */
   readonly withdrawn: number
   /**
-   * Number of ballots removed from the board at the closing because their voters are struck off. Includes
-   * ballots that these voters had replaced.
+   * Number of ballots that were removed from the board when the election closed, because their voters are
+   * struck off. This includes earlier ballots that these voters had replaced by voting again.
    */
   readonly leftOut: number
   /** The latest totals from each registrar, in the order of the draft. */
@@ -41,8 +44,8 @@ export interface Paper {
 export interface PaperAgreement {
   readonly totals: PaperTotals
   /**
-   * The number of each registrar's latest statement at the time of the agreement, or 0. Only later statements
-   * can replace the agreed totals.
+   * For each registrar, the sequence number of its latest statement at the time of the agreement, or 0 if it
+   * had made none. Only later statements can replace the agreed totals.
    */
   readonly numbers: readonly number[]
 }

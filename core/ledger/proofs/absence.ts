@@ -1,7 +1,8 @@
 /**
- * Proofs against a certified state root (T26) that an election does not exist, that a ballot is not on a
- * board, or that a credential is not on a roll. A client can believe one peer that sends such a proof,
- * because no peer can prove a false absence. The verifiers are safe to call with hostile input.
+ * Creates and verifies proofs of absence against a certified state root (T26). They show that an election
+ * does not exist, that a ballot is not on a board, or that a credential is not on a roll. A client needs such
+ * a proof from only one peer, because the proof cannot be forged. The verifiers are safe to call with hostile
+ * input.
  */
 import { equalBytes, refuse } from '../../base/index.ts'
 import { compareCredentials, type RollEntry } from '../../election/index.ts'
@@ -21,8 +22,8 @@ import type { ElectionRecord } from '../types.ts'
 import { isUnder, ROOT_BYTES, type Verified, verdict } from './merkle.ts'
 
 /**
- * Proof that no election has a given uuid: the uuid's path in the set of uuids, and the branch from that set
- * to the state root.
+ * Proof that no election has a given uuid. It has two parts: the uuid's path in the Merkle tree of all uuids,
+ * and the branch from that tree's root to the state root.
  */
 export interface NoElectionProof extends AbsenceProof {
   readonly branch: readonly Uint8Array[]
@@ -33,8 +34,9 @@ export interface ProvedEntry extends RollEntry {
 }
 
 /**
- * Proof that a roll lacks a credential: the two adjacent entries between which the credential would be
- * sorted. At either end of the roll there is only one neighbour, and without a roll there is none.
+ * Proof that a credential is not on a roll. The roll is sorted, so the proof shows the two adjacent entries
+ * between which the credential would be. At either end of the roll the proof has only one entry. If the
+ * election has no roll, the proof has none.
  */
 export interface NotOnRollProof {
   readonly place: number
@@ -76,7 +78,7 @@ export function proveNotOnBoard(state: State, uuid: string, ballotId: Uint8Array
   return proveAbsence(election.seen, ballotId, idAt(election))
 }
 
-/** Verifies that a verified record commits to the absence of this ballot from the board. */
+/** Verifies a proof that this ballot is not on the board. The election's record must already be verified. */
 export function verifyNotOnBoard(
   { idsRoot }: Pick<ElectionRecord, 'idsRoot'>,
   ballotId: Uint8Array,
@@ -106,8 +108,8 @@ export function proveNotOnRoll(
 }
 
 /**
- * Verifies that a verified record commits to the absence of this credential from the roll. Without an
- * accepted roll, every credential is absent.
+ * Verifies a proof that this credential is not on the roll. The election's record must already be verified.
+ * If the election has no accepted roll, every credential is absent.
  */
 export function verifyNotOnRoll(
   { roll }: Pick<ElectionRecord, 'roll'>,

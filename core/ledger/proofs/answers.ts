@@ -1,8 +1,10 @@
 /**
- * The questions that a client can ask about elections, and the proofs that answer them. A proof shows either
- * the value or its absence. Each proof is verified against one certified state root, and names its election.
- * If only some fields of a record matter, the proof contains only those fields (outline.ts), so that it stays
- * small. The verifiers are safe to call with hostile input. They return undefined if there is proof that the
+ * Defines the queries that a client can make about elections, and creates and verifies the proofs that answer
+ * them. A proof shows either the requested value or its absence. Each proof names its election and is
+ * verified against one certified state root. If a query needs only some fields of the election's record, the
+ * proof contains only those fields (outline.ts), so that it stays small.
+ *
+ * The verifiers are safe to call with hostile input. They return undefined if the proof shows that the
  * election does not exist.
  */
 import { equalBytes, ok, present, refuse } from '../../base/index.ts'
@@ -151,9 +153,11 @@ export interface BallotProof extends SummaryProof {
 /** The verified answer to a {@link BallotQuestion} about an election that exists. */
 export interface BallotStanding {
   readonly election: Outline<BallotField>
-  /** Undefined if the board is proved not to have the ballot, or if the question named no ballot. */
+  /** Undefined if the proof shows that the ballot is not on the board, or if the query named no ballot. */
   readonly onBoard?: BoardProof
-  /** Undefined if the roll is proved not to have the credential, or if the question named no credential. */
+  /**
+   * Undefined if the proof shows that the credential is not on the roll, or if the query named no credential.
+   */
   readonly counting?: CountingProof
 }
 
@@ -237,8 +241,8 @@ export interface BoardGrowth {
 }
 
 /**
- * Verifies whether a board extends its earlier version `earlier`. `stateRoot` must not be older than the
- * state from which `earlier` was read.
+ * Verifies a proof of whether a board extends `earlier`, a previous version of that board. `stateRoot` must
+ * not be older than the state from which `earlier` was read.
  */
 export function verifyBoardGrowth(
   stateRoot: Uint8Array,

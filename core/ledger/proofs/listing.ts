@@ -1,10 +1,11 @@
 /**
- * Proves the list of all elections of a network. The Merkle branch of each election's summary proves the
- * election's position and the length of the list. So a peer cannot leave out an election, and clients can
- * read the list in pieces. An empty set of uuids proves that the network has no elections.
+ * Creates and verifies proofs for the list of a network's elections. Each election is proved by an outline
+ * (outline.ts), whose Merkle branch also proves the election's position and the length of the list. So a peer
+ * cannot leave out an election unnoticed, and clients can read the list in pieces. If the network has no
+ * elections, the proof shows that the set of uuids is empty.
  *
- * The state does not commit to the set of live elections. So a peer can prove each live election that it
- * lists, but not that the list is complete.
+ * The state root does not cover the set of live elections (those neither tallied nor abandoned). So a peer
+ * that lists only live elections can prove each of them, but not that its list is complete.
  */
 import { equalBytes, ok, refuse } from '../../base/index.ts'
 import { ELECTIONS_DEPTH } from '../limits.ts'
@@ -36,7 +37,7 @@ export const LIVE_FROM: number = 2 ** 32
  */
 const ADMINISTRATOR_FIELD = Object.keys(RECORD_FIELDS).indexOf('administrator')
 
-/** Returns the live elections, which are neither tallied nor abandoned. Reads no other elections. */
+/** Returns the elections that are live, meaning neither tallied nor abandoned. Reads no other elections. */
 export function liveElections({ inside: { elections, live } }: State): readonly ElectionRecord[] {
   return live.map((place) => elementAt(elections, place).record)
 }
@@ -57,7 +58,7 @@ export function* proveListing(state: State, from: number): Generator<SummaryProo
 
 /**
  * Yields the positions of the elections to list. A list of live elections always ends with the network's last
- * election, even if it is not live, to mark the end of the answer.
+ * election, even if that election is not live. This tells the client that the answer ends there.
  */
 function* placesFrom({ inside: { elections, live } }: State, from: number): Generator<number> {
   const last = elections.length - 1
@@ -65,7 +66,7 @@ function* placesFrom({ inside: { elections, live } }: State, from: number): Gene
   else yield* [...live.filter((place) => place < last), last].filter((place) => place >= from - LIVE_FROM)
 }
 
-/** Verifies that the state with this root has the election at index `place`, or has no elections at all. */
+/** Verifies a proof of the election at index `place`, or a proof that the state has no elections at all. */
 export function verifyListed(
   stateRoot: Uint8Array,
   place: number,
@@ -81,7 +82,8 @@ export function verifyListed(
     return refuse('bad-proof', `the election at place ${outline.index} in place of ${place}`)
   const election = verifyOutline(stateRoot, outline, SUMMARY_FIELDS)
   if (!election.ok) return election
-  // The branch has been verified, so its sibling above the list's tree is the true length of the list.
+  // SSZ hashes a list's length together with the root of its elements, so the branch contains the length at
+  // this level. The branch has been verified, so the length can be trusted.
   const chunk = outline.branch[ELECTIONS_DEPTH]!
   const length = new DataView(chunk.buffer, chunk.byteOffset).getUint32(0, true)
   return equalBytes(lengthChunk(length), chunk) && place < length

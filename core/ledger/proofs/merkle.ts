@@ -1,6 +1,6 @@
 /**
- * Merkle branches as SSZ defines them: siblings from the leaf upwards, SHA-256 over each pair
- * (consensus-specs, ssz/merkle-proofs.md).
+ * Computes and verifies Merkle branches as SSZ defines them (consensus-specs, ssz/merkle-proofs.md). A branch
+ * lists the siblings from the leaf upwards, and each pair of nodes is hashed with SHA-256.
  */
 import { hashInto, zeroHash } from '@chainsafe/persistent-merkle-tree'
 import { concat, equalBytes, ok, type Refusal, type Result, refuse } from '../../base/index.ts'
@@ -20,8 +20,8 @@ export function hashPair(left: Uint8Array, right: Uint8Array): Uint8Array {
 }
 
 /**
- * Computes the parents of `nodes`, which are `level` levels above the leaves. An odd number of nodes is
- * padded with the root of a tree of zeros.
+ * Computes the parents of `nodes`. `level` is the height of `nodes` above the leaves. If the number of nodes
+ * is odd, the last one is paired with the root of an all-zero subtree.
  */
 export function parents(nodes: Uint8Array, level: number): Uint8Array {
   const count = nodes.length / ROOT_BYTES
@@ -53,8 +53,8 @@ export function rootOfBranch(leaf: Uint8Array, index: number, branch: readonly U
 }
 
 /**
- * Whether `leaf` is element `index` of an SSZ list of up to 2^depth elements with that root. Safe to call
- * with hostile input.
+ * Whether the branch proves that `leaf` is element `index` of the SSZ list with this `root`. The list holds
+ * up to 2^depth elements. Safe to call with hostile input.
  */
 export function isInList(
   root: Uint8Array,

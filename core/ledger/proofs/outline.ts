@@ -1,8 +1,9 @@
 /**
- * An *outline* proves selected fields of an election's record and its draft. It stays small even if the other
- * fields (drafts, tallies, decryptions) are large. The proof has the values of the selected fields and the
- * roots of all fields. These roots hash to the record's root, from which one Merkle branch leads to the state
- * root. The verifiers are safe to call with hostile input, and return only proved values.
+ * An *outline* is a proof of selected fields of an election's record and its draft. It stays small even if
+ * the unselected fields, such as the tally or the decryptions, are large. It contains the values of the
+ * selected fields and the Merkle roots of all fields. These roots hash to the record's root, and one Merkle
+ * branch leads from there to the state root. The verifiers are safe to call with hostile input, and return
+ * only proved values.
  */
 import { hashInto } from '@chainsafe/persistent-merkle-tree'
 import { assert, equalBytes, ok, refuse, remembered } from '../../base/index.ts'
@@ -72,7 +73,9 @@ assert(
 
 const rootsOfRecord = rootsBy(OF_RECORD, fieldCount)
 const rootsOfDraft = rootsBy(OF_DRAFT, () => OF_DRAFT.size)
-/** The number of fields in the shortest form of a record. */
+/**
+ * The minimum number of fields in a record, which it has when all its trailing optional fields are absent.
+ */
 const LEAST_FIELDS = fieldCount({})
 
 export const OUTLINE: ssz.Schema<OutlineProof> = ssz.container({
@@ -134,8 +137,8 @@ export function verifyOutline<F extends OutlineField>(
 }
 
 /**
- * Whether `roots` has a valid form for the roots of a record's fields. A record omits absent optional fields
- * at its end, so if the last field is optional, its root must not be zeros.
+ * Whether `roots` is well-formed as the list of a record's field roots. A record omits trailing optional
+ * fields that are absent. So if the last root belongs to an optional field, it must not be all zeros.
  */
 function isRecord(roots: readonly Uint8Array[]): boolean {
   const { length } = roots
@@ -170,7 +173,10 @@ function decoded<T>(
   return ok(found)
 }
 
-/** Makes a cached function that returns the `hash_tree_root` of a value's first `countOf(value)` fields. */
+/**
+ * Returns a caching function that computes the `hash_tree_root` of each of a value's first `countOf(value)`
+ * fields.
+ */
 function rootsBy<T extends object>(
   codecs: FieldCodecs<T>,
   countOf: (value: T) => number,

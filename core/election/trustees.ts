@@ -1,14 +1,16 @@
 /**
- * The trustees of an election (specification 4.5 and 4.7). The list of trustees has two kinds of items. A
- * `Single` item is one trustee, who must decrypt. A `Pedersen` item is a group, of which `threshold` members
- * must decrypt. The election's key is the product of the public keys of all items. Each trustee proves that
- * it knows the private part of its key, so no trustee can choose a key that cancels out the other trustees'
- * keys.
+ * Creates and checks the keys of an election's trustees (specification 4.5 and 4.7). The list of trustees has
+ * two kinds of items. A `Single` item is one trustee, who must take part in decryption. A `Pedersen` item is
+ * a group, of which `threshold` members must take part. The election key is the product of the public keys of
+ * all items. Each trustee proves that it knows its private key, so no trustee can choose a key that cancels
+ * out the other trustees' keys.
  *
- * The official server adds the field `name`, which is not in the specification. Three rules are stricter than
- * the specification. No key may be the neutral element. A `Single` key must have no signature, because there
- * is no key to verify that signature with. No two trustees may have the same key, because a trustee that
- * copies a key can also copy its proofs and decryptions, and adds no security.
+ * The official Belenios server adds the field `name`, which is not in the specification. This module has
+ * three rules that are stricter than the specification:
+ * - No key may be the neutral element.
+ * - A `Single` key must have no signature, because there is no key to verify that signature with.
+ * - No two trustees may have the same key (`copiedKeys` has one exception). A trustee that copies another
+ *   trustee's key can also copy that trustee's proofs and decryptions, so it adds no security.
  */
 import { assert, ok, type Refusal, type Result, refuse, unwrap } from '../base/index.ts'
 import {
@@ -117,7 +119,10 @@ export function verifyTrustees(trustees: readonly TrusteeKind[]): Result<void, R
   return problems.length === 0 ? ok(undefined) : refuse('trustees-invalid', problems.join('; '))
 }
 
-/** Describes every problem of a list of trustees in one sentence each; empty if the list is valid. */
+/**
+ * Checks a list of trustees and returns one sentence for each problem. The result is empty if the list is
+ * valid.
+ */
 export function trusteesProblems(trustees: readonly TrusteeKind[]): readonly string[] {
   const problems: string[] = []
   if (trustees.length === 0) problems.push('no trustee')

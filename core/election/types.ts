@@ -1,13 +1,13 @@
 /**
- * The types of the Belenios protocol, version 1, group Ed25519. Section numbers refer to the specification
- * (version 3.0).
+ * Defines the types of the Belenios protocol, version 1, for the group Ed25519. Section numbers refer to the
+ * Belenios specification (version 3.0).
  */
 import type { Refusal } from '../base/index.ts'
 import type { Point } from '../crypto/index.ts'
 
 /**
- * A homomorphic question (4.9.1): choose between min and max of the answers, or vote blank if that is
- * allowed.
+ * A homomorphic question (4.9.1). The voter chooses between `min` and `max` answers, or votes blank if
+ * `blank` is true.
  */
 export interface Question {
   readonly question: string
@@ -29,18 +29,18 @@ export interface ElectionParameters {
   readonly credentialAuthority?: string
 }
 
-/** An election as voters get it: the exact JSON, and the values that follow from its bytes. */
+/** An election as voters receive it: its exact JSON text, and the values derived from that text. */
 export interface Election extends ElectionParameters {
   readonly json: string
   readonly hash: Uint8Array
-  /** The fingerprint phi: `hash` in base64 without padding. */
+  /** The election's fingerprint (phi in the specification): `hash` in base64 without padding. */
   readonly fingerprint: string
 }
 
 /** One line of the roll: a public credential (encoded point) and its voter's weight. */
 export interface RollEntry {
   readonly credential: Uint8Array
-  /** The voter's weight, at least 1. Only the rolls in other servers' archives may have the weight 0. */
+  /** The voter's weight. It is at least 1, except in archives from other servers, where it may be 0. */
   readonly weight: bigint
 }
 
@@ -70,7 +70,7 @@ export interface EncryptedAnswer {
   readonly blankProof?: readonly Proof[]
 }
 
-/** A ballot (4.17) of the right form, whose points and proofs are not verified. */
+/** A well-formed ballot (4.17). Its points and proofs have not been verified. */
 export interface Ballot {
   readonly uuid: string
   readonly electionHash: Uint8Array
@@ -84,7 +84,10 @@ export interface Ballot {
   readonly signature: Proof
 }
 
-/** A ballot before it is signed. The voter can still have it opened instead of cast. */
+/**
+ * A ballot that is not signed yet. Instead of casting it, the voter can still have its encryption opened to
+ * check the choices.
+ */
 export type UnsignedBallot = Omit<Ballot, 'signature'>
 
 /** The place of a fault in a ballot, an archive or a decryption. Indexes start at 0. */
@@ -147,8 +150,8 @@ export interface ThresholdParameters {
   readonly certificates: readonly SignedMessage[]
   readonly coefficients: readonly SignedMessage[]
   /**
-   * Each member's signature over all certificates. Absent in archives of Belenios releases before 2.5.1,
-   * which makes their parameters invalid.
+   * Each member's signature over all certificates. Archives from Belenios releases before 2.5.1 lack this
+   * field, so their threshold parameters count as invalid.
    */
   readonly signatures?: readonly Proof[]
   readonly verificationKeys: readonly TrusteePublicKey[]
@@ -186,7 +189,7 @@ export type EventType =
   | 'PartialDecryption'
   | 'Result'
 
-/** The end of a board: hash and height of its last event. */
+/** Identifies the last event on a board by its hash and height. */
 export interface BoardHead {
   /** SHA-256 of the last event's JSON, 32 bytes. */
   readonly hash: Uint8Array

@@ -1,7 +1,8 @@
 /**
- * Verifies many ballots at once with their accelerators, even if they belong to different elections. Two sums
- * with random weights cover all equations of all proofs (the small exponents test of Bellare, Garay and Rabin
- * 1998, with the sparse exponents of Cheon and Lee 2006). docs/accelerators.md explains why this is sound.
+ * Verifies many ballots in one batch, even if they belong to different elections. It uses each ballot's
+ * accelerator: extra data that makes the ballot's proofs faster to check. The equations of all proofs are
+ * combined into two randomly weighted sums. This is the small exponents test of Bellare, Garay and Rabin
+ * 1998, with the sparse exponents of Cheon and Lee 2006. docs/accelerators.md explains why this is sound.
  *
  * If a ballot passes the batch check, `verifyBallot` would accept it. A ballot that fails the batch check may
  * still be valid; only `verifyBallot` decides that.
@@ -39,8 +40,9 @@ export interface SentBallot {
 export interface BallotOutcome {
   readonly verdict: Result<void, BallotRefusal>
   /**
-   * Whether an accelerator came with the ballot, and was correct. A wrong accelerator costs this node time,
-   * so its sender should lose priority. An invalid ballot's accelerator always counts as wrong.
+   * Whether an accelerator came with the ballot and, if so, whether it was correct. A wrong accelerator
+   * wastes this node's time, so its sender should lose priority. An invalid ballot's accelerator always
+   * counts as wrong.
    */
   readonly accelerator: 'none' | 'right' | 'wrong'
   /**
@@ -68,8 +70,9 @@ export function verifySentBallots(all: readonly SentBallot[], tools: BatchTools)
   return sent.map(({ accelerator }, index): BallotOutcome => {
     const isMade = all[index]!.accelerator === undefined && accelerator !== undefined
     const verdict = found[index] === 'right' ? ok(undefined) : exact[next++]!
-    // `unknown` means that the accelerator passed all checks except the equations, which the search did not
-    // reach. So the accelerator is right if the ballot is valid.
+    // `unknown` means that the accelerator passed every other check, but the search for invalid ballots
+    // stopped before it could decide on this ballot's equations. Such an accelerator is right if the ballot
+    // is valid.
     const isRight = found[index] === 'right' || (verdict.ok && found[index] === 'unknown')
     if (isMade) return { verdict, accelerator: 'none', ...(isRight ? { made: accelerator } : {}) }
     if (accelerator === undefined) return { verdict, accelerator: 'none' }
@@ -94,8 +97,8 @@ function decoded({ encoded }: SentBallot): Ballot {
 }
 
 /**
- * Verifies ballots without accelerators, by recomputing every commitment. Consecutive ballots of the same
- * election are verified together.
+ * Verifies ballots by recomputing every commitment, instead of using accelerators. Consecutive ballots of the
+ * same election are verified together.
  */
 function verifyExactly(sent: readonly SentBallot[]): readonly BallotOutcome['verdict'][] {
   const verdicts: BallotOutcome['verdict'][] = []
@@ -143,8 +146,9 @@ interface Candidates extends BatchGroup {
 }
 
 /**
- * Divides the ballots into batches within MAX_BATCH_BALLOTS and MAX_BATCH_POINTS. Different elections share
- * batches, because a ballot that is verified alone costs several times as much as a ballot in a large batch.
+ * Divides the ballots into batches that stay within MAX_BATCH_BALLOTS and MAX_BATCH_POINTS. A batch may mix
+ * ballots of different elections, because a ballot takes several times as long to verify alone as in a large
+ * batch.
  */
 function batchesOf(sent: readonly SentBallot[]): readonly (readonly Candidates[])[] {
   const batches: Candidates[][] = []

@@ -2,11 +2,14 @@
  * Verifies ballots with questions of any type (specification 4.11 to 4.17), except for the checks that need
  * the roll.
  *
- * Cheap checks come first (T10): the election and the shape. Next come the credential and the signature,
- * which only a credential's owner can make. The ciphertexts and their proofs come last. Each point must be
- * canonical, on the curve and in the subgroup before any result that depends on it is used (T05, T06). Many
- * ballots are verified together, so that they can share computations. Each ballot gets the same result as if
- * it were verified alone.
+ * The checks run in this order, with the cheap ones first (T10):
+ * - The election that the ballot names, and the ballot's shape.
+ * - The credential and the signature. Only the credential's owner can make a valid signature.
+ * - The ciphertexts and their proofs.
+ *
+ * No result that depends on a point is used until that point is known to be canonical, on the curve and in
+ * the subgroup (T05, T06). Many ballots are verified together, so that they can share computations. Each
+ * ballot gets the same result as if it were verified alone.
  */
 import { ok, type Result, toHex } from '../base/index.ts'
 import { type Arithmetic, arithmetic, GOOD_POINT, hashToScalar } from '../crypto/index.ts'
@@ -35,8 +38,8 @@ export function verifyBallot(election: Election, ballot: Ballot): Verdict {
 }
 
 /**
- * Verifies many ballots and returns one result per ballot, in order. Tests and benchmarks use `by` to choose
- * an arithmetic other than the fastest.
+ * Verifies many ballots and returns one result per ballot, in order. `by` defaults to the fastest
+ * `Arithmetic` implementation; tests and benchmarks can pass another one.
  */
 export function verifyBallots(
   election: Election,
@@ -54,7 +57,10 @@ export function verifyAnyBallots(
   return verdicts(election, ballots, arithmetic())
 }
 
-/** Lists every fault of each ballot. A wrong election or shape is reported as the ballot's only fault. */
+/**
+ * Lists every fault of each ballot. If a ballot names the wrong election or has the wrong shape, only that
+ * fault is reported.
+ */
 export function anyBallotProblems(election: AnyElection, ballots: readonly AnyBallot[]): Faults {
   return faults(election, ballots, true, arithmetic())
 }
@@ -66,9 +72,9 @@ function verdicts(election: AnyElection, ballots: readonly AnyBallot[], by: Arit
 }
 
 /**
- * Finds each ballot's faults in this order: shape, signature, homomorphic answers, lists, numbers. The first
- * fault becomes the ballot's refusal. Unless `isEveryFault` is set, the costly proofs of a ballot with a bad
- * signature are skipped.
+ * Finds each ballot's faults in this order: shape, signature, homomorphic answers, answers to list questions,
+ * answers with numbers. The first fault is reported as the reason for refusing the ballot. If a ballot's
+ * signature is bad, its costly proofs are skipped unless `isEveryFault` is set.
  */
 function faults(
   election: AnyElection,

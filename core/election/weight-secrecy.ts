@@ -1,22 +1,29 @@
 /**
  * Estimates how many votes the published totals of a weighted election reveal.
  *
- * The weights, the list of voters who voted, and each answer's total are public. With weights 1, 2, 4 and 8,
- * for example, a total of 5 can only consist of the votes of the first and the third voter. This module
- * computes the number of voters whose vote an observer can name with a certainty of 95 percent or more. It
- * assumes that every voter chose one of two equally likely answers.
- * - For small electorates the number is exact: the code enumerates all combinations of votes, and groups them
- *   by their total.
- * - For larger electorates the number is an estimate, which goes through the weights from the smallest up.
- *   The votes of each weight add uncertainty, and widen the range of possible totals. Both effects are
- *   measured in bits, as for a normal distribution. Votes are revealed if the range grows faster than the
- *   uncertainty. If 2^D combinations of votes give the same total, a vote is the same in all these
- *   combinations with a probability of about exp(-2^(D-1)). A vote is also revealed if its weight is far
- *   above the standard deviation of all lighter voters' total.
+ * Each voter's weight, the list of voters who voted, and each answer's total are public. With weights 1, 2, 4
+ * and 8, for example, a total of 5 can only come from the first and the third voter. This module computes the
+ * number of voters whose vote an observer can infer with at least 95 percent certainty. It assumes that every
+ * voter chose one of two equally likely answers.
  *
- * Limits: observers can learn more if the result is lopsided (a unanimous one reveals every vote), if many
- * voters do not vote, if there are more answers or questions, or if they know some votes. The estimate can be
- * wrong by some voters, and misses some arithmetic patterns in weights.
+ * For small electorates the number is exact: the code enumerates all combinations of votes, and groups them
+ * by their total.
+ *
+ * For larger electorates the number is an estimate. The code goes through the weights from smallest to
+ * largest. Adding the voters of one weight has two effects: there are more possible combinations of votes,
+ * and there are more possible totals. Both are measured in bits of entropy, using a normal approximation.
+ * Votes are revealed if the number of totals grows faster than the number of combinations. If 2^D
+ * combinations give the same total, the probability that a given voter votes the same way in all of them is
+ * about exp(-2^(D-1)). A vote is also revealed if its weight is far larger than the standard deviation of the
+ * total that all lighter voters contribute.
+ *
+ * Limits: observers can learn more than this number suggests in these cases:
+ * - The result is lopsided. A unanimous result reveals every vote.
+ * - Many voters do not vote.
+ * - There are more than two answers, or several questions.
+ * - The observers already know some votes.
+ *
+ * The estimate can also be off by a few voters, and it misses some arithmetic patterns in the weights.
  */
 import { assert } from '../base/index.ts'
 
@@ -31,7 +38,10 @@ export interface CoarserWeights {
   readonly distinct: number
   /** Number of voters whose vote the totals still reveal. */
   readonly readable: number
-  /** For each group, the rounded weight, and its share of all votes (0 to 1) before and after rounding. */
+  /**
+   * One entry for each group of voters with the same weight. It gives the weight and its share of all votes
+   * (0 to 1), both before and after rounding.
+   */
   readonly changes: readonly {
     readonly weight: number
     readonly voters: number
@@ -49,8 +59,8 @@ const CERTAINTY = 0.95
  */
 const MAX_COUNTED = 2 ** 18
 /**
- * Minimum average number of revealed votes that causes a warning. With a lower average, at least half of all
- * outcomes reveal no vote.
+ * Threshold for a warning, as an average number of revealed votes. If the average is below this value, at
+ * least half of all outcomes reveal no vote.
  */
 const FEW_VOTES = 0.5
 
@@ -68,7 +78,7 @@ export function weightGroups(weights: readonly bigint[]): readonly WeightGroup[]
 
 /**
  * Returns the number of voters whose votes the totals reveal, averaged over all combinations of votes.
- * `groups` must have the form of {@link weightGroups}.
+ * `groups` must be in the form that {@link weightGroups} returns.
  */
 export function readableVotes(groups: readonly WeightGroup[], maxCounted: number = MAX_COUNTED): number {
   if (groups.length === 0) return 0
@@ -107,8 +117,8 @@ function countedVotes(groups: readonly WeightGroup[], ways: number): number {
 }
 
 /**
- * Computes how much these ways of voting, which all give the same total, add to the average number of
- * revealed votes.
+ * Computes what one possible total contributes to the average number of revealed votes. `ways` lists the ways
+ * of voting that give this total.
  */
 function readableOf(groups: readonly WeightGroup[], ways: Uint32Array, chances: Float64Array): number {
   const chance = ways.reduce((sum, way) => sum + chances[way]!, 0)
@@ -125,8 +135,8 @@ function readableOf(groups: readonly WeightGroup[], ways: Uint32Array, chances: 
 const isKnown = (share: number): boolean => Math.max(share, 1 - share) >= CERTAINTY - 1e-9
 
 /**
- * Computes the probability that exactly k of these voters choose the first answer, for each k. Uses
- * logarithms, because 2^-voters underflows to 0 from 1,075 voters on.
+ * Computes, for each k, the probability that exactly k of the voters choose the first answer. Uses
+ * logarithms, because 2^-voters underflows to 0 for 1,075 or more voters.
  */
 function binomials(voters: number): readonly number[] {
   const logarithms = [-voters]
@@ -145,8 +155,8 @@ function estimatedVotes(groups: readonly WeightGroup[]): number {
   const weights = groups.map(({ weight }) => weight / unit)
   const bits = groups.map(({ voters }) => (voters === 1 ? 1 : rangeBits(voters / 4)))
   /**
-   * Running values for groups 0..i: `variances` has the variance of their total, and `surplus` the entropy of
-   * their votes minus the entropy of their total, in bits.
+   * Entry i of each array covers groups 0..i together. `variances[i]` is the variance of their total.
+   * `surplus[i]` is the entropy of their votes minus the entropy of their total, in bits.
    */
   const variances: number[] = []
   const surplus: number[] = []
@@ -177,9 +187,9 @@ function gcd(a: number, b: number): number {
 }
 
 /**
- * Computes the probability that the total reveals a heavy voter's vote with at least CERTAINTY. `deviations`
- * is the voter's weight in standard deviations of the lighter voters' total, which is taken to be normally
- * distributed.
+ * Computes the probability that the total reveals a heavily weighted voter's vote with at least CERTAINTY.
+ * The total of all lighter voters is assumed to be normally distributed. `deviations` is the voter's weight
+ * divided by the standard deviation of that total.
  */
 function outweighing(deviations: number): number {
   const odds = Math.log(CERTAINTY / (1 - CERTAINTY))
@@ -190,8 +200,8 @@ function outweighing(deviations: number): number {
 const normal = (x: number): number => 1 / (1 + Math.exp(-1.702 * x))
 
 /**
- * Computes the probability that the voters of one weight are so nearly unanimous that their number of votes
- * for an answer reveals each voter's vote.
+ * Computes the probability that the voters in one weight group vote almost unanimously. In that case, the
+ * group's vote count for an answer reveals each member's vote.
  */
 function nearlyUnanimous(voters: number): number {
   if (voters === 1) return 1
@@ -208,7 +218,7 @@ export function isTooReadable(readable: number): boolean {
 
 /**
  * Finds the smallest rounding step (1, 2 or 5 times a power of ten) with which the totals reveal few votes.
- * Undefined if no rounding is needed, or no step helps.
+ * Returns undefined if no rounding is needed, or if no step helps.
  */
 export function coarserWeights(
   groups: readonly WeightGroup[],
@@ -237,7 +247,7 @@ function roundTo(weight: number, step: number): number {
   return Math.max(1, Math.round(weight / step)) * step
 }
 
-/** Merges groups with the same weight. The groups must be in ascending order. */
+/** Merges groups with the same weight. The groups must be sorted by weight, lightest first. */
 function mergeEqual(groups: readonly WeightGroup[]): readonly WeightGroup[] {
   const merged: WeightGroup[] = []
   for (const group of groups) {

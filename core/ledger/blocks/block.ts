@@ -1,9 +1,10 @@
 /**
- * Blocks and headers: their bytes, their ids, and the checks that need no execution.
+ * Encodes and decodes blocks and their headers, computes block ids, and makes the checks that do not require
+ * executing the block.
  *
- * From protocol version 2 on, a header has one more field at its end: the version. So headers of version 1
- * keep their bytes. Later versions keep this form, so that a release can read the version number from a
- * certified header even if it does not support that version.
+ * Since protocol version 2, a header ends with an extra field: the version. Headers of version 1 lack the
+ * field, so their encoding is unchanged. Later versions must keep this layout, so that a release can read the
+ * version number from a certified header even if it does not support that version.
  */
 
 import { assert, compareBytes, equalBytes, ok, type Refusal, type Result, refuse } from '../../base/index.ts'
@@ -93,7 +94,7 @@ export interface BlockRoom {
 }
 
 /**
- * Returns the room in the empty block that follows `state`, by the rules of that block's protocol version.
+ * Returns the room in an empty block that follows `state`. The rules of that block's protocol version apply.
  */
 export function roomAfter(state: State): BlockRoom {
   return blockRoom(nextRules(state)?.hasSafeguards === true ? state : undefined)
@@ -128,21 +129,21 @@ export function blockRoom(state?: State): BlockRoom {
 
 const STRIKE_POINTS: number = limits.MAX_BLOCK_POINTS / limits.MAX_STRIKES
 
-/** Bytes of a factor with its proof in a partial decryption. */
+/** Size in bytes of one factor and its proof in a partial decryption. */
 const FACTOR_BYTES = 96
 
 /**
- * Returns the cost of a transaction in the unit of `MAX_BLOCK_POINTS`: subgroup checks of points. Partial
- * decryptions have a cost because block execution always verifies them again. Verifying the decryption of two
- * ciphertexts takes 1.5 to 2 ms.
+ * Returns the cost of a transaction in the unit of `MAX_BLOCK_POINTS`: one subgroup check of a curve point.
+ * Partial decryptions have a cost because executing a block always verifies them, even if they were verified
+ * before. Verifying the decryption of two ciphertexts takes 1.5 to 2 ms.
  */
 function pointsOf(transaction: Transaction): number {
   if (transaction.kind === 'partialDecryption') {
     const factors = Math.floor(transaction.decryption.length / FACTOR_BYTES)
     return Math.min(limits.MAX_BLOCK_POINTS, 2 * factors + 8)
   }
-  // Any part after the first uses a block's whole budget, because the part may complete a shuffle or
-  // decryption. The block must then verify the proofs for thousands of ciphertexts.
+  // Every `mixingPart` after the first uses a block's whole budget, because it may complete a shuffle or
+  // decryption. Executing the block would then verify the proofs for thousands of ciphertexts.
   if (transaction.kind === 'mixingPart')
     return transaction.index > 0
       ? limits.MAX_BLOCK_POINTS
@@ -166,12 +167,12 @@ const MEMBER_POINTS = 8
 /**
  * Returns the part of a transaction's cost that grows with the size of its election's key ceremony. A
  * member's key or a complaint is checked against one polynomial. Two transactions need all members'
- * polynomials: the first member's key, and the transaction that freezes the election (the last key, or a
- * later signature under the roll).
+ * polynomials: the first key that any member submits, and the transaction that freezes the election. The
+ * latter is either the last key or a roll signature that arrives after the last key.
  *
- * `state` lacks a ceremony attempt that begins in this same block, so the cost of its keys is too low here.
- * This does no harm: the block must then also contain the attempt's dealings, which cost more than the
- * omitted amount.
+ * If a ceremony attempt begins in this same block, `state` does not contain it yet, so this function
+ * underestimates the cost of the attempt's keys. That does no harm: the block must then also contain the
+ * attempt's dealings, which cost more than the missing amount.
  */
 function ceremonyPointsOf(transaction: Transaction, state: State, keys: ReadonlyMap<string, number>): number {
   const { kind } = transaction

@@ -1,4 +1,7 @@
-/** Builds the next block. The proposer runs the same code here as validators do in `execute.ts`. */
+/**
+ * Builds the next block. The proposer executes the transactions with the same code that validators use to
+ * check the block (`execute.ts`).
+ */
 
 import { assert, compareBytes } from '../../base/index.ts'
 import { validatorsAt } from '../governance/amendments.ts'
@@ -69,9 +72,10 @@ export function buildWholeBlock(
 }
 
 /**
- * Passes the candidates that fit into the block to `isAdmitted`, without duplicates and with the ballots
- * last. Rejected transactions use a separate budget, so that they do not crowd out valid ones. Once that
- * budget is used up, they use the block's room, so that the proposer's work stays limited.
+ * Calls `isAdmitted` on each candidate that fits into the block, skipping duplicates and leaving the ballots
+ * for last. Rejected transactions are charged to a separate budget, so that they do not crowd out valid ones.
+ * Once that budget is used up, they are charged to the block's room, so that the proposer's work stays
+ * limited.
  */
 function offer(
   state: State,

@@ -1,6 +1,6 @@
 /**
- * Applies the changes that depend only on time to an election, at the start of each block. A deadline of the
- * key ceremony may pass, and the election may open, close or be abandoned.
+ * Updates an election for the time that has passed. This runs at the start of each block. A key ceremony
+ * deadline may expire, and the election may open, close or be abandoned.
  */
 import { emptyTally } from '../../election/index.ts'
 import { atDeadline } from '../ceremony/ceremony.ts'
@@ -12,8 +12,8 @@ import type { ChangeLog } from '../state/image.ts'
 import { abandoned, afterAttempt, missingParts } from '../transactions/apply.ts'
 
 /**
- * A block's time, and `stalledMs`: how long the network stood still since the previous block. A standstill
- * does not count towards deadlines. Both values are in milliseconds.
+ * A block's time, plus `stalledMs`: how long the network has been stalled since the previous block. Stalled
+ * time does not count towards deadlines. Both values are in milliseconds.
  */
 export interface Moment extends CeremonyMoment {
   readonly stalledMs: number

@@ -1,7 +1,7 @@
 /**
- * Executes blocks. First the block's time opens, closes or abandons elections. Then the transactions run in
- * order. One invalid transaction makes the whole block invalid, so every validator has verified everything on
- * the chain itself (T09).
+ * Executes blocks. First, elections are opened, closed or abandoned according to the block's time. Then the
+ * transactions run in order. One invalid transaction makes the whole block invalid, so each validator checks
+ * for itself that everything on the chain is valid (T09).
  */
 import { assert, changed, equalBytes, ok, type Result, refuse, toHex } from '../../base/index.ts'
 import { type AnyBallot, addBallots, ballotId, type WeightedBallot } from '../../election/index.ts'
@@ -59,8 +59,8 @@ export interface Execution {
 }
 
 /**
- * The ballots of one election in a block. `counts` has the number of each voter's ballots, by place on the
- * roll.
+ * One election's ballots in a block. `counts` maps a voter's position on the roll to the number of ballots
+ * that the voter has in this block.
  */
 interface Cast {
   readonly ballots: CastBallot[]
@@ -74,7 +74,8 @@ export interface Workspace {
   /** Whether the rules of protocol version 4 apply to this block. */
   readonly hasSafeguards: boolean
   /**
-   * The state before the block, plus the elections, convictions and governance changes of this block so far.
+   * The state before the block, updated with the elections, convictions and governance changes that this
+   * block has added so far.
    */
   state: State
   /** The elections that this block has changed, by index. These versions supersede the ones in `state`. */
@@ -103,7 +104,8 @@ export function openWorkspace(state: State, time: number, inputs: ExecutionInput
     moment,
     inputs,
     hasSafeguards,
-    // The state root commits to the office holders of the next block, so use the height after this block.
+    // This block's state root commits to the keys of the validators, administrators and registrars for the
+    // next block. This block's height is `head.height + 1`, so the next block's is `head.height + 2`.
     state: withKeysAt(beginGovernance(state, log), state.head.height + 2),
     touched: new Map(),
     cast: new Map(),
@@ -222,7 +224,7 @@ function cast(workspace: Workspace, find: Find, one: CastBallot): Checked {
   return room
 }
 
-/** Appends the block's ballots of an election to its board. */
+/** Appends one election's ballots from this block to that election's board. */
 function withCast(workspace: Workspace, election: ElectionState, { ballots, counts }: Cast): ElectionState {
   const recent = withRecent(election.recent, counts, election.ballots.length, workspace.moment.time)
   return applyBallots(changed(election, { recent }), ballots, tallyOf(workspace, election), workspace.log)
@@ -311,16 +313,17 @@ export function executeWholeBlock(
 }
 
 /**
- * Returns the ids of the ballots that these transactions would remove from the tally, either by replacing
- * them or by striking off their voters. The caller must load these ballots before the execution.
+ * Returns the ids of the ballots that these transactions would remove from the tally. A ballot is removed
+ * when a newer ballot replaces it, or when its voter is struck off. The caller must load these ballots before
+ * executing the block.
  */
 export function neededBallots(state: State, transactions: readonly Transaction[]): readonly Uint8Array[] {
   const needed = new Map<string, Uint8Array>()
   const need = (election: ElectionState, place: number | undefined, ballot?: AnyBallot): void => {
     const id = place === undefined ? undefined : countingBallot(election, place)
     if (id === undefined) return
-    // A ballot that is already on the board will be refused, so load nothing for it. Otherwise a proposer
-    // could make validators read many ballots from disk for nothing.
+    // A ballot that is already on the board will be refused, so it needs nothing loaded. Without this check,
+    // a proposer could make validators read many ballots from disk needlessly.
     if (ballot === undefined || boardPosition(election, ballotId(ballot)) === undefined)
       needed.set(toHex(id), id)
   }

@@ -1,9 +1,10 @@
 /**
- * The form in which a block travels between nodes that already have most of its transactions. It is encoded
- * like any block, but an id may take the place of a transaction. An element of 32 bytes is an id, because no
- * transaction is that short. Validators sign only the header, which commits to the transactions themselves.
- * So a referring block proves nothing until `resolve` has inserted the transactions and compared them with
- * the header.
+ * Encodes and decodes a *referring block*: the short form in which a block is sent to a node that already has
+ * most of its transactions. It is encoded like any block, but a transaction may be replaced by its id. An
+ * element of 32 bytes is always an id, because no transaction is that short.
+ *
+ * Validators sign only the header, which commits to the full transactions. So a referring block cannot be
+ * trusted until `resolve` has filled in the transactions and checked them against the header.
  */
 import { assert, ok, type Refusal, type Result, refuse, toHex } from '../../base/index.ts'
 import { SIGNATURE_BYTES } from '../../crypto/index.ts'
@@ -15,8 +16,9 @@ import { type WholeBlock, wholeBlock } from './whole-block.ts'
 
 const ID_BYTES = 32
 /**
- * Size of the fixed part at the start of a ballot, and so a lower bound for a ballot's size. Other
- * transactions are longer than an id too: evidence has a fixed size, and all others contain a signature.
+ * Size of the fixed part at the start of a ballot. No ballot is shorter, so every ballot is longer than an
+ * id. The other transactions are also longer than an id: evidence has a fixed size, and all the rest contain
+ * a signature.
  */
 const FIXED_BALLOT_BYTES = 136
 assert(
@@ -27,7 +29,9 @@ assert(
 export interface ReferringBlock {
   readonly id: string
   readonly header: BlockHeader
-  /** In the block's order: a transaction, or its id in hexadecimal. */
+  /**
+   * The block's transactions in order. Each item is either the transaction itself or its id in hexadecimal.
+   */
   readonly items: readonly (Decoded | string)[]
 }
 
@@ -35,7 +39,7 @@ export function encodeReferring({ header, transactions }: WholeBlock): Uint8Arra
   return encodeBlock({ header, transactions: transactions.map(({ hash }) => hash) })
 }
 
-/** Decodes a block from {@link encodeReferring} or from `encodeBlock`. Never throws. */
+/** Decodes a block that was encoded by {@link encodeReferring} or by `encodeBlock`. Never throws. */
 export function decodeReferring(bytes: Uint8Array): Result<ReferringBlock, Refusal<'malformed'>> {
   const block = decodeBlock(bytes)
   if (!block.ok) return block

@@ -1,8 +1,9 @@
 /**
- * Finds the elections that a block acts on, for the index in a node's own database. The index maps an
- * election's uuid to the heights of its draft, ceremony, roll, signatures and decryptions. The index omits
- * ballots, because there are too many and the board lists them. It also omits the opening and the closing,
- * which follow from the draft and the blocks' times. The index is neither signed nor sent.
+ * Finds the elections that a block acts on, so that a node can index its blocks by election. The index maps
+ * an election's uuid to the heights of the blocks that hold its draft, key ceremony, roll, signatures and
+ * decryptions. The index omits ballots, because there are too many and the board already lists them. It also
+ * omits the election's opening and closing, which can be derived from the draft and the block times. The
+ * index stays in the node's own database, and is neither signed nor sent.
  */
 import { ok, type Refusal, type Result, refuse, utf8 } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'

@@ -1,10 +1,11 @@
 /**
- * The SSZ root of a block's transactions: List[ByteList[MAX_TRANSACTION_BYTES], MAX_BLOCK_TRANSACTIONS]
- * (SimpleSerialize, "Merkleization").
+ * Computes the SSZ root of a block's transactions, whose type is List[ByteList[MAX_TRANSACTION_BYTES],
+ * MAX_BLOCK_TRANSACTIONS] (SimpleSerialize, "Merkleization").
  *
- * The root of a small ballot takes 26 hashes, half of which have only zero padding as their right child. The
- * SSZ library computes most of these hashes one by one. This module instead hashes one tree level of many
- * transactions in a single call. The hasher can then use vector instructions, and is three times as fast.
+ * Computing the root of a small ballot takes 26 hashes. In half of them, the right child is only zero
+ * padding. The SSZ library computes most of these hashes one by one. This module instead hashes the same tree
+ * level of many transactions in a single call. The hasher can then use vector instructions, which makes it
+ * three times as fast.
  */
 import { hashInto, zeroHash } from '@chainsafe/persistent-merkle-tree'
 import { assert } from '../../base/index.ts'
@@ -48,8 +49,8 @@ function rootsOf(transactions: readonly Uint8Array[]): Uint8Array {
 }
 
 /**
- * Computes the roots of transactions with the same length. Each transaction is a row of nodes, and each pass
- * replaces all rows by their parents in place.
+ * Computes the roots of transactions that all have the same length. Each transaction starts as a row of
+ * Merkle leaves. Each pass moves one level up the tree, and overwrites every row with its parent nodes.
  */
 function rootsOfRows(transactions: readonly Uint8Array[], length: number): Uint8Array {
   assert(length <= MAX_TRANSACTION_BYTES, 'a transaction has its limit')
@@ -57,7 +58,10 @@ function rootsOfRows(transactions: readonly Uint8Array[], length: number): Uint8
   let width = Math.max(1, Math.ceil(length / ROOT_BYTES))
   const nodes = new Uint8Array(rows * (width + (width % 2)) * ROOT_BYTES)
   for (const [row, transaction] of transactions.entries()) nodes.set(transaction, row * width * ROOT_BYTES)
-  /** Replaces each row by its parents. A row with an odd number of nodes first gets `neighbour` appended. */
+  /**
+   * Replaces the nodes in each row by their parents. If a row has an odd number of nodes, `neighbour` is
+   * appended first.
+   */
   const rise = (neighbour: Uint8Array): void => {
     if (width % 2 === 1) widen(nodes, rows, width, neighbour)
     width = Math.ceil(width / 2)

@@ -13,7 +13,7 @@ export interface BlockHeader {
   readonly stateRoot: Uint8Array
   readonly validatorsRoot: Uint8Array
   readonly nextValidatorsRoot: Uint8Array
-  /** The protocol version of this block, from 2 on; absent in version 1. */
+  /** The protocol version of this block. Present in version 2 and later; absent in version 1. */
   readonly version?: number
 }
 export interface Block {
@@ -40,8 +40,8 @@ export type BlockRejectionCode =
 export type BlockRejection = Refusal<BlockRejectionCode>
 
 /**
- * The inputs of an execution besides the state. Pure code cannot read ballots from disk, so the caller first
- * asks `neededBallots` which ones to load.
+ * What executing a block needs in addition to the state. The execution code is pure and cannot read from
+ * disk, so the caller first loads the ballots that `neededBallots` lists.
  */
 export interface ExecutionInputs {
   /**

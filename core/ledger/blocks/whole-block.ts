@@ -1,6 +1,6 @@
 /**
- * A block with its decoded transactions, which are known to match the header. {@link wholeBlock} checks the
- * match, so that later code need not check it again.
+ * Defines a *whole block*: a block with its decoded transactions, which are known to match the header. {@link
+ * wholeBlock} checks the match, so that later code need not check it again.
  */
 import { equalBytes, ok, type Result, refuse, remembered, toHex } from '../../base/index.ts'
 import { MAX_BLOCK_BYTES, MAX_BLOCK_TRANSACTIONS } from '../limits.ts'
@@ -27,7 +27,8 @@ export function wholeBlock(
   const counted = checkCount(transactions)
   if (!counted.ok) return counted
   const encoded = transactions.map(({ bytes }) => bytes)
-  // Check the size before hashing, because a short message can name one large transaction thousands of times.
+  // Check the size before hashing, because a short message can repeat the id of one large transaction
+  // thousands of times.
   const content = encoded.reduce((sum, { length }) => sum + length, 0)
   if (content > MAX_BLOCK_BYTES) return tooLarge(content)
   if (!equalBytes(header.transactionsRoot, transactionsRoot(encoded)))

@@ -1,12 +1,12 @@
 /**
- * From protocol version 4 on, the key ceremony of an exchange waits only for a short *grace* period for
- * members beyond the threshold. Voters cannot enrol until all exchanges have their keys. If each step could
- * last its full length, one trustee could use up the time for enrolment by answering just before each
- * deadline.
+ * Limits how long the key ceremony of an exchange waits for slow members (protocol version 4 and later). Once
+ * enough members have answered in a step, the others get only a short *grace period*. The reason is that
+ * voters cannot enrol until all exchanges have their keys. If each step could last its full length, one
+ * trustee could use up the time for enrolment by answering just before each deadline.
  *
- * The grace begins when all mandatory trustees and a threshold of members have published their parts. So
- * enough members remain when the grace ends. A delay that affects all trustees alike does not start the
- * grace.
+ * The grace period begins when all mandatory trustees and at least a threshold of members have published
+ * their parts. So even if the others miss the deadline, enough members remain. A delay that affects all
+ * trustees alike does not start the grace period.
  */
 import { exchangeIn, exchangeUuid } from '../../election/internal.ts'
 import { exchangeFault } from '../elections/exchange.ts'
@@ -21,7 +21,8 @@ import { areInTime, type CeremonyMoment, LAST_STEP, leastStepMs } from './ceremo
  */
 const GRACE_FRACTION = 32
 /**
- * Minimum grace period, as a multiple of a step's minimum length: enough for a restart or a lost transaction.
+ * Minimum grace period, as a multiple of a step's minimum length. This is long enough to restart a node or to
+ * resend a lost transaction.
  */
 const GRACE_LEAST_STEPS = 3
 
@@ -47,10 +48,11 @@ export function withGrace(election: ElectionState, find: FindRecord, at: Ceremon
 /**
  * Returns the time until which voters can enrol; undefined if the record is not an exchange.
  *
- * Enrolment for an exchange ends when the exchange opens. For a reserve exchange it ends sooner, when the
- * election's exchange number 0 opens. That earlier time is used only if exchange 0 is valid for any election
- * for which the reserve is valid. Otherwise the administrator could draft an unrelated exchange 0 to shorten
- * the grace period, and get an honest trustee left out.
+ * Enrolment for an exchange ends when that exchange opens. Enrolment for a reserve exchange ends sooner: when
+ * the election's first exchange (number 0) opens. That earlier time is used only if exchange 0 really belongs
+ * with the reserve, meaning that an election that can use the reserve could also use exchange 0. Without this
+ * check, the administrator could draft an unrelated exchange 0 to shorten the grace period, so that an honest
+ * trustee is left out.
  */
 function endOfEnrolment({ draft, administrator }: ElectionRecord, find: FindRecord): number | undefined {
   const stated = exchangeIn(draft.questions)

@@ -1,6 +1,6 @@
 /**
- * The SSZ form of a key ceremony. The election's record contains only the ceremony's root. The stored state
- * and answers to clients contain the encoded ceremony.
+ * Encodes a key ceremony in SSZ. An election's record contains only the ceremony's root. The full encoding
+ * appears in the stored state and in responses to clients.
  */
 import { remembered } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
@@ -8,7 +8,7 @@ import * as limits from '../limits.ts'
 import type { Ceremony, CeremonyFaultKind } from '../types.ts'
 import { STEPS } from './ceremony-time.ts'
 
-/** The kinds of fault. Each is encoded as its index, so the order never changes. */
+/** The kinds of fault. Each is encoded as its index in this list, so the order must never change. */
 const FAULT_KINDS: readonly CeremonyFaultKind[] = [
   'no-certificate',
   'no-commitment',

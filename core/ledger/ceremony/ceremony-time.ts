@@ -1,22 +1,24 @@
 /**
- * When the steps of a key ceremony end, by block time.
+ * Computes the deadlines for the steps of a key ceremony, in block time.
  *
- * In the first attempt a step gets a third of the time left until the election opens. From the second attempt
- * on, the remaining time is divided evenly among all steps that may still be needed. So the honest members
- * keep enough time, even if dishonest members take turns to delay each step until its deadline and then fall
- * silent. A step lasts at most a day. A standstill of the network does not count towards a deadline, because
- * no trustee is to blame for it.
+ * In the first attempt, a step gets a third of the time left until the election opens. In later attempts, the
+ * remaining time is divided evenly among all steps that may still be needed. This leaves the honest members
+ * enough time, even if dishonest members take turns to delay each step until its deadline and then fall
+ * silent. A step lasts at most a day. Time during which the network is stalled does not count towards a
+ * deadline, because no trustee is to blame for it.
  *
- * From protocol version 2 on, a step also has a minimum length, {@link leastStepMs}: the time that an honest
- * trustee needs. A step's deadline leaves this minimum for each later step. In three cases too little
- * time is left for the remaining steps:
+ * Since protocol version 2, a step also has a minimum length, {@link leastStepMs}: the time that an honest
+ * trustee needs. Each deadline is early enough to leave this minimum for every later step. There are three
+ * cases in which too little time is left for the remaining steps:
  *
- *  - A trustee was late: members of the last attempt were left out, or a mandatory trustee missed its
- *    deadline. The ceremony ends and names the late trustees (ceremony.ts). Version 1 continues instead, and
- *    may blame the other trustees for missing steps that last less than a second.
- *  - The administrator drafted the election too shortly before its opening, or the network stood still. No
- *    trustee is to blame, so the ceremony continues until the opening and leaves out no trustee for silence.
- *  - Version 2 began during a step. That step keeps its deadline.
+ * - A trustee was late: either members were left out of the ceremony in the previous attempt, or a mandatory
+ *   trustee missed its deadline. The ceremony fails and names the late trustees (ceremony.ts). In version 1
+ *   the ceremony continues instead. Its steps may then last less than a second, and the other trustees may be
+ *   blamed for missing those deadlines.
+ * - The administrator drafted the election too shortly before its opening, or the network stalled. No trustee
+ *   is to blame, so the ceremony continues until the opening time, and no trustee is left out for being
+ *   silent.
+ * - Version 2 took effect in the middle of a step. That step keeps its deadline.
  */
 import { POINT_BYTES } from '../../crypto/index.ts'
 import * as limits from '../limits.ts'
@@ -33,7 +35,7 @@ export interface CeremonyMoment {
   readonly bounds?: Parameters
 }
 
-/** The position of a step in a ceremony: its attempt and the number of members in that attempt. */
+/** Identifies a step within an attempt of a ceremony. `size` is the number of members in that attempt. */
 export interface StepPlace {
   readonly attempt: number
   readonly step: CeremonyStep
@@ -41,19 +43,21 @@ export interface StepPlace {
 }
 
 /**
- * Returns the maximum time between two blocks that counts towards deadlines: a heartbeat, plus one round in
- * case the proposer is down. Beyond that time, the network counts as stalled and deadlines move.
+ * Returns the longest gap between two blocks that counts towards deadlines: one heartbeat interval, plus one
+ * consensus round in case the proposer is down. If a gap is longer, the network counts as stalled, and
+ * deadlines are extended by the excess.
  */
 export function countedMs({ heartbeatMs, roundTimeoutMs }: Parameters): number {
   return heartbeatMs + roundTimeoutMs
 }
 
 /**
- * Returns the time that an honest trustee needs for a step, in milliseconds. It allows one round to receive
- * the block that began the step, and one round to compute. It allows a heartbeat and one more round until the
- * next block, in case a proposer is down. It adds one round for each further block that the members' dealings
- * fill. One round suffices for computing, because a trustee's work in a step is less than a validator's work
- * on the step's blocks (docs/ceremony.md).
+ * Returns the time that an honest trustee needs for a step, in milliseconds. It is the sum of:
+ * - One consensus round to receive the block that began the step.
+ * - One round to compute. That is enough, because a trustee's work in a step is less than a validator's work
+ *   on the step's blocks (docs/ceremony.md).
+ * - One heartbeat interval until the next block, plus one round in case a proposer is down.
+ * - One round for each additional block, if the members' dealings do not fit into one block.
  */
 export function leastStepMs(
   { heartbeatMs, roundTimeoutMs }: Parameters,

@@ -1,34 +1,43 @@
 /**
- * The threshold key ceremony as a state machine (Belenios specification 4.6, which calls it "Pedersen"),
- * extended by commitments and by complaints that anyone can check. The trustees' daemons run the ceremony by
- * sending transactions. No person takes part, and no party ever has the whole key.
+ * Implements the threshold key ceremony as a state machine (Belenios specification 4.6, which calls it
+ * "Pedersen"). It adds commitments, and complaints that anyone can check. The trustees' daemons run the
+ * ceremony by sending transactions. No person takes part, and no party ever has the whole private key.
  *
- *   certificates  every member publishes its keys for this attempt, signed and bound to group, size,
- *                 threshold and its own number
- *   commitments   every member commits to the hash of its coefficients, and every mandatory trustee to the
- *                 hash of its key. So the last one to reveal cannot choose the key (T17), and no trustee can
- *                 present another's key as its own
- *   dealings      every member reveals its coefficients and publishes an encrypted share for each member;
- *                 mandatory trustees reveal their keys
- *   keys          every member checks its shares. It then publishes its public key share with a proof, or
- *                 complains
- *   done          the ledger computes the sub-key, which is the product of the constant coefficients (T16)
+ * The *members* are the trustees that share the threshold key. Each mandatory trustee has a key of its own
+ * instead. The steps are:
  *
- * The block with the last missing part of a step begins the next step. If members have not published their
- * part by the deadline, in block time, the ceremony leaves them out by name, and the other members begin a
- * new attempt with new keys. Mandatory trustees cannot be left out, so the ceremony waits for them. If all
- * trustees are mandatory, the ceremony has only the two middle steps. A complaint ends the attempt at once.
- * The complaint's proof shows whether the dealer or the accuser cheated, and that member is left out (T18).
- * If fewer members remain than the threshold, the election is abandoned. The ceremony always ends, because
- * each attempt has fewer members than the one before.
+ *   certificates  Every member publishes its keys for this attempt. They are signed together with the
+ *                 group, the number of members, the threshold and the member's own number.
+ *   commitments   Every member publishes a hash of its coefficients, and every mandatory trustee a hash of
+ *                 its key. So the last trustee to reveal its values cannot choose the election key (T17),
+ *                 and no trustee can present another's key as its own.
+ *   dealings      Every member reveals its coefficients and publishes an encrypted share for each member.
+ *                 Mandatory trustees reveal their keys.
+ *   keys          Every member checks the shares that it received. It then publishes its public key share
+ *                 with a proof, or complains.
+ *   done          The ledger computes the members' joint public key, which is the product of their constant
+ *                 coefficients (T16).
  *
- * ceremony-time.ts defines when a step ends, and when too little time is left for the remaining steps.
- * ceremony-grace.ts shortens the steps of an exchange.
+ * The next step begins in the block that holds the last missing part of the current step. If members have not
+ * published their part by the deadline (in block time), the ceremony records them as at fault and leaves them
+ * out. The other members then begin a new attempt with new keys. Mandatory trustees cannot be left out, so
+ * the ceremony waits for them. If all trustees are mandatory, the only steps are `commitments` and
+ * `dealings`.
  *
- * Differences from the specification: the commitments are new, because in version 1 of Belenios the last
- * dealer can choose the key (4.0 fixes that). Complaints are new; in Belenios, the trustees must settle a bad
- * share outside the protocol. Members publish no copy of the polynomial encrypted to themselves, because they
- * do not need one here.
+ * A complaint ends the attempt at once. The complaint's proof shows whether the dealer or the accuser
+ * cheated, and the cheater is left out (T18). If fewer members remain than the threshold, the election is
+ * abandoned. The ceremony always ends, because each attempt has fewer members than the one before.
+ *
+ * ceremony-time.ts defines the deadlines, and when too little time is left for the remaining steps.
+ * ceremony-grace.ts shortens the steps in the ceremony of an exchange.
+ *
+ * Differences from the specification:
+ * - The commitments are new. Without them, as in version 1 of Belenios, the last dealer can choose the key
+ *   (4.0 fixes that).
+ * - Complaints are new. In Belenios, the trustees must settle a dispute over a bad share outside the
+ *   protocol.
+ * - A member does not publish a copy of its polynomial encrypted to itself, because it does not need one
+ *   here.
  *
  * Limit: a dealer that has seen the other members' coefficients can still fall silent, and so veto an
  * election key that it dislikes (docs/threat-model.md, T17).
@@ -60,13 +69,16 @@ import {
   stepsAfter,
 } from './ceremony-time.ts'
 
-/** The part that a step expects from each member, and the fault of a member that stays silent. */
+/**
+ * What each member must publish in a step (`part`), and which fault is recorded if the member stays silent
+ * (`silence`).
+ */
 interface StepRules {
   readonly part: 'certificate' | 'commitment' | 'dealing' | 'key'
   readonly silence: CeremonyFaultKind
   /**
-   * `mandatory` is the part that the step expects from mandatory trustees. `delay` is the fault of a
-   * mandatory trustee that publishes this part too late.
+   * `mandatory` is what each mandatory trustee must publish in this step. `delay` is the fault that is
+   * recorded if a mandatory trustee is too late.
    */
   readonly mandatory?: keyof MandatoryPart
   readonly delay?: CeremonyFaultKind
@@ -141,7 +153,10 @@ export function awaitedPlaces({ step, members, mandatory }: Ceremony): readonly 
   ]
 }
 
-/** Adds a trustee's publication to the current step, and begins the next step if no other part is missing. */
+/**
+ * Records the part that a trustee has published for the current step. Begins the next step if no other part
+ * is missing.
+ */
 export function withPart(
   draft: ElectionDraft,
   ceremony: Ceremony,
@@ -221,8 +236,8 @@ export function leaveOut(
 }
 
 /**
- * The texts for faults. They must not change, because the state contains them in the `reason` of abandoned
- * elections.
+ * The description of each kind of fault. These texts must not change, because they are part of the state:
+ * they appear in the `reason` of an abandoned election.
  */
 const FAULTS: Readonly<Record<CeremonyFaultKind, (other: string) => string>> = {
   'no-certificate': () => 'published no certificate',
@@ -241,8 +256,8 @@ export function faultText(draft: ElectionDraft, { place, kind, other }: Ceremony
 }
 
 /**
- * Returns the places of the trustees for which the election is waiting. Empty if the election waits only for
- * its opening time, for voters or for registrars.
+ * Returns the trustees that the election is waiting for, as indexes into `allTrustees`. The result is empty
+ * if the election waits only for its opening time, for voters or for registrars.
  */
 export function awaitedTrustees(record: ElectionRecord, ceremony: Ceremony): readonly number[] {
   if (record.phase === 'draft') return awaitedPlaces(ceremony)
@@ -254,8 +269,8 @@ export function awaitedTrustees(record: ElectionRecord, ceremony: Ceremony): rea
 }
 
 /**
- * Describes the present step: `step 2 of 4 (commitments)`. If all trustees are mandatory, the only steps are
- * commitments and dealings.
+ * Describes the current step, for example `step 2 of 4 (commitments)`. If all trustees are mandatory, the
+ * only steps are commitments and dealings.
  */
 export function stepText({ step, members }: Ceremony): string {
   const steps = members.length === 0 ? STEPS.slice(1, 3) : STEPS.slice(0, LAST_STEP)
@@ -305,8 +320,8 @@ function sharesList(shares: readonly Uint8Array[]): ListTree {
 }
 
 /**
- * Computes the SSZ root of the SHA-256 hashes of a dealing's encrypted shares (at most 256). The state stores
- * this root instead of the shares.
+ * Hashes each of a dealing's encrypted shares (at most 256) with SHA-256, and returns the SSZ root of those
+ * hashes. The state stores this root instead of the shares.
  */
 export function sharesRoot(shares: readonly Uint8Array[]): Uint8Array {
   return listRoot(sharesList(shares))

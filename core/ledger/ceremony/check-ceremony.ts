@@ -1,5 +1,5 @@
 /**
- * The cheap checks of a key ceremony's transaction: its author, attempt and step must be right, and the
+ * Runs the cheap checks on a key ceremony transaction. Its author, attempt and step must be right, and the
  * author must not have published this part before. `verify-ceremony.ts` verifies the proofs.
  */
 import { ok, refuse, toHex } from '../../base/index.ts'
@@ -13,7 +13,10 @@ import { memberNumber } from './ceremony.ts'
 
 export type CeremonyTransaction = Extract<Transaction, { readonly kind: 'trusteeKey' | `ceremony${string}` }>
 
-/** For each kind of transaction: its step, the part that it publishes, and that part's name in refusals. */
+/**
+ * For each kind of transaction: its step, the part that it publishes, and what refusal messages call that
+ * part.
+ */
 const STEP_OF: Readonly<
   Record<CeremonyTransaction['kind'], readonly [CeremonyStep, keyof Omit<CeremonyMember, 'place'>, string]>
 > = {
@@ -25,13 +28,16 @@ const STEP_OF: Readonly<
   ceremonyComplaint: ['keys', 'key', 'key share, and with it accepted all shares,'],
 }
 
-/** Returns the member number, from 0, of the author of a checked ceremony transaction. */
+/**
+ * Returns the zero-based member number of the trustee that sent a ceremony transaction. The transaction must
+ * already have been checked.
+ */
 export function authorNumber({ record, ceremony }: ElectionState, trustee: Uint8Array): number | undefined {
   const place = trusteePlace(record.draft, trustee)
   return place === undefined ? undefined : memberNumber(ceremony, place)
 }
 
-/** Checks a step of a ceremony without its proofs. The election must be in phase `draft`. */
+/** Checks a ceremony transaction, but does not verify its proofs. The election must be in phase `draft`. */
 export function checkCeremonyStep(election: ElectionState, transaction: CeremonyTransaction): Checked {
   const { record, ceremony } = election
   const { draft } = record

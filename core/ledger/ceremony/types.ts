@@ -1,12 +1,13 @@
 /** The state of a key ceremony. */
 
-/** The step that the ceremony waits for; `done` if nothing is missing any more. */
+/** The step that is in progress, or `done` once all steps are complete. */
 export type CeremonyStep = 'certificates' | 'commitments' | 'dealings' | 'keys' | 'done'
 
 /**
- * The kinds of fault in a key ceremony. `no-...`: a member stayed silent. `bad-share`, `false-complaint`: a
- * complaint convicted a member. `late-...`: a mandatory trustee was so late that no time remained for the
- * later steps.
+ * The kinds of fault in a key ceremony.
+ * - `no-...`: a member stayed silent.
+ * - `bad-share`, `false-complaint`: a complaint proved that the dealer or the accuser, respectively, cheated.
+ * - `late-...`: a mandatory trustee was so late that no time remained for the later steps.
  */
 export type CeremonyFaultKind =
   | 'no-certificate'
@@ -23,7 +24,8 @@ export interface CeremonyFault {
   readonly attempt: number
   readonly kind: CeremonyFaultKind
   /**
-   * After a complaint: the place of the other trustee involved, that is, the accuser or the accused dealer.
+   * For a fault that a complaint revealed: the other trustee involved (the accuser or the accused dealer), as
+   * an index into `allTrustees`.
    */
   readonly other?: number
 }
@@ -50,7 +52,8 @@ export interface MandatoryPart {
 }
 
 /**
- * The immutable state of the ceremony that makes an election's key. The election's record contains its root.
+ * The immutable state of the ceremony that generates an election's key. The election's record contains the
+ * SSZ root of this state.
  */
 export interface Ceremony {
   /** The number of the attempt, from 1. A new attempt begins each time the ceremony leaves out a trustee. */
@@ -68,6 +71,8 @@ export interface Ceremony {
   readonly members: readonly CeremonyMember[]
   /** The trustees that were left out, with the reason, oldest first. */
   readonly faults: readonly CeremonyFault[]
-  /** The publications of the draft's mandatory trustees, by place. These trustees cannot be left out. */
+  /**
+   * What each mandatory trustee has published, in the order of the draft. These trustees cannot be left out.
+   */
   readonly mandatory: readonly MandatoryPart[]
 }

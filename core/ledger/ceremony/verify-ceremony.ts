@@ -1,10 +1,11 @@
 /**
- * Verifies the proofs in the steps of a key ceremony. `check-ceremony.ts` must have accepted the step. The
- * outcome depends only on the transaction and on what members published in earlier steps of the same attempt.
- * These publications cannot change any more, so nodes may cache the outcome by the transaction's id.
+ * Verifies the proofs in key ceremony transactions. `check-ceremony.ts` must already have accepted the
+ * transaction. The outcome depends only on the transaction and on what members published in earlier steps of
+ * the same attempt. That earlier data can no longer change, so nodes may cache the outcome by the
+ * transaction's id.
  *
- * The ledger cannot check a share, because only its recipient can decrypt it. The ledger checks all public
- * data, and judges the recipients' complaints about shares.
+ * The ledger cannot check a share, because only the share's recipient can decrypt it. Instead, the ledger
+ * checks all public data, and decides who is at fault when a recipient complains about a share.
  */
 import { assert, equalBytes, ok, refuse, toHex, unreachable } from '../../base/index.ts'
 import { encodePoint, type Point, sha256 } from '../../crypto/index.ts'
@@ -18,7 +19,7 @@ import type { Ceremony, CeremonyFault } from '../types.ts'
 import { commitmentTo, contextOf, memberNumber } from './ceremony.ts'
 import { authorNumber, type CeremonyTransaction } from './check-ceremony.ts'
 
-/** Verifies the proofs of a step. A refusal names the step's author (T19). */
+/** Verifies the proofs in a ceremony transaction. A refusal names the transaction's author (T19). */
 export function verifyCeremonyStep(
   networkId: Uint8Array,
   election: ElectionState,
@@ -106,7 +107,7 @@ function verifyMandatoryKey(
   return equalBytes(commitment, opened) ? ok(undefined) : invalid('not the key that it committed to')
 }
 
-/** Cache of the products of all members' coefficients, by the first member's dealing. */
+/** Caches the results of `productOf`, keyed by the first member's dealing. */
 const products = new WeakMap<
   object,
   { readonly dealings: readonly unknown[]; readonly points: readonly Point[] }

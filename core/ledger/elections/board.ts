@@ -1,7 +1,7 @@
 /**
- * An election's bulletin board in the form of a Belenios archive (specification 4.4): all data and events so
- * far, in order. The board only grows (T25), except that the closing removes the ballots of voters who are
- * struck off (sorting.ts).
+ * Presents an election's bulletin board as a Belenios archive (specification 4.4): all data and events so
+ * far, in order. The board is append-only (T25), with one exception: when the election closes, the ballots of
+ * struck-off voters are removed (sorting.ts).
  */
 import { assert, equalBytes, toHex, unwrap } from '../../base/index.ts'
 import * as belenios from '../../election/index.ts'
@@ -19,7 +19,7 @@ import { resultOf } from './result.ts'
 import { sortedBallots } from './sorting.ts'
 import { trusteesOf } from './trustees.ts'
 
-/** Returns the timestamp of an archive's header: the opening time in whole seconds since 1970. */
+/** Returns the timestamp for an archive's header: the election's opening time in whole seconds since 1970. */
 export function archiveTimestamp(record: ElectionRecord): number {
   return Math.floor(record.draft.opensAt / 1000)
 }
@@ -31,8 +31,8 @@ export function boardIds(state: State, uuid: string): Iterable<Uint8Array> {
 }
 
 /**
- * Yields the ballots that were removed from the board at the closing, because their voters are struck off.
- * Searches positions `from` to `to` - 1 of the list of all ballots.
+ * Yields the ballots that were removed from the board when the election closed, because their voters are
+ * struck off. Searches the list of all ballots from position `from` up to, but not including, `to`.
  */
 export function* leftOutBallots(
   state: State,
@@ -53,8 +53,8 @@ export function ballotsRootOf(ids: Pick<readonly Uint8Array[], 'length' | 'at'>)
 }
 
 /**
- * Yields the whole board of an election as archive entries; nothing before the election opens. `ballot`
- * returns a ballot by its id.
+ * Yields an election's whole board as archive entries. Yields nothing if the election has not opened yet. The
+ * callback `ballot` loads a ballot by its id.
  */
 export async function* boardEntries(
   state: State,
@@ -90,8 +90,9 @@ const NO_ENTRIES: AsyncIterable<never> = {
 }
 
 /**
- * Returns an open election without its tables of ballot ids and strikes. New ballots replace these tables, so
- * a slow stream that referred to them would keep outdated copies in memory.
+ * If the election is open, returns a copy without the tables of ballot ids and struck-off voters. The ledger
+ * makes new versions of these tables as ballots arrive. A slow stream that held on to the old versions would
+ * keep them in memory.
  */
 function withoutVotes(found: ElectionState): ElectionState {
   return found.record.phase === 'open'

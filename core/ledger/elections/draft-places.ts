@@ -1,8 +1,9 @@
 /**
- * Limits the elections of each administrator, from protocol version 4 on. The reason is that every node keeps
- * every election in memory, and rewrites all live elections after the network has stalled. An election's size
- * is measured in *places* (used-places.ts). Three limits apply to an administrator's places: for live
- * elections, for one day, and for the life of the network.
+ * Limits the number and size of the elections that each administrator may draft (protocol version 4 and
+ * later). The limits exist because every node keeps every election in memory, and rewrites all live elections
+ * after the network has stalled. An election's size is measured in *places* (used-places.ts). Each
+ * administrator has three limits: on the places of its live elections, on the places that it drafts per day,
+ * and on the places that it ever drafts.
  */
 import { equalBytes, toHex } from '../../base/index.ts'
 import * as limits from '../limits.ts'

@@ -1,6 +1,6 @@
 /**
- * The rules for a draft that do not depend on the state, and the parser for drafts in JSON. `new-draft.ts`
- * has the other rules.
+ * Parses drafts from JSON, and checks the rules for a draft that do not depend on the ledger state.
+ * `new-draft.ts` checks the other rules.
  */
 import { fromUtf8, ok, type Result, refuse, toHex, utf8 } from '../../base/index.ts'
 import { PUBLIC_KEY_BYTES } from '../../crypto/index.ts'
@@ -22,8 +22,9 @@ import type { ElectionDraft } from '../types.ts'
 import { allTrustees } from './trustees.ts'
 
 /**
- * Checks a draft as protocol versions 1 to 3 do. The outcome can differ between JavaScript engines: they
- * allow different characters in a trustee's name, and different depths of a question's `extra`.
+ * Checks a draft by the rules of protocol versions 1 to 3. The outcome can differ between JavaScript engines,
+ * because they disagree on which characters are allowed in a trustee's name, and on how deeply a question's
+ * `extra` may be nested.
  */
 export function checkDraft(draft: ElectionDraft): Checked {
   const checked = checkForm(draft, draft.questions)
@@ -37,9 +38,9 @@ const NAME_FAULT =
   'without control characters'
 
 /**
- * Checks a draft by the rules that give the same outcome on every JavaScript engine. Skips a question's
- * `extra` that exceeds `MAX_EXTRA_DEPTH`, because a draft stored under an older protocol version may contain
- * such an `extra`.
+ * Checks a draft using only the rules that give the same outcome on every JavaScript engine. Ignores a
+ * question's `extra` if it is nested deeper than `MAX_EXTRA_DEPTH`, because drafts stored under older
+ * protocol versions may be nested that deeply.
  */
 export function checkDraftForm(draft: ElectionDraft): Checked {
   const shallow = draft.questions.map((question) =>
@@ -48,7 +49,10 @@ export function checkDraftForm(draft: ElectionDraft): Checked {
   return checkForm(draft, shallow)
 }
 
-/** Checks the depth of each question's `extra`, in linear time and without parsing it. */
+/**
+ * Checks that no question's `extra` is nested too deeply. Runs in linear time, and does not parse the
+ * `extra`.
+ */
 export function checkExtraDepth({ questions }: ElectionDraft): Checked {
   const at = questions.findIndex(isTooDeep)
   return at < 0
@@ -101,7 +105,7 @@ function faultOfText(what: string, text: string, maxBytes = limits.MAX_TEXT_BYTE
   return undefined
 }
 
-/** Whether a text has a UTF-8 form (no lone surrogates) of at most `maxBytes` bytes. */
+/** Whether a string can be encoded as UTF-8 (it has no lone surrogates) in at most `maxBytes` bytes. */
 function isText(text: string, maxBytes: number): boolean {
   if (text.length > maxBytes) return false
   const bytes = utf8(text)
@@ -125,8 +129,8 @@ function faultOfQuestions(questions: readonly AnyQuestion[]): string | undefined
 }
 
 /**
- * Finds faults in a question that would keep voters from reading or answering it, although Belenios allows
- * them.
+ * Finds a fault that Belenios allows in a question, but that would keep voters from reading or answering the
+ * question.
  */
 function faultOfQuestion(question: AnyQuestion, place: string): string | undefined {
   const answers = question.answers.flat()
@@ -151,7 +155,7 @@ function faultOfQuestion(question: AnyQuestion, place: string): string | undefin
 
 /**
  * Returns an upper bound on the size of a ballot with lists, rankings or grades, and 0 for other ballots.
- * Such a ballot is JSON, which takes 550 bytes for a ciphertext with its proofs.
+ * Ballots of those three kinds are encoded as JSON, in which one ciphertext with its proofs takes 550 bytes.
  */
 function ballotBytes(questions: readonly AnyQuestion[]): number {
   if (!questions.some((question) => isLists(question) || isNumbers(question))) return 0

@@ -1,7 +1,7 @@
 /**
- * The ledger's rules for exchanges of tickets (`core/election/exchange/exchange.ts`). To the ledger, an
- * exchange is an ordinary election with a shorter key ceremony (ceremony-grace.ts). Voters' devices need an
- * exchange's public key before the exchange's roll is complete. The devices compute that key from the
+ * Implements the ledger's rules for ticket exchanges (`core/election/exchange/exchange.ts`). To the ledger,
+ * an exchange is an ordinary election with a shorter key ceremony (ceremony-grace.ts). Voters' devices need
+ * an exchange's public key before the exchange's roll is complete. The devices compute that key from the
  * ceremony, so that they need not trust a registrar.
  */
 import { equalBytes, toHex } from '../../base/index.ts'
@@ -13,8 +13,8 @@ import type { Ceremony, ElectionDraft, ElectionRecord, Party } from '../types.ts
 import { structureFault, trusteesOf } from './trustees.ts'
 
 /**
- * Returns the Belenios election of a record once the key ceremony has ended. Undefined before that, or if the
- * trustees' keys cannot be combined.
+ * Builds the Belenios election for a record once the key ceremony has ended. Returns undefined before then,
+ * or if the trustees' keys cannot be combined.
  */
 export function preparedElection(record: ElectionRecord, ceremony: Ceremony): AnyElection | undefined {
   const { draft, phase } = record
@@ -27,11 +27,12 @@ type Drafted = Pick<ElectionRecord, 'draft' | 'administrator' | 'safeguards'>
 
 /**
  * Returns the exchanges that are valid for an election, each with the terms stated in its question.
- * `numbered` has the records found under the uuids of the election's exchanges 0, 1, 2 and so on.
+ * `numbered[i]` is the record stored under the uuid of the election's exchange number i.
  *
- * The administrator can draft further exchanges at any time, so an exchange with a lower number takes
- * precedence. The first exchange for a voter weight fixes the number of groups for that weight. Each group
- * has one exchange, followed by one reserve exchange. A later draft never invalidates an earlier exchange.
+ * Voters with the same weight are divided into groups. Each group can have one exchange, followed by one
+ * reserve exchange. The administrator can draft further exchanges at any time, so if two exchanges conflict,
+ * the one with the lower number wins. For example, the first exchange for a weight fixes the number of groups
+ * for that weight. A later draft never invalidates an earlier exchange.
  */
 export function countingExchanges<T extends { readonly record: Drafted }>(
   election: Drafted,
@@ -65,9 +66,9 @@ export function isLastCounting(
 type Found = Exchange & { readonly found: { readonly record: Drafted } }
 
 /**
- * Whether an exchange opens and closes at the same times as the exchanges with lower numbers. Reserves are
- * compared only with reserves. Otherwise the administrator could shut out the voters of one weight by keeping
- * their exchange open only briefly.
+ * Whether an exchange opens and closes at the same times as the exchanges with lower numbers. Without this
+ * rule, the administrator could shut out all voters with a certain weight by keeping their exchange open only
+ * briefly. Reserve exchanges are compared only with other reserves.
  */
 function hasCommonTimes({ isReserve, found }: Found, earlier: readonly Found[]): boolean {
   const { opensAt, closesAt } = found.record.draft
@@ -89,8 +90,8 @@ function isUsableReserve(exchange: Found, earlier: readonly Found[]): boolean {
 type Times = Pick<ElectionDraft, 'opensAt' | 'closesAt'>
 
 /**
- * Describes why the times of `reserve` are unsuitable for a reserve of the exchange `first`; undefined if
- * they are suitable.
+ * Describes what is wrong with the times of `reserve`, which is the reserve for the exchange `first`. Returns
+ * undefined if the times are acceptable.
  */
 export function reserveFault(reserve: Times, first: Times): string | undefined {
   if (reserve.opensAt < first.closesAt) return 'the exchange in reserve opens before the first one has closed'
@@ -99,8 +100,9 @@ export function reserveFault(reserve: Times, first: Times): string | undefined {
 }
 
 /**
- * Whether the exchange's group still has room for it, given the exchanges with lower numbers. Each group has
- * one exchange, followed by one reserve. All exchanges of one weight must state the same number of groups.
+ * Whether the exchange's group still has room for it, given the exchanges with lower numbers. Each group can
+ * have one exchange, followed by one reserve. All exchanges for the same voter weight must state the same
+ * number of groups.
  */
 function isVacant(exchange: Exchange, earlier: readonly Exchange[]): boolean {
   const ofWeight = earlier.filter(({ weight }) => weight === exchange.weight)
@@ -111,21 +113,24 @@ function isVacant(exchange: Exchange, earlier: readonly Exchange[]): boolean {
 
 /**
  * Returns the reason why `exchange` cannot be an exchange for `election`; undefined if it can. Any
- * administrator can draft an exchange that names any election. So the exchange and the election must have the
- * same administrator, trustees and registrars: other trustees could link voters to credentials, and other
- * registrars could add voters. {@link countingExchanges} also compares exchanges with each other.
+ * administrator can draft an exchange that names any election, so the two must have the same administrator,
+ * trustees and registrars. Different trustees could link voters to credentials, and different registrars
+ * could add voters. {@link countingExchanges} also compares exchanges with each other.
  */
 export function exchangeFault(exchange: Drafted, election: Drafted): string | undefined {
   const fault = exchangeFaultInVersion3(exchange, election)
   if (fault !== undefined) return fault
-  // With an exchange drafted after the election, the administrator could first see who has enrolled, and then
-  // delay the roll.
+  // If an exchange could be drafted after the election, the administrator could first see who has enrolled,
+  // and then delay the roll.
   if (isDraftedAfter(exchange, election)) return 'it was drafted after the election'
   if (registrarsText(exchange.draft) === registrarsText(election.draft)) return undefined
   return 'it has other registrars, or another number of them must sign'
 }
 
-/** Makes those checks of {@link exchangeFault} that protocol version 3 requires. They must never change. */
+/**
+ * Runs the subset of the checks in {@link exchangeFault} that protocol version 3 requires. These checks must
+ * never change.
+ */
 export function exchangeFaultInVersion3(exchange: Drafted, election: Drafted): string | undefined {
   const [own, other] = [exchange.draft, election.draft]
   if (exchangeIn(own.questions)?.election !== other.uuid) return 'it is no exchange for this election'
@@ -140,7 +145,8 @@ export function isDraftedAfter(one: Drafted, other: Drafted): boolean {
 }
 
 /**
- * Returns the time of the draft; 0 for drafts from before protocol version 4, which count as the earliest.
+ * Returns the time at which an election was drafted. Returns 0 if it was drafted before protocol version 4,
+ * so that it counts as older than all newer drafts.
  */
 function draftedAt({ safeguards }: Drafted): number {
   return safeguards?.draftedAt ?? 0

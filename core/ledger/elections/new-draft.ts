@@ -1,4 +1,4 @@
-/** The rules for a new draft that depend on the state. `draft.ts` has the rules that do not. */
+/** Checks the rules for a new draft that depend on the ledger state. `draft.ts` checks the other rules. */
 import { equalBytes, ok, refuse, remembered, toHex } from '../../base/index.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../../election/index.ts'
 import { exchangeIn, exchangeUuidsWhile } from '../../election/internal.ts'
@@ -15,14 +15,18 @@ import { faultOfPlaces } from './draft-places.ts'
 import { electorateUuid, isPollId } from './poll.ts'
 import { allTrustees } from './trustees.ts'
 
-// Cached, because the pool checks a waiting draft repeatedly and these results do not depend on the state.
+// Cached, because the transaction pool checks a pending draft repeatedly, and these results do not depend on
+// the state.
 const depthOf = remembered(checkExtraDepth)
 const formOf = remembered(checkDraftForm)
 const olderFormOf = remembered(checkDraft)
 const exchangeOf = remembered(exchangeIn)
 const questionsFaultOf = remembered(faultOfQuestions)
 
-/** Checks a draft for a block at `time`. With `hasLimits`, the limits of protocol version 4 apply. */
+/**
+ * Checks a draft for inclusion in a block at `time`. If `hasLimits` is true, the limits of protocol version 4
+ * apply.
+ */
 export function checkNewDraft(
   state: State,
   find: Find,
@@ -76,9 +80,10 @@ function faultOfQuestions({ questions }: ElectionDraft): string | undefined {
 }
 
 /**
- * Refuses a draft if a uuid reserved for its exchanges belongs to an unrelated election. Lists of elections
- * would mistake that election for an exchange and hide it. Checks the same uuids as `exchangesAmong`. Ignores
- * elections of other administrators, so that no administrator can block another's draft.
+ * Refuses a draft if an unrelated election already has one of the uuids reserved for the draft's exchanges.
+ * Otherwise, election listings would mistake the unrelated election for an exchange and hide it. Checks the
+ * same uuids as `exchangesAmong`. Ignores elections of other administrators, so that no administrator can
+ * block another's draft.
  */
 function faultOfExchanges(draft: ElectionDraft, administrator: Uint8Array, find: Find): string | undefined {
   for (const uuid of exchangeUuidsWhile(draft.uuid, (one) => find(one) !== undefined)) {
@@ -91,8 +96,8 @@ function faultOfExchanges(draft: ElectionDraft, administrator: Uint8Array, find:
 }
 
 /**
- * Refuses a draft whose uuid is the id of a poll. Clients would show the poll under that id, and never this
- * election's result.
+ * Refuses a draft whose uuid could be the id of an existing poll. Otherwise, clients would show the poll
+ * under that id, and never this election's result.
  */
 function faultOfPollId({ uuid }: ElectionDraft, find: Find): string | undefined {
   const first = isPollId(uuid) ? find(electorateUuid(uuid, 0))?.record : undefined
@@ -113,7 +118,10 @@ const institutionsOf = remembered(({ validators, trustees }: Genesis) => {
   return byName
 })
 
-/** Refuses a trustee with the name of one of the network's validators or trustees, but with another key. */
+/**
+ * Refuses a trustee that has the same name as one of the network's validators or trustees, but a different
+ * key.
+ */
 function faultOfNames(draft: ElectionDraft, genesis: Genesis): string | undefined {
   const institutions = institutionsOf(genesis)
   for (const { name, publicKey } of allTrustees(draft)) {
@@ -129,9 +137,9 @@ function faultOfNames(draft: ElectionDraft, genesis: Genesis): string | undefine
 }
 
 /**
- * Removes spaces and lowers the case of ASCII letters. The ledger cannot use Unicode's case tables, because
- * they differ between releases of Node.js. This simple comparison suffices, because clients recognise outside
- * trustees by key, not by name.
+ * Removes spaces and converts ASCII letters to lower case. The ledger cannot use Unicode's case tables,
+ * because they differ between releases of Node.js. This simple normalisation is enough, because clients
+ * identify trustees from outside the network by key, not by name.
  */
 function comparable(name: string): string {
   return name.replaceAll(' ', '').replace(/[A-Z]/g, (letter) => letter.toLowerCase())

@@ -1,11 +1,12 @@
 /**
- * Polls over several electorates, which all answer the same questions. The poll's result is the sum of their
- * results.
+ * Creates and verifies polls. A poll asks the same questions in several electorates, and its result is the
+ * sum of their results.
  *
- * Each electorate is an ordinary election with its own roll, key and result. Its uuid begins with the poll's
- * id and ends with its number. The id is a hash over everything that the electorates have in common (network,
- * administrator, questions, times) and over all their names. So anyone with a poll's certified records, or
- * its archives, can verify that the electorates belong together and that no electorate is missing.
+ * Each electorate is an ordinary election with its own roll, key and result. That election's uuid begins with
+ * the poll's id and ends with the electorate's number. The poll's id is a hash of all the electorates' names
+ * and of everything that they have in common (network, administrator, questions, times). So anyone with a
+ * poll's certified records, or its archives, can verify that the electorates belong together and that no
+ * electorate is missing.
  */
 import {
   assert,
@@ -25,12 +26,12 @@ import { MAX_ELECTORATES } from '../limits.ts'
 import type { ElectionDraft, ElectionRecord } from '../types.ts'
 
 /**
- * Length of a poll's id in base58 characters: 164 bits, so that no attacker can find two polls with the same
- * id.
+ * Length of a poll's id in base58 characters. This gives 164 bits, enough that no attacker can find two polls
+ * with the same id.
  */
 const ID_LENGTH = 28
 const NUMBER_LENGTH = 2
-/** Separates the name of the poll from that of the electorate in an election's name. */
+/** Separates the poll's name from the electorate's name within an election's name. */
 const SEPARATOR = ': '
 
 export interface PollNames {
@@ -98,9 +99,10 @@ export function isPollId(text: string): boolean {
 }
 
 /**
- * Whether an id names an ordinary election instead of a poll. The election keeps the id if it was drafted
- * before the poll's last electorate, so a later draft never changes what an id means. Both arguments hold
- * indices in the network's list of elections; `election` is undefined if no election has the id as its uuid.
+ * Whether an id refers to an ordinary election instead of a poll. If an election and a poll have the same id,
+ * the election wins if it was drafted before the poll's last electorate. So a later draft never changes what
+ * an id means. Both arguments hold indices into the network's list of elections. `election` is undefined if
+ * no election has the id as its uuid.
  */
 export function isIdTaken(election: number | undefined, electorates: readonly number[]): boolean {
   return election !== undefined && electorates.some((place) => election < place)
@@ -117,8 +119,8 @@ export function givesPollId(networkId: Uint8Array, id: string, records: readonly
 }
 
 /**
- * Verifies that these records, ordered by electorate number, are a whole poll. Ignores extra records, because
- * anyone can draft an election with a matching uuid.
+ * Verifies that these records, ordered by electorate number, form a complete poll. Ignores extra records at
+ * the end, because anyone can draft an election whose uuid looks like that of one more electorate.
  */
 export function verifyPoll(
   networkId: Uint8Array,
@@ -164,7 +166,8 @@ function isCommon(draft: Common, other: Common): boolean {
 }
 
 /**
- * Computes a poll's id. The names are hashed as JSON, so that two different lists never have the same text.
+ * Computes a poll's id. The list of names is encoded as JSON before hashing, so that two different lists
+ * never give the same input.
  */
 function pollId(
   networkId: Uint8Array,

@@ -1,8 +1,8 @@
 /**
- * The SSZ form of a draft's questions. Homomorphic questions (whose votes are added up) keep the encoding of
- * protocol version 1, which had no other type. Any other question is stored as its Belenios JSON, split
- * across the `answers` field. Such a question is marked by min 1 and max 0, which no homomorphic question can
- * have.
+ * Encodes a draft's questions in SSZ. Homomorphic questions (whose votes are added up) keep the encoding of
+ * protocol version 1, which had no other type of question. Any other question is stored as its Belenios JSON,
+ * cut into pieces that fill the `answers` array. Such a question is marked by `min` = 1 and `max` = 0, a
+ * combination that no homomorphic question can have.
  */
 import { equalBytes, utf8 } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'

@@ -1,14 +1,15 @@
 /**
- * Recomputes the result of an election from its certified record and ceremony alone. It derives the election
- * key from the trustees' keys, verifies each partial decryption with its author's key, and computes the
- * counts from the decryptions and the encrypted tally. So a client need not trust the validators for a
- * result. Only an audit of the archive also verifies that the tally is the sum of the ballots.
+ * Recomputes an election's result using only its certified record and key ceremony. This module derives the
+ * election key from the trustees' keys, and verifies each partial decryption with its author's key. It then
+ * computes the counts from the decryptions and the encrypted tally. So a client need not trust the validators
+ * to have decrypted the tally correctly. Checking that the tally is the sum of the ballots still requires an
+ * audit of the archive.
  *
- * An election with rankings or grades is the exception. Its record has only the hashes of the shuffles and
- * decryptions, so only an audit of the archive verifies the result.
+ * An election with rankings or grades cannot be recounted here, because its record has only the hashes of the
+ * shuffles and decryptions. Only an audit of the archive verifies such a result.
  *
- * A dishonest quorum may have certified anything, so this module answers contradictory data with a refusal,
- * never with a failed assertion.
+ * A dishonest quorum could have certified any data. So if the data is contradictory, this module returns a
+ * refusal and never fails an assertion.
  */
 import { equalBytes, ok, type Refusal, type Result, refuse } from '../../base/index.ts'
 import { encodePoint } from '../../crypto/index.ts'

@@ -14,8 +14,8 @@ export function splitResult(result: AnyResult): { readonly counts: Counts; reado
 }
 
 /**
- * Returns the result in Belenios' form: for each question either the counts, or every ballot's ranking or
- * grades. Undefined if there is no result yet.
+ * Returns the result in Belenios' form, or undefined if there is no result yet. For each question, the result
+ * holds either the counts, or the ranking or grades from every ballot.
  */
 export function resultOf({
   draft,

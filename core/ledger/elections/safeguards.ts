@@ -1,12 +1,14 @@
 /**
- * The part of an election's record that protocol version 4 adds, so that one cheating party cannot change or
- * stop the election. It holds sequence numbers against replays (steps.ts), proofs of decryption factors,
- * agreed paper totals (paper-totals.ts), and the counters for the limits on drafts and ballots (new-draft.ts,
- * ballot-rate.ts).
+ * Creates and updates an election's *safeguards*: the fields that protocol version 4 adds to its record, so
+ * that a single cheating party cannot change or stop the election. The safeguards hold:
+ * - Sequence numbers that prevent replays (steps.ts).
+ * - Proofs of decryption factors.
+ * - The agreed totals of the paper votes (paper-totals.ts).
+ * - Counters for the limits on drafts and ballots (new-draft.ts, ballot-rate.ts).
  *
- * A new election gets its safeguards with its draft. A running election gets them in the first block of
- * version 4, and an ended election gets them with its next statement of paper totals. So the record alone
- * tells which rules apply.
+ * A new election gets its safeguards when it is drafted. An election that is already running gets them in the
+ * first block of version 4. An election that has already ended gets them the next time paper totals are
+ * submitted for it. So the record alone shows which rules apply.
  */
 
 import { agreementOf } from '../paper/paper-totals.ts'
@@ -15,7 +17,7 @@ import { NO_RECENT_BALLOTS } from '../transactions/ballot-rate.ts'
 import type { ElectionDraft, Safeguards } from '../types.ts'
 import { allTrustees } from './trustees.ts'
 
-/** Returns the safeguards of a new draft. `draftedAt` is the time of its block. */
+/** Returns the safeguards for a new draft. `draftedAt` is the time of the block that contains the draft. */
 export function newSafeguards(draft: ElectionDraft, draftedAt: number): Safeguards {
   return beginningAt(draft, draftedAt, 0)
 }
@@ -44,7 +46,10 @@ export function withSafeguards(
     : withRecord(election, { safeguards: { ...before, ...change(before) } })
 }
 
-/** Keeps the proof of a trustee's decryption factors, so that clients and auditors can verify it. */
+/**
+ * Stores the proof of a trustee's decryption factors in the election's record, so that clients and auditors
+ * can verify the proof.
+ */
 export function withFactorProof(
   election: ElectionState,
   owner: number,

@@ -1,6 +1,6 @@
 /**
- * Exports the functions on multiaddrs. They are not in `index.ts`, because pages that use only web addresses
- * should not load libp2p's parser.
+ * Exports the helper functions for multiaddrs. They are not in `index.ts`, so that web pages that only use
+ * URLs do not load libp2p's multiaddr parser.
  */
 export {
   isWebSocket,

@@ -1,6 +1,7 @@
 /**
- * The names of all protocols and topics. They contain the first 8 bytes of the network id, so that peers of
- * different networks do not understand each other (T15). Signed data contain the whole id.
+ * Builds the names of all protocols and gossip topics. Each name contains the first 8 bytes of the network
+ * id, so that peers of different networks cannot talk to each other (T15). Signed data, in contrast, includes
+ * the whole id.
  */
 import { assert, toHex } from '../core/base/index.ts'
 import { questionPath } from './http/question.ts'
@@ -15,8 +16,9 @@ export function protocolId(networkId: Uint8Array, protocol: Protocol): string {
   return `/${questionPath(networkTag(networkId), protocol)}`
 }
 /**
- * The version of the gossip topics. In version 2, blocks name their transactions by id, and ballots may come
- * with data that speeds up verification. Peers with different versions do not receive each other's gossip.
+ * The version of the gossip topics. In version 2, blocks list only the ids of their transactions, and ballots
+ * may come with data that speeds up verification. Peers with different versions do not receive each other's
+ * gossip.
  */
 const TOPIC_VERSION = 2
 export function topicName(networkId: Uint8Array, topic: Topic): string {

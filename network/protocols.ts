@@ -1,6 +1,6 @@
 /**
- * The limits of all protocols and topics. A request is one frame. The answer is a series of frames, of which
- * the last says that it is complete.
+ * Defines the limits of all protocols and gossip topics. A request is one frame. An answer is a series of
+ * frames, and the last frame marks the answer as complete.
  */
 import { assert } from '../core/base/index.ts'
 import * as limits from './limits.ts'
@@ -19,14 +19,11 @@ export interface ProtocolLimits {
    * answer is refused.
    */
   readonly isList: boolean
-  /**
-   * How long a peer may be silent: before its request has arrived, between two chunks, and before it reads a
-   * chunk.
-   */
+  /** How long to wait for a peer to send its request, to send the next chunk, or to read a chunk. */
   readonly idleMs: number
   /**
-   * Maximum number of concurrent requests. `streams` is the total over all peers except kept peers, such as
-   * validators. `streamsPerPeer` applies to each peer.
+   * Maximum number of concurrent requests. `streamsPerPeer` applies to each peer, and `streams` to all peers
+   * together. Peers that this host stays connected to, such as validators, do not count towards `streams`.
    */
   readonly streams: number
   readonly streamsPerPeer: number
@@ -35,14 +32,14 @@ export interface ProtocolLimits {
 export interface TopicLimits {
   readonly payloadBytes: number
   /**
-   * Maximum number and bytes of the messages that are queued or being validated. One peer may use half of
-   * each limit.
+   * Maximum number (`messages`) and total size (`queuedBytes`) of the messages that are queued or being
+   * validated. One peer may use up to half of each limit.
    */
   readonly messages: number
   readonly queuedBytes: number
   /**
-   * Maximum number of messages that are validated at once. A quarter of this number is reserved for kept
-   * peers, such as validators.
+   * Maximum number of messages that are validated at once. A quarter of these slots is reserved for peers
+   * that this host stays connected to, such as validators.
    */
   readonly concurrency: number
 }
@@ -58,8 +55,8 @@ function one(requestBytes: number, chunkBytes: number, more: Partial<ProtocolLim
 }
 
 /**
- * Returns the limits for a list of large items from disk. Only a few requests run at once, and an oversized
- * answer is cut short, so that the peer asks again for the rest.
+ * Returns the limits for an answer that is a list of large items read from disk. Only a few requests run at
+ * once. An oversized answer is cut short, and the peer can then ask for the rest.
  */
 function list(
   requestBytes: number,
@@ -75,7 +72,8 @@ function list(
 export const PROTOCOL_LIMITS: Readonly<Record<Protocol, ProtocolLimits>> = {
   status: one(0, blocks.STATUS.maxBytes),
   statement: one(blocks.STATEMENT_REQUEST.maxBytes, limits.MAX_STATEMENT_BYTES),
-  // Few requests at once, because each answer costs a signature and only restored validators ask.
+  // Allow only a few requests at once, because each answer costs a signature, and only validators that were
+  // restored from a backup send this request.
   reached: one(blocks.REACHED_REQUEST.maxBytes, blocks.REACHED.maxBytes, { streams: 8, streamsPerPeer: 2 }),
   blocks: list(
     blocks.BLOCKS_REQUEST.maxBytes,
@@ -89,7 +87,8 @@ export const PROTOCOL_LIMITS: Readonly<Record<Protocol, ProtocolLimits>> = {
   }),
   // The answer comes only after the ballots' proofs are verified, so it may take a while.
   submit: one(limits.MAX_BATCH_BYTES, OUTCOMES.maxBytes, { idleMs: 60_000 }),
-  // Enough for the proved summaries of 1,000 live elections. To list more, a client sends further requests.
+  // Enough for the summaries of 1,000 live elections, with their proofs. To list more, a client sends further
+  // requests.
   elections: list(questions.ELECTIONS_REQUEST.maxBytes, questions.MAX_SMALL_ANSWER_BYTES, 4096, {
     answerBytes: 16 * MIB,
     idleMs: 10_000,
@@ -142,8 +141,8 @@ export const TOPIC_LIMITS: Readonly<Record<Topic, TopicLimits>> = {
     queuedBytes: 32 * MIB,
     concurrency: 20,
   },
-  // A round of 100 validators has 300 messages, and several rounds may arrive at once. The concurrency is
-  // high because a message's validation may have to wait while the node fetches missing transactions.
+  // A round with 100 validators produces 300 messages, and several rounds may arrive at once. The concurrency
+  // is high because validating a message may have to wait while the node fetches missing transactions.
   consensus: {
     payloadBytes: blocks.ENVELOPE.maxBytes,
     messages: 4096,

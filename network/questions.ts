@@ -1,5 +1,5 @@
 /**
- * Exports the HTTP helpers with which a page's first script asks a node, before the client library has
+ * Exports the HTTP helpers that a web page's first script uses to query a node before the client library has
  * loaded.
  */
 export { type Fetch, post, questionPath, webAddress } from './http/question.ts'

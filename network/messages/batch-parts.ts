@@ -1,7 +1,9 @@
 /**
  * Reads a batch of transactions without the SSZ library, which would encode the batch again to check that it
- * is canonical. Speed matters here, because every ballot arrives in a batch. A batch is a list of offsets,
- * followed by the entries. Each entry has two offsets, the transaction, and its accelerator.
+ * is canonical. Speed matters here, because every ballot arrives in a batch.
+ *
+ * A batch is a list of offsets, followed by the entries. Each entry consists of two offsets, then the
+ * transaction, then its accelerator.
  */
 import * as limits from '../limits.ts'
 
@@ -18,7 +20,10 @@ export interface OfferedTransaction {
 const OFFSET_BYTES = 4
 const RECORD_HEAD_BYTES: number = 2 * OFFSET_BYTES
 
-/** Returns the transactions as views into the message, or undefined if it is empty or malformed. */
+/**
+ * Returns the transactions of a batch as views into `message`, or undefined if the batch is empty or
+ * malformed.
+ */
 export function batchParts(message: Uint8Array): readonly OfferedTransaction[] | undefined {
   const { buffer, byteOffset, length } = message
   if (length < OFFSET_BYTES || length > limits.MAX_BATCH_BYTES) return undefined

@@ -4,15 +4,15 @@ import * as limits from '../limits.ts'
 import { type Message, message } from './message.ts'
 
 /**
- * A message of the gossip topic `consensus`. A proposal, or a round change that names a prepared block, comes
- * with that block. The block names its transactions by id.
+ * A message on the gossip topic `consensus`. If it is a proposal, or a round change that refers to a prepared
+ * block, the block is attached. The block lists only the ids of its transactions.
  */
 export interface ConsensusEnvelope {
   readonly message: Uint8Array
   readonly block?: Uint8Array
   /**
-   * A counter that changes each time the message is repeated; absent the first time. Without it, gossip would
-   * drop a repeated message as a duplicate, although a validator that was offline still needs the message.
+   * A counter that changes each time the message is resent. It is absent the first time. Without it, gossip
+   * would drop the resent message as a duplicate, and a validator that was offline would not get it.
    */
   readonly repeat?: number
 }
@@ -34,8 +34,8 @@ export const encodeEnvelope: ssz.Encode<ConsensusEnvelope> = ENVELOPE.encode
 export const decodeEnvelope: ssz.Decode<ConsensusEnvelope> = ENVELOPE.decode
 
 /**
- * An encoded block with its encoded certificate. It is a chunk of the `blocks` response, and also the message
- * of the gossip topic `blocks`, where the block names its transactions by id.
+ * An encoded block with its encoded certificate. It is sent as a chunk of the `blocks` response, and as a
+ * message on the gossip topic `blocks`. In gossip, the block lists only the ids of its transactions.
  */
 export interface CertifiedBlock {
   readonly block: Uint8Array
@@ -77,8 +77,8 @@ export const encodeStatus: ssz.Encode<Status> = STATUS.encode
 export const decodeStatus: ssz.Decode<Status> = STATUS.decode
 
 /**
- * Request of `statement`: asks for the latest statement that the peer has received from `validator`. The
- * response is an encoded signed statement, or nothing.
+ * Request of `statement`: asks for the latest consensus vote by `validator` that the peer knows. The response
+ * is that vote as an encoded signed statement, or nothing.
  */
 export interface StatementRequest {
   readonly validator: Uint8Array
@@ -153,9 +153,9 @@ export const encodeBlocksRequest: ssz.Encode<BlocksRequest> = BLOCKS_REQUEST.enc
 export const decodeBlocksRequest: ssz.Decode<BlocksRequest> = BLOCKS_REQUEST.decode
 
 /**
- * Request of `light`: asks for the headers that lead a light client from height `from` to the target. The
- * response has, in order, the last header before each change of the validator set, and then the target's
- * header.
+ * Request of `light`: asks for the headers that a light client needs to get from height `from` to the target
+ * height. The response contains, in order, the last header before each change of the validator set, and then
+ * the target's header.
  */
 export interface LightRequest {
   /** The height of the latest header that the client trusts; 0 for the genesis. */
@@ -171,7 +171,7 @@ export const LIGHT_REQUEST: Message<LightRequest> = message(
 export const encodeLightRequest: ssz.Encode<LightRequest> = LIGHT_REQUEST.encode
 export const decodeLightRequest: ssz.Decode<LightRequest> = LIGHT_REQUEST.decode
 
-/** A header with its certificate, and the keys of the validators that may have signed it. */
+/** A header with its certificate and the public keys of the validators that are entitled to sign it. */
 export interface SentLightBlock {
   readonly header: Uint8Array
   readonly certificate: Uint8Array

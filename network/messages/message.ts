@@ -1,5 +1,6 @@
 /**
- * Declares messages between peers. Encoding asserts all limits, because our own software must respect them.
+ * Helps define the types of messages that peers exchange. Encoding asserts all limits, because a message of
+ * our own that exceeds one is a bug.
  */
 import { type Codec, checkedCodecOf, type Schema } from '../../core/base/ssz/index.ts'
 

@@ -25,7 +25,10 @@ export const ANSWER: Message<CertifiedAnswer> = message(
     proof: ssz.bytesUpTo(limits.MAX_PROOF_BYTES),
   }),
 )
-/** Maximum bytes of an answer whose proof contains only the outline of an election's record. */
+/**
+ * Maximum bytes of an answer whose proof contains only the small fields of an election's record (its
+ * "outline").
+ */
 export const MAX_SMALL_ANSWER_BYTES: number =
   ANSWER.maxBytes - limits.MAX_PROOF_BYTES + limits.MAX_SMALL_PROOF_BYTES
 export const encodeCertifiedAnswer: ssz.Encode<CertifiedAnswer> = ANSWER.encode
@@ -42,7 +45,7 @@ const UUID_TEXT: ssz.Schema<string> = ssz.converted(
     return text
   },
 )
-/** The request of several protocols: an election's uuid. */
+/** An election's uuid. Several protocols use it as their whole request. */
 export const UUID: Message<string> = message('uuid', UUID_TEXT)
 export const encodeUuid: ssz.Encode<string> = UUID.encode
 export const decodeUuid: ssz.Decode<string> = UUID.decode
@@ -84,7 +87,7 @@ export const encodeBallotRequest: ssz.Encode<BallotRequest> = BALLOT_REQUEST.enc
 export const decodeBallotRequest: ssz.Decode<BallotRequest> = BALLOT_REQUEST.decode
 
 /**
- * Request of `growth`: asks for proof that the board still begins with its earlier version of `ballots`
+ * Request of `growth`: asks for proof that the board has only been appended to since it held `ballots`
  * ballots.
  */
 export interface GrowthRequest {
@@ -100,7 +103,7 @@ export const encodeGrowthRequest: ssz.Encode<GrowthRequest> = GROWTH_REQUEST.enc
 export const decodeGrowthRequest: ssz.Decode<GrowthRequest> = GROWTH_REQUEST.decode
 
 /**
- * Request of `acts`: asks for the heights of the blocks with an election's transactions other than ballots,
+ * Request of `acts`: asks for the heights of the blocks that contain an election's non-ballot transactions,
  * starting at height `from`.
  */
 export interface ActsRequest {

@@ -1,6 +1,6 @@
 /**
- * Messages for transactions on their way into a block: batches (gossip `transactions`, request `submit`),
- * outcomes, and requests by id.
+ * Messages for transactions that are not yet in a block: batches (the gossip topic `transactions` and the
+ * `submit` request), the outcomes of submissions, and requests for transactions by id.
  */
 import { ok, remembered, utf8 } from '../../core/base/index.ts'
 import * as ssz from '../../core/base/ssz/index.ts'
@@ -41,9 +41,9 @@ export const decodeTransactionBatch: ssz.Decode<readonly OfferedTransaction[]> =
 }
 
 /**
- * Request of `transactions` and `offered`: ids of 32 bytes each. The response of `transactions` has one
- * chunk, an encoded transaction, for each id that the peer knows. The response of `offered` has batches of
- * transactions, with their accelerators.
+ * The request of the protocols `transactions` and `offered`: a list of 32-byte transaction ids. The response
+ * of `transactions` has one chunk (an encoded transaction) for each id that the peer knows. The response of
+ * `offered` has batches of transactions, with their accelerators.
  */
 export const IDS: Message<readonly Uint8Array[]> = message(
   'list of ids',
@@ -58,7 +58,7 @@ export interface SubmitOutcome {
    * code.
    */
   readonly code: string
-  /** One sentence for people, cut at MAX_DETAIL_BYTES. */
+  /** A human-readable sentence, truncated to MAX_DETAIL_BYTES. */
   readonly detail: string
 }
 
@@ -70,7 +70,7 @@ const OUTCOME: ssz.Schema<SubmitOutcome> = ssz.container({
 /** Response of `submit`: one chunk with an outcome for each transaction, in order. */
 export const OUTCOMES: Message<readonly SubmitOutcome[]> = message(
   'list of outcomes',
-  // Nearly all outcomes in a list are the same object, so cache its conversion to SSZ.
+  // Nearly all outcomes in a list are the same object, so cache that object's conversion to SSZ.
   ssz.listOf({ ...OUTCOME, toSsz: remembered(OUTCOME.toSsz) }, limits.MAX_BATCH_TRANSACTIONS),
 )
 export const encodeOutcomes: ssz.Encode<readonly SubmitOutcome[]> = OUTCOMES.encode

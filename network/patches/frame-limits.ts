@@ -1,8 +1,11 @@
 /**
- * Limits the cost of a peer's yamux frames. The library has three weaknesses. It buffers a frame of up to 4
- * GiB before it checks the stream's window. It handles all frames without yielding to the event loop. And it
- * queues any number of replies for a peer that does not read them. The frames are specified in
- * https://github.com/hashicorp/yamux/blob/master/spec.md.
+ * Limits the memory and CPU time that a peer can use up with yamux frames. The yamux library has three
+ * weaknesses:
+ * - It buffers a frame of up to 4 GiB before it checks the stream's window.
+ * - It handles all received frames without yielding to the event loop.
+ * - It queues any number of replies for a peer that does not read them.
+ *
+ * The frames are specified in https://github.com/hashicorp/yamux/blob/master/spec.md.
  */
 import { type MessageStream, type Stream, StreamMessageEvent, type StreamMuxer } from '@libp2p/interface'
 import { Uint8ArrayList } from 'uint8arraylist'
@@ -28,7 +31,7 @@ const HEADER_BYTES = 12
 const LENGTH_AT = 8
 const SYN = 1
 
-/** Creates the muxer of an encrypted connection, with limits. */
+/** Creates the stream multiplexer (muxer) for an encrypted connection, and adds the frame limits to it. */
 export function withFrameLimits(
   connection: MessageStream,
   create: (connection: MessageStream) => StreamMuxer,
@@ -92,8 +95,9 @@ function watchUnsent(muxer: Muxer, connection: MessageStream, wire: Wire): () =>
   const send = muxer.send.bind(muxer)
   let total = 0
   /**
-   * The value of `total` at the end of one marked unsent frame. `behindMark` counts the frames queued after
-   * the marked frame. Once that frame has been sent, the next frame to be queued is marked.
+   * Marks one unsent frame by the byte offset at which it ends, counted like `total`. `behindMark` counts the
+   * frames queued after it. Once the marked frame has been sent, the mark moves to the next frame that is
+   * queued.
    */
   let mark = 0
   let behindMark = 0
@@ -108,8 +112,8 @@ function watchUnsent(muxer: Muxer, connection: MessageStream, wire: Wire): () =>
 }
 
 /**
- * Limits the work that a peer can cause on a stream that it opens, in libp2p's protocol negotiation and ping
- * handler.
+ * Limits the work that a peer can cause in libp2p's protocol negotiation and ping handler. Applies to streams
+ * that the peer opens.
  */
 function limited(stream: Stream): Stream {
   limitReplies(stream, limits.MAX_STREAM_REPLIES, () => stream.protocol !== '')

@@ -1,7 +1,7 @@
 /**
- * Clears gossipsub's timed tables when the wall clock is set back, because gossipsub expires their entries by
- * that clock. Otherwise, setting the clock back by an hour would make gossipsub drop every repeated vote as a
- * duplicate for that hour.
+ * Clears gossipsub's caches when the wall clock is set back, because gossipsub uses that clock to expire
+ * their entries. Otherwise, setting the clock back by an hour would make gossipsub drop every repeated vote
+ * as a duplicate for that hour.
  */
 import { internalsOf } from './internals.ts'
 
@@ -17,14 +17,14 @@ interface Tables {
 }
 
 /**
- * How often the clock is checked, and also the smallest backward step that clears the tables. NTP corrects
+ * How often the clock is checked, and also the smallest backward step that clears the caches. NTP corrects
  * smaller errors gradually.
  */
 const CHECK_MS = 1000
 
 /**
- * Returns a watch that clears gossipsub's tables when the wall clock is set back. It runs from `start` to
- * `stop`.
+ * Returns a watcher that clears gossipsub's caches when the wall clock is set back. It is active between the
+ * calls to `start` and `stop`.
  */
 export function forgetOnClockStep(service: object): { start(): void; stop(): void } {
   const table = { clear: 'function' } as const

@@ -1,8 +1,9 @@
 /**
- * Checks each gossip frame, and delays handling it until its peer's turn on the thread (`thread.ts`).
+ * Checks each gossip frame, and holds it back until it is the sender's turn to use the thread (see
+ * `thread.ts`).
  *
- * Gossipsub handles all frames that have arrived without returning to the event loop, and a single zero byte
- * is a valid frame. So one stranger could stall a node.
+ * Unpatched, gossipsub handles all received frames without yielding to the event loop. A single zero byte is
+ * a valid frame, so any peer could stall a node by sending a great many of them.
  */
 import type { Stream } from '@libp2p/interface'
 import { fieldsOf } from '../gossip/gossip-fields.ts'
@@ -23,8 +24,8 @@ export interface Reading {
 }
 
 /**
- * Maximum number of one peer's gossip streams that wait for a turn. A peer has only one current stream, but a
- * replaced stream can still have a frame waiting.
+ * Maximum number of gossip streams per peer that may wait for a turn. A peer has only one current stream, but
+ * a replaced stream can still have a frame waiting.
  */
 const MAX_WAITING_STREAMS = 4
 
@@ -44,7 +45,7 @@ export function meterFrames(
     createInboundStream: 'function',
     pipePeerReadStream: 'function',
   })
-  /** The streams of each peer that wait for a turn. */
+  /** For each peer, the streams that are waiting for a turn. */
   const waiting = new Map<PeerName, Set<Stream>>()
 
   async function* metered(from: PeerName, stream: Stream, frames: Frames): Frames {
@@ -55,8 +56,8 @@ export function meterFrames(
     let unread = 0
     let isWaiting = false
     /**
-     * Number of pieces that arrived while the stream waited for a turn. It is reset when everything has been
-     * read.
+     * Number of data chunks that arrived while the stream was waiting for a turn. It is reset when all data
+     * has been read.
      */
     let pieces = 0
     const isFull = (): boolean => unread > limits.MAX_GOSSIP_UNREAD_BYTES || pieces > MAX_GOSSIP_UNREAD_PIECES
@@ -110,7 +111,7 @@ export function meterFrames(
         ),
       )
     create(peer, stream)
-    // Abort the replaced stream. Gossipsub only closes its own sending half, and would keep reading.
+    // Abort the replaced stream. Gossipsub only closes it for writing, and would keep reading from it.
     replaced?.abort(new NetworkError('unreachable', 'a newer gossip stream replaces this one'))
   }
 }

@@ -11,7 +11,7 @@ interface Receiving {
 
 /**
  * Returns gossipsub's function for reporting whether a message is valid. Gossipsub documents this function,
- * but omits it from its types.
+ * but omits it from its type declarations.
  */
 export function reporterOf(service: object): Report {
   const pubsub = internalsOf<{ reportMessageValidationResult: Report }>(service, 'gossipsub', {
@@ -33,7 +33,7 @@ export function detachMessages(service: object): void {
   }
 }
 
-/** Copies a message out of the buffer that it is a view into, unless the message nearly fills that buffer. */
+/** Copies a message out of its underlying buffer, unless the message nearly fills that buffer. */
 function ownBytes(message: Uint8Array): Uint8Array {
   const { buffer, byteOffset, length } = message
   return buffer.byteLength > 1.25 * length

@@ -1,8 +1,9 @@
 /**
- * Opens the gossip stream to each peer independently, so that no peer waits for another.
+ * Opens the gossip stream to each peer independently, so that a slow peer does not delay the others.
  *
- * Gossipsub opens all outbound streams through one queue, and adds a queue entry for each inbound stream that
- * it receives. So a stranger that never answers could keep a validator waiting for ever.
+ * Unpatched, gossipsub opens all outbound streams through a single queue, and every inbound stream adds an
+ * entry to that queue. So a peer that never answers could block the queue, and the stream to a validator
+ * would never be opened.
  */
 import type { Connection } from '@libp2p/interface'
 import { GOSSIP_OPENING_TIMEOUT_MS } from '../limits.ts'

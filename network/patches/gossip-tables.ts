@@ -1,8 +1,8 @@
 /**
  * Keeps gossipsub's tables of peers and messages from growing without limit.
  *
- * Gossipsub clears a peer's entries only once, when it removes the peer. It limits its tables of messages
- * only by age.
+ * Gossipsub clears a peer's entries only once, when it removes the peer, so entries created after that would
+ * stay forever. Its message tables are limited by age, but not by size.
  */
 import type { Connection, Stream } from '@libp2p/interface'
 import { NetworkError, type PeerName } from '../types.ts'
@@ -54,8 +54,8 @@ export function limitTables(service: object): void {
  */
 function forgetLeavers(pubsub: Tables): void {
   const { peers, score } = pubsub
-  // Remove every peer that disconnects. libp2p notifies gossipsub only about peers that list the gossip
-  // protocol, and a peer can stop listing it.
+  // Remove every peer that disconnects. libp2p notifies gossipsub only about peers that advertise the gossip
+  // protocol, and a peer can stop advertising it.
   pubsub.components.events.addEventListener('peer:disconnect', (event) =>
     pubsub.removePeer((event as CustomEvent<object>).detail),
   )
@@ -75,8 +75,8 @@ function forgetLeavers(pubsub: Tables): void {
     remove(peer)
     score.scoreCache.delete(peer)
   }
-  // Record no IP addresses. They do not count in our scores, and gossipsub would keep the old address of a
-  // peer that reconnects.
+  // Do not record IP addresses. They do not affect our peer scores, and gossipsub would keep the old address
+  // of a peer that reconnects.
   score.addIP = () => undefined
 }
 
@@ -93,8 +93,8 @@ function capMessageTables({ seenCache, score: { deliveryRecords } }: Tables): vo
   const put = seenCache.put.bind(seenCache)
   seenCache.put = (id) => {
     if (entries.size < MAX_SEEN_IDS) return put(id)
-    // Drop a tenth of the entries at once. Dropping them one by one would be slow, because each search for a
-    // map's oldest key has to skip all keys deleted before.
+    // Drop a tenth of the entries at once. Dropping them one by one would be slow, because each lookup of a
+    // Map's oldest key has to skip over all previously deleted keys.
     for (const oldest of entries.keys()) {
       if (entries.size <= 0.9 * MAX_SEEN_IDS) break
       entries.delete(oldest)

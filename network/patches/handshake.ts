@@ -1,17 +1,17 @@
 /**
- * The Noise handshake, for Ed25519 keys only. libp2p decodes a peer's key before it checks the signature, and
- * a malformed RSA key of 25 bytes makes libp2p's decoder allocate gigabytes. So the key's form is checked
- * first.
+ * Restricts the Noise handshake to Ed25519 keys. libp2p decodes a peer's key before it checks the signature,
+ * and a malformed RSA key of 25 bytes makes libp2p's decoder allocate gigabytes. So this patch checks the
+ * key's format before libp2p decodes the key.
  */
 import { noise } from '@chainsafe/libp2p-noise'
 import { NetworkError } from '../types.ts'
 import { internalsOf } from './internals.ts'
 
-/** The protobuf of a public key begins with the type Ed25519 and the length 32. */
+/** The first bytes of a protobuf-encoded public key: key type Ed25519, key length 32. */
 const KEY_PREFIX = [0x08, 0x01, 0x12, 0x20]
 const KEY_BYTES = 36
 const SIGNATURE_BYTES = 64
-/** The tags of the payload's fields, in their order. The extensions are optional. */
+/** The protobuf tags of the fields in the handshake payload, in order. The extensions are optional. */
 const TAGS = { key: 0x0a, signature: 0x12, extensions: 0x22 }
 /** Protobuf encodes a length below this value in one byte. */
 const ONE_BYTE_LENGTH = 128
@@ -26,7 +26,7 @@ interface Crypto {
   decrypt(...values: unknown[]): { subarray(): Uint8Array }
 }
 
-/** Whether bytes are the protobuf of an Ed25519 public key, and nothing else. */
+/** Whether `bytes` is exactly one protobuf-encoded Ed25519 public key. */
 export function isEd25519Key(bytes: Uint8Array): boolean {
   return bytes.length === KEY_BYTES && KEY_PREFIX.every((byte, i) => bytes[i] === byte)
 }
@@ -68,8 +68,8 @@ function isPlainPayload(payload: Uint8Array): boolean {
 }
 
 /**
- * Returns the content of the protobuf field at `at`. Undefined if the field has another tag, is cut off, or
- * is too long for a one-byte length.
+ * Returns the content of the protobuf field at offset `at`. Undefined if the field's tag is not `tag`, or if
+ * the field is truncated or too long for a one-byte length.
  */
 function fieldAt(payload: Uint8Array, at: number, tag: number): Uint8Array | undefined {
   const length = payload[at + 1] ?? ONE_BYTE_LENGTH

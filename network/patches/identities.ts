@@ -1,6 +1,7 @@
 /**
- * Trims a peer's identify message before libp2p decodes it. The library writes peer ids in base58, which
- * takes quadratic time: one address of 8,000 bytes would block the thread for 0.4 seconds.
+ * Trims a peer's identify message before libp2p parses the key and addresses in it. The library converts peer
+ * ids to base58, which takes quadratic time: one address of 8,000 bytes would block the thread for 0.4
+ * seconds.
  */
 import type { Identify } from '@libp2p/identify'
 import { MAX_ADDRESSES_PER_PEER } from '../limits.ts'

@@ -1,8 +1,8 @@
 /**
- * The one way in which the patches in this folder reach private members of libp2p and its packages. A patch
- * declares an interface of the members that it uses, and the compiler requires a run-time check for each
- * member. So if an upgrade of libp2p renames a member, the check fails with the member's name, and no limit
- * is silently switched off.
+ * Gives the patches in this folder their only access to private members of libp2p and its packages. Each
+ * patch declares an interface with the members that it uses, and the types force it to list a run-time check
+ * for each one. If a libp2p upgrade renames a member, the check fails and names that member, so no limit is
+ * silently switched off.
  *
  * Members of services are checked when a host is created. Members of listeners, connections and streams are
  * checked when such an object is created, before it is patched.

@@ -1,10 +1,10 @@
 /**
- * Lets the node validate the copy of a consensus message from each kept peer, such as a validator, until one
- * copy is accepted.
+ * Lets the node validate further copies of a consensus message until it accepts one. This applies only to
+ * copies from peers that the node always stays connected to, such as validators (see `IsKept`).
  *
- * Gossipsub drops all later copies of a message, even if the first copy was not accepted. So a stranger or a
- * faulty validator could suppress an honest vote by delivering the vote first, in a way that makes the node
- * ignore that copy.
+ * Unpatched, gossipsub drops all later copies of a message, even if the first copy was not accepted. So an
+ * unknown peer or a faulty validator could suppress an honest vote. It would only have to deliver the vote
+ * first, in a way that makes the node ignore that copy.
  */
 import { RecentMap } from '../../core/base/index.ts'
 import { MAX_KEPT_MESSAGE_IDS } from '../limits.ts'
@@ -19,8 +19,8 @@ interface Receiving {
   msgIdToStrFn(id: Uint8Array): string
   readonly seenCache: { readonly entries: Map<string, unknown> }
   /**
-   * The ids of the messages that this node has published. Gossipsub keeps them as long as the ids in
-   * `seenCache`.
+   * The ids of the messages that this node has published. Gossipsub keeps them for the same time as the ids
+   * in `seenCache`.
    */
   readonly publishedMessageIds: { has(id: string): boolean }
 }
@@ -32,15 +32,15 @@ export interface KeptCopies {
    */
   noteAccepted(id: string): boolean
   /**
-   * Notes a message before this node publishes it, so that gossipsub sends it even if a peer delivered a copy
-   * first.
+   * Records a message that this node is about to publish, so that gossipsub sends it even if a peer has
+   * already delivered a copy.
    */
   noteOwn(id: Uint8Array): void
 }
 
 /**
- * Calls `onCopy` when gossipsub drops a message on this topic as a duplicate, if a kept peer sent it. Calls
- * it at most once for each peer and message.
+ * Calls `onCopy` when gossipsub drops a message on `topic` as a duplicate and `isKept` is true for the
+ * sender. `onCopy` is called at most once for each peer and message.
  */
 export function hearKeptCopies(
   service: object,

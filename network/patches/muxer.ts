@@ -16,8 +16,8 @@ export function muxer(options: Parameters<typeof yamux>[0]): () => StreamMuxerFa
 }
 
 /**
- * Makes a muxer obey `negotiateFully: false` (`requests/early-streams.ts`). libp2p negotiates no protocol for
- * a stream that already names one.
+ * Makes a muxer obey `negotiateFully: false` (see `requests/early-streams.ts`). It sets the stream's protocol
+ * in advance, because libp2p skips negotiation for a stream whose protocol is already set.
  */
 function withEarlyStreams(muxer: StreamMuxer): StreamMuxer {
   const open = muxer.createStream.bind(muxer)

@@ -1,11 +1,14 @@
 /**
- * Limits libp2p's store of peers. The library keeps up to 80 KiB of each peer's identify data, for ever. It
+ * Limits libp2p's peer store. Unpatched, libp2p keeps up to 80 KiB of identify data per peer, forever. It
  * also decodes, sorts and compares that data for each new stream, and this work bypasses the scheduler in
  * `thread.ts`.
  */
 import type { Libp2p, PeerId } from '@libp2p/interface'
 
-/** Patches the peer store to keep little data about each peer, and at most `maxGone` disconnected peers. */
+/**
+ * Patches the peer store so that it holds only minimal data about each peer, and remembers at most `maxGone`
+ * disconnected peers.
+ */
 export function limitPeerStore(libp2p: Libp2p, maxGone: number): void {
   const { peerStore } = libp2p
   const patch = peerStore.patch.bind(peerStore)

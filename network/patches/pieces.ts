@@ -1,10 +1,10 @@
 /**
  * Keeps libp2p's lists of received bytes short, even if the sender splits its data into tiny pieces.
  *
- * Every layer of libp2p collects bytes in a `Uint8ArrayList`, with one array for each piece. A piece of one
- * byte costs a hundred bytes of memory, and removing n pieces takes n * n steps. Most of these lists are
- * hidden in closures, so this file patches their class to merge pieces. Merging never changes a list's bytes,
- * and short lists are not merged.
+ * Every layer of libp2p collects bytes in a `Uint8ArrayList`, with one array for each piece. A one-byte piece
+ * costs a hundred bytes of memory, and removing n pieces takes n * n steps. Most of these lists are out of
+ * reach inside closures, so this file patches the class itself to merge pieces. Merging never changes a
+ * list's bytes, and short lists are left alone.
  */
 import { concatAll } from '../../core/base/index.ts'
 import { MERGED_PIECE_BYTES, UNMERGED_PIECES } from '../wire-limits.ts'
@@ -18,8 +18,8 @@ interface List {
 const changed = new WeakSet<List>()
 
 /**
- * Patches the class of `sample`, so that all its lists merge small pieces. A sample is needed because
- * `node_modules` has several copies of the class.
+ * Patches the class of the list `sample`, so that all its instances merge small pieces. The class is found
+ * through an instance because `node_modules` has several copies of it.
  */
 export function mergePiecesOfClass(sample: object): void {
   const prototype: List = Object.getPrototypeOf(sample)
@@ -35,8 +35,8 @@ export function mergePiecesOfClass(sample: object): void {
 }
 
 /**
- * Appends a piece and merges it with the preceding pieces. It merges only with pieces at most twice as large,
- * so that each byte is copied fewer than 30 times.
+ * Appends a piece and merges it with the preceding pieces. A preceding piece is included only if it is at
+ * most twice as large as the data merged so far. This way each byte is copied fewer than 30 times.
  */
 function pushMerged(pieces: Uint8Array[], piece: Uint8Array): void {
   let start = pieces.length

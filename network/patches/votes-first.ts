@@ -1,6 +1,6 @@
 /**
- * Routes the batches of transactions that gossipsub publishes or forwards through an outbox for each peer
- * (`gossip/outbox.ts`), so that votes can overtake the batches.
+ * Lets votes overtake batches of transactions. Batches that gossipsub publishes or forwards go through a
+ * per-peer outbox (`gossip/outbox.ts`), while votes are sent directly.
  */
 import { remembered } from '../../core/base/index.ts'
 import { Outbox, type Parcel } from '../gossip/outbox.ts'
@@ -86,8 +86,8 @@ export function sendVotesFirst(service: object, topic: string): void {
   pubsub.sendRpc = (peer, rpc) => {
     const batch = batchIn(rpc)
     const stream = pubsub.streamsOutbound.get(peer)
-    // Send small batches at once. Peers never report that they have a small batch, so waiting would gain
-    // nothing.
+    // Send small batches at once. Peers never send IDONTWANT for a small batch, so there is nothing to wait
+    // for.
     if (batch === undefined || batch.data.length < ANNOUNCED_BYTES || stream === undefined)
       return send(peer, rpc)
     outboxOf(stream).forward(parcelOf(peer, rpc, batch))
@@ -102,15 +102,15 @@ function muxerOf(connection: Connection): Muxer {
 }
 
 /**
- * Sends a new ping after any pending ping is answered. The answer to the pending ping would not cover the
- * bytes sent since, and would make the round trip seem too short.
+ * Waits until any pending ping is answered, and then sends a new one. Reusing the pending ping would be
+ * wrong: its answer says nothing about bytes sent after it, and the round trip would seem too short.
  */
 async function pingAnew(muxer: Muxer): Promise<void> {
   while (muxer.activePing !== undefined) await muxer.ping()
   await muxer.ping()
 }
 
-/** Sets a timer that does not keep the process of a stopped host alive. */
+/** Sets a timer that does not keep the process alive after the host has stopped. */
 function backgroundTimer(afterMs: number, callback: () => void): { cancel(): void } {
   const timer = setTimeout(callback, afterMs).unref()
   return { cancel: () => clearTimeout(timer) }

@@ -1,7 +1,7 @@
 /**
- * Dials WebSockets in Node.js with the package ws, and with the same limits as the listener. By default
- * libp2p uses Node's own client. That client decompresses and buffers messages of any size, cannot be
- * terminated, and throws on a wrong header.
+ * Dials WebSockets in Node.js with the `ws` package, applying the same limits as the listener. By default,
+ * libp2p uses Node's built-in client. That client decompresses and buffers messages of any size, cannot be
+ * terminated, and throws on an invalid header.
  */
 import { once } from 'node:events'
 import type { ClientRequest } from 'node:http'
@@ -22,8 +22,8 @@ const OPTIONS = {
 }
 
 /**
- * Sends the upgrade request, and aborts it if the response exceeds `MAX_UPGRADE_BYTES`. Node.js would parse
- * any number of interim responses.
+ * Sends the upgrade request, and aborts it if the response exceeds `MAX_UPGRADE_BYTES`. Otherwise Node.js
+ * would parse any number of interim (1xx) responses.
  */
 function sendWithLimit(request: ClientRequest): void {
   request.once('socket', (socket) => {
@@ -48,7 +48,7 @@ interface Transport {
   _connect(address: Multiaddr, options: Dialling): Promise<WebSocket>
 }
 
-/** Patches a WebSocket transport to dial with the package ws and our limits. */
+/** Patches a WebSocket transport so that it dials with the `ws` package and applies our limits. */
 export function dialWithLimits(transport: object): void {
   const inside = internalsOf<Transport>(transport, 'WebSocket transport', {
     dial: 'function',

@@ -1,7 +1,8 @@
 /**
- * Limits libp2p's WebSocket transport in Node.js, which sets no limits itself. It accepts frames of up to 100
- * MiB from anyone. An invalid frame ends the whole process, because nothing listens for the error. And it
- * keeps any number of sockets that never become a WebSocket.
+ * Adds limits to libp2p's WebSocket transport in Node.js. The unpatched transport has three weaknesses:
+ * - It accepts frames of up to 100 MiB from anyone.
+ * - An invalid frame ends the whole process, because nothing listens for the error.
+ * - It keeps any number of sockets open that never upgrade to a WebSocket.
  */
 import type { Server as HttpServer, ServerResponse } from 'node:http'
 import type { Server, Socket } from 'node:net'
@@ -24,7 +25,10 @@ type Listener = ReturnType<Transport['createListener']>
 
 interface Inside {
   readonly server: Server
-  /** `listen` creates either `http` or `https`, which parses the requests that `server` accepts. */
+  /**
+   * `listen` creates either `http` or `https`. That HTTP server parses the requests on the sockets that
+   * `server` accepts.
+   */
   readonly http: HttpServer | undefined
   readonly https: HttpServer | undefined
   httpRequestHandler(request: unknown, response: ServerResponse): void
@@ -35,7 +39,7 @@ interface Inside {
 }
 type Take = (socket: { on(event: 'error', listener: () => void): void }, request: unknown) => void
 
-/** Creates the transport. `upgradeMs` is how long a socket may take to become a WebSocket. */
+/** Creates the WebSocket transport. `upgradeMs` is how long a socket may take to upgrade to a WebSocket. */
 export function limitedWebSockets(upgradeMs: number = UPGRADE_TIMEOUT_MS): Transports[number] {
   const create = webSockets()
   return (components) => {
@@ -67,7 +71,8 @@ function limited(listener: Listener, upgradeMs: number): Listener {
   wsServer.options.maxPayload = MAX_WEBSOCKET_FRAME_BYTES
   wsServer.options.maxFragments = MAX_WEBSOCKET_FRAGMENTS
   wsServer.options.maxBufferedChunks = MAX_WEBSOCKET_READS
-  // Limit the time for closing, because a refused WebSocket is read without limits until it has closed.
+  // Limit how long closing may take. After a WebSocket is refused, its data is still read, without limits,
+  // until it has closed.
   wsServer.options.closeTimeout = CLOSE_TIMEOUT_MS
   // Answer a request that is not an upgrade, such as a proxy's health check, and then close the connection.
   const refuse = inside.httpRequestHandler.bind(inside)
@@ -98,8 +103,8 @@ function limited(listener: Listener, upgradeMs: number): Listener {
 }
 
 /**
- * Destroys a socket whose request head exceeds `MAX_UPGRADE_BYTES`. Node's own header limit does not count
- * empty lines and spaces.
+ * Destroys a socket whose request line and headers exceed `MAX_UPGRADE_BYTES`. Node's own header limit is not
+ * enough, because it does not count empty lines and spaces.
  */
 function limitHead(socket: Socket & { readonly parser?: unknown }): void {
   const count = (): void => {

@@ -2,11 +2,11 @@
  * Makes small messages on an encrypted connection cheaper, with two changes that do not alter the bytes on
  * the wire.
  *
- * The TCP transport writes each piece of a frame separately, so even the two bytes of a frame's length cost a
- * system call and a packet. With this patch, all pieces leave in one write.
+ * The TCP transport writes each piece of a frame separately, so even the two-byte length prefix costs a
+ * system call and a packet. With this patch, all pieces are sent in one write.
  *
- * The frame decoder detects the end of its input by an exception, whose stack trace takes longer than
- * decrypting a vote. With this patch, the decoder stops without an exception.
+ * The frame decoder relies on an exception to detect the end of its input. Building that exception's stack
+ * trace takes longer than decrypting a vote. With this patch, the decoder stops without an exception.
  */
 import type { MessageStream } from '@libp2p/interface'
 import type { Uint8ArrayList } from 'uint8arraylist'

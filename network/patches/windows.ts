@@ -1,7 +1,7 @@
 /**
- * Sends fewer window updates on yamux streams. The library answers each frame of data with an update, so
- * every gossip message costs two frames. But the peer needs an update only before its window is used up. Here
- * the peer gets an update when half of its window is used, as other implementations of yamux do.
+ * Sends fewer window updates on yamux streams. The library answers each data frame with an update, so every
+ * gossip message costs two frames. But the peer only needs an update in time to keep its window from running
+ * out. This patch sends one when half of the window is used, as other yamux implementations do.
  */
 import type { Stream, StreamMuxer } from '@libp2p/interface'
 import { internalsOf } from './internals.ts'
@@ -24,8 +24,8 @@ interface Muxer {
 }
 
 /**
- * The library's number for the state of a stream whose opening both sides have acknowledged. In earlier
- * states no window update may be skipped, because the update carries the acknowledgement.
+ * The library's code for the stream state in which both sides have acknowledged the opening. Before that
+ * state, window updates must not be skipped, because they carry the acknowledgement.
  */
 const ESTABLISHED = 3
 

@@ -1,9 +1,12 @@
 /**
- * Shares the thread between connections. Node.js delivers up to 2 MiB from a socket at once, which may be
- * 170,000 frames. So once a connection has caused TURN_WORK units of work, it stops reading and waits for its
- * next turn, which slows its sender down. Turns are shared among remote hosts (IP addresses) rather than
- * connections, because one host may have hundreds of connections. A browser's WebSocket cannot pause, so
- * connections in a page never wait.
+ * Shares the thread's time between connections.
+ *
+ * Node.js delivers up to 2 MiB from a socket at once, which may be 170,000 frames. So once a connection has
+ * caused TURN_WORK units of work, it stops reading and waits for its next turn. This also slows down the
+ * sender.
+ *
+ * Turns rotate among remote hosts (IP addresses) rather than connections, because one host may have hundreds
+ * of connections. A browser's WebSocket cannot be paused, so connections in a browser never wait.
  */
 import type { MessageStream } from '@libp2p/interface'
 import type { Multiaddr } from '@multiformats/multiaddr'
@@ -26,7 +29,7 @@ interface WebSocketConnection {
   sendReset(): void
 }
 
-/** A TCP socket, a WebSocket of the package ws, or a browser's WebSocket. */
+/** A TCP socket, a WebSocket from the `ws` package, or a browser's WebSocket. */
 interface Socket {
   readonly bufferedAmount?: number
   pause?(): void
@@ -37,14 +40,14 @@ interface Socket {
   close?(): void
 }
 
-/** The functions with which the multiplexer limits the work that a connection causes. */
+/** The functions that the multiplexer uses to limit the work that a connection causes. */
 export interface Wire {
   isWaiting(): boolean
   spend(work: number): void
   unsentBytes(): number
   /**
-   * Marks the connection as set up, which lifts the handshake's limits. `onTurn` is called after each wait,
-   * before the socket is read again.
+   * Marks the connection as established, so that the limits for the handshake no longer apply. `onTurn` is
+   * called each time the connection gets its turn after waiting, before the socket is read again.
    */
   establish(onTurn: () => void): void
 }
@@ -60,7 +63,10 @@ export function wireOf(connection: object): Wire {
   return wire
 }
 
-/** Patches the connection of a transport before its handshake, and returns it. */
+/**
+ * Patches a raw transport connection so that it takes turns with the others, and returns it. Call this before
+ * the handshake.
+ */
 export function paced<C extends MessageStream>(connection: C): C {
   const inside = internalsOf<Inside>(connection, 'connection', {
     remoteAddr: 'object',
@@ -101,8 +107,8 @@ export function paced<C extends MessageStream>(connection: C): C {
   }
   if (web !== undefined) {
     for (const event of ['ping', 'pong'] as const) socket.on?.(event, () => spend(1))
-    // Reset the socket ourselves. The library would use a close code that WebSockets forbid, so the socket
-    // would stay open.
+    // Reset the socket ourselves. The library would use a close code that the WebSocket standard forbids, so
+    // the socket would stay open.
     web.sendReset = () => (socket.terminate ?? socket.close)?.call(socket)
   } else cutAfterEnd(socket)
   limitReplies(connection, MAX_CONNECTION_REPLIES, () => onTurn !== undefined)
@@ -125,9 +131,9 @@ function webSocketInternals(connection: object): WebSocketConnection {
 }
 
 /**
- * Destroys a TCP socket soon after the peer has closed its sending half, because libp2p forgets the
- * connection at that point. Otherwise, if the peer never reads, the socket and its unsent data would stay
- * forever, outside all limits.
+ * Destroys a TCP socket soon after the peer has closed it for writing (a half-close), because libp2p stops
+ * tracking the connection at that point. Otherwise, if the peer never reads, the socket and its unsent data
+ * would stay forever and count against no limit.
  */
 function cutAfterEnd(socket: Socket): void {
   socket.on?.('end', () => {

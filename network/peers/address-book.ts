@@ -1,8 +1,10 @@
 /**
- * Stores the configured addresses of kept peers, such as validators, and the addresses that have answered a
- * dial. When the book has too many dialled peers, it forgets the oldest. A configured address is never
- * evicted, because an attacker could push it out by listing many addresses under an honest peer's id.
- * Addresses that peers report are not stored.
+ * Stores two kinds of peer addresses:
+ * - The configured addresses of peers that this host stays connected to, such as validators. These are never
+ *   evicted. Otherwise an attacker could push one out by listing many addresses under an honest peer's id.
+ * - Addresses that were dialled successfully. If there are too many such peers, the oldest is forgotten.
+ *
+ * Addresses that peers merely report are not stored.
  */
 
 import { MAX_ADDRESSES_PER_PEER, MAX_KNOWN_PEERS } from '../limits.ts'
@@ -12,13 +14,13 @@ import { peerAt } from './addresses.ts'
 export interface AddressBook {
   add(peer: PeerName, address: string): void
   /**
-   * Replaces the addresses of the kept peers, and returns these peers. Throws and changes nothing if an
-   * address is malformed.
+   * Replaces the configured addresses, and returns the peers that the new addresses belong to. Throws and
+   * changes nothing if an address is malformed.
    */
   keep(addresses: readonly string[]): ReadonlySet<PeerName>
   /**
-   * Returns a peer's addresses: first the addresses that have answered a dial, newest first, then the kept
-   * addresses in their given order.
+   * Returns a peer's addresses. Addresses that were dialled successfully come first, with the newest at the
+   * front. The configured addresses follow in their given order.
    */
   of(peer: PeerName): readonly string[]
 }

@@ -19,7 +19,8 @@ export function peerOf(address: Multiaddr): PeerName | undefined {
 }
 
 /**
- * Returns the peer id at the end of an address. Throws a NetworkError if the address is invalid or has none.
+ * Returns the peer id at the end of an address. Throws a NetworkError if the address is invalid or has no
+ * peer id.
  */
 export function peerAt(address: string): PeerName {
   const peer = peerOf(parseAddress(address))
@@ -32,8 +33,8 @@ export function peerAt(address: string): PeerName {
 const DIALLED = /^(?:(?:ip6zone\/)?(?:ip[46]|dns[46]?)\/tcp(?:\/(?:tls|sni|wss?|http-path))*|dnsaddr)\/p2p$/
 
 /**
- * Returns the peer id of a dialable address. Undefined if the address is not dialable, or does not spell the
- * peer id in its usual form.
+ * Returns the peer id of a dialable address. Undefined if the address is not dialable, or if its peer id is
+ * not in canonical form.
  */
 export function usablePeerAt(address: string): PeerName | undefined {
   try {
@@ -67,7 +68,7 @@ export interface Socket {
 }
 
 /**
- * Returns the host and port of a listen address, or undefined unless it is TCP or WebSockets on an IP
+ * Returns the host and port of a listen address. Undefined if the address is not TCP or WebSockets on an IP
  * address.
  */
 export function listenSocket(address: string): Socket | undefined {
@@ -94,8 +95,8 @@ export function isWebSocket(address: string): boolean {
 }
 
 /**
- * Removes WebSocket addresses, because Node.js works better with TCP. If all addresses are WebSockets, keeps
- * them.
+ * Filters out WebSocket addresses, because Node.js works better with TCP. If no address would remain, returns
+ * the list unchanged.
  */
 export function withoutWebSockets(addresses: readonly string[]): readonly string[] {
   const others = addresses.filter((address) => !isWebSocket(address))

@@ -1,6 +1,6 @@
 /**
- * Keeps a connection to a peer that the settings or the genesis file name. If the connection is lost, redials
- * for ever, with growing pauses.
+ * Keeps a connection open to a peer that is listed in the settings or the genesis file. If the connection is
+ * lost, redials indefinitely with exponential backoff.
  */
 import { CONNECTION_CHECK_MS, REDIAL_CAP_MS, REDIAL_FIRST_MS } from '../limits.ts'
 

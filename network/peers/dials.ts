@@ -1,8 +1,9 @@
 /**
  * Dials addresses independently of each other. libp2p's own queue merges all dials with the same peer id and
- * tries their addresses in turn. With that queue, an attacker could list a silent address under an honest
- * peer's id, and use up the time allowed for dialling that peer. The key exchange checks the peer id, so a
- * dial fails if another peer answers.
+ * tries their addresses in turn. With that queue, an attacker could list an unresponsive address under an
+ * honest peer's id, and use up the time allowed for dialling that peer.
+ *
+ * The handshake checks the peer id, so a dial fails if a different peer answers.
  */
 import type { Connection } from '@libp2p/interface'
 import type { Multiaddr } from '@multiformats/multiaddr'
@@ -20,7 +21,7 @@ interface Attempt {
 }
 
 /**
- * Creates the function that dials. Concurrent dials of one address share one attempt, which is cancelled only
+ * Creates the dial function. Concurrent dials to the same address share one attempt, which is cancelled only
  * when all its callers have given up.
  */
 export function createDial({ libp2p, direct }: Node): Dial {

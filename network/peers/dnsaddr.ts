@@ -1,6 +1,7 @@
 /**
- * Resolves `/dnsaddr` within limits. libp2p's resolver follows references to further names, and keeps every
- * answer. The owner of one name could use this to fill the memory of each node that dials that name.
+ * Resolves `/dnsaddr` addresses, with limits. libp2p's own resolver follows references to further DNS names,
+ * and keeps every answer. The owner of a DNS name could use this to fill the memory of every node that dials
+ * that name.
  */
 import { Resolver } from 'node:dns/promises'
 import { type Multiaddr, multiaddr } from '@multiformats/multiaddr'
@@ -14,7 +15,10 @@ const PREFIX = 'dnsaddr='
 /** Reads the TXT records of a DNS name. Each record is a list of strings. */
 type ReadTexts = (name: string, signal?: AbortSignal) => Promise<readonly (readonly string[])[]>
 
-/** Returns a resolver that takes the first few addresses of a name, and ignores references to other names. */
+/**
+ * Returns a resolver that takes the first few addresses listed under a DNS name, and ignores references to
+ * other names.
+ */
 export function dnsaddrResolvers(readTexts: ReadTexts = readTextsFromDns): Resolvers {
   const resolve = async (address: Multiaddr, options?: { signal?: AbortSignal }): Promise<Multiaddr[]> => {
     const peer = peerOf(address)

@@ -1,13 +1,13 @@
 /**
- * Tries several addresses of one peer, some of which may be dead, as RFC 8305 does for the addresses of a
- * name. Each attempt starts `headStartMs` after the previous attempt, or as soon as the previous attempt
- * fails. The first success wins. So a silent address delays the next by only `headStartMs`, and a slow
- * address still gets its full time.
+ * Races several addresses of one peer, some of which may be dead, as in Happy Eyeballs (RFC 8305). Each
+ * attempt starts `headStartMs` after the previous one, or as soon as the previous one fails. The first
+ * success wins. So an unresponsive address delays the next by only `headStartMs`, and a slow address still
+ * gets its full timeout.
  */
 
 /**
  * Resolves to the first successful result and aborts the other attempts. If all attempts fail, rejects with
- * an AggregateError or, for a single target, with its error.
+ * an AggregateError. If there is only one target, rejects with that target's own error instead.
  */
 export function firstAnswer<A, T>(
   targets: readonly A[],

@@ -1,9 +1,12 @@
 /**
- * The connected peers. Every new connection must identify as a member of the same network, otherwise it is
- * closed; the name of the identify protocol contains the network id. Peers that scores.ts denies are refused.
- * A connection whose gossip stream broke is closed and opened again, because gossipsub does not reopen a
- * stream by itself. Silent peers are disconnected (pings.ts). Idle peers are disconnected if there are too
- * many connections (room.ts).
+ * Tracks the connected peers and decides which connections stay open:
+ * - A new connection is closed unless the peer identifies itself as a member of the same network. This works
+ *   because the name of the identify protocol contains the network id.
+ * - Peers that are banned for breaking rules are refused (scores.ts).
+ * - A connection whose gossip stream broke is closed so that a new one can be made, because gossipsub does
+ *   not reopen a stream by itself.
+ * - Unresponsive peers are disconnected (pings.ts).
+ * - Idle peers are disconnected if there are too many connections (room.ts).
  */
 import type { Connection, IdentifyResult, PeerId, Stream } from '@libp2p/interface'
 import type { Multiaddr } from '@multiformats/multiaddr'
@@ -49,7 +52,7 @@ export class Membership {
     const { libp2p } = options.node
     libp2p.addEventListener('connection:open', ({ detail }) => {
       // Record only open connections. libp2p reports no disconnect for a connection that closed right after
-      // its handshake, so its entry would never be removed.
+      // its handshake, so that peer's entry would never be removed.
       if (detail.status === 'open') this.#usedAt.set(detail.remotePeer.toString(), monotonic())
       // Defer the check, because libp2p lists the new connection only after it has sent this event to all
       // listeners.
@@ -115,8 +118,8 @@ export class Membership {
   }
 
   /**
-   * Connects to the first of these addresses that answers. If `waits` is true, also waits until the peer has
-   * identified. Rejects with a NetworkError whose message begins with `what`.
+   * Connects to whichever of these addresses answers first. If `waits` is true, also waits until the peer has
+   * identified itself. On failure, rejects with a NetworkError whose message begins with `what`.
    */
   async open(
     targets: Multiaddr[],
@@ -153,8 +156,8 @@ export class Membership {
   /** Closes connections whose gossip stream broke. Runs until the host stops. */
   async watchGossip(): Promise<void> {
     const { stopping, gossipCheckMs, log } = this.#options
-    // The peers whose gossip stream was missing at the last check. A stream must be missing twice in a row,
-    // because it may just be opening.
+    // The peers whose gossip stream was missing at the last check. A stream counts as broken only if it is
+    // missing at two checks in a row, because it might still be opening.
     const suspects = new Set<PeerName>()
     while (!stopping.aborted) {
       await sleep(gossipCheckMs, stopping).catch(() => undefined)
@@ -196,7 +199,10 @@ export class Membership {
     return id === undefined ? [] : this.#options.node.libp2p.getConnections(id)
   }
 
-  /** Waits until a peer has identified as a member of this network. Rejects with a NetworkError otherwise. */
+  /**
+   * Waits until a peer has identified itself as a member of this network. Rejects with a NetworkError if it
+   * fails to do so.
+   */
   async identified(connection: Connection, what: string, signal: AbortSignal): Promise<void> {
     try {
       await orAborted(this.#identify(connection), signal)
@@ -252,8 +258,8 @@ export class Membership {
 }
 
 /**
- * Describes a peer from its identify message. Keeps only usable addresses with the peer's own id, because the
- * peer can report any text and operators read these addresses.
+ * Builds a `Peer` from an identify message. Keeps only dialable addresses that end in the peer's own id,
+ * because the peer can report any text and these addresses are shown to operators.
  */
 function peerFrom({ listenAddrs, connection }: IdentifyResult): Peer {
   const id = connection.remotePeer.toString()
@@ -279,8 +285,8 @@ function isRequest({ protocol }: Stream): boolean {
 }
 
 /**
- * Whether a peer supports gossip, but this host has no writable gossip stream to it. A broken stream may
- * still exist, because gossipsub closes only our half.
+ * Whether a peer supports gossip, but this host has no writable gossip stream to it. Checking that a stream
+ * exists is not enough, because gossipsub closes a broken stream only for writing.
  */
 function hasBrokenGossip(connections: readonly Connection[], identity: IdentifyResult): boolean {
   const isGossip = (protocol: string): boolean => protocol.startsWith('/meshsub/')

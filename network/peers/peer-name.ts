@@ -1,7 +1,9 @@
 /**
- * Computes the peer id of an Ed25519 key without libp2p, for programs that need only the name. libp2p
- * specifies three steps: encode the key as a protobuf (type 1 for Ed25519, then 32 bytes), prefix it with
- * 0x00 and its length (the identity multihash), and write the result in base58.
+ * Computes the peer id of an Ed25519 key without loading libp2p, for programs that need only the id. libp2p
+ * specifies three steps:
+ * - Encode the public key as a protobuf (type 1 for Ed25519, then 32 bytes).
+ * - Prefix the protobuf with 0x00 and its length (the identity multihash).
+ * - Write the result in base58.
  */
 
 import { assert, bigEndian, concat } from '../../core/base/index.ts'

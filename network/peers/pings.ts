@@ -1,11 +1,12 @@
 /**
- * Finds connections whose peer is silent. This replaces libp2p's own monitor, which also closes good
- * connections. That monitor closes all connections if the wall clock is set back by an hour. If a peer pauses
- * for ten seconds, the monitor sends a second ping although only one is allowed, and so closes that
- * connection too.
+ * Detects connections whose peer has stopped responding. This replaces libp2p's own connection monitor, which
+ * closes healthy connections in two cases:
+ * - If the wall clock is set back by an hour, it closes all connections.
+ * - If a peer pauses for ten seconds, it sends a second ping while the first is pending. Only one ping is
+ *   allowed at a time, so the connection is closed.
  *
- * Silence is measured by the number of checks, not by the clock, so that a node that was suspended does not
- * blame its peers.
+ * Silence is measured by counting checks rather than by the clock, so that a node that wakes from suspension
+ * does not think that its peers were silent.
  */
 import type { Connection, Libp2p } from '@libp2p/interface'
 import { randomBytes } from '@noble/hashes/utils.js'
@@ -16,7 +17,8 @@ import { isOpen } from './room.ts'
 export interface Pinging<C extends object> {
   readonly connections: () => readonly C[]
   /**
-   * Resolves to whether the peer responded in any way, after PING_TIMEOUT_MS at the latest. Never rejects.
+   * Resolves to true if the peer responded in any way, and to false otherwise. Takes at most PING_TIMEOUT_MS
+   * and never rejects.
    */
   readonly ping: (connection: C) => Promise<boolean>
   /** Called once for a connection whose peer has been silent for PING_INTERVAL_MS plus PING_TIMEOUT_MS. */
@@ -64,7 +66,7 @@ export function watchPeers(
   })
 }
 
-/** Pings over a connection. `onAnswer` gets the time until the answer in milliseconds. */
+/** Sends one ping over a connection. `onAnswer` receives the round-trip time in milliseconds. */
 async function ping(
   connection: Connection,
   protocol: string,

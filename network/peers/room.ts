@@ -2,10 +2,9 @@
  * Chooses which connection to close when there are too many, so that idle connections never shut out new
  * ones.
  *
- * Connections to kept peers, such as validators, stay open. Of the other connections, the one whose peer has
- * gone longest without being useful is closed. If a remote host has more than its share of connections, one
- * of that host's connections is closed first. A peer is useful when it sends a request, an answer or new
- * gossip.
+ * Connections marked `isKept`, such as those to validators, are never chosen. Among the others, the one that
+ * has been idle longest is closed. A peer counts as active when it sends a request, an answer or new gossip.
+ * If a remote host has more than its share of connections, only that host's connections are considered.
  */
 import type { Connection, MultiaddrConnection } from '@libp2p/interface'
 import type { Multiaddr } from '@multiformats/multiaddr'
@@ -13,13 +12,13 @@ import type { Multiaddr } from '@multiformats/multiaddr'
 export interface Candidate {
   readonly host: string
   readonly isKept: boolean
-  /** When the peer was last useful, in milliseconds of any clock. */
+  /** When the peer last sent a request, an answer or new gossip, in milliseconds. Any clock will do. */
   readonly usedAt: number
 }
 
 /**
- * Picks the connection to close; undefined if all belong to kept peers. A host with more than `share`
- * connections loses one first.
+ * Picks the connection to close, or returns undefined if all are marked `isKept`. A host with more than
+ * `share` connections is the first to lose one.
  */
 export function firstToLeave<T extends Candidate>(connections: readonly T[], share: number): T | undefined {
   const others = connections.filter(({ isKept }) => !isKept)
@@ -38,7 +37,10 @@ export function hostOf(address: Multiaddr): string {
   return hostOfIp(address.getComponents()[0]?.value ?? '')
 }
 
-/** Returns the host of an IP address, like {@link hostOf}. Other texts, such as names, stay as they are. */
+/**
+ * Like {@link hostOf}, but for an IP address given as a string. Other strings, such as DNS names, are
+ * returned unchanged.
+ */
 export function hostOfIp(value: string): string {
   if (!value.includes(':') || /^::ffff:/i.test(value)) return value
   const [head = '', tail] = value.split('::').map((part) => part.split(':').filter((group) => group !== ''))
@@ -48,8 +50,8 @@ export function hostOfIp(value: string): string {
 }
 
 /**
- * Limits how many connections of one host may be waiting to prove their peer id, because all hosts share one
- * limit on such connections.
+ * Limits the number of pending connections per host. A connection is pending until it has proved its peer id.
+ * All hosts share one overall limit on pending connections, which a single host could otherwise use up.
  */
 export interface PendingLimit {
   /** Admits a new connection. Returns false if its host already has too many pending connections. */

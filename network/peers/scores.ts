@@ -1,6 +1,6 @@
 /**
- * The score book, which records penalty points for peers that break rules. A peer that reaches the threshold
- * is refused for a while, and then starts again from zero.
+ * Records penalty points for peers that break rules. A peer that reaches the threshold is banned for a while,
+ * and then starts again from zero.
  */
 import { DENY_MS, MAX_SCORED_PEERS, SCORE_HALF_LIFE_MS, SCORE_THRESHOLD } from '../limits.ts'
 import type { PeerName } from '../types.ts'
@@ -13,9 +13,9 @@ export interface ScoreOptions {
 }
 
 export interface Scores {
-  /** Adds points. Returns true if the peer is refused from now on. */
+  /** Adds penalty points. Returns true if these points get the peer banned. */
   penalise(peer: PeerName, points: number): boolean
-  /** Returns a peer's current points; for a refused peer, the threshold. */
+  /** Returns a peer's current points, or the threshold if the peer is banned. */
   points(peer: PeerName): number
   isDenied(peer: PeerName): boolean
 }
@@ -25,7 +25,7 @@ interface Entry {
   readonly at: number
 }
 
-/** Creates an empty score book. `now` returns milliseconds and must never go back. */
+/** Creates an empty table of scores. `now` returns the time in milliseconds and must be monotonic. */
 export function createScores(now: () => number, options: ScoreOptions = {}): Scores {
   const threshold = options.threshold ?? SCORE_THRESHOLD
   const halfLifeMs = options.halfLifeMs ?? SCORE_HALF_LIFE_MS
@@ -48,7 +48,7 @@ export function createScores(now: () => number, options: ScoreOptions = {}): Sco
   }
   const deny = (peer: PeerName): void => {
     entries.delete(peer)
-    // Delete first, so that the map's first entry is always the refusal that ends first.
+    // Delete before inserting, so that the map's first entry is always the ban that expires first.
     deniedUntil.delete(peer)
     deniedUntil.set(peer, now() + denyMs)
     if (deniedUntil.size > maxPeers) deniedUntil.delete(deniedUntil.keys().next().value!)

@@ -9,8 +9,11 @@ interface Socket {
 
 /**
  * Limits a server to `max` sockets. One host, such as a proxy, may use all of them as long as no other host
- * needs any. When the server is full, a new socket replaces the oldest socket of the host that has the most.
- * If that host has at most one socket more than the new socket's host, the new socket is closed instead.
+ * needs any.
+ *
+ * When the server is full, a new socket replaces the oldest socket of the host with the most sockets. This
+ * happens only if that host has at least two more sockets than the new socket's host. Otherwise the new
+ * socket is closed.
  */
 export function shareSockets(
   server: { on(event: 'connection', listener: (socket: Socket) => void): unknown },

@@ -1,7 +1,7 @@
 /**
- * Limits how many requests of one protocol are answered at once, in total and for each peer (T32). Kept
- * peers, such as validators, do not count towards the total, so that strangers who read slowly cannot keep
- * validators from asking each other. `places.ts` divides the total among hosts.
+ * Limits how many requests of one protocol are answered at once, in total and for each peer (T32). Peers that
+ * this host stays connected to, such as validators, do not count towards the total. So unknown peers that
+ * read slowly cannot block requests between validators. `places.ts` divides the total among remote hosts.
  */
 
 import type { ProtocolLimits } from '../protocols.ts'
@@ -11,8 +11,8 @@ import { displace, type Holder } from './places.ts'
 export interface Admission {
   enter(peer: PeerName, holder?: Holder): boolean
   /**
-   * Ends the count of a request that `enter` admitted with the same arguments. Does nothing if the request
-   * was already ended in favour of another host's request.
+   * Releases the slot of a request that `enter` admitted with the same arguments. Does nothing if the request
+   * was already evicted to make room for another host's request.
    */
   leave(peer: PeerName, holder?: Holder): void
 }

@@ -1,9 +1,9 @@
 /**
- * The frames of an answer. The first byte of a frame tells its kind, so that the asking peer can distinguish
- * a complete answer, a refusal and an answer that broke off. The kinds:
+ * Encodes and decodes the frames of an answer. The first byte of a frame gives its kind, so that the
+ * requester can tell a complete answer from a refusal or an interrupted answer. The kinds are:
  * - 0: a chunk follows
  * - 1: the answer is complete
- * - 2: the request is refused, and a text for people follows
+ * - 2: the request is refused, and a human-readable reason follows
  */
 import { concat, fromUtf8, utf8 } from '../../core/base/index.ts'
 import { type Deadline, untilAborted } from '../deadline.ts'
@@ -26,8 +26,8 @@ function refusal(text: string): Uint8Array {
 }
 
 /**
- * Yields the frames of an answer. A NetworkError becomes a refusal with its message. Any other error is our
- * own fault, and the peer gets no details.
+ * Yields the frames of an answer. A NetworkError is sent as a refusal that carries the error's message. Any
+ * other error is our own fault, so the peer gets a refusal without details.
  */
 export async function* answerFrames(
   chunks: AsyncIterable<Uint8Array>,
@@ -90,7 +90,7 @@ export async function* readAnswer(
   throw new NetworkError('malformed', 'the answer broke off before its end')
 }
 
-/** Whether a request failed because the asked peer broke the rules of an answer. */
+/** Whether a request failed because the peer's answer violated the protocol. */
 export function isTheirFault(error: unknown, request: Uint8Array, limits: ProtocolLimits): boolean {
   if (!(error instanceof NetworkError)) return false
   return error.code === 'malformed' || (error.code === 'too-large' && request.length <= limits.requestBytes)
@@ -103,9 +103,9 @@ function printable(bytes: Uint8Array): string {
 }
 
 /**
- * Yields an answer's chunks, and waits for the peer's turn on the thread before it makes or sends each chunk.
- * Two turns are needed because any wait ends a turn: making a chunk may wait for the disk, and sending it may
- * wait for the reader.
+ * Yields an answer's chunks. Waits for the peer's turn on the thread twice per chunk: before producing it and
+ * before sending it. One turn is not enough, because any wait ends a turn. Producing a chunk may wait for the
+ * disk, and sending it may wait for the peer to read.
  */
 export async function* inTurns(
   answer: () => AsyncIterable<Uint8Array>,

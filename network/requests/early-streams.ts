@@ -1,13 +1,13 @@
 /**
- * *Early streams* send a request at once, together with the name of its protocol. Otherwise a host first
- * waits until the peer agrees to the protocol, which costs one more round trip for each request. libp2p has
- * the option `negotiateFully: false` for this, but version 3.5.2 ignores it unless patched
- * (`patches/muxer.ts`).
+ * Implements *early streams*, which send a request immediately, together with the name of its protocol. On a
+ * normal stream, the host first waits for the peer to agree to the protocol, which costs an extra round trip
+ * per request. libp2p has the option `negotiateFully: false` to skip that wait, but version 3.5.2 ignores it
+ * unless patched (`patches/muxer.ts`).
  *
- * Such a stream begins with the lines of multistream-select
- * (https://github.com/multiformats/multistream-select): first the version, then the protocol. Like a
- * request's frame, each line has a length prefix. The peer answers with the same lines, or with `na` if it
- * does not speak the protocol. The answer to the request follows these lines.
+ * An early stream begins with two lines of multistream-select
+ * (https://github.com/multiformats/multistream-select): first the version, then the protocol. Each line has a
+ * length prefix, just like a request frame. The peer replies with the same lines, or with `na` if it does not
+ * speak the protocol. The answer to the request follows these lines.
  */
 import type { NewStreamOptions } from '@libp2p/interface'
 import { fromUtf8, utf8 } from '../../core/base/index.ts'

@@ -1,6 +1,5 @@
 /**
- * Time limits: deadlines that can be restarted, and waits that end when a deadline passes or the caller gives
- * up.
+ * Deadlines that can be restarted, and helpers that stop waiting when a deadline passes or the caller aborts.
  */
 import { NetworkError } from './types.ts'
 
@@ -13,13 +12,13 @@ export const systemTimer: SetTimer = (afterMs, callback) => {
 }
 
 /**
- * A time limit of `ms` milliseconds since the last restart. It also ends if one of its parent signals is
- * aborted.
+ * A time limit that expires `ms` milliseconds after its last restart. It also ends if one of its parent
+ * signals is aborted.
  */
 export interface Deadline {
   /**
-   * Aborted with a `NetworkError`: `timeout`, `aborted` if a parent was aborted, or the error passed to
-   * `end`.
+   * Aborts when the deadline ends. The reason is a `NetworkError`: `timeout` if the time ran out, `aborted`
+   * if a parent signal was aborted, or else the error passed to `end`.
    */
   readonly signal: AbortSignal
   restart(): void
@@ -115,7 +114,7 @@ export async function* untilAborted<T>(source: AsyncIterable<T>, signal: AbortSi
       yield item.value
     }
   } finally {
-    // Not awaited, because a source that hangs never answers `return`.
+    // Do not await this call, because `return` never settles if the source hangs.
     if (!isDone) iterator.return?.()?.catch(() => undefined)
   }
 }

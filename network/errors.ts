@@ -1,4 +1,7 @@
-/** Converts libp2p's errors on starting and dialling to NetworkErrors with advice for the operator. */
+/**
+ * Converts the errors that libp2p throws when it starts or dials into NetworkErrors with advice for the
+ * operator.
+ */
 import { NetworkError, type NetworkErrorCode } from './types.ts'
 
 /**
@@ -40,8 +43,8 @@ function messagesOf(error: unknown): string {
 }
 
 /**
- * Converts the error of a failed start. The cause is nearly always an address on which the host cannot
- * listen.
+ * Converts an error from starting a host into a NetworkError. The cause is nearly always an address on which
+ * the host cannot listen.
  */
 export function startError(error: unknown, listen: readonly string[]): NetworkError {
   const addresses = listen.join(', ')

@@ -1,6 +1,6 @@
 /**
- * The Transport port with its libp2p adapter, and the encodings of all requests, responses and gossip
- * messages.
+ * Exports the `Transport` interface, its libp2p implementation, and the encodings of all requests, responses
+ * and gossip messages.
  */
 export type { Libp2pOptions, Libp2pTransport } from './hosts/host.ts'
 export { createLibp2pTransport } from './hosts/libp2p-transport.ts'

@@ -1,14 +1,16 @@
 /**
- * The limits of the network, each with its reason. Everything that a peer sends is treated as hostile until
- * it has been checked against these limits (T32). This folder does not know the content of messages. The
- * sizes of ballots and blocks follow from the ledger's own limits, and a test compares the two.
+ * The limits of the network layer. Everything that a peer sends is treated as hostile until it has been
+ * checked against these limits (T32).
+ *
+ * The code in this folder does not interpret the content of messages. The size limits for ballots and blocks
+ * are based on the ledger's own limits, and a test compares the two sets of limits.
  */
 
 const KIB = 1024
 const MIB = 1024 * KIB
 
 // ---- sizes of messages ---------------------------------------------------------------------------------------------------
-/** Maximum bytes of a transaction: twice the ledger's own limit. A ballot with 50 options has 20 KiB. */
+/** Maximum bytes of a transaction: twice the ledger's own limit. A ballot with 50 options takes 20 KiB. */
 export const MAX_TRANSACTION_BYTES: number = 512 * KIB
 /**
  * Maximum bytes of an accelerator, the data that speeds up a ballot's verification. The limit is enough for
@@ -16,8 +18,8 @@ export const MAX_TRANSACTION_BYTES: number = 512 * KIB
  */
 export const MAX_ACCELERATOR_BYTES: number = 512 * KIB
 /**
- * Maximum number of transactions in a batch: enough for 500 ballots a second, gossiped several times a
- * second, and for bursts.
+ * Maximum number of transactions in a batch. Batches are gossiped several times a second, so the limit is
+ * enough for 500 ballots a second and leaves room for bursts.
  */
 export const MAX_BATCH_TRANSACTIONS = 4096
 /**
@@ -37,37 +39,40 @@ export const MAX_CERTIFICATE_BYTES: number = 64 * KIB
 /** Maximum bytes of a block header. Real headers have about 200 bytes. */
 export const MAX_HEADER_BYTES = 1024
 /**
- * Maximum bytes of an election's record, as in the ledger. It usually has a few kilobytes, but each of 256
- * trustees may add 64 KiB of decryptions.
+ * Maximum bytes of an election's record; the ledger has the same limit. A record usually takes a few
+ * kilobytes, but each of up to 256 trustees may add 64 KiB of decryptions.
  */
 export const MAX_RECORD_BYTES: number = 32 * MIB
 /**
- * Maximum bytes of an answer's proof: a record with its ceremony (1 MiB in the ledger) and a Merkle branch.
+ * Maximum bytes of the proof in an answer. It allows for an election's record, the election's key ceremony
+ * (which the ledger limits to 1 MiB) and a Merkle branch.
  */
 export const MAX_PROOF_BYTES: number = MAX_RECORD_BYTES + MIB + 8 * KIB
 /**
- * Maximum bytes of a proof that has only selected fields of an election's record, as in the ledger: the
- * fields, five Merkle branches, and a path in a set of ids.
+ * Maximum bytes of a proof that contains only selected fields of an election's record; the ledger has the
+ * same limit. It allows for the fields, five Merkle branches, and a path in a trie of ids.
  */
 export const MAX_SMALL_PROOF_BYTES: number = 64 * KIB
 /**
- * Maximum bytes of an election's uuid. Belenios' uuids have at least 14 characters, and the ledger's limit is
- * stricter.
+ * Maximum bytes of an election's uuid. The ledger has the same maximum, and also requires at least 14
+ * characters, as Belenios does.
  */
 export const MAX_UUID_BYTES = 64
 /** Maximum bytes of the code in a submission's outcome, such as `accepted`. */
 export const MAX_CODE_BYTES = 64
 /**
- * Maximum bytes of an explanation for people, such as the reason for a refusal. Longer texts are truncated.
+ * Maximum bytes of a human-readable explanation, such as the reason for a refusal. Longer texts are
+ * truncated.
  */
 export const MAX_DETAIL_BYTES = 512
 /**
- * Maximum number of heights (32 kB) in one answer to `acts`, which lists the blocks that concern an election.
+ * Maximum number of heights in one answer to an `acts` request, which lists the blocks that concern an
+ * election. This many heights take 32 kB.
  */
 export const MAX_ACT_HEIGHTS = 4096
 /**
- * Maximum number of blocks in one request. A node that catches up sends several requests, so that each answer
- * has a bounded size.
+ * Maximum number of blocks in one request. The limit bounds the size of each answer. A node that is further
+ * behind catches up with several requests.
  */
 export const MAX_BLOCKS_PER_REQUEST = 256
 /** Maximum number of transaction ids in one request: as many as fit into a batch. */
@@ -89,18 +94,19 @@ export const MAX_LIGHT_BLOCKS = 64
 export const MAX_CONNECTIONS = 512
 /**
  * The fair share of connections for one remote host (IP address). If connections run out, a host above its
- * share loses connections first. While connections are free, a host may exceed its share, because a school or
- * a whole test network may be behind one address.
+ * share loses connections first. Until then, a host may exceed its share, because a school or a whole test
+ * network may be behind one address.
  */
 export const CONNECTIONS_SHARE_OF_HOST: number = MAX_CONNECTIONS / 4
 /**
- * Maximum number of connections to one kept peer, such as a validator, that `room.ts` protects from closing.
- * A peer can have several, because both sides may dial at once, and again after a restart.
+ * Maximum number of connections per kept peer that `room.ts` protects from being closed. A kept peer is one
+ * that we stay connected to, such as a validator. A peer can have several connections, because both sides may
+ * dial at the same time, and may dial again after a restart.
  */
 export const MAX_KEPT_CONNECTIONS_PER_PEER = 4
 /**
- * Maximum number of connections that one host may open in a second. Many voters may share one address, and a
- * whole network may run on one machine.
+ * Maximum number of connections that one remote host (IP address) may open per second. The limit is high,
+ * because many voters may share one address, and a whole network may run on one machine.
  */
 export const MAX_CONNECTIONS_PER_HOST_AND_SECOND = 128
 /**
@@ -114,8 +120,9 @@ export const MAX_LEAVING_CONNECTIONS: number = 2 * MAX_CONNECTIONS_PER_HOST_AND_
  */
 export const MAX_PENDING_CONNECTIONS = 256
 /**
- * Maximum number of one host's connections that have not proved their peer id yet. So one host's silent
- * connections cannot lock out other hosts, and many users behind one address still connect within a second.
+ * Maximum number of connections from one remote host that have not proved their peer id yet. The limit is low
+ * enough that one host's silent connections cannot lock out other hosts. It is high enough that many users
+ * behind one address can still connect within a second.
  */
 export const MAX_PENDING_CONNECTIONS_PER_HOST: number = MAX_PENDING_CONNECTIONS / 4
 /**
@@ -127,7 +134,8 @@ export const MAX_WEBSOCKET_SOCKETS: number =
 /** How long a connection may take to prove its peer id. */
 export const UPGRADE_TIMEOUT_MS = 10_000
 /**
- * How long a dial may take, including name lookup and key exchange. On two busy cores, a dial takes seconds.
+ * How long a dial may take, including name lookup and key exchange. On a busy two-core machine, a dial takes
+ * seconds.
  */
 export const DIAL_TIMEOUT_MS = 10_000
 /**
@@ -142,8 +150,8 @@ export const CLOSE_TIMEOUT_MS = 1_000
 /** Maximum number of peers whose addresses are remembered for redialling. The oldest are forgotten first. */
 export const MAX_KNOWN_PEERS = 1024
 /**
- * Maximum number of addresses kept for one peer. It applies both to dialled addresses and to the addresses
- * that the peer reports.
+ * Maximum number of addresses stored for one peer. The limit applies both to dialled addresses and to the
+ * addresses that the peer reports.
  */
 export const MAX_ADDRESSES_PER_PEER = 8
 /**
@@ -153,22 +161,24 @@ export const MAX_ADDRESSES_PER_PEER = 8
 export const PING_TIMEOUT_MS = 20_000
 export const PING_INTERVAL_MS = 10_000
 /**
- * Maximum number of concurrent pings on one connection. Older releases send the next ping before the last one
- * is answered.
+ * Maximum number of concurrent pings on one connection. Several are allowed because older releases send the
+ * next ping before the previous one is answered.
  */
 export const MAX_PINGS_PER_CONNECTION = 8
 /**
- * How long a host waits before it first redials a kept peer, such as a validator. Each failure doubles the
- * wait, up to `REDIAL_CAP_MS`.
+ * How long a host waits before it first redials a peer that it must stay connected to, such as a validator.
+ * Each failure doubles the wait, up to `REDIAL_CAP_MS`.
  */
 export const REDIAL_FIRST_MS = 200
 /** Maximum wait before a redial, so that a restarted validator is found within a few round timeouts. */
 export const REDIAL_CAP_MS = 5_000
-/** How often a host checks its connections to kept peers, such as validators. */
+/**
+ * How often a host checks its connections to the peers that it must stay connected to, such as validators.
+ */
 export const CONNECTION_CHECK_MS = 1_000
 /**
- * How often gossip streams are checked. If a stream is broken at two consecutive checks, the host closes its
- * connection and dials again.
+ * How often gossip streams are checked. If two consecutive checks find a stream broken, the host closes the
+ * stream's connection and dials again.
  */
 export const GOSSIP_CHECK_MS: number = 5 * CONNECTION_CHECK_MS
 
@@ -196,8 +206,8 @@ export const MAX_STATEMENT_BYTES = 128
 // ---- gossip --------------------------------------------------------------------------------------------------------------------
 /**
  * Maximum bytes of a received gossip frame. A peer that exceeds the limit is briefly disconnected. Honest
- * peers stay below it: gossipsub sends at most 4 MiB, and discards a larger answer to a request for messages
- * (IWANT).
+ * peers stay below it, because gossipsub never sends more than 4 MiB. If its answer to a request for messages
+ * (IWANT) would be larger, it discards the answer.
  */
 export const MAX_GOSSIP_FRAME_BYTES: number = 16 * MIB
 /**
@@ -217,9 +227,8 @@ export const MAX_GOSSIP_UNREAD_BYTES: number = 2 * MAX_GOSSIP_FRAME_BYTES
  */
 export const MAX_FRAMES_AFTER_CLOSE = 16
 /**
- * Maximum bytes of gossip that wait for a slow peer. Batches of transactions beyond the limit are dropped. If
- * other messages exceed the limit, the peer is disconnected, and starts with empty buffers when it comes
- * back.
+ * Maximum bytes of gossip queued for a slow peer. Transaction batches beyond the limit are dropped. If other
+ * messages exceed the limit, the peer is disconnected, so its queue is empty when it reconnects.
  */
 export const MAX_GOSSIP_OUTBOUND_BYTES: number = 32 * MIB
 /** How long a peer may take to accept our gossip stream. */
@@ -230,7 +239,7 @@ export const GOSSIP_OPENING_TIMEOUT_MS: number = IDENTIFY_TIMEOUT_MS
  */
 export const MESH_PEERS = 8
 /**
- * Maximum number of bootstrap peers with which a host sends its own messages to all peers. With more, it
+ * A host with at most this many bootstrap peers sends its own messages to all of its peers. A host with more
  * sends them only to its gossip mesh.
  */
 export const FLOOD_PUBLISH_PEERS = 16
@@ -240,24 +249,26 @@ export const FLOOD_PUBLISH_PEERS = 16
  */
 export const PRUNE_BACKOFF_MS = 5_000
 /**
- * How long after its removal from a mesh a peer gets a double penalty for asking to rejoin. Gossipsub's
+ * If a peer asks to rejoin a mesh within this time after its removal, its penalty is doubled. Gossipsub's
  * default is longer than PRUNE_BACKOFF_MS, and would double the penalty for every early request.
  */
 export const GRAFT_FLOOD_MS = 1_000
 /**
- * Minimum size of a received message for which the host tells its neighbours that it needs no further copy
+ * When a host receives a message of at least this size, it tells its peers not to send it further copies
  * (IDONTWANT). For smaller messages, the notice would cost more than the copies.
  */
 export const ANNOUNCED_BYTES = 1024
 /**
  * How long a batch of transactions waits before it is forwarded. The author has already sent the batch to all
- * its neighbours, and a neighbour on another continent needs this long to report that it needs no copy from
- * us. Without the wait, each of four validators 100 ms apart would receive each ballot three times.
+ * its peers, and a peer on another continent needs this long to report that it needs no copy from us. Without
+ * the wait, in a network of four validators that are 100 ms apart, each validator would receive each ballot
+ * three times.
  */
 export const FORWARD_DELAY_MS = 300
 /**
- * How long a batch waits before it is forwarded to a peer, in round trips to that peer and in addition to
- * `FORWARD_DELAY_MS`. On a lossy connection, the peer's notice that it already has the batch takes longer.
+ * How long a batch waits, on top of `FORWARD_DELAY_MS`, before it is forwarded to a peer. The wait is
+ * measured in round trips to that peer. It is needed because a lossy connection delays the peer's notice that
+ * it already has the batch.
  */
 export const FORWARD_ROUND_TRIPS = 2
 /**
@@ -278,17 +289,17 @@ export const QUEUE_DELAY_MS = 250
 export const OWN_BATCH_LIFETIME_MS = 10_000
 /**
  * How long a forwarded batch waits for a slow connection before it is dropped. The wait must be below 5 s,
- * after which gossipsub forgets that the peer already has the batch.
+ * because after 5 s gossipsub forgets a peer's notice that it already has the batch.
  */
 export const FORWARDED_BATCH_LIFETIME_MS = 4_000
 /**
- * How long gossipsub recognises a message as a duplicate. Gossipsub offers a message to peers for only 3 s,
- * so a peer that reconnects later gets the message only if a node publishes it again after this time.
+ * How long gossipsub recognises a message as a duplicate. Gossipsub offers a message to peers for only 3 s. A
+ * peer that reconnects later gets the message only if a node publishes it again once SEEN_MS has passed.
  */
 export const SEEN_MS = 15_000
 /**
- * Maximum number of ids that a host remembers of consensus messages from kept peers, such as validators. A
- * message whose id was forgotten may be validated twice.
+ * Maximum number of consensus message ids that a host remembers. This concerns messages from the peers that
+ * the host stays connected to, such as validators. A message whose id was forgotten may be validated twice.
  */
 export const MAX_KEPT_MESSAGE_IDS = 4096
 /**
@@ -299,44 +310,44 @@ export const VERDICT_TIMEOUT_MS = 10_000
 
 // ---- the thread ------------------------------------------------------------------------------------------
 /**
- * How long work for peers may run before timers and sockets are served. The minimum applies on an idle node,
- * the maximum on a busy node.
+ * How long the main thread may work for peers before it yields to timers and sockets. The minimum applies on
+ * an idle node, the maximum on a busy node.
  */
 export const MIN_SLICE_MS = 10
 export const MAX_SLICE_MS = 100
 /**
- * Maximum time that is charged to a peer for one turn on the thread. An honest peer's turn can be long,
- * because its vote can complete a quorum and so trigger a block's execution.
+ * Maximum time that is charged to a peer for one turn on the main thread. The charge is capped because an
+ * honest peer's turn can be long: its vote can complete a quorum and so trigger a block's execution.
  */
 export const MAX_CHARGE_MS = 50
 /**
- * Maximum number of idle work queues (lines, in `thread.ts`) whose used time is remembered: one for each
- * connection and kind of work.
+ * Maximum number of idle work queues for which `thread.ts` remembers how much time they have used. The limit
+ * allows one queue per connection and kind of work.
  */
 export const MAX_THREAD_LINES: number = 6 * MAX_CONNECTIONS
 
 // ---- scores --------------------------------------------------------------------------------------------------------------------
-/** A peer with this many penalty points is disconnected and refused. */
+/** A peer with this many penalty points is disconnected and banned for `DENY_MS`. */
 export const SCORE_THRESHOLD = 100
 /** How long penalty points take to halve. They decay so that rare faults of an honest peer never add up. */
 export const SCORE_HALF_LIFE_MS = 60_000
 /**
- * How long a peer that reached the score threshold is refused: long enough to make flooding useless, and
- * short enough for a repaired validator to return soon.
+ * How long a peer that reached the score threshold is banned: long enough to make flooding useless, and short
+ * enough for a repaired validator to return soon.
  */
 export const DENY_MS = 300_000
 /**
- * Maximum number of remembered peers with penalty points, and of refused peers. The peers with the fewest
- * points and the oldest refusals are forgotten first.
+ * Maximum size of each of two tables: the peers with penalty points, and the banned peers. When full, the
+ * first table drops the peer with the fewest points, and the second drops the oldest ban.
  */
 export const MAX_SCORED_PEERS = 4096
 /**
- * Penalty points for a rejected gossip message. A peer is refused after more than five such messages within
- * seconds; so many do not happen by accident.
+ * Penalty points for a rejected gossip message. A peer is banned if it sends more than five such messages
+ * within seconds, which does not happen by accident.
  */
 export const REJECTED_MESSAGE_POINTS = 20
 /**
- * Penalty points for a malformed or oversized frame, which our software never sends. A peer is refused at its
+ * Penalty points for a malformed or oversized frame, which our software never sends. A peer is banned on its
  * third such frame.
  */
 export const BROKEN_FRAME_POINTS = 50

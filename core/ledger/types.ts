@@ -14,7 +14,7 @@ export type * from './paper/types.ts'
 export type * from './proofs/types.ts'
 export type * from './tickets/types.ts'
 
-/** The genesis file. Every node has the same bytes, and their SHA-256 is the network id. */
+/** The genesis file. It is byte for byte the same on every node, and its SHA-256 hash is the network id. */
 export interface Genesis {
   /** The network's display name, of 1 to 64 characters. */
   readonly network: string
@@ -40,7 +40,7 @@ export interface GenesisValidator extends Party {
 export interface Parameters {
   /** Minimum time between two blocks. */
   readonly blockIntervalMs: number
-  /** Maximum time without a block, so that block time advances. */
+  /** Maximum time without a block. The limit keeps block time advancing. */
   readonly heartbeatMs: number
   readonly roundTimeoutMs: number
   readonly roundTimeoutStepMs: number
@@ -70,10 +70,14 @@ export interface ElectionDraft {
    */
   readonly mandatoryTrustees: readonly Party[]
   /**
-   * Trustees that make one Belenios `Pedersen` key in a ceremony. Any `trusteeThreshold` of them can decrypt.
+   * Trustees that generate one shared Belenios `Pedersen` key in the key ceremony. Any `trusteeThreshold` of
+   * them can decrypt.
    */
   readonly trustees: readonly Party[]
-  /** Number of `trustees` needed to decrypt: from 1 to their number, or 0 if there are none. */
+  /**
+   * How many of the `trustees` are needed to decrypt: from 1 to `trustees.length`, or 0 if that list is
+   * empty.
+   */
   readonly trusteeThreshold: number
   readonly opensAt: number
   readonly closesAt: number
@@ -81,13 +85,14 @@ export interface ElectionDraft {
 
 /**
  * The phase of an election. There is no phase `closed`, because the block that closes an election also
- * computes its encrypted tally. In `sorting`, the board loses the ballots of paper voters (sorting.ts).
+ * computes its encrypted tally. In `sorting`, the ledger removes from the board the electronic ballots of
+ * voters who voted on paper (sorting.ts).
  */
 export type Phase = 'draft' | 'frozen' | 'open' | 'sorting' | 'decrypting' | 'tallied' | 'abandoned'
 
 /**
  * A roll that a registrar is publishing. Each registrar has at most one such roll in an election; a chunk
- * with a new hash replaces it. The roll is complete when `received` equals `chunks`.
+ * with a different roll hash replaces that roll. The roll is complete when `received` equals `chunks`.
  */
 export interface RollProgress {
   readonly registrar: Uint8Array
@@ -101,7 +106,7 @@ export interface RollProgress {
   readonly signers: readonly Uint8Array[]
 }
 
-/** The fields that protocol version 4 adds to a record; see safeguards.ts. */
+/** The fields that protocol version 4 adds to an election's record; see safeguards.ts. */
 export interface Safeguards {
   /** Time of the block that contains the draft; 0 if that block's protocol version was below 4. */
   readonly draftedAt: number
@@ -111,7 +116,10 @@ export interface Safeguards {
    */
   readonly rollSteps: readonly number[]
   readonly signatureSteps: readonly number[]
-  /** For each trustee, by place: the step (sequence number) that its next shuffle or decryption must name. */
+  /**
+   * The step (sequence number) that each trustee's next shuffle or decryption must name, indexed by the
+   * trustee's place (see `mandatoryTrustees`).
+   */
   readonly mixingSteps: readonly number[]
   /**
    * The step (sequence number) of each accepted shuffle, which is needed to verify the shuffle's signature.
@@ -124,8 +132,8 @@ export interface Safeguards {
    */
   readonly factorProofs: readonly { readonly owner: number; readonly proof: Uint8Array }[]
   /**
-   * The minute of the latest ballot, counted from 1970, and the position on the board of that minute's first
-   * ballot.
+   * `minute` is the minute in which the latest ballot was accepted, counted from 1970. `minuteFrom` is the
+   * board position of the first ballot in that minute.
    */
   readonly minute: number
   readonly minuteFrom: number
@@ -133,8 +141,8 @@ export interface Safeguards {
 }
 
 /**
- * One election as the state commits to it: the record's `hash_tree_root` is a leaf of the state's Merkle
- * tree. The record stays small, because it stores large lists only by their roots.
+ * The state's record of one election. The record's `hash_tree_root` is a leaf of the state's Merkle tree. The
+ * record stays small, because it holds only the Merkle roots of large lists.
  */
 export interface ElectionRecord {
   readonly draft: ElectionDraft
@@ -153,11 +161,13 @@ export interface ElectionRecord {
     readonly totalWeight: bigint
     readonly signers: readonly Uint8Array[]
   }
-  /** The Belenios election key y (an encoded point), computed by the ledger; from `frozen` on. */
+  /**
+   * The Belenios election key y (an encoded point), computed by the ledger. Present from phase `frozen` on.
+   */
   readonly electionKey?: Uint8Array
-  /** SHA-256 of the Belenios election JSON, from `frozen` on. */
+  /** SHA-256 of the Belenios election JSON. Present from phase `frozen` on. */
   readonly electionHash?: Uint8Array
-  /** The last event of the Belenios board; from `open` on. */
+  /** The latest event on the Belenios board. Present from phase `open` on. */
   readonly board?: BoardHead
   /** SSZ root of the list of ballot ids in board order, and their number. */
   readonly ballotsRoot: Uint8Array
@@ -165,8 +175,9 @@ export interface ElectionRecord {
   /** Root of the set of ballot ids (see id-trie.ts), which can prove that a ballot is not on the board. */
   readonly idsRoot: Uint8Array
   /**
-   * SSZ root of a list with one id for each voter on the roll: the id of the voter's ballot that counts. The
-   * id is zeros if the voter has no ballot yet, and STRUCK_OFF if the voter is struck off.
+   * SSZ root of a list that has one entry for each voter on the roll. The entry is the id of the voter's
+   * ballot that counts. It is all zeros if the voter has no ballot yet, and STRUCK_OFF if the voter is struck
+   * off.
    */
   readonly countingRoot: Uint8Array
   /** Number of voters who have a ballot that counts, and their total weight. */
@@ -187,7 +198,7 @@ export interface ElectionRecord {
   readonly reason?: string
   /** Present once a registrar has struck off a voter or stated totals of the paper ballots. */
   readonly paper?: Paper
-  /** Present from the opening on if a question asks for rankings or grades. */
+  /** Present once the election has opened, if one of its questions asks for rankings or grades. */
   readonly mixing?: Mixing
   /** Present once a registrar has struck off a ticket. */
   readonly tickets?: Tickets

@@ -1,11 +1,11 @@
 /**
- * Counts the fields of a gossip frame before it is decoded, without allocating. The decoder's own limits
- * apply to each nesting level separately, so a frame within those limits can still cost seconds and hundreds
- * of megabytes.
+ * Counts the fields of a gossip frame before it is decoded, without allocating memory. The decoder's own
+ * limits apply to each nesting level separately, so decoding a frame within those limits can still take
+ * seconds and hundreds of megabytes.
  *
- * The decoder is lenient in three ways: it ignores the wire type of a known field, lets a field run past its
- * parent, and reads the padding of a number as further fields. This module refuses such frames, so that the
- * decoder sees exactly the fields that were counted.
+ * The decoder is lenient in three ways: it ignores the wire type of a known field, lets a field run past the
+ * end of its parent, and reads the padding of a number as further fields. This module refuses any frame that
+ * relies on this leniency, so that the decoder sees exactly the fields that were counted.
  */
 import { MAX_GOSSIP_FRAME_FIELDS, MAX_TOPIC_NAME_BYTES } from '../limits.ts'
 

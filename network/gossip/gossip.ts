@@ -1,11 +1,11 @@
 /**
- * Gossip over gossipsub 1.2 with anonymous messages. The content carries its own signatures, and a libp2p
- * signature at every hop would reduce the throughput to an eighth. The id of a message is the hash of its
- * topic and content.
+ * Implements gossip with gossipsub 1.2. Messages have no libp2p sender or signature: their content carries
+ * its own signatures, and a libp2p signature at every hop would cut throughput to an eighth. The id of a
+ * message is the hash of its topic and content.
  *
- * Validation is asynchronous: a message is forwarded when its subscriber accepts it. Subscribers must
- * themselves ignore messages that they already know, because gossipsub recognises a repeated message only for
- * SEEN_MS.
+ * Validation is asynchronous: a message is forwarded only after the topic's subscriber accepts it.
+ * Subscribers must themselves ignore messages that they have already seen, because gossipsub remembers a
+ * message only for SEEN_MS.
  */
 import {
   type GossipSub,
@@ -47,8 +47,8 @@ export function messageId(topic: string, payload: Uint8Array): Uint8Array {
 const ID_BYTES = 32
 
 /**
- * Returns the key of a message id in gossipsub's tables. An id of the wrong length gets an empty key, because
- * a peer could send a huge id whose encoding would take seconds.
+ * Converts a message id to its key in gossipsub's tables. An id of the wrong length gets an empty key,
+ * because a peer could send a huge id that would take seconds to encode.
  */
 function idText(id: Uint8Array): string {
   return id.length === ID_BYTES ? toHex(id) : ''
@@ -73,15 +73,17 @@ const RESULTS: Readonly<Record<Verdict, TopicValidatorResult>> = {
 }
 
 /**
- * Returns the parameters of gossipsub's own scores. Three things lower the score of a peer:
- * - invalid messages (P4): the penalty is squared, so three of them within a few seconds silence a peer;
- * - the points in our own score book (P5);
- * - asking to rejoin a mesh before its back-off has ended, or not sending promised messages (P7). One early
- *   request for each topic is free, because a restarted validator has forgotten its back-offs.
+ * Returns the parameters of gossipsub's peer scoring. P3 to P7 are the names in the gossipsub specification.
+ * Three things lower a peer's score:
+ * - invalid messages (P4): their count is squared, so a peer that sends three within a few seconds is
+ *   ignored;
+ * - the penalty points that this node has given the peer (P5, scores.ts);
+ * - asking to rejoin a mesh before the back-off has ended, or not sending promised messages (P7). One early
+ *   request per topic is free, because a restarted validator has forgotten its back-offs.
  *
- * Mesh delivery rates (P3) do not count, because quiet topics are normal. Shared addresses (P6) do not count,
- * because a whole network may be behind one address. P6 would not protect a mesh anyway: a dozen peers fill a
- * mesh, and the limit must allow more than a dozen honest peers behind one address.
+ * Mesh delivery rates (P3) do not count, because quiet topics are normal. Sharing an IP address (P6) does not
+ * count, because a whole network may be behind one address. P6 would not protect a mesh anyway. It would have
+ * to allow more than a dozen honest peers per address, and a dozen peers are enough to fill a mesh.
  */
 function scoreParams(
   topics: readonly string[],
@@ -127,8 +129,8 @@ function gossipOptions(
     batchPublish: true,
     allowPublishToZeroTopicPeers: true,
     ignoreDuplicatePublishError: true,
-    // If gossipsub tagged its mesh peers, libp2p would rank a stranger in our mesh above a kept peer, such as
-    // a validator, when it chooses connections to close.
+    // Tags influence which connections libp2p closes. If gossipsub tagged its mesh peers, libp2p would favour
+    // an unknown peer in our mesh over a peer that we must stay connected to, such as a validator.
     tagMeshPeers: false,
     doPX: false,
     // Never accept addresses from peers, or a peer with a good score could make this host dial any address.
@@ -164,7 +166,8 @@ function gossipOptions(
 
 export interface Gossip {
   /**
-   * Waits for a peer's turn on the main thread (`thread.ts`). The host also uses it for requests and answers.
+   * Waits until it is a peer's turn to use the main thread (`thread.ts`). The host also calls this function
+   * for requests and answers.
    */
   readonly takeTurn: TakeTurn
   /** Joins all topics that have a subscriber. After `start`, `subscribe` joins its topic at once. */
@@ -186,8 +189,8 @@ export function gossipService(
 }
 
 /**
- * Patches a gossipsub service, and runs the three topics over it. `onVerdict` and `onOverflow` get the peer
- * that delivered the message.
+ * Patches a gossipsub service and runs the `transactions`, `consensus` and `blocks` topics over it.
+ * `onVerdict` and `onOverflow` are called with the peer that delivered the message.
  */
 export function createGossip(
   pubsub: GossipSub,
@@ -216,8 +219,9 @@ export function createGossip(
     if (isStarted) reportResult(id, from, RESULTS[verdict])
   }
   /**
-   * Forwards a batch after a delay. During the delay, the author's other neighbours can report that they
-   * already have the batch. Small messages are forwarded at once instead.
+   * Forwards a batch of transactions after a delay. The delay gives peers that got the batch directly from
+   * its author time to report that they already have it. Small messages do not go through this function; they
+   * are forwarded at once.
    */
   const forwardLater = (id: string, from: PeerName): void => {
     const timer = setTimeout(() => {
@@ -227,8 +231,9 @@ export function createGossip(
     forwarding.add(timer)
   }
 
-  // Validate duplicates from kept peers too, but report only `accept` to gossipsub. Reporting another outcome
-  // would stop gossipsub from forwarding the message's first copy.
+  // Also validate duplicates from kept peers (the peers that this host stays connected to, such as
+  // validators). Report the verdict to gossipsub only if it is `accept`, because any other verdict would stop
+  // gossipsub from forwarding the message's first copy.
   const copies = hearKeptCopies(pubsub, votes, isKept, async (id, from, payload) => {
     const verdict = await queues.get('consensus')?.judge(from, payload)
     if (verdict === 'accept' && copies.noteAccepted(id)) report(id, from, verdict)

@@ -1,12 +1,11 @@
 /**
- * Holds back the batches of transactions for one peer, so that votes can overtake them. Batches and votes
- * share one TCP connection, and a vote cannot overtake bytes that the operating system has already accepted.
- * So the connection gets only as many batch bytes as it can deliver in a short time, and the other batches
- * wait here.
+ * Holds back the transaction batches for one peer, so that votes can overtake them. Batches and votes share
+ * one TCP connection, and a vote cannot overtake bytes that the operating system has already accepted. So the
+ * outbox writes only as many batches as the connection can deliver in a short time, and queues the rest.
  *
- * The answer to a ping acknowledges all bytes that were sent before the ping. The *window* limits the
- * unacknowledged bytes. It grows while answers come quickly and shrinks when they come late. LEDBAT (RFC
- * 6817) works alike, but here the window changes only once in a round trip.
+ * The answer to a ping acknowledges all bytes that were sent before the ping. The *window* is the limit on
+ * unacknowledged bytes. It grows while pings are answered quickly and shrinks when they are answered late.
+ * This is similar to LEDBAT (RFC 6817), but here the window changes only once per round trip.
  */
 import type { SetTimer } from '../deadline.ts'
 import * as limits from '../limits.ts'
@@ -19,11 +18,11 @@ export interface Parcel {
 
 export interface OutboxDependencies {
   /**
-   * Resolves when the peer has received everything sent so far. If the connection has ended, it may reject or
-   * hang.
+   * Resolves when the peer has received everything sent so far. If the connection has ended, the promise may
+   * reject or never settle.
    */
   readonly ping: () => Promise<unknown>
-  /** Milliseconds by a clock that never goes back. */
+  /** Returns the time in milliseconds from a monotonic clock. */
   readonly now: () => number
   readonly setTimer: SetTimer
 }
@@ -33,7 +32,10 @@ interface Waiting {
   readonly since: number
 }
 
-/** Maximum factors by which the answer to one ping raises or lowers the limit on unacknowledged bytes. */
+/**
+ * The answer to one ping can grow the window (the limit on unacknowledged bytes) by at most a factor of
+ * GROWTH, or shrink it by at most a factor of SHRINKING.
+ */
 const GROWTH = 4
 const SHRINKING = 2
 /** Maximum amount by which the answer to one ping raises the estimate of the shortest round trip. */
@@ -108,7 +110,8 @@ export class Outbox {
   }
 
   /**
-   * Takes the oldest forwarded batch if it has waited long enough. Otherwise sets a timer for that moment.
+   * Takes the oldest forwarded batch if it has waited long enough. Otherwise sets a timer for when the batch
+   * is due.
    */
   #takeForwarded(now: number): Parcel | undefined {
     const [first] = this.#forwarded

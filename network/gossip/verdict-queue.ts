@@ -1,12 +1,15 @@
 /**
- * The bounded queue in front of a topic's subscriber. Messages that do not fit are ignored, so that a flood
- * costs its sender more than it costs this node.
+ * A bounded queue for the messages that wait to be validated by a topic's subscriber. Messages that do not
+ * fit are ignored, so that a flood costs its sender more than it costs this node.
  *
- * Only a limited number of messages are validated at once; each takes one *place*. Each peer has its own line
- * of waiting messages, and the lines take turns for the places. Equal shares are not enough, because anyone
- * can create many peer ids. So kept peers, such as validators, get every second place, and some places are
- * reserved for them. Their messages may also push other peers' messages out of a full queue. A message that
- * has a place then waits for its peer's turn on the thread (`thread.ts`).
+ * There is a limited number of validation *slots*, and each message needs one. Each peer has its own queue (a
+ * `Line`), and the peers take turns for the slots. Once a message has a slot, it waits for its peer's turn on
+ * the main thread (`thread.ts`).
+ *
+ * Equal shares for all peers would not be enough, because anyone can create many peer ids. So *kept peers*
+ * have priority: these are the peers that the host stays connected to, such as validators. They get every
+ * second slot that becomes free, and some slots are reserved for them. Their messages can also evict other
+ * peers' messages when the queue is full.
  */
 import { type CreateDeadline, createDeadline, orAborted } from '../deadline.ts'
 import { VERDICT_TIMEOUT_MS } from '../limits.ts'
@@ -16,8 +19,8 @@ import type { GossipHandler, IsKept, PeerName, Verdict } from '../types.ts'
 
 export interface VerdictQueue {
   /**
-   * Validates a message with the subscriber, and resolves to the outcome. The outcome is `ignore` if the
-   * queue is full, or if the subscriber throws or takes too long. Never rejects.
+   * Passes a message to the subscriber for validation, and resolves to the verdict. The verdict is `ignore`
+   * if the queue is full, or if the subscriber throws or takes too long. Never rejects.
    */
   judge(from: PeerName, payload: Uint8Array): Promise<Verdict>
 }
@@ -28,7 +31,7 @@ interface Waiting {
   readonly resolve: (verdict: Verdict) => void
 }
 
-/** The waiting and running messages of a peer, or of the whole queue. */
+/** Counts the messages that are waiting or being validated, for one peer or for the whole queue. */
 interface Load {
   messages: number
   bytes: number
@@ -40,15 +43,16 @@ interface Line extends Load {
   readonly isKept: boolean
   readonly waiting: Waiting[]
   /**
-   * Whether a message of this peer is waiting for its turn on the thread. Only one message of a peer may wait
-   * there, so that a slow peer's messages cannot block all concurrent validations.
+   * Whether one of this peer's messages holds a validation slot and is waiting for its turn on the main
+   * thread. Only one message per peer may do so, so that a slow peer cannot occupy all the slots.
    */
   isAtThread: boolean
 }
 
 /**
- * Creates a queue. `onOverflow` gets the sender of each message that does not fit or is pushed out. By
- * default, deadlines use the system's timers, and the queue has its own scheduler for turns on the thread.
+ * Creates a queue. `onOverflow` is called with the sender of each message that does not fit or is evicted. By
+ * default, deadlines use the system's timers, and the queue has its own scheduler for turns on the main
+ * thread.
  */
 export function createVerdictQueue(
   handler: GossipHandler,
@@ -126,8 +130,8 @@ class Lines {
   }
 
   /**
-   * Takes the next message to validate. The last quarter of the concurrent validations is reserved for kept
-   * peers that have no message in validation yet.
+   * Takes the next message to validate. The last quarter of the validation slots is reserved for kept peers
+   * (such as validators) that do not hold a slot yet.
    */
   begin(): Waiting | undefined {
     const free = this.#limits.concurrency - this.#all.running
@@ -166,7 +170,7 @@ class Lines {
 
   /**
    * Drops other peers' newest messages until `needed` more messages or bytes fit. Drops from the longest
-   * queue first, and from kept peers last.
+   * queue first, and from the queues of kept peers (such as validators) last.
    */
   #makeSpace(own: Line, unit: 'messages' | 'bytes', needed: number, limit: number): boolean {
     const rank = (line: Line): number => line[unit] + (line.isKept ? 0 : limit)

@@ -1,4 +1,4 @@
-/** A libp2p host and its options. */
+/** Declares the interface of a libp2p host and its options. */
 import type { ComponentLogger, Metrics } from '@libp2p/interface'
 import type { Tuning } from '../tuning.ts'
 import type { Topic, Transport } from '../types.ts'
@@ -8,8 +8,8 @@ export type HostLogLevel = 'info' | 'debug'
 
 export interface Libp2pTransport extends Transport {
   /**
-   * Replaces the list of kept peers: the peers to stay connected to, initially `bootstrap`. Throws a
-   * NetworkError and changes nothing if an address is malformed.
+   * Replaces the list of *kept peers*, which are the peers that this host stays connected to. The list starts
+   * out as the `bootstrap` option. Throws a NetworkError and changes nothing if an address is malformed.
    */
   keep(addresses: readonly string[]): void
 }
@@ -18,13 +18,13 @@ export interface Libp2pOptions {
   /** The network id. The names of topics and protocols contain it, so that networks never mix. */
   readonly networkId: Uint8Array
   /**
-   * The Ed25519 seed of this host's peer id, 32 bytes. Without it, the host gets a random peer id, as clients
-   * do.
+   * The 32-byte Ed25519 seed from which this host's peer id is derived. If it is omitted, the host gets a
+   * random peer id, as clients do.
    */
   readonly privateKey?: Uint8Array
   /** Multiaddrs to listen on: TCP, and `/ws` for WebSockets. If empty, the host only dials. */
   readonly listen: readonly string[]
-  /** Multiaddrs with peer ids of the peers to keep connected. Our own address is ignored. */
+  /** Multiaddrs of the peers to stay connected to, each including the peer id. Our own address is ignored. */
   readonly bootstrap: readonly string[]
   /** Whether the host takes part in gossip. Clients do not. */
   readonly gossip: boolean

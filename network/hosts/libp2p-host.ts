@@ -1,6 +1,6 @@
 /**
- * The Transport port over libp2p: gossip, requests, connections (membership.ts) and peers' penalty points
- * (scores.ts). A host can be started only once.
+ * Implements the `Transport` interface with libp2p. This covers gossip, requests, connections (membership.ts)
+ * and peers' penalty points (scores.ts). A host can be started only once.
  */
 import { type Connection, type Stream, setMaxListeners } from '@libp2p/interface'
 import { randomBytes } from '@noble/hashes/utils.js'
@@ -41,9 +41,11 @@ import { createNode, type Node, pingProtocol, type Resolvers, type Transports } 
 export interface Platform {
   readonly transports: Transports
   readonly resolvers?: Resolvers
-  /** Converts the error of a host that cannot listen. Absent if hosts on this platform only dial. */
+  /**
+   * Converts the error that libp2p throws when it cannot listen. Absent if hosts on this platform only dial.
+   */
   readonly startError?: typeof startError
-  /** The functions that create gossip. Absent if hosts on this platform take no part in gossip. */
+  /** The functions that set up gossip. Absent if hosts on this platform take no part in gossip. */
   readonly gossip?: { readonly service: typeof gossipService; readonly over: typeof createGossip }
 }
 
@@ -75,11 +77,15 @@ class Libp2pHost implements Libp2pTransport {
   readonly #node: Node
   readonly #scores: Scores
   readonly #book: AddressBook
-  /** The peers to which connections are kept, each with the controller that ends its redialling. */
+  /**
+   * The peers that this host stays connected to, each with a controller that stops the redialling of that
+   * peer.
+   */
   readonly #kept = new Map<PeerName, AbortController>()
   readonly isKept: IsKept = (peer) => this.#kept.has(peer)
   /**
-   * Waits for a peer's turn on the thread. A host without gossip is a client, and begins every turn at once.
+   * Waits until it is a peer's turn to use the main thread. A host without gossip is a client, and never
+   * waits.
    */
   readonly takeTurn: TakeTurn = (...turn) => this.#gossip?.takeTurn(...turn) ?? Promise.resolve()
   readonly #members: Membership
@@ -105,8 +111,9 @@ class Libp2pHost implements Libp2pTransport {
     this.#book = book
     for (const peer of bootstrap) if (peer !== this.self) this.#kept.set(peer, new AbortController())
     const { signal } = this.#stopping
-    // Each running request adds a listener to this signal. The number of requests is already limited, by
-    // `admission.ts` for incoming and by the callers for outgoing ones.
+    // Lift the limit on listeners, because each running request adds one to this signal. The number of
+    // requests is limited elsewhere: `admission.ts` limits incoming requests, and the callers limit outgoing
+    // ones.
     setMaxListeners(Number.POSITIVE_INFINITY, signal)
     this.#members = new Membership({
       node,
@@ -240,7 +247,7 @@ class Libp2pHost implements Libp2pTransport {
           const host = hostOf(connection.remoteAddr)
           const holder: Holder = { host, end: (reason) => displaced.abort(reason) }
           // Count a request towards the limit on concurrent requests only once it has fully arrived.
-          // Otherwise a peer could block other requests for a long time by sending its own slowly.
+          // Otherwise a peer could block other requests for a long time by sending its own request slowly.
           const admit: RequestHandler = (_, request, ended) => {
             const isAdmitted = admission.enter(from, holder)
             return inTurns(
@@ -263,7 +270,7 @@ class Libp2pHost implements Libp2pTransport {
             admission.leave(from, holder)
           }
         },
-        // Requests above `streamsPerPeer` are answered with "busy". Above twice that number, libp2p resets
+        // Requests beyond `streamsPerPeer` are answered with "busy". Beyond twice that number, libp2p resets
         // the stream.
         { maxInboundStreams: 2 * limits.streamsPerPeer },
       )

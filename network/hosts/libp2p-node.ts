@@ -1,7 +1,7 @@
 /**
- * The libp2p node inside a host: noise, yamux, identify and ping with their limits. The platform
- * (node-host.ts, browser-transport.ts) chooses the transports and whether there is gossip, so that a page
- * loads only what it can use.
+ * Creates the libp2p node inside a host, and configures its noise, yamux, identify and ping protocols with
+ * their limits. The platform-specific code (node-host.ts, browser-transport.ts) chooses the transports and
+ * whether to use gossip, so that a web page loads only the code that it can use.
  */
 import type { GossipSub } from '@chainsafe/libp2p-gossipsub'
 import { privateKeyFromRaw } from '@libp2p/crypto/keys'
@@ -79,8 +79,8 @@ export async function createNode(options: NodeOptions): Promise<Node> {
     nodeInfo: { name: 'psephos', version: '1', userAgent: 'psephos' },
     addresses: { listen: [...options.listen] },
     transports: [...options.transports],
-    // Install the limit on each connection's work here, because no other hook gets every connection before
-    // its first byte is read.
+    // `paced` limits the work that a connection can cause. Apply it here, because no other hook sees every
+    // connection before its first byte is read.
     connectionProtector: () => ({ protect: async (connection) => paced(connection) }),
     connectionEncrypters: [strictNoise()],
     streamMuxers: [
@@ -102,7 +102,7 @@ export async function createNode(options: NodeOptions): Promise<Node> {
       inboundUpgradeTimeout: limits.UPGRADE_TIMEOUT_MS,
       dialTimeout: limits.DIAL_TIMEOUT_MS,
       addressDialTimeout: limits.DIAL_TIMEOUT_MS,
-      // libp2p must not redial, because `bootstrap.ts` redials the kept peers.
+      // libp2p must not redial, because `bootstrap.ts` already redials the peers that we stay connected to.
       reconnectRetries: 0,
       resolvers: options.resolvers ?? {},
     },
@@ -129,7 +129,8 @@ export async function createNode(options: NodeOptions): Promise<Node> {
 }
 
 /**
- * Returns the private key for a seed of 32 bytes. libp2p's raw form consists of the seed and the public key.
+ * Returns the private key for a 32-byte seed. In libp2p's raw format, a private key is the seed followed by
+ * the public key.
  */
 function hostKey(seed: Uint8Array): PrivateKey {
   assert(seed.length === 32, 'the seed of a host key has 32 bytes')

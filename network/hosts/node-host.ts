@@ -1,4 +1,4 @@
-/** Hosts in Node.js, with TCP, WebSockets and gossip. */
+/** Creates hosts for Node.js, with TCP, WebSockets and gossip. */
 // Must be the first import, because libp2p 3 calls Promise.withResolvers, which Node.js 20 lacks.
 import './older-engines.ts'
 import { tcp } from '@libp2p/tcp'

@@ -1,7 +1,8 @@
 /**
- * Defines functions that libp2p calls but older engines lack: `Promise.withResolvers` (available from Chrome
- * 119, Safari 17.4 and Node.js 22 on) and `AbortSignal.any` (Chrome 116, Safari 17.4). They are defined only
- * if they are missing, and behave as the standards describe. Import this file before libp2p.
+ * Polyfills two functions that libp2p calls but older JavaScript engines lack: `Promise.withResolvers` (added
+ * in Chrome 119, Safari 17.4 and Node.js 22) and `AbortSignal.any` (added in Chrome 116 and Safari 17.4).
+ * Each is defined only if it is missing, and behaves as its standard describes. Import this file before
+ * libp2p.
  */
 
 /** Defines a missing function the way built-in functions are defined: writable and not enumerable. */

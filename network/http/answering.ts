@@ -1,4 +1,7 @@
-/** The node's side of requests over HTTP: which protocols browsers may use, and the body of an answer. */
+/**
+ * Answers requests that reach a node over HTTP. Lists the protocols that browsers may use, and builds the
+ * response body.
+ */
 
 import { createDeadline } from '../deadline.ts'
 import { PROTOCOL_LIMITS } from '../protocols.ts'
@@ -19,8 +22,8 @@ export type Answerer = (
 ) => ReturnType<RequestHandler>
 
 /**
- * Makes a transport's handlers callable for requests that arrive over HTTP. Like peers' requests, HTTP
- * requests take turns on the thread.
+ * Makes a transport's handlers callable for requests that arrive over HTTP. HTTP requests wait for their turn
+ * on the main thread, just as peers' requests do.
  */
 export function withAnswerer<T extends Transport>(
   transport: T,
@@ -34,7 +37,7 @@ export function withAnswerer<T extends Transport>(
   const answer: Answerer = (protocol, from, request, signal) => {
     const handler = handlers.get(protocol)
     if (handler === undefined) throw new Error(`nothing answers ${protocol} yet`)
-    // Give submissions their own work queue, so that a host's other requests do not wait behind hundreds of
+    // Give submissions their own work queue, so that a client's other requests do not wait behind hundreds of
     // its submissions.
     const work = protocol === 'submit' ? 'transactions' : 'requests'
     return inTurns(
@@ -63,7 +66,10 @@ export async function* answerBody(
   }
 }
 
-/** Whether a part of {@link answerBody} is the end of a complete answer, and not a chunk or a refusal. */
+/**
+ * Whether a part yielded by {@link answerBody} is the end marker of a complete answer, rather than a chunk or
+ * a refusal.
+ */
 export function endsAnswer(part: Uint8Array): boolean {
   return part[PREFIX_BYTES] === END[0]
 }

@@ -7,8 +7,8 @@ import { type Fetch, isWebAddress } from './question.ts'
 import { createHttpTransport } from './transport.ts'
 
 /**
- * Creates a transport that uses HTTP for web addresses. For other addresses it starts the transport from
- * `load`.
+ * Creates a transport that uses HTTP for web addresses. For other addresses it starts and uses the transport
+ * that `load` returns.
  */
 export function createEitherTransport(
   networkId: Uint8Array,

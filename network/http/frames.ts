@@ -1,6 +1,7 @@
 /**
- * The body of a response over HTTP. It consists of the frames of `answers.ts`, each preceded by its length (4
- * bytes, big-endian), so that a client can tell whether an answer is complete.
+ * Encodes and decodes the body of an HTTP response. The body consists of the frames defined in `answers.ts`.
+ * Each frame is preceded by its length (4 bytes, big-endian), so that a client can tell whether an answer is
+ * complete.
  */
 import { concat, concatAll } from '../../core/base/index.ts'
 import { NetworkError } from '../types.ts'

@@ -1,7 +1,6 @@
 /**
- * The limits that every HTTP server of psephos has, whatever it serves. They are needed because Node.js
- * parses and queues any number of requests and body pieces, and answers some requests before a handler sees
- * them.
+ * Applies the limits that all of psephos's HTTP servers share. Without them, Node.js would parse and queue
+ * any number of requests and body pieces, and would answer some requests before a handler sees them.
  */
 import type { IncomingMessage, Server } from 'node:http'
 import type { Server as NetServer, Socket } from 'node:net'
@@ -18,19 +17,20 @@ interface Held {
   /** Number of pipelined requests that wait for an earlier request to be answered. */
   waiting: number
   /**
-   * The total bytes by which recent body pieces fell short of `MIN_BODY_PIECE_BYTES`. Larger pieces reduce
-   * the total.
+   * A running total of how many bytes the body pieces fell short of `MIN_BODY_PIECE_BYTES`. Pieces above that
+   * size reduce the total.
    */
   missing: number
 }
 
 /**
- * Limits the sockets and requests of a server that already has its handler. Pass `accepting` if another
- * server accepts the sockets for `server`.
+ * Limits the sockets and requests of a server. The server's request handler must already be attached. Pass
+ * `accepting` if another server accepts the sockets for `server`.
  *
- * A pipelined request begins only when the earlier ones are answered. On Node.js 20, a waiting response gets
- * no `close` event when its connection ends. So a handler that started earlier would never learn of the end,
- * and would stay in its queue for ever.
+ * The handler is called for a pipelined request only after the earlier requests have been answered. The
+ * reason is that on Node.js 20, a waiting response gets no `close` event when its connection ends. If the
+ * handler were called sooner, it would never learn that the connection had ended, and the request would stay
+ * queued for ever.
  */
 export function guardHttp(
   server: Server,
@@ -38,8 +38,8 @@ export function guardHttp(
   accepting: NetServer = server,
 ): void {
   shareSockets(accepting, maxSockets)
-  // Stop Node.js from answering a missing `Host` or an unknown `Expect` header itself, because those answers
-  // would be queued without any limit.
+  // Stop Node.js from answering by itself when a request has no `Host` header or an unknown `Expect` header.
+  // Those answers would be queued without any limit.
   Object.assign(server, { requireHostHeader: false })
   server.on('checkExpectation', ({ socket }) => cut(socket))
   const handlers = server.listeners('request')
@@ -76,7 +76,9 @@ function limitPieces(request: IncomingMessage, held: Held): void {
   }
 }
 
-/** Closes a socket and stops its parser, which might otherwise go on with thousands of buffered requests. */
+/**
+ * Closes a socket and stops its parser, which might otherwise keep parsing thousands of buffered requests.
+ */
 function cut(socket: Socket & { readonly parser?: { onIncoming: () => number } | null }): void {
   // Returning -1 makes llhttp, Node's HTTP parser, stop with an error.
   if (socket.parser) socket.parser.onIncoming = () => -1

@@ -1,10 +1,11 @@
-/** The transport of web pages. A page that asks only web addresses never loads libp2p. */
+/** The transport for web pages. A page that contacts only HTTP(S) addresses never loads libp2p. */
 import type { Transport } from '../types.ts'
 import { createEitherTransport } from './either.ts'
 import type { Fetch } from './question.ts'
 
 /**
- * Creates the transport of a page, which reaches peers over HTTP and, with a new peer id, over WebSockets.
+ * Creates the transport for a web page. It reaches peers over HTTP or over WebSockets. For WebSockets it uses
+ * a new peer id.
  */
 export async function createPageTransport(networkId: Uint8Array, send?: Fetch): Promise<Transport> {
   const load = async (): Promise<Transport> => {

@@ -1,7 +1,7 @@
 /**
- * Requests over HTTP, for browsers. Each request is a POST whose body is the encoded request. The URL is the
- * base address of the node, then the protocol's id. The body has no content type, so a browser needs no CORS
- * preflight to ask another origin.
+ * Builds the HTTP requests that browsers send to a node. Each is a POST whose body is the encoded request.
+ * The URL is the node's base address followed by the protocol's id. The body has no content type, so a
+ * cross-origin request needs no CORS preflight.
  *
  * This file imports no code, because a page's first script uses it before the client is loaded.
  */
@@ -10,7 +10,7 @@ import type { Protocol } from '../types.ts'
 /** Sends a request to an address, as the platform's `fetch` does. */
 export type Fetch = (address: string, request: RequestInit) => Promise<Response>
 
-/** Returns the `fetch` options that post an encoded question. */
+/** Returns the `fetch` options for posting an encoded request. */
 export function post(question: Uint8Array): RequestInit {
   return {
     method: 'POST',
@@ -40,15 +40,17 @@ export function webAddress(address: string): string | undefined {
     const { origin, pathname } = new URL(address)
     return `${origin}${pathname.replace(/\/*$/, '/')}`
   } catch {
-    // The address is invalid. It is not checked with `URL.canParse`, which Safari 16 lacks.
+    // The address is invalid. We catch the error instead of calling `URL.canParse`, which Safari 16 lacks.
     return undefined
   }
 }
 
 /**
- * The versions of the protocols whose encoding has changed; all others have version 1. In version 2, `status`
- * includes the peer's time, submitted ballots may have data that speeds up their verification, and proofs can
- * show that an election or ballot does not exist.
+ * The version of each protocol whose encoding has changed; all other protocols are at version 1. Version 2
+ * made these changes:
+ * - `status` includes the peer's time;
+ * - a submitted ballot may come with data that speeds up its verification;
+ * - a proof can show that an election or ballot does not exist.
  */
 const PROTOCOL_VERSIONS: Readonly<Partial<Record<Protocol, number>>> = {
   status: 2,

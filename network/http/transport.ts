@@ -1,7 +1,7 @@
 /**
- * The transport of a client that asks nodes over HTTP. With it, a web page needs no libp2p. A peer's name is
- * its base address. TLS protects the requests in transit, and the answers carry proofs. The client serves
- * nothing and takes no part in gossip.
+ * The transport for a client that reaches nodes over HTTP, so that a web page does not need libp2p. A peer's
+ * name is its base address. TLS protects the requests in transit, and the answers carry proofs. The client
+ * serves no requests and takes no part in gossip.
  */
 
 import { abortedBy, createDeadline, type Deadline } from '../deadline.ts'
@@ -15,7 +15,8 @@ import { type Fetch, post, webAddress } from './question.ts'
 /** The HTTP status of an overloaded server. The client then asks another server. */
 const TOO_BUSY = 503
 /**
- * The HTTP status of a server that is no psephos node, belongs to another network, or runs an older release.
+ * The HTTP status returned by a server that is not a psephos node, belongs to another network, or runs an
+ * older release.
  */
 const NOT_FOUND = 404
 
@@ -23,8 +24,8 @@ const NOT_FOUND = 404
 export function createHttpTransport(networkId: Uint8Array, send: Fetch = fetch): Transport {
   const known = new Set<string>()
   /**
-   * One function for each running request, which ends that request. A shared AbortSignal would have so many
-   * listeners that Node.js would warn of a leak.
+   * Holds an abort function for each running request. A shared AbortSignal would have so many listeners that
+   * Node.js would warn of a leak.
    */
   const underWay = new Set<(error: NetworkError) => void>()
   let isStopped = false

@@ -1,7 +1,9 @@
 /**
- * A transaction with its bytes and its id. A ballot's id is the hash of its JSON. Writing that JSON takes
- * longer than all other work on a ballot except verifying its proofs. So a node decodes each transaction
- * once, when it arrives, and passes the result on to pool, blocks and storage.
+ * A transaction with its bytes and its id.
+ *
+ * A ballot's id is the hash of its JSON. Apart from verifying the proofs, producing that JSON is the slowest
+ * part of handling a ballot. So a node decodes each transaction only once, when it arrives, and passes the
+ * result on to the pool, blocks and storage.
  */
 import { ok, type Refusal, type Result, toHex } from '../../base/index.ts'
 import { type AnyElection, ballotIdOf, EncodedBallot } from '../../election/index.ts'
@@ -33,8 +35,8 @@ export type FindBelenios = (uuid: string) => AnyElection | undefined
 const FINDS_NONE: FindBelenios = () => undefined
 
 /**
- * Decodes a transaction and computes its id. Refuses all but the canonical encoding, and never throws. The
- * result refers to `bytes` without a copy, so the caller must not change them.
+ * Decodes a transaction and computes its id. Accepts only the canonical encoding, and never throws. The
+ * result keeps a reference to `bytes` instead of a copy, so the caller must not modify them.
  */
 export function decodeWithId(
   bytes: Uint8Array,
@@ -45,8 +47,8 @@ export function decodeWithId(
 }
 
 /**
- * Like `decodeTransaction`, but returns the ballot of a known election as an `EncodedBallot`, a view of the
- * bytes.
+ * Like `decodeTransaction`, but if the transaction is a ballot for a known election, the ballot stays
+ * encoded: it is returned as an `EncodedBallot`, which is a view of `bytes`.
  */
 export function decodeSparing(
   bytes: Uint8Array,

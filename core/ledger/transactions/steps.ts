@@ -1,25 +1,24 @@
 /**
- * Step numbers make the ledger accept a signed transaction only once, and only in the situation for which it
- * was signed.
+ * Step numbers protect against replays: the ledger accepts a signed transaction only once, and only in the
+ * situation for which it was signed.
  *
  * Most transactions cannot be replayed, because the state keeps their effect. But the ledger drops some data:
  * a replaced roll with its signatures, the parts of a shuffle that came too late, and the motions of an
- * earlier validator set. So from protocol version 4 on, the transactions with such data name a *step*, which
- * is a sequence number. The ledger advances the step at the latest when it drops the data. A replayed
- * transaction then names an outdated step.
+ * earlier validator set. So from protocol version 4 on, a transaction with such data carries a *step*, which
+ * is a sequence number. By the time the ledger drops the data, it has advanced the step. A replayed
+ * transaction then carries an outdated step.
  *
- *  S1  A publication (a roll, a shuffle, a decryption) takes its author's next step. All its pieces name that
- *      step.
- *  S2  A trustee's step also moves on when its turn ends, so that a shuffle that came too late never counts
- *      as false.
- *  S3  A registrar's signature under a roll names that registrar's signature step. This step moves on with
- *      each of its signatures, and when it replaces its own roll. A new signature withdraws the registrar's
- *      earlier one.
- *  S4  A motion names the number of amendments in force. An approval names the motion's id, which covers that
- *      number.
+ *   S1  A roll, a shuffle or a decryption uses its author's next step. All of its pieces carry that step.
+ *   S2  A trustee's step also advances when its turn ends, so that a late shuffle is never mistaken for an
+ *       invalid one.
+ *   S3  A registrar's signature on a roll carries a separate counter, the registrar's signature step. This
+ *       step advances whenever the registrar signs a roll or replaces its own roll. A new signature
+ *       withdraws the registrar's previous one.
+ *   S4  A motion's step is the number of amendments in force. An approval carries the motion's id, which
+ *       depends on that number.
  *
- * Each party has its own steps in an election, so no party can make the transactions of another one stale at
- * will. Step 0 is left out of a transaction, which then has the bytes of the older versions.
+ * Each party has its own steps in an election, so no party can make another party's transactions stale at
+ * will. Step 0 is omitted, so a transaction at step 0 has the same bytes as in older protocol versions.
  */
 import { equalBytes, ok, refuse } from '../../base/index.ts'
 import { withSafeguards } from '../elections/safeguards.ts'
@@ -33,7 +32,7 @@ import type { Unsigned } from './transaction-ssz.ts'
 /** A transaction that belongs to an election and names a step (a sequence number against replays). */
 export type Stepped = Unsigned<TransactionOf<'rollChunk' | 'rollSignature' | 'mixingPart'>>
 
-/** The fields of a record that determine its steps. */
+/** The fields of an election's record that determine the expected steps. */
 interface Standing extends Pick<ElectionRecord, 'draft' | 'safeguards'> {
   readonly rolls: readonly Pick<RollProgress, 'registrar' | 'hash'>[]
 }

@@ -1,13 +1,16 @@
 /**
- * The bytes of transactions.
+ * Encodes and decodes transactions.
  *
- * On the wire and in blocks, a transaction begins with one byte for its kind. After it, a ballot has its
- * compact form and evidence has its SSZ. All others have a signature of 64 bytes and the SSZ of the body. The
- * signed form is different: domain tag, network id, kind, SSZ of the body (T15). docs/protocol.md describes
- * both forms, and test vectors pin them.
+ * On the wire and in blocks, a transaction begins with one byte for its kind. The rest depends on the kind:
+ * - a ballot: its compact form;
+ * - evidence: its SSZ encoding;
+ * - any other kind: a 64-byte signature, then the SSZ encoding of the body.
+ *
+ * The bytes that the author signs have a different layout: domain tag, network id, kind, SSZ encoding of the
+ * body (T15). docs/protocol.md describes both layouts, and test vectors pin them.
  *
  * Protocol version 4 adds fields to five kinds. A transaction that has such a field is in its *longer form*,
- * which has a first byte of its own. A transaction without such a field is encoded as in older versions.
+ * and begins with a different byte. A transaction without such a field is encoded as in older versions.
  */
 import { assert, concat, ok, refuse, utf8 } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
@@ -21,8 +24,8 @@ import type { Transaction, TransactionKind, TransactionOf } from './transaction.
 
 export type Unsigned<T> = T extends { signature: Uint8Array } ? Omit<T, 'signature'> : never
 /**
- * Any transaction with its author's signature. A ballot has the voter's Belenios signature instead, and
- * evidence has no author.
+ * A transaction that carries its author's signature. This excludes ballots, which have the voter's Belenios
+ * signature instead, and evidence, which has no author.
  */
 export type AuthoredTransaction = Extract<Transaction, { readonly signature: Uint8Array }>
 export type UnsignedTransaction = Unsigned<Transaction>
@@ -58,12 +61,12 @@ const KINDS: readonly TransactionKind[] = [
   'ticketDecryption',
 ]
 /**
- * The kinds of transaction to which protocol version 4 adds fields. With these fields, a transaction has its
- * own first byte, which continues the numbering of KINDS.
+ * The kinds of transaction to which protocol version 4 adds fields. A transaction that has such a field
+ * begins with a different byte. The values of these bytes continue the numbering of KINDS.
  */
 const LONGER_KINDS = ['rollChunk', 'rollSignature', 'motion', 'mixingPart', 'partialDecryption'] as const
 type LongerKind = (typeof LONGER_KINDS)[number]
-/** Numbers of kinds start at 1, so that a buffer of zeros is not a transaction. */
+/** Kinds are numbered from 1, so that a buffer of zeros is not a valid transaction. */
 const FIRST_KIND = 1
 
 type Body<K extends TransactionKind> = Omit<TransactionOf<K>, 'kind' | 'signature'>
@@ -72,7 +75,8 @@ const bodyOf = <T extends object>(fields: ssz.Fields<NoInfer<T>>): ssz.Codec<T> 
 
 const UUID = ssz.textUpTo(limits.MAX_UUID_LENGTH)
 /**
- * The common first fields of registrars' transactions, of work on batches of tickets, and of ceremony steps.
+ * The first fields of several kinds of transaction: OFFICE for registrars' transactions, BATCH for work on a
+ * batch of tickets, and ACT for steps of the key ceremony.
  */
 const OFFICE = { uuid: UUID, registrar: ssz.BYTES32 }
 const BATCH = { uuid: UUID, trustee: ssz.BYTES32, batch: ssz.UINT32, step: ssz.UINT16 }

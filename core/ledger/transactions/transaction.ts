@@ -1,6 +1,6 @@
 /**
- * Transactions, which together with time make all changes to the replicated state, and the codes of their
- * rejections.
+ * Defines the transactions and their rejection codes. Only transactions and the passing of time change the
+ * replicated state.
  */
 import type { Refusal, Result } from '../../base/index.ts'
 import type { AnyBallot, RollEntry } from '../../election/index.ts'
@@ -30,7 +30,7 @@ export type Transaction =
         /** SHA-256 of the whole roll's `publicCredentialsJson`: the Belenios credentials hash. */
         readonly rollHash: Uint8Array
         readonly isWeighted: boolean
-        /** This chunk's place, 0..count-1. */
+        /** The index of this chunk, 0..count-1. */
         readonly index: number
         readonly count: number
         /** The chunk's voters, strictly ascending by `compareCredentials`, both within and across chunks. */
@@ -44,8 +44,8 @@ export type Transaction =
       readonly credentials: readonly Uint8Array[]
     })
   /**
-   * A registrar strikes off voters by their tickets, because only the voters know their credentials; see
-   * tickets.ts.
+   * A registrar strikes off voters by their tickets, because the registrar does not know these voters'
+   * credentials; see tickets.ts.
    */
   | (RegistrarAct & {
       readonly kind: 'ticketStrike'
@@ -59,8 +59,8 @@ export type Transaction =
   | (BatchAct & {
       readonly kind: 'ticketShuffle'
       /**
-       * The batch's tickets in order, so that the chain alone shows which tickets were opened. Empty in all
-       * but the batch's first shuffle.
+       * The batch's tickets, in order. They are listed so that the chain alone shows which tickets were
+       * opened. Empty except in the batch's first shuffle.
        */
       readonly tickets: readonly Uint8Array[]
       /** The shuffled ciphertexts with their proof, encoded by `encodeShuffle`. */
@@ -79,14 +79,15 @@ export type Transaction =
   | (RegistrarAct & {
       readonly kind: 'paperTotals'
       /**
-       * The statement's number, from 1. It must be higher than that of this registrar's previous statement.
+       * The sequence number of this statement of totals, from 1. It must be higher than the number of the
+       * registrar's previous statement.
        */
       readonly number: number
       readonly totals: PaperTotals
     })
   /**
-   * A voter's ballot. The transaction needs no signature, because the Belenios ballot has one that covers the
-   * election's hash.
+   * A voter's ballot. The transaction needs no signature of its own, because the Belenios ballot is already
+   * signed, and that signature covers the election's hash.
    */
   | { readonly kind: 'ballot'; readonly ballot: AnyBallot }
   | {
@@ -112,7 +113,7 @@ export type Transaction =
       readonly trustee: Uint8Array
       /** SHA-256 of the whole shuffle or decryption. */
       readonly hash: Uint8Array
-      /** This part's place, from 0. */
+      /** The index of this part, from 0. */
       readonly index: number
       readonly content: Uint8Array
       /**
@@ -122,7 +123,10 @@ export type Transaction =
       readonly factorProof?: Uint8Array
       readonly signature: Uint8Array
     })
-  /** Steps of one attempt at the key ceremony (Belenios specification 4.6); see ceremony.ts. */
+  /**
+   * The `ceremony...` kinds are the steps of one attempt at the key ceremony, in which the trustees generate
+   * the election key (Belenios specification 4.6); see ceremony.ts.
+   */
   | (CeremonyAct & {
       readonly kind: 'ceremonyCertificate'
       /** The member's keys for this attempt, encoded by `encodeTrusteeCertificate`. */
@@ -152,24 +156,25 @@ export type Transaction =
       readonly key: Uint8Array
     })
   /**
-   * Accuses a dealer of a bad share and proves what the author received. The ledger decides who is at fault.
+   * Accuses a dealer of sending a bad share, and proves what the accuser received. The ledger decides who is
+   * at fault.
    */
   | (CeremonyAct & {
       readonly kind: 'ceremonyComplaint'
-      /** The accused dealer's place among the draft's trustees. */
+      /** The accused dealer's index in the draft's list of trustees. */
       readonly dealer: number
-      /** The share as the dealer published it, and its branch to the dealing's `sharesRoot`. */
+      /** The share as the dealer published it, and its Merkle branch to the dealing's `sharesRoot`. */
       readonly share: Uint8Array
       readonly branch: readonly Uint8Array[]
       /** The proof of what the accuser decrypted from the share, encoded by `encodeComplaint`. */
       readonly complaint: Uint8Array
     })
   /**
-   * Proof that a validator signed two statements for one slot; see evidence.ts. It needs no author, because
-   * the accused signed both statements.
+   * Proof that a validator signed two conflicting messages; see evidence.ts. The transaction needs no author,
+   * because the accused validator signed both messages.
    */
   | (Equivocation & { readonly kind: 'evidence' })
-  /** A validator makes a motion for a measure and thereby approves it; see governance.ts. */
+  /** A validator proposes a measure, which also counts as that validator's approval; see governance.ts. */
   | (ValidatorAct &
       InStep & {
         readonly kind: 'motion'
@@ -180,13 +185,13 @@ export type Transaction =
   /** A validator approves a motion. `motion` is the id of the motion's transaction. */
   | (ValidatorAct & { readonly kind: 'approval'; readonly motion: Uint8Array })
   /**
-   * A new validator accepts its seat. `decided` is the height at which the seat was decided; see
-   * acceptance.ts.
+   * A new validator accepts its seat. `decided` is the height at which the validators decided to grant the
+   * seat; see acceptance.ts.
    */
   | (ValidatorAct & { readonly kind: 'acceptance'; readonly decided: number })
 
 interface InStep {
-  /** A sequence number against replays, from protocol version 4 on (steps.ts). Absent if it is 0. */
+  /** A sequence number that prevents replays, from protocol version 4 on (steps.ts). Absent if it is 0. */
   readonly step?: number
 }
 interface RegistrarAct {
@@ -200,8 +205,8 @@ interface BatchAct {
   /** The number of the batch. */
   readonly batch: number
   /**
-   * For a shuffle, the number of shuffles that the batch already has. For a decryption, its number of
-   * decryptions.
+   * In a shuffle, the number of earlier shuffles of this batch. In a decryption, the number of earlier
+   * decryptions of this batch.
    */
   readonly step: number
   readonly signature: Uint8Array

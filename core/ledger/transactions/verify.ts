@@ -1,10 +1,11 @@
 /**
- * The expensive checks of a transaction: signatures and zero-knowledge proofs (T09). `check.ts` must have
- * accepted the transaction.
+ * The expensive checks of a transaction: signatures and zero-knowledge proofs (T09). The transaction must
+ * already have passed the checks in `check.ts`.
  *
- * Except for the kinds in {@link dependsOnState}, the outcome depends only on the transaction, the network id
- * and data that can no longer change: the election that a ballot names by hash, or a ceremony's earlier
- * steps. So a node that caches the outcome still agrees with nodes that verify the transaction again.
+ * A node may cache the outcome, except for the kinds in {@link dependsOnState}. It will still agree with
+ * nodes that verify the transaction again, because the outcome depends only on the transaction, the network
+ * id and data that can no longer change. That data is the election that a ballot names by hash, or the
+ * earlier steps of a key ceremony.
  */
 import { equalBytes, ok, refuse, toHex } from '../../base/index.ts'
 import { encodePoint, IDENTITY, pointRefusals } from '../../crypto/index.ts'
@@ -104,8 +105,8 @@ function verifyChunk(chunk: TransactionOf<'rollChunk'>): Checked {
     if (fault !== undefined)
       return refuse('roll-invalid', `entry ${i} of chunk ${index}: ${toHex(credential)}: ${fault}`)
   }
-  // Check the hash of a one-chunk roll here, before it enters the pool. Otherwise each validator would keep
-  // an invalid roll in its pool until it tried to put the roll into a block.
+  // If the roll has only one chunk, check the roll's hash here, before the chunk enters the pool. Otherwise
+  // each validator would keep an invalid roll in its pool until it tried to put the roll into a block.
   const whole = chunk.count === 1 ? withChunk(newPendingRoll(chunk), index, flatEntries(entries)) : undefined
   return whole?.ok === false ? whole : ok(undefined)
 }

@@ -1,15 +1,19 @@
 /**
- * Shares the node's main thread among its peers and web visitors by the time that they use (start-time fair
- * queueing: Goyal, Vin and Cheng, 1996). Work never waits while the thread is free. Work is never refused
- * either, so each caller must limit how many of its turns are waiting. If a caller stops counting a request
- * once it ends, the caller must pass the request's signal, so that the request's waiting turn is removed too.
+ * Shares the node's main thread fairly among its peers and web visitors, based on how much time each has used
+ * (start-time fair queueing: Goyal, Vin and Cheng, 1996). A caller asks for a *turn* before it runs a piece
+ * of work. Work never waits while the thread is free.
+ *
+ * The scheduler never refuses a turn, so each caller must limit how many of its turns are waiting. If the
+ * caller's limit counts only requests that have not ended, the caller must pass the request's abort signal.
+ * The scheduler then removes the waiting turn when the request ends.
  *
  * Each peer has a queue, called a *line*, for each kind of work. The line that has used the least time goes
- * next, so costly work delays only its own line. Anyone can create many peer ids, so kept peers, such as
- * validators, get one half of the time, and all other peers share the other half.
+ * next, so costly work delays only its own line. Anyone can create many peer ids, so half of the time goes to
+ * *kept* peers: those that the node stays connected to, such as validators. All other peers share the other
+ * half.
  *
- * A turn lasts until no promise is ready to continue. So a turn covers everything that the work does before
- * it waits for a socket, the disk or another thread. Costly work after such a wait must take another turn.
+ * A turn lasts until the microtask queue is empty. So a turn covers everything that the work does before it
+ * waits for a socket, the disk or another thread. Costly work after such a wait must take another turn.
  */
 import { RecentMap } from '../core/base/index.ts'
 import { abortedBy } from './deadline.ts'
@@ -25,14 +29,16 @@ interface Line {
   readonly waiting: Set<() => void>
 }
 
-/** A group of work queues (lines): either those of all kept peers, or those of all other peers. */
+/**
+ * A group of work queues (lines). One group is for kept peers (see `IsKept`), and one is for all other peers.
+ */
 class Group {
   /** The lines that have waiting or running work, in the order of their last turns. */
   readonly busy = new Map<string, Line>()
   readonly #usedByIdle = new RecentMap<number>(MAX_THREAD_LINES)
   /**
-   * The time that a line would have used if it had always been busy. When an idle line gets work again, its
-   * used time is raised to at least this level.
+   * The thread time that a line would have used if it had always been busy. When an idle line gets work
+   * again, its `used` is raised to at least this level.
    */
   #level = 0
   #running: Line | undefined
@@ -82,18 +88,18 @@ class Group {
 }
 
 /**
- * Creates the scheduler of one host. `now` must never go back. If `now` stands still, the lines simply
- * alternate.
+ * Creates the scheduler for one host. The clock `now` must never run backwards. If the clock stands still,
+ * the lines simply take turns.
  */
 export function shareThread(isKept: IsKept, now: () => number = monotonic): TakeTurn {
   const kept = new Group()
   const others = new Group()
   /**
-   * How much more time the kept peers have used than the other peers, during the period in which both groups
-   * have had work.
+   * How much more thread time the `kept` group has used than the `others` group. Reset to 0 whenever one of
+   * the groups has no work.
    */
   let leadMs = 0
-  /** The time that is left until the event loop must run. */
+  /** How much longer turns may run before the scheduler must yield to the event loop. */
   let sliceMs = MIN_SLICE_MS
   let isRunning = false
 
@@ -113,8 +119,8 @@ export function shareThread(isKept: IsKept, now: () => number = monotonic): Take
       sliceMs -= endedAt - begunAt
       if (sliceMs > 0) continue
       await new Promise((resolve) => setImmediate(resolve))
-      // Let the next slice of peers' work last as long as the event loop's other work just took, so that a
-      // busy node still reads its messages.
+      // Give peers' work as much time as the event loop just spent on other work, so that a busy node still
+      // reads its messages.
       sliceMs = Math.min(Math.max(now() - endedAt, MIN_SLICE_MS), MAX_SLICE_MS)
     }
     isRunning = false
@@ -139,7 +145,9 @@ export function shareThread(isKept: IsKept, now: () => number = monotonic): Take
     })
 }
 
-/** Resolves when no other promise is ready to continue. Node.js runs a tick only after all microtasks. */
+/**
+ * Resolves when the microtask queue is empty. Node.js runs a `nextTick` callback only after all microtasks.
+ */
 function promisesSettled(): Promise<void> {
   return new Promise((resolve) => queueMicrotask(() => process.nextTick(resolve)))
 }

@@ -1,5 +1,6 @@
 /**
- * Values that replace the default limits of a transport, for tests that cannot wait for the real time limits.
+ * Defines overrides for a transport's default limits. They are for tests that cannot wait for the real time
+ * limits.
  */
 import type { SetTimer } from './deadline.ts'
 import type { ScoreOptions } from './peers/scores.ts'
@@ -15,8 +16,8 @@ export interface Tuning {
   /** Replaces `CONNECTIONS_SHARE_OF_HOST`. */
   readonly shareOfHost?: number
   /**
-   * The clock for peers' scores and for duplicate messages, in milliseconds. It must never go back. Default:
-   * `monotonic`.
+   * The clock that is used to score peers and to detect duplicate messages, in milliseconds. It must never
+   * run backwards. Default: `monotonic`.
    */
   readonly now?: () => number
   /** Sets the timers for all time limits of a memory transport. Default: the system's timers. */

@@ -1,4 +1,7 @@
-/** The Transport port: gossip topics and request/response between peers. Payloads are opaque bytes. */
+/**
+ * Defines the `Transport` interface, through which peers gossip on topics and send each other requests.
+ * Payloads are opaque bytes.
+ */
 
 export type Topic = 'transactions' | 'consensus' | 'blocks'
 /**
@@ -30,16 +33,17 @@ export type Protocol =
 export type PeerName = string
 
 /**
- * Whether a peer is *kept*: this host stays connected to it, as to validators. A stranger cannot become a
- * kept peer.
+ * Tells whether a peer is *kept*, which means that this host stays connected to it. Validators are an
+ * example. A stranger cannot become a kept peer.
  */
 export type IsKept = (peer: PeerName) => boolean
 
-/** The kinds of work that a peer causes. `answers` is reading the peer's answers to our requests. */
+/** The kinds of work that a peer causes. `answers` stands for reading the peer's answers to our requests. */
 export type Work = Topic | 'frames' | 'requests' | 'answers'
 /**
- * Resolves when this peer's work may run on the main thread. The time until the caller's next wait counts
- * against the peer's share. Rejects with a `NetworkError` if the signal is aborted first.
+ * Resolves when this peer's work may run on the main thread. From then until the caller next waits, the time
+ * counts against the peer's share of the thread. Rejects with a `NetworkError` if the signal is aborted
+ * first.
  */
 export type TakeTurn = (peer: PeerName, work: Work, signal?: AbortSignal) => Promise<void>
 
@@ -58,7 +62,10 @@ export type RequestHandler = (
   from: PeerName,
   request: Uint8Array,
   signal: AbortSignal,
-  /** The host (IP address) of the asking peer. Given on transports where one host can use many peer names. */
+  /**
+   * The IP address of the peer that sent the request. Set by transports on which one machine can use many
+   * peer ids.
+   */
   host?: string,
 ) => AsyncIterable<Uint8Array>
 
@@ -76,8 +83,8 @@ export interface Transport {
   /** Tells which peers this host stays connected to. If absent, there are no such peers. */
   readonly isKept?: IsKept
   /**
-   * Waits for a peer's turn on the thread. A handler starts within a turn; after any wait, it must take a new
-   * turn before costly work.
+   * Waits for a peer's turn on the main thread (`thread.ts`). A handler already has a turn when it starts.
+   * After any wait, the handler must take a new turn before it does costly work.
    */
   readonly takeTurn?: TakeTurn
   dial(address: string, signal?: AbortSignal): Promise<PeerName>
@@ -95,8 +102,8 @@ export interface Transport {
     signal?: AbortSignal,
   ): AsyncIterable<Uint8Array>
   /**
-   * Lowers the score of a peer that broke a rule. At the threshold, the peer is disconnected and refused for
-   * a while.
+   * Lowers the score of a peer that broke a rule. When the score reaches a threshold, the peer is
+   * disconnected and refused for a while.
    */
   penalise(peer: PeerName, points: number, reason: string): void
 }

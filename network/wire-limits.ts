@@ -13,7 +13,7 @@ export const MERGED_PIECE_BYTES: number = 64 * 1024
 export const MAX_WEBSOCKET_FRAGMENTS = 256
 /**
  * Maximum number of socket reads for one WebSocket frame. Even with the smallest TCP segments, a frame needs
- * only 500.
+ * only 500 reads.
  */
 export const MAX_WEBSOCKET_READS = 4096
 /**
@@ -26,29 +26,30 @@ export const STREAM_WORK = 16
 /** Maximum number of waiting connections that resume reading in one turn of the event loop. */
 export const CONNECTIONS_PER_TURN = 4
 /**
- * Maximum number of messages that this host sends to set up a connection. With an honest peer, it sends 7.
+ * Maximum number of messages that this host sends to set up a connection. If the peer is honest, this host
+ * sends 7.
  */
 export const MAX_CONNECTION_REPLIES = 16
 /**
- * Maximum number of messages that this host sends to agree on a stream's protocol. With an honest peer, it
- * sends 2 to 5.
+ * Maximum number of messages that this host sends to agree on a stream's protocol. If the peer is honest,
+ * this host sends 2 to 5.
  */
 export const MAX_STREAM_REPLIES = 8
 /** Maximum bytes on a ping stream. A ping has 32 bytes, and naming the protocol takes about 100 more. */
 export const MAX_PING_STREAM_BYTES = 1024
 /**
- * Maximum bytes of a peer's identify message. Our hosts need about 2 KiB; without this limit, the library
- * would decode 80 KiB.
+ * Maximum bytes of a peer's libp2p `identify` message. Our hosts need about 2 KiB. Without this limit, the
+ * library would decode up to 80 KiB.
  */
 export const MAX_IDENTITY_BYTES: number = 16 * 1024
 /** Maximum bytes of an address that a peer reports. A DNS name has at most 253 bytes. */
 export const MAX_REPORTED_ADDRESS_BYTES = 320
 /**
- * Maximum number of frames queued behind an unsent frame. Streams stop sending while a connection is full,
- * but yamux keeps queueing its replies.
+ * Maximum number of frames queued behind an unsent frame. Streams stop sending while a connection's send
+ * buffer is full, but yamux keeps queueing its own replies.
  */
 export const MAX_UNSENT_FRAMES = 16_384
-/** Maximum unsent bytes of a connection: the full windows of 32 streams. */
+/** Maximum unsent bytes on a connection. This is enough for 32 streams to fill their flow-control windows. */
 export const MAX_UNSENT_BYTES: number = 64 * 1024 * 1024
 /**
  * Maximum number of unread pieces of a gossip stream. Above this number, the stream is aborted, but the peer
@@ -57,8 +58,8 @@ export const MAX_UNSENT_BYTES: number = 64 * 1024 * 1024
 export const MAX_GOSSIP_UNREAD_PIECES = 100_000
 
 /**
- * Maximum number of sockets of an HTTP server that sets no limit of its own. Such a server serves one person
- * on the same machine.
+ * Maximum number of sockets for an HTTP server that sets no limit of its own. Such a server has only one
+ * user, who is on the same machine.
  */
 export const MAX_HTTP_SOCKETS = 4096
 /**
@@ -67,13 +68,13 @@ export const MAX_HTTP_SOCKETS = 4096
  */
 export const MAX_PIPELINED_REQUESTS = 16
 /**
- * Minimum average size of the pieces in which an HTTP body arrives, because even a piece of one byte takes
- * about this much memory.
+ * Minimum average size of the pieces in which an HTTP body arrives. Tiny pieces waste memory, because even a
+ * one-byte piece takes about this many bytes to store.
  */
 export const MIN_BODY_PIECE_BYTES = 256
 /**
- * Maximum total bytes by which a body's pieces may fall short of `MIN_BODY_PIECE_BYTES`. So even a tiny body
- * may arrive in 256 pieces.
+ * Maximum number of bytes, in total, by which a body's pieces may fall short of `MIN_BODY_PIECE_BYTES`. This
+ * allowance lets even a tiny body arrive in 256 pieces.
  */
 export const MAX_MISSING_PIECE_BYTES: number = 256 * MIN_BODY_PIECE_BYTES
 /**
@@ -82,12 +83,12 @@ export const MAX_MISSING_PIECE_BYTES: number = 256 * MIN_BODY_PIECE_BYTES
  */
 export const MAX_UPGRADE_BYTES: number = 32 * 1024
 /**
- * Maximum number of gossipsub's records of which peers delivered a message. Gossipsub uses the records only
- * to score the senders of duplicates.
+ * Maximum number of delivery records that gossipsub keeps. A record lists the peers that delivered a message.
+ * Gossipsub uses the records only to score peers that send duplicates.
  */
 export const MAX_DELIVERY_RECORDS = 10_000
 /**
- * Maximum number of message ids that gossipsub remembers to detect duplicates. A duplicate that gossipsub
- * misses is ignored by the topic's subscriber.
+ * Maximum number of message ids that gossipsub remembers to detect duplicates. If gossipsub fails to detect a
+ * duplicate, the topic's subscriber ignores it.
  */
 export const MAX_SEEN_IDS = 100_000

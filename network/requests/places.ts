@@ -1,6 +1,7 @@
 /**
- * Divides the limited number of concurrent requests (*places*) among hosts. A limit for each peer is not
- * enough, because anyone can create many peer ids, and a peer that reads slowly keeps its place.
+ * A node serves only a limited number of requests at once. This file divides those slots, called *places*,
+ * among the hosts that send the requests. A limit for each peer is not enough, because anyone can create many
+ * peer ids, and a peer that reads slowly holds on to its place.
  */
 import { NetworkError } from '../types.ts'
 
@@ -12,9 +13,9 @@ export interface Holder {
 }
 
 /**
- * Makes room for a request of `host` when the limit on concurrent requests is reached. Ends and returns the
- * newest request of the host with the most requests. Returns undefined instead if that host has at most one
- * request more than `host`, so a host never loses its only request.
+ * Makes room for a request from `host` when all places are taken. Finds the host with the most requests, ends
+ * its newest request, and returns that request. If the busiest host has at most one request more than `host`,
+ * ends nothing and returns undefined. So a host never loses its only request.
  */
 export function displace<T extends Holder>(holders: Iterable<T>, host: string): T | undefined {
   const ofHosts = new Map<string, T[]>()

@@ -1,8 +1,8 @@
 /**
- * Requests and responses over libp2p streams, one stream for each request. The request is a frame with a
- * length prefix, the answer is a series of such frames (answers.ts), and then both sides close. Prefixes are
- * unsigned varints. If a peer breaks a limit, the stream ends and the fault is reported, which lowers the
- * peer's score. A request takes one round trip (early-streams.ts).
+ * Sends requests and answers over libp2p streams, with one stream for each request. The request is one frame,
+ * and the answer is a series of frames (answers.ts). Each frame starts with its length as an unsigned varint.
+ * After the answer, both sides close the stream. If a peer exceeds a limit, the stream ends and the fault is
+ * reported, which lowers the peer's score. A request takes one round trip (early-streams.ts).
  */
 import type { Stream } from '@libp2p/interface'
 import { decode, encode } from 'it-length-prefixed'
@@ -33,8 +33,9 @@ async function* copies(frames: AsyncIterable<Uint8ArrayList>): AsyncGenerator<Ui
 }
 
 /**
- * Sends a request over a new early stream and yields the chunks of the answer. Aborting any of the signals
- * ends the request. Throws only NetworkErrors.
+ * Sends a request on a new stream, without waiting for the peer to agree to the protocol (early-streams.ts),
+ * and yields the chunks of the answer. Aborting any of the signals ends the request. Throws only
+ * NetworkErrors.
  */
 export async function* ask(
   what: string,

@@ -1,9 +1,9 @@
 /**
  * Reads and writes the bytes of a libp2p stream with back-pressure.
  *
- * The stream's own iterator is not used because it stores all received data in an unbounded list, however
- * slow the reader is. The stream's `onDrain` is not used because it stays resolved after the first drain, so
- * a second wait would end at once (libp2p 3.5.2).
+ * This file avoids two features of the stream (libp2p 3.5.2). The stream's own iterator buffers all received
+ * data without a limit, no matter how slow the reader is. The stream's `onDrain` stays resolved after the
+ * first drain, so a second wait would end at once.
  */
 import type { Stream, StreamCloseEvent, StreamMessageEvent } from '@libp2p/interface'
 import { Uint8ArrayList } from 'uint8arraylist'

@@ -1,7 +1,8 @@
 /**
- * Automatically accepts the seat that the other validators have decided to give this validator
- * (core/ledger/governance/acceptance.ts). As soon as the node has caught up, it submits an acceptance
- * transaction. It submits the transaction again after each block, until the transaction is final.
+ * Automatically accepts a seat in the validator set when the other validators have decided to offer one to
+ * this node (core/ledger/governance/acceptance.ts). As soon as the node has caught up with the chain, it
+ * submits an acceptance transaction. It submits the transaction again after each block, until the transaction
+ * is final.
  */
 import { toHex } from '../../core/base/index.ts'
 import { publicKeyOf } from '../../core/crypto/index.ts'

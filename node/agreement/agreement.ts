@@ -1,9 +1,11 @@
 /**
- * Agrees with the other validators on the next block. The rest of the node uses agreement through this file.
+ * Agrees with the other validators on the next block. This file is the entry point that the rest of the node
+ * uses.
  *
- * `runner.ts` goes from height to height. `height-run.ts` runs one height: it feeds the consensus core
- * (`consensus/`), writes the journal, and has votes signed (`vote-signer.ts`). This file checks the messages
- * of peers before they reach the consensus core, and detects if another process uses this validator's key.
+ * `runner.ts` moves from one height to the next. `height-run.ts` runs one height: it feeds the consensus core
+ * (`consensus/`), writes the journal, and gets votes signed (`vote-signer.ts`). This file checks peers'
+ * messages before they reach the consensus core. It also detects when another process uses this validator's
+ * key.
  */
 
 import type { Evidence, Signed, Statement } from '../../consensus/index.ts'
@@ -59,7 +61,7 @@ export class Agreement {
   readonly #budgets: PeerBudgets
   readonly #signers: SignerLimits
 
-  /** `key` is the validator's private key. Without one, the node follows as an observer. */
+  /** `key` is the validator's private key. Without a key, the node follows the chain as an observer. */
   constructor(options: AgreementOptions, key: Uint8Array | undefined, dependencies: AgreementDependencies) {
     this.#options = options
     this.#dependencies = dependencies
@@ -88,7 +90,7 @@ export class Agreement {
     await this.#runner.start()
   }
 
-  /** Allows or forbids this node to vote. */
+  /** Turns this node's voting on or off. */
   allow(isAllowed: boolean): void {
     this.#runner.allow(isAllowed)
     if (isAllowed) this.#acceptance?.submit()
@@ -140,8 +142,9 @@ export class Agreement {
     // seat. Check this before any `await`: afterwards the set could be final, but differ from the set that
     // authenticated the message.
     if (height > next + MAX_HEIGHTS_AHEAD || !validatorSets.isCertain(height)) return 'ignore'
-    // Check the message for flaws here, because the consensus core skips statements that it already knows.
-    // Otherwise this node could forward a flawed copy, which other nodes would reject.
+    // Check the message for flaws here, because the consensus core does not check it if the core already
+    // knows its statement. Without this check, this node could forward a flawed copy, which other nodes would
+    // reject.
     if (isFlawed(message.value, validatorSets.at(height).keys.length)) return 'reject'
     const bytes = envelope.value.block
     if (!isAttached(decoded.value, bytes)) return 'reject'
@@ -180,8 +183,8 @@ export class Agreement {
   }
 
   /**
-   * Asks a peer, once, for the last vote that the peer has heard from this validator. Returns whether the
-   * peer has answered.
+   * Asks a peer for the last vote that the peer has received from this validator, unless the peer has
+   * answered before. Returns whether the peer has answered.
    */
   askForOwnVote(peer: PeerName, signal: AbortSignal): Promise<boolean> {
     return this.#ownKey.ask(peer, signal)
@@ -191,13 +194,16 @@ export class Agreement {
     return this.#ownKey.lastHeard
   }
 
-  /** Resumes agreement after a restored home's journal and last-signed record were unlocked. */
+  /**
+   * Resumes agreement once the journal and the last-signed record are unlocked. Both start out locked if the
+   * node's home directory was restored from a backup.
+   */
   unlocked(): void {
     const { signer } = this.#options.validatorSets
     const own = signer && this.#latestVotes.of(signer.publicKey)
     // Check our latest known vote now. It could not be checked while the last-signed record was locked.
     if (own !== undefined) this.#ownKey.hear(own)
-    // Start the runner now instead of after the next commit. The chain may already have passed the heights at
+    // Start the runner now instead of after the next commit. The chain may already be past the heights at
     // which this validator must not vote, and the next block may need this validator's vote.
     void this.#runner.start()
   }

@@ -1,17 +1,21 @@
 /**
- * Completes blocks that arrived by reference, with only the ids of their transactions. The transactions come
- * from the pool, from the blocks of the current height, or from peers.
+ * Completes blocks that arrive with only the ids of their transactions ("by reference"). The transactions
+ * come from the pool, from other blocks at the current height, or from peers.
  *
- * A peer forwards a block only after it has completed the block itself. So the sender has all transactions
- * and is asked first. If the sender is slow, the node also asks other peers, and each peer that sends the
- * block later. If no peer has the transactions, the node drops the block, and the round times out. Each fetch
- * is limited in bytes, number of peers and time.
+ * A peer forwards a block only after it has completed the block itself. So the sender has all the
+ * transactions, and the node asks it first. If the sender is slow, the node also asks other peers, including
+ * any that send the same block later. If no peer has the transactions, the node drops the block, and the
+ * round times out. Each fetch has limits on its size, its duration and the number of peers asked.
  *
- * A message that waits for transactions occupies a place in the queue of its gossip topic, and its sender can
- * prolong the wait. So each peer may have only a few waiting messages. "Kept peers" are the validators and
- * the configured peers, to which the transport stays connected. All other peers are "strangers", and share
- * one further limit. A stranger cannot hold up a kept peer's block: kept peers have their own places, do not
- * join a stranger's fetch, and get no extra requests because of a stranger's block.
+ * A message that is waiting for transactions takes up room in the queue of its gossip topic, and its sender
+ * can prolong the wait. So each peer may have only a few waiting messages.
+ *
+ * The transport stays connected to validators and configured peers, which are called *kept peers*. All other
+ * peers are *strangers*, and an additional limit applies to their waiting messages in total. A stranger
+ * cannot delay a block from a kept peer, for three reasons:
+ * - The strangers' limit does not apply to kept peers.
+ * - A kept peer's message never joins a fetch that a stranger started.
+ * - A fetch that a stranger started never sends requests to kept peers.
  */
 import { setMaxListeners } from 'node:events'
 import { fromHex, RecentMap } from '../../core/base/index.ts'
@@ -55,11 +59,11 @@ export class Assembly {
   readonly #partly = new PartialBlocks()
   readonly #shared = new SharedStreams()
   /**
-   * For each peer, the average milliseconds until a request to it is answered or fails. Each new measurement
-   * is averaged with the previous value.
+   * For each peer, a moving average of the milliseconds until a request is answered or fails. Each new
+   * measurement is averaged with the previous value.
    */
   readonly #answerMs = new RecentMap<number>(MAX_PEER_BUDGETS)
-  /** Number of messages that wait for a fetch, by the peer that sent them. */
+  /** For each peer, how many of its messages are waiting for a fetch. */
   readonly #ofPeer = new Map<PeerName, number>()
 
   constructor(dependencies: AssemblyDependencies) {
@@ -71,8 +75,8 @@ export class Assembly {
 
   /**
    * Completes a block with its transactions. Returns undefined if the transactions do not arrive in time, or
-   * if too many messages wait. Returns `false` if the transactions do not match the block's header, which is
-   * the sender's fault.
+   * if too many messages are already waiting for transactions. Returns `false` if the transactions do not
+   * match the block's header, which is the sender's fault.
    */
   async complete(block: ReferringBlock, from: PeerName): Promise<WholeBlock | false | undefined> {
     const { find } = this.#dependencies
@@ -177,17 +181,17 @@ export class Assembly {
       await this.#ask(peer, missing, fetched, over.signal)
       if (fetched.count === missing.size || fetched.isTooLarge) over.abort()
     }
-    // A peer that has not sent the block is asked through `SharedStreams`, where the request may wait. If
-    // that peer sends the block during the wait, the loop below asks it directly, and the waiting request is
-    // skipped.
+    // Requests to a peer that has not sent the block go through `SharedStreams`, which may queue them. If
+    // that peer sends the block in the meantime, the loop below asks the peer directly, and the queued
+    // request is skipped.
     const hedge = (peer: PeerName): Promise<void> =>
       senders.has(peer)
         ? ask(peer)
         : this.#shared.use(peer, from, over.signal, async () => (isNew(peer) ? ask(peer) : undefined))
     try {
       const first = ask(from)
-      // Wait for the sender at most half of the fetch's timeout, because the sender may be slow on purpose.
-      // The rest of the time is left for other peers.
+      // Give the sender at most half of the fetch's timeout before asking other peers, because the sender may
+      // be slow on purpose.
       const usualMs = Math.max(ASSEMBLY_HEDGE_MS, 2 * (this.#answerMs.get(from) ?? 0))
       const patienceMs = Math.min(usualMs, ASSEMBLY_TIMEOUT_MS / 2)
       await Promise.race([first, sleep(clock, patienceMs, over.signal)])
@@ -212,7 +216,10 @@ export class Assembly {
     }
   }
 
-  /** Asks one peer for the transactions that are still missing. Never rejects for a network error. */
+  /**
+   * Asks one peer for the transactions that are still missing. A network error does not make the promise
+   * reject.
+   */
   async #ask(
     peer: PeerName,
     missing: ReadonlySet<string>,
@@ -230,7 +237,8 @@ export class Assembly {
         bytes += offered.bytes.length
         // Copy the bytes, because a view would keep the peer's whole message in memory.
         const decoded = decodeSparingWithId(new Uint8Array(offered.bytes), electionBy)
-        // Stop reading if the peer sends a malformed or unrequested transaction, or more than a block's size.
+        // Stop reading if the peer sends a malformed or unrequested transaction, or more bytes than fit in a
+        // block.
         if (!decoded.ok || !missing.has(decoded.value.id) || bytes > MAX_BLOCK_BYTES) return
         const beside = fitting(decoded.value.transaction, offered.accelerator)
         fetched.add(beside ? { ...decoded.value, accelerator: new Uint8Array(beside) } : decoded.value)

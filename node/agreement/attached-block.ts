@@ -1,5 +1,5 @@
 /**
- * Cheap checks of the block that travels with a consensus message. None of them decodes or hashes a
+ * Runs cheap checks on the block that is attached to a consensus message. The checks never decode or hash a
  * transaction.
  */
 
@@ -27,9 +27,9 @@ export function hasOnlyIds(bytes: Uint8Array): boolean {
 }
 
 /**
- * Whether a newly proposed block names a transaction twice, which no honest proposer does. The forwarding
- * peer is not to blame, because older releases forward such blocks. Returns false if a quorum has already
- * prepared the block, because this node must then follow the quorum.
+ * Whether a newly proposed block lists the same transaction twice. An honest proposer never builds such a
+ * block. The peer that forwarded it is not to blame, because older releases forward such blocks. Returns
+ * false if a quorum has already prepared the block, because this node must then follow the quorum.
  */
 export function isPadded(message: Message, { items }: ReferringBlock): boolean {
   if (message.kind !== 'proposal' || message.prepares.length > 0) return false

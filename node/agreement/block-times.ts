@@ -1,7 +1,7 @@
 /**
- * Judges the time of a proposed block by this validator's clock, before the block is prepared: rules [T1] to
- * [T4] of consensus/README.md. They follow CometBFT's proposer-based timestamps
- * (spec/consensus/proposer-based-timestamp).
+ * Checks a proposed block's timestamp against this validator's clock, before the validator sends its prepare
+ * vote. The checks are rules [T1] to [T4] of consensus/README.md. They follow CometBFT's proposer-based
+ * timestamps (spec/consensus/proposer-based-timestamp).
  */
 
 import { type BlockId, maxFaulty } from '../../consensus/index.ts'
@@ -23,15 +23,19 @@ export class BlockTimes {
   readonly #clock: Clock
   readonly #chain: Pick<Chain, 'state'>
   /**
-   * For each newly proposed block, our clock's time at its arrival minus the block's time, in milliseconds.
+   * The age of each newly proposed block when it arrived: our clock minus the block's timestamp, in
+   * milliseconds.
    */
   readonly #ages = new RecentMap<number>(MAX_BLOCKS_PER_HEIGHT)
   /**
-   * How old the last f + 1 final blocks were when they arrived, the newest block first. At least one of these
-   * blocks has an honest proposer.
+   * How old the last f + 1 final blocks were when they arrived, newest first. At most f validators are
+   * faulty, so at least one of these blocks has an honest proposer.
    */
   #finalAges: readonly number[] = []
-  /** The smallest of `#finalAges`, but at least 0. A new block may be this much older than its limit [T4]. */
+  /**
+   * The smallest value in `#finalAges`, but at least 0. A new block's age may exceed `maxDelayMs` by this
+   * much [T4].
+   */
   #usualAgeMs = 0
 
   constructor(dependencies: { readonly clock: Clock; readonly chain: Pick<Chain, 'state'> }) {
@@ -53,8 +57,9 @@ export class BlockTimes {
   }
 
   /**
-   * Whether a newly proposed block arrives too late [T2] [T3]. That is so if the block is older than its
-   * round allows, and its early time would postpone an election's opening, closing or ceremony deadline.
+   * Whether a newly proposed block arrives too late [T2] [T3]. A block is too late if both of these hold:
+   * - It is older than the limit for its round.
+   * - Its old timestamp would postpone an election's opening, its closing, or a deadline of its key ceremony.
    */
   isLate(block: Dated, round: number): boolean {
     const ageMs = this.#clock.now() - block.header.time
@@ -75,15 +80,16 @@ export class BlockTimes {
 
 /**
  * Returns how old a newly proposed block may be when it arrives, in milliseconds. The limit applies only if
- * the block's early time would postpone an election's opening, closing or ceremony deadline [T2].
+ * the block's old timestamp would postpone an election's opening, its closing, or a deadline of its key
+ * ceremony [T2].
  */
 export function maxDelayMs(round: number): number {
   return MAX_BLOCK_DELAY_MS * BLOCK_DELAY_GROWTH ** round
 }
 
 /**
- * Whether an election is due to change after the time `from` and up to the time `to`: it opens, closes, or
- * reaches a deadline of its key ceremony.
+ * Whether any election is due to open, close, or reach a deadline of its key ceremony between the times
+ * `from` (exclusive) and `to` (inclusive).
  */
 export function isDueWithin(state: State, from: number, to: number): boolean {
   const isWithin = (time: number): boolean => from < time && time <= to

@@ -1,6 +1,7 @@
 /**
- * Helpers for consensus messages: map keys for statements, the id of the attached block, and a statement's
- * slot (its height, round and kind, for which a validator may sign only once).
+ * Helpers that derive values from consensus messages: map keys for statements, the id of the attached block,
+ * and a statement's *slot*. A slot is a combination of height, round and kind. A validator may sign only one
+ * statement for each slot.
  */
 import type {
   BlockId,

@@ -1,9 +1,9 @@
 /**
- * Submits evidence of equivocation to the chain. When the node sees two contradicting statements of a
- * validator, it puts them into an evidence transaction, at most one against each validator. The transaction
- * waits in the pool and is gossiped like any other. Observers submit evidence, too. If the pool refuses or
- * loses the transaction, the node offers it again after each block, until the chain has convicted the
- * validator.
+ * Submits evidence of equivocation to the chain. When the node sees two conflicting statements from one
+ * validator, it puts them into an evidence transaction. It creates at most one such transaction against each
+ * validator. The transaction waits in the pool and is gossiped like any other. Observers submit evidence,
+ * too. If the pool refuses or loses the transaction, the node submits it again after each block, until the
+ * chain has convicted the validator.
  */
 
 import { type Evidence, type Signed, statementBytes, type ValidatorSet } from '../../consensus/index.ts'

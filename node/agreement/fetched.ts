@@ -30,9 +30,10 @@ export class Fetched {
 }
 
 /**
- * Keeps the transactions of incomplete fetches, so that the next sender of a block is asked only for the
- * missing transactions. Each sender has its own limit, so a peer can evict only its own entries. Unknown
- * peers ("strangers") never evict the entries of validators and configured peers ("kept peers").
+ * Keeps the transactions from fetches that did not finish. When another peer sends the same block, the node
+ * then asks only for the transactions that are still missing. Each sender has its own limit, so a peer can
+ * evict only its own entries. The entries of validators and configured peers (`#ofKept`) are stored
+ * separately, so other peers (`#ofStrangers`) can never evict them.
  */
 export class PartialBlocks {
   readonly #ofKept = new RecentMap<RecentMap<Fetched>>(MAX_PARTIAL_KEPT_PEERS)
@@ -50,8 +51,8 @@ export class PartialBlocks {
   }
 
   /**
-   * Returns the transactions in `missing` that earlier fetches of this block have received. It does not
-   * matter which peer sent a transaction, because its id is a hash of its content.
+   * Returns those transactions in `missing` that earlier fetches of this block already received. It does not
+   * matter which peer sent a transaction, because a transaction's id is the hash of its content.
    */
   resume(blockId: string, missing: ReadonlySet<string>): Fetched {
     const fetched = new Fetched()

@@ -1,13 +1,13 @@
 /**
  * Runs one height: feeds inputs to the consensus core (`consensus/`), and carries out the effects that the
- * consensus core asks for. Safety depends on this order:
+ * core asks for. Safety depends on this order:
  *
  * 1. An input that changes the state is appended to the journal before its effects are carried out.
- * 2. The journal is synced before the node signs or finalises anything (persist, then speak).
- * 3. The last-signed record must allow a signature before the message is sent. If the record refuses, the
+ * 2. The journal is synced to disk before the node signs or finalises anything (persist, then speak).
+ * 3. Before a message is sent, the last-signed record must allow its signature. If the record refuses, the
  *    message is dropped.
- * 4. After a restart the node steps through the journal's inputs again without sending anything. Then it
- *    carries out the requests that have no answer yet.
+ * 4. After a restart, the node replays the journal's inputs without sending anything. Then it carries out
+ *    those requests from the core that are still unanswered.
  *
  * An input that leaves the state unchanged and has no effects is not journalled, because a replay does not
  * need it.
@@ -66,7 +66,7 @@ export interface HeightRunDependencies extends VoteSignerDependencies {
   readonly proposer: Proposer
   /** Queues work behind all earlier inputs of the consensus core. If the work fails, the node stops. */
   readonly post: (work: () => Promise<void>) => void
-  /** Called when a validator has signed two contradicting statements. */
+  /** Called when a validator has signed two conflicting statements. */
   readonly onEvidence: (evidence: Evidence) => void
 }
 
@@ -176,8 +176,8 @@ export class HeightRun {
   }
 
   /**
-   * Feeds an input to the consensus core, followed by each message that this validator signs as a result. If
-   * the input is a message and is refused, resolves with the reason.
+   * Feeds an input to the consensus core, and then feeds it each message that this validator signs as a
+   * result. If the input is a message and the core refuses it, resolves with the reason.
    */
   async feed(input: Input, block?: WholeBlock): Promise<Refusal<MessageRefusalCode> | undefined> {
     if (this.#isOver) return undefined
@@ -222,8 +222,8 @@ export class HeightRun {
   }
 
   /**
-   * Whether a request of the consensus core can be carried out now. `checkBlock` must wait until this node
-   * has the block's bytes, which may be missing if a block of an earlier round is proposed again.
+   * Whether a request from the consensus core can be carried out now. `checkBlock` must wait until this node
+   * has the block's bytes. The bytes may be missing when a block from an earlier round is proposed again.
    */
   #mayBegin(request: Request): boolean {
     if (request.type === 'finalise') return true
@@ -242,7 +242,7 @@ export class HeightRun {
     return next.effects
   }
 
-  /** Carries out all pending requests that may begin, until no new ones appear. */
+  /** Carries out every pending request that can start now, and repeats until no new requests appear. */
   async #carryOutRequests(effects: readonly Effect[]): Promise<void> {
     this.#repeatAndReport(effects)
     for (;;) {
@@ -269,7 +269,7 @@ export class HeightRun {
       case 'sign': {
         assert(this.#signer !== undefined, 'only a validator is asked to sign')
         // Sign nothing if this height is already final. A peer may have delivered the final block while the
-        // current input was processed, and this run ends only after that input.
+        // current input was being processed, and this `HeightRun` cannot end until that input is done.
         const isFinal = this.#dependencies.chain.height() >= this.height
         const message = isFinal ? undefined : await this.#signer.sign(request.draft)
         if (message === undefined) this.#requests.drop(request)
@@ -306,9 +306,9 @@ export class HeightRun {
   }
 
   /**
-   * Executes a proposed block, and tells the consensus core whether the block is valid. If the block's time
-   * is too far ahead of our clock, first waits until our clock has caught up or a quorum has prepared the
-   * block.
+   * Executes a proposed block, and tells the consensus core whether the block is valid. If the block's
+   * timestamp is too far ahead of our clock, this method first waits until our clock has caught up or a
+   * quorum has prepared the block.
    */
   async #check(id: BlockId): Promise<void> {
     const block = this.#blocks.get(id)
@@ -344,7 +344,7 @@ export class HeightRun {
     times.finalised(certificate.blockId, this.#state.n)
   }
 
-  /** Finalises a block that became final before its bytes arrived. */
+  /** Finalises a block whose bytes have just arrived, if its commit certificate arrived earlier. */
   async #finaliseWith(id: BlockId): Promise<void> {
     for (const request of this.#requests.all()) {
       if (request.type !== 'finalise' || request.certificate.blockId !== id || this.#isOver) continue
@@ -372,7 +372,10 @@ export class HeightRun {
     this.#dependencies.logger.warn('a proposal is not supported: an election was due since its time', fields)
   }
 
-  /** Handles effects that need no answer: repeats messages and reports evidence. Not called in a replay. */
+  /**
+   * Handles the effects for which the consensus core expects no answer: resends messages and reports
+   * evidence. Not called during a replay.
+   */
   #repeatAndReport(effects: readonly Effect[]): void {
     for (const effect of effects) {
       if (effect.type === 'resend' && this.#isActive) this.#signer?.repeat(effect.message)

@@ -22,7 +22,7 @@ export class Inbox {
 
   /**
    * Stores a message if it is for `height` or one of the next `MAX_HEIGHTS_AHEAD` heights. Drops the message
-   * if its signer's limit is reached, which is safe because validators repeat their messages.
+   * if its signer's space in the inbox is full. Dropping is safe because validators repeat their messages.
    */
   put(message: AuthenticMessage, block: WholeBlock | undefined, height: number): void {
     const { statement, validator } = message.signed

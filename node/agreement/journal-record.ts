@@ -1,6 +1,7 @@
 /**
- * The records that the runner writes into the journal. Each record is an input of the consensus core. The
- * first record about a block also has the block's bytes, so that a prepared block survives a crash.
+ * Defines the records that the runner writes to the journal. Each record holds one input to the consensus
+ * core. The first record about a block also holds the block's bytes, so that a prepared block survives a
+ * crash.
  */
 import type { ValueOf } from '@chainsafe/ssz'
 import { BooleanType, ByteListType, ContainerType, OptionalType, UintNumberType } from '@chainsafe/ssz'
@@ -37,8 +38,8 @@ export function isSilent(records: readonly Uint8Array[]): boolean {
 }
 
 /**
- * The kinds of journalled input. `lateMessage` is a message with `isLate` [R23]. Releases without rule R23
- * treat a `lateMessage` record as damaged, but can read all other records.
+ * The kinds of input that the journal stores. `lateMessage` is a message with `isLate` set [R23]. Releases
+ * from before rule R23 treat a `lateMessage` record as damaged, but can read all other records.
  */
 const INPUTS = ['work', 'message', 'blockBuilt', 'blockChecked', 'timeout', 'lateMessage'] as const
 const RECORD = new ContainerType({

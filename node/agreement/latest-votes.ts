@@ -1,11 +1,13 @@
 /**
- * Remembers two things for each validator: its highest signed statement (by height, round and kind), and its
- * most recently received message.
+ * Remembers two things about each validator: the highest statement that it has signed (ordered by height,
+ * round and kind), and the last message received from it.
  *
- * A starting validator asks its peers for its own highest statement (`own-key.ts`). The answer shows whether
- * another process has used its key. The statements come from consensus messages, including nested ones, and
- * from certificates. They are kept only in memory: after a restart, the node reads them from the journal and
- * from the certificates of the last blocks.
+ * When a validator starts, it asks its peers for the highest statement signed with its own key
+ * (`own-key.ts`). The answer shows whether another process has used that key.
+ *
+ * The statements come from consensus messages, including nested ones, and from certificates. The statements
+ * are kept only in memory. After a restart, the node reloads them from the journal and from the certificates
+ * of the latest blocks.
  */
 
 import type { AuthenticMessage, Signed, StatementKind } from '../../consensus/index.ts'
@@ -18,7 +20,7 @@ import { decodeRecord } from './journal-record.ts'
 import { LATE_VOTE_INTERVAL_MS, MAX_HEIGHTS_AHEAD, RECALLED_CERTIFICATES } from './limits.ts'
 import type { ValidatorSets } from './validator-sets.ts'
 
-/** A validator's most recently received message. `at` is the time of arrival by the monotonic clock. */
+/** The last message received from a validator. `at` is its arrival time on the monotonic clock. */
 export interface Heard {
   readonly height: number
   readonly round: number
@@ -30,7 +32,10 @@ export class LatestVotes {
   readonly #validatorSets: ValidatorSets
   readonly #clock: Pick<Clock, 'monotonic'>
   readonly #onVote: (signed: Signed) => void
-  /** Each validator's highest statement (by height, round and kind), by its public key in hexadecimal. */
+  /**
+   * Each validator's highest statement (ordered by height, round and kind), keyed by the validator's public
+   * key in hexadecimal.
+   */
   readonly #highest = new Map<string, Signed>()
   readonly #heard = new Map<string, Heard>()
 
@@ -45,7 +50,10 @@ export class LatestVotes {
     return this.#highest.get(toHex(publicKey))
   }
 
-  /** Returns each validator's most recently received message, by its public key in hexadecimal. */
+  /**
+   * Returns the last message received from each validator, keyed by the validator's public key in
+   * hexadecimal.
+   */
   heard(): ReadonlyMap<string, Heard> {
     return this.#heard
   }
@@ -96,8 +104,8 @@ export class LatestVotes {
   }
 
   /**
-   * Whether a statement for a finished height, if authentic, would show that a recently silent validator is
-   * alive. `head` is the height of our last block.
+   * Whether a statement for a height that is already final is still worth verifying. It is if it could show
+   * that a recently silent validator is alive. `head` is the height of our last block.
    */
   isNews(signed: Signed, head: number): boolean {
     const { height, round } = signed.statement

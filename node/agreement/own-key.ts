@@ -1,17 +1,19 @@
 /**
- * Detects that another process signs with this validator's key (T31). The last-signed record is durable
- * before a statement is sent, so this home has signed nothing later than the recorded statement. Suppose a
- * statement with our valid signature is later than the recorded one, or contradicts it. Then another process
- * uses our key, or this home was restored from a backup that is older than the statement. In both cases the
- * validator would equivocate if it went on, so the node stops.
+ * Detects when another process signs with this validator's key (T31).
  *
- * The node checks every statement with its key that appears in gossip or in a certificate. Before it signs
- * its first statement, it also asks its peers for the last statement that they have heard from this
- * validator. A peer cannot invent a statement, because it would need our signature. A peer can hide a
- * statement, so the node asks all peers.
+ * The node saves its last-signed record to disk before it sends a statement. So no statement sent from this
+ * home directory is later than the recorded one. Suppose a statement has our valid signature, but is later
+ * than the recorded one or contradicts it. Then either another process is using our key, or this home was
+ * restored from a backup that is older than the statement. In both cases the validator would equivocate if it
+ * continued, so the node stops.
  *
- * If two copies of a home start at the same moment, they may equivocate before they hear of each other. Only
- * an operator can prevent that.
+ * The node checks every statement that is signed with its key and appears in gossip or in a certificate.
+ * Before it signs its first statement, it also asks its peers for the last statement that they have received
+ * from this validator. A peer cannot invent a statement, because that would take our signature. A peer can
+ * withhold a statement, though, so the node asks all peers.
+ *
+ * If two nodes start from copies of the same home at the same moment, they may equivocate before they hear
+ * from each other. Only an operator can prevent that.
  */
 
 import type { Evidence, Signed, Statement } from '../../consensus/index.ts'
@@ -47,7 +49,9 @@ export class OwnKeyWatch {
     this.#dependencies = dependencies
   }
 
-  /** Whether a statement, if it is authentic, shows that another process uses our key. */
+  /**
+   * Whether a statement would show that another process uses our key, assuming that its signature is valid.
+   */
   isForeign(signed: Signed): boolean {
     return this.#isOurs(signed) && this.#isUnknown(signed.statement)
   }
@@ -56,7 +60,10 @@ export class OwnKeyWatch {
     return this.#options.validatorSets.selfAt(statement.height)?.index === validator
   }
 
-  /** Whether a statement with our key was not signed by this home. */
+  /**
+   * Given a statement signed with our key, returns true if it cannot have come from this node's home
+   * directory.
+   */
   #isUnknown(statement: Statement): boolean {
     const bytes = statementBytes(this.#options.networkId, statement)
     return !this.#dependencies.lastSigned.mayHaveSigned(slotOf(statement), bytes)
@@ -72,14 +79,18 @@ export class OwnKeyWatch {
     if (this.#isUnknown(statement)) this.#fail(slotOf(statement))
   }
 
-  /** Stops the node if a verified statement has our key but was not signed by this home. */
+  /**
+   * Stops the node if a verified statement is signed with our key but did not come from this node's home
+   * directory.
+   */
   hear(signed: Signed): void {
     if (this.#isOurs(signed)) this.#judge(signed.statement)
   }
 
   /**
    * Stops the node if the evidence is against this validator. Ignores the evidence if `psephos repair` has
-   * already blocked signing at its height, because an operator has then dealt with the cause.
+   * already blocked signing at the evidence's height, because that means an operator has dealt with the
+   * cause.
    */
   hearEvidence({ first }: Evidence): void {
     if (!this.#isOurs(first)) return
@@ -90,8 +101,8 @@ export class OwnKeyWatch {
   }
 
   /**
-   * Asks a peer, once, for the last statement that it has heard from this validator. Returns whether the peer
-   * has answered this call or an earlier one. Gives up when the signal is aborted.
+   * Asks a peer for the last statement that it has received from this validator, unless the peer has answered
+   * before. Returns whether the peer has answered, now or earlier. Gives up when the signal is aborted.
    */
   async ask(peer: PeerName, signal: AbortSignal): Promise<boolean> {
     const { transport, logger } = this.#dependencies

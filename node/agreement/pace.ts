@@ -1,12 +1,12 @@
 /**
- * Decides when a height begins. A height begins when a transaction waits, or when an election is due to open
- * or close. Otherwise it begins after `heartbeatMs`, so that the chain's time keeps advancing. At most one
- * height begins in each block interval.
+ * Decides when a height begins. A height begins when a transaction is waiting, or when an election is due to
+ * open or close. Otherwise it begins after `heartbeatMs`, so that the chain's time keeps advancing. At most
+ * one height begins in each block interval.
  *
  * The interval grows with the size of the last block. Every height costs each validator tens of messages,
  * signatures and durable writes. This overhead is negligible for a large block, but is most of the cost of a
- * small one. With a growing interval, blocks are few and large under load, while a ballot on an idle network
- * is not delayed. All validators have the same last block, so they begin a height at about the same time.
+ * small one. Because the interval grows, a busy network makes fewer, larger blocks, and an idle network does
+ * not delay a ballot. All validators have the same last block, so they begin a height at about the same time.
  */
 import {
   type ElectionRecord,
@@ -38,7 +38,10 @@ export class Pace {
   #dueAt = Number.POSITIVE_INFINITY
   #timer: Timer | undefined
   #intervalMs: number
-  /** When the last height began on this node, by the monotonic clock. Undefined if the node took no part. */
+  /**
+   * When the last height began on this node, on the monotonic clock. Undefined if the node did not take part
+   * in that height.
+   */
   #lastBegunAt: number | undefined
 
   /** `parameters` returns the parameters of the next block. */
@@ -52,8 +55,8 @@ export class Pace {
   }
 
   /**
-   * Sets the interval before the next height. The interval counts from `begunAt`, when the committed block's
-   * height began on this node, so that it includes the time spent on agreement.
+   * Sets the interval before the next height. `begunAt` is when the committed block's height began on this
+   * node. The interval counts from then, so it includes the time spent agreeing on that block.
    */
   afterCommit({ block }: Pick<Committed, 'block'>, begunAt?: number): void {
     this.#lastBegunAt = begunAt
@@ -69,15 +72,15 @@ export class Pace {
     this.reconsider()
   }
 
-  /** Checks again whether the height may begin, after new work or when a timer fires. */
+  /** Checks again whether the height may begin. Called when new work arrives or a timer fires. */
   reconsider(): void {
     const { clock, chain, hasWork, onWork } = this.#dependencies
     this.#timer?.cancel()
     this.#timer = undefined
     if (this.#height !== chain.height() + 1) return
     const passedMs = clock.monotonic() - chain.committedAt()
-    // Compare the elections' times with the time that the next block would get, because the chain's time may
-    // be ahead of our clock.
+    // Compare the elections' opening and closing times with the timestamp that the next block would get, not
+    // with our clock. The chain's time may be ahead of our clock.
     const blockTime = Math.max(clock.now(), chain.state().head.time + 1)
     const idleMs = Math.min(this.#parameters().heartbeatMs - passedMs, this.#dueAt - blockTime)
     // Always pause briefly after a commit, so that a slow validator can import the blocks that it has missed.
@@ -100,8 +103,8 @@ export class Pace {
 }
 
 /**
- * Returns the milliseconds between the starts of two heights, after a block with this many transactions.
- * Never longer than the heartbeat.
+ * Returns the milliseconds between the starts of two heights, after a block with this many transactions. The
+ * result is never longer than `heartbeatMs`.
  */
 export function intervalAfter(
   transactions: number,
@@ -112,8 +115,9 @@ export function intervalAfter(
 }
 
 /**
- * Returns the next time at which an election opens or closes. Returns 0 if an election is in the phase
- * `sorting`, because that phase needs further blocks at once.
+ * Returns the next time at which an election opens or closes. Returns 0 if an election is in the `sorting`
+ * phase, in which the ledger removes the electronic ballots of people who voted on paper. That phase needs
+ * more blocks immediately.
  */
 export function dueAt(records: readonly ElectionRecord[]): number {
   let due = Number.POSITIVE_INFINITY

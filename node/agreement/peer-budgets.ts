@@ -1,6 +1,6 @@
 /**
  * Limits the rate of each peer's consensus messages. A peer that is a validator has a second budget for its
- * own votes, so that forwarded messages of other validators cannot crowd out those votes.
+ * own votes, so that the messages it forwards for other validators cannot crowd out those votes.
  */
 
 import { decodeMessage } from '../../consensus/index.ts'

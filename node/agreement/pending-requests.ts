@@ -4,7 +4,10 @@
  */
 import { type BlockId, type Effect, type Input, isSameStatement } from '../../consensus/index.ts'
 
-/** The consensus core's effects that stay pending until they are done. Other effects are handled at once. */
+/**
+ * The effects from the consensus core that stay pending until they are done. All other effects are handled at
+ * once.
+ */
 export type Request = Extract<
   Effect,
   { readonly type: 'buildBlock' | 'checkBlock' | 'sign' | 'setTimer' | 'finalise' }
@@ -34,7 +37,7 @@ export class PendingRequests {
   }
 
   /**
-   * Returns the requests that have not begun and that `mayBegin` allows, the oldest first. Marks them as
+   * Returns the requests that have not begun yet and that `mayBegin` allows, oldest first. Marks them as
    * begun.
    */
   begin(mayBegin: (request: Request) => boolean): readonly Request[] {

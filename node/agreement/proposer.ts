@@ -1,8 +1,9 @@
 /**
- * Builds the next block from the pool, with the time of our clock. It limits the block's size, because every
- * validator must execute the block while the round's timer runs. Without a limit, blocks would grow under
- * overload until rounds time out and their work is wasted. The limit depends on how long this node took to
- * build the last blocks, and how long the validators took to agree on the last one.
+ * Builds the next block from the pool, and timestamps it with our clock. The proposer limits the block's
+ * size, because every validator must execute the block before the round times out. Without a limit, blocks
+ * would grow under overload until rounds timed out, which would waste the work done in those rounds. The
+ * limit depends on how long this node took to build recent blocks, and how long the validators took to agree
+ * on the last block.
  */
 import { timeoutMs } from '../../consensus/index.ts'
 import { MAX_BLOCK_BYTES, MAX_BLOCK_TRANSACTIONS, type Parameters } from '../../core/ledger/index.ts'
@@ -26,7 +27,9 @@ export class Proposer {
    * the previous value.
    */
   #transactionMs = 0
-  /** Estimated maximum number of transactions in a block, if the validators are to agree on it in time. */
+  /**
+   * An estimate of how many transactions a block can hold before the validators take too long to agree on it.
+   */
   #agreeable = Number.POSITIVE_INFINITY
 
   /** `parameters` returns the parameters of the next block. */
@@ -35,7 +38,10 @@ export class Proposer {
     this.#dependencies = dependencies
   }
 
-  /** Builds the next block. Removes the transactions that the ledger rejects permanently from the pool. */
+  /**
+   * Builds the next block. If the ledger rejects a transaction permanently, removes that transaction from the
+   * pool.
+   */
   async propose(): Promise<ExecutedBlock> {
     const { chain, pool, clock, ownTransactions } = this.#dependencies
     // Gossip this node's unsent transactions now, so that peers get them before the proposal that names them.
@@ -51,8 +57,8 @@ export class Proposer {
   }
 
   /**
-   * Estimates from a committed block how many transactions the validators can agree on in time. `begunAt` is
-   * when the block's height began on this node, or undefined if the node did not take part.
+   * Uses a committed block to estimate how many transactions the validators can agree on in time. `begunAt`
+   * is when the block's height began on this node, or undefined if the node did not take part.
    */
   afterCommit({ block, round }: Pick<Committed, 'block' | 'round'>, begunAt: number | undefined): void {
     const { length } = block.transactions
@@ -64,9 +70,9 @@ export class Proposer {
     // the proposers of those rounds may have been offline.
     for (let lost = 0; lost < round; lost++) tookMs -= timeoutMs(times, lost)
     const agreeable = (length * times.roundTimeoutMs) / AGREEMENT_ROUND_FRACTION / Math.max(1, tookMs)
-    // A small block may not lower the limit, because its time is mostly fixed cost. But it may raise the
-    // limit. At the lowest limit, a block counts as small if even one candidate is rejected, so the limit
-    // could otherwise stay there forever.
+    // A small block must not lower the limit, because most of its time is fixed overhead. But it may raise
+    // the limit. Otherwise the limit could stay at its minimum forever, because at the minimum a single
+    // rejected transaction is enough to make a block count as small.
     this.#agreeable = isSmall ? Math.max(agreeable, this.#agreeable) : agreeable
   }
 

@@ -1,7 +1,7 @@
 /**
- * Runs agreement, one height and one input at a time. The runner begins only the height that follows the last
- * final block, sends messages only while the node has caught up, and recovers an interrupted height from the
- * journal.
+ * Runs the agreement protocol, one height and one input at a time. The runner only ever begins the height
+ * that follows the last final block. It sends messages only while the node is up to date with the chain. It
+ * recovers an interrupted height from the journal.
  */
 
 import type { AuthenticMessage, HeightReport } from '../../consensus/index.ts'
@@ -100,7 +100,8 @@ export class Runner {
   }
 
   /**
-   * Returns a report on the current height, and when that height began. Undefined while the node catches up.
+   * Returns a report on the current height, and the time at which that height began. Returns undefined while
+   * the node is catching up.
    */
   current(): { readonly report: HeightReport; readonly begunAt: number | undefined } | undefined {
     const run = this.#isAllowed ? this.#run : undefined
@@ -152,7 +153,7 @@ export class Runner {
     return outcome
   }
 
-  /** Stops at once after a failure. From now on this node signs and begins nothing. */
+  /** Stops at once after a failure. From then on, this node signs nothing and begins no new height. */
   halt(error: unknown): void {
     this.#isStopped = true
     this.#run?.end()

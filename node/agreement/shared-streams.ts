@@ -1,9 +1,11 @@
 /**
  * Limits the requests for a block's transactions that go to peers other than the block's sender. A faulty
- * sender's block may name ids that do not exist, and a peer answers only a few requests at once. So such
- * requests share a few streams to each peer. The remaining streams stay free for requests about blocks that
- * the peer has sent itself. The requests about one sender's blocks use at most one shared stream to a peer,
- * and the senders take turns.
+ * sender can list transaction ids that do not exist, and so cause useless requests to other peers. Each peer
+ * answers only a few requests at once, so the useless requests could crowd out useful ones.
+ *
+ * Therefore the requests to a peer that did not send the block share a few streams. The peer's remaining
+ * streams stay free for requests about blocks that it did send. For any one sender's blocks, at most one
+ * shared stream to each peer is in use. The senders take turns.
  */
 import { assert } from '../../core/base/index.ts'
 import { type PeerName, PROTOCOL_LIMITS } from '../../network/index.ts'

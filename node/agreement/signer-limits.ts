@@ -3,7 +3,7 @@
  * many peers deliver them.
  *
  * Any peer can send copies of an honest validator's messages, and vary their unsigned parts. So the limits
- * count statements instead of messages, and each statement is charged to its signer only once.
+ * count statements instead of messages, and each statement counts against its signer's limit only once.
  */
 
 import { MAX_ROUNDS_AHEAD, type Signed } from '../../consensus/index.ts'
@@ -23,9 +23,9 @@ import {
 } from './limits.ts'
 
 /**
- * Number of a validator's statements of one height, round and kind that are exempt from its rate limit: a
- * vote, and a second vote that contradicts the first. So a validator cannot hide an equivocation by
- * exhausting its own rate limit.
+ * How many of a validator's statements with the same height, round and kind are exempt from its rate limit.
+ * Two are enough for a vote and a second, conflicting vote. So a validator cannot hide an equivocation by
+ * using up its own rate limit.
  */
 const FREE_PER_SLOT = 2
 

@@ -1,7 +1,7 @@
 /**
  * Asks peers for transactions by their ids. With the `offered` protocol, peers send each ballot with its
- * accelerator: extra data that makes verification several times faster. Nodes of release 0.4.0 do not know
- * that protocol, so they are asked for the transactions alone.
+ * *accelerator*: extra data that makes verification several times faster. Nodes that run release 0.4.0 do not
+ * support that protocol, so they are asked for the transactions without accelerators.
  */
 import { RecentMap } from '../../core/base/index.ts'
 import {
@@ -19,7 +19,10 @@ import { OLDER_PEER_MS } from './limits.ts'
 export class TransactionsById {
   readonly #transport: Transport
   readonly #clock: Clock
-  /** Until when each peer is treated as an older release, by the monotonic clock. */
+  /**
+   * For each peer that is assumed to run an older release, the time on the monotonic clock at which that
+   * assumption expires.
+   */
   readonly #olderUntil = new RecentMap<number>(MAX_KNOWN_PEERS)
 
   constructor({ transport, clock }: { readonly transport: Transport; readonly clock: Clock }) {
@@ -46,8 +49,8 @@ export class TransactionsById {
         return
       } catch (error) {
         if (!(error instanceof NetworkError) || error.code !== 'refused') throw error
-        // Remember a peer as an older release only if it lacks the protocol. After another refusal, such as
-        // "busy", only this one request falls back to the older protocol.
+        // Assume that the peer runs an older release only if it lacks the protocol. If it refused for a
+        // different reason, such as "busy", only this one request falls back to the older protocol.
         if (error.message.endsWith('does not speak this protocol'))
           this.#olderUntil.set(peer, this.#clock.monotonic() + OLDER_PEER_MS)
       }

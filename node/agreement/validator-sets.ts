@@ -1,7 +1,7 @@
 /**
- * The validator set of each height, and this node's index in it. The validators can decide to change the set
- * from a certain height on (core/ledger/governance/amendments.ts). So every lookup takes a height, and a
- * validator is identified by its key, never by its index.
+ * Looks up the validator set of each height, and this node's index in that set. The validators can decide to
+ * change the set from a certain height on (core/ledger/governance/amendments.ts). So every lookup takes a
+ * height, and a validator is identified by its key, never by its index.
  */
 
 import type { Signed, ValidatorSet } from '../../consensus/index.ts'
@@ -18,7 +18,10 @@ export interface Self {
 const sets = new WeakMap<readonly Uint8Array[], ValidatorSet>()
 
 export class ValidatorSets {
-  /** Signs with our validator key, even if the key is not in the current set. Undefined without a key. */
+  /**
+   * Signs with our validator key, even if the key is not in the current set. Undefined if this node has no
+   * validator key.
+   */
   readonly signer: Signer | undefined
   readonly #chain: { readonly state: () => State }
 

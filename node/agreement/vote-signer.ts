@@ -1,7 +1,7 @@
 /**
- * Signs and sends this validator's messages at one height. The last-signed record must allow each signature,
- * which prevents signing twice. Messages are repeated while the height lasts, because gossip loses messages
- * and other validators may have been offline.
+ * Signs and sends this validator's messages at one height. Each signature is first checked against the
+ * last-signed record, so that the validator never signs two conflicting statements. Messages are repeated
+ * until the height ends, because gossip can lose messages and other validators may have been offline.
  */
 
 import type {
@@ -56,9 +56,9 @@ export class VoteSigner {
   }
 
   /**
-   * Signs and sends a draft message. The inputs that led to the draft must be durable in the journal. Returns
-   * undefined if the last-signed record refuses, for example because this validator signed a later statement
-   * before a crash.
+   * Signs and sends a draft message. The inputs that led to the draft must already be synced to the journal
+   * on disk. Returns undefined if the last-signed record does not allow the signature, for example because
+   * this validator signed a later statement before a crash.
    */
   async sign(draft: Draft): Promise<AuthenticMessage | undefined> {
     const { self, networkId, validators, height } = this.#options

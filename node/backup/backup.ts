@@ -1,12 +1,16 @@
 /**
- * `psephos backup`: copies the files of a home (a node's directory), even while its daemon runs. The copy has
- * the settings, genesis file, card, peer id, keys (encrypted keys stay encrypted), the record of the
- * trustee's decryptions, and the database. It omits the journal and the last-signed record, which guard
- * against signing twice. They would be outdated when the backup is restored, and an outdated guard is worse
- * than none (T31). `../repair/recovery.ts` protects a restored validator instead.
+ * Implements `psephos backup`, which copies the files of a home (a node's directory), even while the node is
+ * running.
  *
- * A home that was never started has no database. A backup is still useful, because its keys exist nowhere
- * else.
+ * The copy has the settings, the genesis file, the card, the peer id, the keys (encrypted keys stay
+ * encrypted), the record of the trustee's decryptions, and the database.
+ *
+ * The copy omits the journal and the last-signed record, which guard against signing twice. They would be
+ * outdated by the time the backup is restored, and an outdated guard is worse than none (T31).
+ * `../repair/recovery.ts` protects a restored validator instead.
+ *
+ * A home whose node was never started has no database. A backup is still useful, because the home's keys
+ * exist nowhere else.
  */
 import { readdir, rm } from 'node:fs/promises'
 import { isAbsolute, join, relative, resolve } from 'node:path'
@@ -107,8 +111,8 @@ async function copyChain(
 }
 
 /**
- * Lists the relative paths of the home's files outside `data/` that belong in a backup. A file that lies
- * outside the home, as the HTTP token file may, is left out.
+ * Lists the relative paths of the files to back up, apart from those in `data/`. Skips any file that is
+ * stored outside the home, such as an HTTP token file that is kept elsewhere.
  */
 async function smallFiles({ directory, settings }: HomeOfNoNetwork): Promise<readonly string[]> {
   const folder = join(directory, DECRYPTED_FOLDER)
@@ -135,8 +139,8 @@ async function smallFiles({ directory, settings }: HomeOfNoNetwork): Promise<rea
 const STAGING = 'backup-'
 
 /**
- * Removes the staging directories that killed backups left behind. Otherwise they would keep table files on
- * the disk that LevelDB has already deleted.
+ * Removes the staging directories that were left behind when a backup process was killed. Otherwise their
+ * links to LevelDB's table files would take up disk space after LevelDB has deleted those files.
  */
 async function removeStale(data: string): Promise<void> {
   for (const name of await readdir(data).catch(() => [])) {

@@ -1,6 +1,7 @@
 /**
- * The Clock port: the node's only source of time and pauses. In tests and simulators, time stands still until
- * the test advances it.
+ * Defines `Clock`, the interface through which a node reads the time, sets timers and yields to the event
+ * loop. The node has no other source of time. In tests and simulators, time stands still until the test
+ * advances it.
  */
 
 export interface Timer {

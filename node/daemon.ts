@@ -1,4 +1,7 @@
-/** Starts the daemon of a home directory: a node on the real clock, libp2p and LevelDB. */
+/**
+ * Starts the daemon for a home directory. The daemon is a node that uses the system clock, libp2p and
+ * LevelDB.
+ */
 
 import { readFile } from 'node:fs/promises'
 import { validatorAddresses } from '../client/index.ts'
@@ -37,7 +40,7 @@ import { startThread } from './thread.ts'
 import { createVerifierPool } from './verifier/verifier-pool.ts'
 import { parseHttpListen, type RunningWeb, startWeb } from './web/index.ts'
 
-/** A running node. `stop` stops the node's parts in the reverse order of starting. */
+/** A running node. `stop` shuts down the node's components in reverse start order. */
 export interface Daemon extends Pick<Lifetime, 'stop' | 'done'> {
   addresses(): readonly string[]
   readonly httpUrl?: string
@@ -132,8 +135,9 @@ export async function startDaemon(options: {
 }
 
 /**
- * Opens the node's ports (database, transport and so on). If a port fails to open, closes the ports that are
- * already open. Without a validator key, the journal and the last-signed record are kept only in memory.
+ * Opens the node's I/O dependencies (the "ports"): the database, the transport and so on. If one of them
+ * fails to open, closes those that are already open. Without a validator key, the journal and the last-signed
+ * record are kept only in memory.
  */
 async function openPorts(
   home: Home,
@@ -188,8 +192,8 @@ async function openPorts(
 }
 
 /**
- * Returns the addresses to stay connected with: first the operator's peers, then the other validators. Skips
- * unusable addresses of validators, because the ledger does not filter them out.
+ * Returns the addresses to stay connected to: first the peers that the operator configured, then the other
+ * validators. Skips unusable validator addresses, because the ledger does not filter them out.
  */
 function bootstrapOf(
   { genesis, keys, settings }: Pick<Home, 'genesis' | 'keys' | 'settings'>,
@@ -210,8 +214,8 @@ function bootstrapOf(
 }
 
 /**
- * Removes the ids of clients from the fields of a network log line, but keeps the ids of nodes. No log may
- * link a client's connection to the arrival of a ballot (T38).
+ * Removes clients' peer ids from the fields of a network log line, but keeps the peer ids of nodes. The log
+ * must never link a client's connection to the arrival of a ballot (T38).
  */
 export function withoutClients(
   fields: Readonly<Record<string, unknown>>,

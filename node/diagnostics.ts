@@ -1,6 +1,6 @@
 /**
- * The report that `psephos status` shows, as JSON. Nothing in it is certified, so other nodes never rely on
- * it.
+ * Builds the JSON report that `psephos status` shows. Nothing in the report is certified, so other nodes
+ * never rely on it.
  */
 
 import { awaitedExchanges, missingNames, waitingText } from '../client/index.ts'
@@ -30,7 +30,10 @@ import type { Pool } from './pool/pool.ts'
 import type { Recovery } from './repair/recovery.ts'
 import type { Sync } from './sync/sync.ts'
 
-/** An equivocation on the chain's record: a validator signed two conflicting statements in one step. */
+/**
+ * An equivocation that is recorded on the chain: a validator signed two conflicting statements in the same
+ * consensus step.
+ */
 interface Contradiction extends StatementSlot {
   /** Height of the block with the evidence. */
   readonly since: number
@@ -66,7 +69,9 @@ export interface Diagnostics {
     readonly addresses: readonly string[]
     readonly height?: number
   }[]
-  /** Number of connected peers that are not nodes: voters and other clients. They are not named (T38). */
+  /**
+   * Number of connected peers that are not nodes: voters and other clients. The report omits their ids (T38).
+   */
   readonly clients: number
   /** The validators of the next block. `publicKey` is in hexadecimal. */
   readonly validators: readonly (Presence & {
@@ -94,7 +99,7 @@ export interface Diagnostics {
    */
   readonly waitingElections: readonly WaitingElection[]
   /**
-   * Says why no block becomes final. If blocks do become final, says what the first waiting election waits
+   * Says why the chain is stalled. If it is not stalled, says what the first of `waitingElections` is waiting
    * for. Absent if nothing is delayed.
    */
   readonly waiting?: string

@@ -6,7 +6,7 @@ export type NodeErrorCode =
   | 'wrong-user'
   | 'settings-invalid'
   | 'genesis-invalid'
-  /** This founder's home has no genesis file yet. */
+  /** The home belongs to a founding member of a network, and has no genesis file yet. */
   | 'genesis-missing'
   /** The genesis file does not contain this home's card, or contains a different version of the card. */
   | 'genesis-foreign'
@@ -27,7 +27,7 @@ export type NodeErrorCode =
   | 'wrong-schema'
   | 'address-in-use'
   | 'address-invalid'
-  /** A trustee without a validator has too few peers: it would have to trust a single one. */
+  /** A trustee that runs without a validator knows too few peers, so it would have to trust a single peer. */
   | 'too-few-peers'
   | 'storage-failed'
   | 'storage-damaged'
@@ -40,14 +40,18 @@ export type NodeErrorCode =
    * The next block has a protocol version that this release does not know: see `chain/protocol-upgrade.ts`.
    */
   | 'upgrade-needed'
-  /** Two certified blocks exist at one height, so more than f validators are faulty. */
+  /**
+   * Two different blocks are certified at the same height, so more validators are faulty than the network
+   * tolerates.
+   */
   | 'fork'
   /** A quorum certified a block that this node cannot execute. */
   | 'divergence'
   | 'failed'
 
 /**
- * An operating error of a node. `message` is one line without secrets that says what is wrong and what to do.
+ * An error that occurs while operating a node. `message` is a single line that says what is wrong and what to
+ * do. It contains no secrets.
  */
 export class NodeError extends Error {
   override readonly name = 'NodeError'

@@ -1,8 +1,10 @@
 /**
  * Writes files and directories so that they survive a power cut, on every platform and file system that
- * clerks use. It works around these limits: Windows cannot sync a directory, and sometimes refuses to replace
- * a file or an empty directory; FAT and some network drives have no hard links. A validator's journal and
- * last-signed record are the only files with a writer of their own (`storage/files.ts`).
+ * clerks use. It works around these limitations:
+ * - Windows cannot sync a directory, and sometimes refuses to replace a file or an empty directory.
+ * - FAT and some network drives have no hard links.
+ *
+ * Only a validator's journal and last-signed record are written by separate code (`storage/files.ts`).
  */
 import { randomUUID } from 'node:crypto'
 import {
@@ -22,7 +24,7 @@ import { dirname, join, resolve } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { NodeError } from './error.ts'
 
-/** The operating system's file functions. Tests replace them to produce the errors of other platforms. */
+/** The operating system's file functions. Tests replace them to simulate the errors of other platforms. */
 export interface FileSystem {
   readonly platform: NodeJS.Platform
   readonly copyFile: (from: string, to: string) => Promise<void>
@@ -33,7 +35,10 @@ export interface FileSystem {
   readonly sync: (path: string, flags: 'r' | 'r+') => Promise<void>
 }
 
-/** Error codes which mean that the file system has no hard links. On Windows, Node.js reports `EISDIR`. */
+/**
+ * Error codes that mean that the file system does not support hard links. On Windows, Node.js reports this as
+ * `EISDIR`.
+ */
 const NO_LINKS = ['EPERM', 'ENOTSUP', 'EOPNOTSUPP', 'ENOSYS', 'EISDIR']
 
 /**
@@ -51,11 +56,13 @@ const SYSTEM: FileSystem = {
   sync,
 }
 
-/** Maximum number of attempts at a rename on Windows, where a virus scanner often has the file open. */
+/** Maximum number of attempts to rename a file on Windows, where a virus scanner often has the file open. */
 const RENAME_ATTEMPTS = 20
 const RENAME_WAIT_MS = 100
 
-/** Matches the names of temporary files. Such a file remains if a process is killed while it writes. */
+/**
+ * Matches the names of temporary files. Such a file is left behind if a process is killed while writing it.
+ */
 export const DRAFT_NAME: RegExp = /^\.[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/
 
 /** A file that is being written. */
@@ -70,7 +77,10 @@ export interface WriteOptions {
   readonly mode: number
   /** Moves the complete temporary file to its final path. The default replaces an existing file. */
   readonly place?: (draft: string, path: string) => Promise<void>
-  /** Called with an error of the operating system, so that the caller can throw its own error instead. */
+  /**
+   * Called when a file operation fails, so that the caller can throw its own error in place of the operating
+   * system's.
+   */
   readonly failed?: (error: unknown) => never
 }
 
@@ -92,7 +102,7 @@ export async function writeAtomically<T>(
   return value
 }
 
-/** Writes a new file durably under its final name. Fails with `EEXIST` if the name is taken. */
+/** Writes a new file durably, without a temporary file. Fails with `EEXIST` if the name is taken. */
 export async function writeInPlace(
   path: string,
   options: Omit<WriteOptions, 'place'>,
@@ -135,18 +145,24 @@ export async function createFile(path: string, content: Uint8Array, mode: number
   }
 }
 
-/** Creates or replaces a file durably. After a crash, the path has the whole old or the whole new file. */
+/**
+ * Creates or replaces a file durably. After a crash, `path` holds either the complete old file or the
+ * complete new one.
+ */
 export async function replaceFile(path: string, content: Uint8Array, mode: number): Promise<void> {
   await writeAtomically(path, { mode }, (draft) => draft.write(content))
 }
 
-/** Renames a file or directory durably. Replaces a file at `to`. */
+/** Renames a file or directory durably. If a file already exists at `to`, it is replaced. */
 export async function moveDurably(from: string, to: string): Promise<void> {
   await placeOver(from, to)
   for (const directory of new Set([dirname(to), dirname(from)])) await syncDirectory(directory)
 }
 
-/** Links or copies `draft` to `path` in the same directory. Fails with `EEXIST` if `path` exists. */
+/**
+ * Hard-links the temporary file `draft` to `path` in the same directory, or copies it if the file system has
+ * no hard links. Fails with `EEXIST` if `path` exists.
+ */
 export async function placeNew(draft: string, path: string, system: FileSystem = SYSTEM): Promise<void> {
   try {
     await system.link(draft, path)

@@ -1,6 +1,6 @@
 /**
- * The exports of the node, which connects the pure folders to clocks, disks and sockets. Commands import
- * single files instead, to load no more than they need.
+ * The public exports of `node/`. This folder connects the pure code, which does no I/O, to clocks, disks and
+ * sockets. Commands bypass this index and import individual files, so that they load only what they need.
  */
 export { type Clock, sleep, systemClock, type Timer } from './clock.ts'
 export type { Diagnostics } from './diagnostics.ts'

@@ -1,7 +1,9 @@
 /**
- * The files of a backup and its manifest, `backup.json`. The manifest names the home and the last block, and
- * has the length and SHA-256 of each file. It reveals damage by a storage medium, but not manipulation,
- * because an attacker can change the manifest too. The chain's certificates protect against manipulation.
+ * Copies and hashes the files of a backup, and encodes its manifest, `backup.json`. The manifest holds the
+ * home's name, the id of the last block, and the length and SHA-256 of each file.
+ *
+ * The hashes detect accidental corruption. They do not detect tampering, because an attacker can change the
+ * manifest too. The chain's certificates protect against tampering.
  */
 import { createHash } from 'node:crypto'
 import { chmod, copyFile, mkdir, open, readdir, statfs } from 'node:fs/promises'
@@ -24,7 +26,8 @@ import { MAX_NAME_LENGTH } from '../home/limits.ts'
 import { BACKUP_SLACK_BYTES, MAX_BACKUP_FILES, MAX_BACKUP_MANIFEST_BYTES } from './limits.ts'
 
 /**
- * A file of a backup. Its path is relative to the backup's directory, with `/`. The hash is in hexadecimal.
+ * A file in a backup. `path` is relative to the backup's directory and uses `/` as the separator. `sha256` is
+ * in hexadecimal.
  */
 interface BackupFile {
   readonly path: string
@@ -79,8 +82,8 @@ export function encodeManifest({ files, ...about }: BackupManifest): Uint8Array 
 }
 
 /**
- * Decodes a manifest. Refuses it if a path leads outside the backup, or names the journal or the last-signed
- * record.
+ * Decodes a manifest. Refuses it if one of its paths leads outside the backup, or points to the validator's
+ * journal or last-signed record.
  */
 export function decodeManifest(bytes: Uint8Array): Result<BackupManifest, Refusal<'backup-invalid'>> {
   if (bytes.length > MAX_BACKUP_MANIFEST_BYTES)

@@ -1,8 +1,10 @@
 /**
- * `psephos restore`: makes a home from a backup after checking the whole backup, including a quorum's
- * signatures of the last block. A restored validator does not vote until the other validators have reported
- * their heights (`../repair/recovery.ts`). A restored trustee needs its operator's permission to decrypt an
- * election that closed before the restore (`../home/trustee-decryptions.ts`).
+ * Implements `psephos restore`, which creates a home from a backup. It checks the whole backup, including
+ * that a quorum signed the last block.
+ *
+ * A restored validator does not vote until the other validators have reported their heights
+ * (`../repair/recovery.ts`). If an election closed before the restore, a restored trustee decrypts it only
+ * with the operator's permission (`../home/trustee-decryptions.ts`).
  */
 import { open } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -28,9 +30,11 @@ interface RestoreOptions {
 export interface Restored {
   readonly manifest: BackupManifest
   /**
-   * Whether and when the restored home votes. `waits`: it votes after it has asked the other validators for
-   * their heights. `alone`: it cannot ask, because the network has too few other validators. `joins`: it has
-   * not joined a network yet. `observes`: it never votes, because it has no validator key.
+   * Whether and when the restored node votes on blocks.
+   * - `waits`: it votes after it has asked the other validators for their heights.
+   * - `alone`: it cannot ask for their heights, because the network has too few other validators.
+   * - `joins`: it has not joined a network yet.
+   * - `observes`: it never votes, because it has no validator key.
    */
   readonly vote: 'waits' | 'alone' | 'joins' | 'observes'
 }

@@ -1,6 +1,6 @@
 /**
- * `psephos db`: checks, measures and compacts the database of a home. If another process has the database
- * open, LevelDB's lock makes the command fail with `home-in-use`.
+ * Implements `psephos db`, which checks, measures and compacts a home's database. If another process has the
+ * database open, LevelDB's lock makes the command fail with `home-in-use`.
  */
 import { readdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -39,7 +39,10 @@ export interface DatabaseFigures {
   readonly height: number
   readonly elections: number
   readonly ballots: number
-  /** Growth over the chain's last `days` (30 at most). Absent if there are too few blocks to tell. */
+  /**
+   * Average daily growth over the last `days` days of the chain (at most 30). Absent if there are too few
+   * blocks to estimate it.
+   */
   readonly growth?: { readonly days: number; readonly bytesPerDay: number }
 }
 
@@ -66,7 +69,10 @@ export function databaseFigures(home: PublicHome): Promise<DatabaseFigures> {
   })
 }
 
-/** Lets LevelDB remove overwritten and deleted data. Returns the size of its files before and after. */
+/**
+ * Compacts the database, so that LevelDB frees the space of overwritten and deleted data. Returns the size of
+ * the database on disk before and after.
+ */
 export function compactDatabase(
   home: PublicHome,
 ): Promise<{ readonly before: number; readonly after: number }> {
@@ -105,7 +111,10 @@ async function sizeOnDisk({ directory }: PublicHome): Promise<number> {
   return bytes
 }
 
-/** Estimates the growth of the database. All data are assumed to grow in proportion to the blocks. */
+/**
+ * Estimates how fast the database grows, assuming that its total size is proportional to the size of the
+ * blocks.
+ */
 async function growthOf(
   database: Upkeep,
   store: ChainStore,
@@ -115,7 +124,8 @@ async function growthOf(
   const height = store.height()
   if (height < 2 || blocks === 0) return undefined
   const end = await timeOf(store, height)
-  // Find the first height of the last GROWTH_DAYS by binary search, because block times ascend.
+  // Find the first block within the last GROWTH_DAYS days. Binary search works because block times increase
+  // with the height.
   let [low, high] = [1, height]
   while (low < high) {
     const middle = Math.floor((low + high) / 2)

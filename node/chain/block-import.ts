@@ -20,8 +20,8 @@ import { type Chain, isWhole, type ProofsBy } from './chain.ts'
 import { divergence, fork } from './divergence.ts'
 
 /**
- * Why a block's certification could not be verified. `unknown-set` means that this node lacks the earlier
- * blocks that name the block's validators. The other codes are the sender's fault.
+ * Why a block's certificate could not be verified. `unknown-set` means that this node does not know the
+ * validators for that height, because it lacks earlier blocks. The other codes are the sender's fault.
  */
 export type ProofRefusal = Refusal<'malformed' | 'bad-certificate' | 'unknown-set'>
 /** Why a block is not imported. `not-next`: this node has the block already, or lacks blocks before it. */
@@ -85,7 +85,7 @@ function proveHeader(
 
 /**
  * Executes and commits a certified block if it directly follows this node's last block. Rejects with a
- * `NodeError` if the block contradicts the chain or does not execute.
+ * `NodeError` if the block conflicts with the chain or its execution fails.
  */
 export async function commitProven(
   { height, id, bytes, certificate }: ProvenBlock,
@@ -118,9 +118,9 @@ async function commitNext(
 }
 
 /**
- * Imports the next block from a peer's announcement, after verifying its certificate and its ballots. Reads
- * the block's transactions only after the certificate is verified. Rejects with a `NodeError` if the block
- * contradicts the chain or does not execute.
+ * Imports the next block from a peer's announcement, after verifying the block's certificate and ballots. The
+ * transactions are not read until the certificate is verified. Rejects with a `NodeError` if the block
+ * conflicts with the chain or its execution fails.
  */
 export async function importAnnounced(
   header: BlockHeader,

@@ -59,14 +59,16 @@ export interface ExecutedBlock extends WholeBlock {
 }
 
 /**
- * Why this node accepts the proofs of a block's ballots. `verification`: it verifies them now. `certificate`:
- * it verifies them later, and until then relies on the block's certificate, whose signers include more than f
- * honest validators.
+ * How this node checks the proofs of a block's ballots.
+ * - `verification`: it verifies them now.
+ * - `certificate`: it verifies them later. Until then it trusts the block's certificate, which more than f
+ *   honest validators have signed (f is the number of faulty validators that the network tolerates).
  */
 export type ProofsBy = 'verification' | 'certificate'
 
 /**
- * The header and certificate of the last finalised block. Answers to clients are proved against this header.
+ * The header and certificate of the last finalised block. The proofs in this node's answers to clients lead
+ * to this header.
  */
 export interface CertifiedHeader {
   readonly header: BlockHeader
@@ -89,7 +91,7 @@ export interface ChainDependencies {
   readonly clock: Clock
 }
 
-/** The ports and parts that most components of a node need. */
+/** The dependencies that most components of a node need. */
 export interface CommonParts {
   readonly clock: Clock
   readonly chain: Chain
@@ -161,7 +163,7 @@ export class Chain {
     return this.#head
   }
 
-  /** Returns when the last block was committed or loaded, by the monotonic clock. */
+  /** Returns the time, on the monotonic clock, at which the last block was committed or loaded. */
   committedAt(): number {
     return this.#committedAt
   }
@@ -179,8 +181,8 @@ export class Chain {
   }
 
   /**
-   * Sets a function that knows further verified transactions. The pool passes its own look-up, because
-   * copying all its verified ids into the chain's table would cost time.
+   * Registers a second way to check whether a transaction is already verified. The transaction pool passes
+   * its own look-up function, because copying all its verified ids into the chain's cache would cost time.
    */
   relyOn(isVerified: (id: string) => boolean): void {
     this.#isVerifiedElsewhere = isVerified
@@ -191,8 +193,8 @@ export class Chain {
   }
 
   /**
-   * Whether a final block has this transaction. Only the pool may rely on the answer: the index stores just 8
-   * bytes of each id, so a false match is possible.
+   * Whether a final block contains this transaction. The index stores just 8 bytes of each id, so a false
+   * match is possible. Only the transaction pool may rely on the answer.
    */
   async isFinal(id: Uint8Array): Promise<boolean> {
     return (await this.#dependencies.store.places(id)).length > 0
@@ -223,11 +225,11 @@ export class Chain {
   }
 
   /**
-   * Executes a block on the state after the last final block. Checks the cheap rules first, then the ballots'
-   * proofs, then all rules of the ledger. Does not compare the block's time with our clock.
+   * Executes a block on top of the last final block. Checks the cheap rules first, then the ballots' proofs,
+   * then all rules of the ledger. Does not compare the block's time with our clock.
    *
-   * If `proofsBy` is `certificate`, proofs that are not verified yet are left for later. The caller may then
-   * only commit the block, and the block is not cached as valid.
+   * If `proofsBy` is `certificate`, proofs that are not verified yet are left for later. In that case the
+   * block is not cached as valid, and the caller must not use the result for anything but a commit.
    */
   async execute(
     block: WholeBlock,
@@ -237,8 +239,8 @@ export class Chain {
     if (known !== undefined) return ok(known)
     const state = this.#state
     demandKnownVersion(state)
-    // The ledger checks the header and the arrangement again. Checking them here avoids verifying and loading
-    // the ballots of a block that would be refused anyway.
+    // Check the header and the number, size and order of the transactions first, so that no time is spent on
+    // verifying and loading the ballots of an invalid block. The ledger repeats these checks.
     const header = checkHeader(state, block.header)
     if (!header.ok) return header
     const arranged = checkArrangement(block.transactions)
@@ -304,8 +306,8 @@ export class Chain {
     this.#head = { header: block.header, certificate: encoded }
     this.#committedAt = this.#dependencies.clock.monotonic()
     this.#executed.clear()
-    // Forget that these transactions are verified, because no later block can contain them. Exception: while
-    // `recheck.ts` has blocks left to verify, keep the ids, so that it can skip these ballots.
+    // Forget that these transactions are verified, because no later block can contain them. But keep the ids
+    // while `recheck.ts` has blocks left to verify, so that it does not verify these ballots again.
     const isChecked = this.proofsVerifiedTo() === height
     for (const { id } of block.transactions)
       if (isChecked) this.#verified.delete(id)
@@ -360,7 +362,7 @@ export class Chain {
 }
 
 /**
- * Whether a block contains exactly the transactions that its header names. If so, the block's id determines
+ * Whether a block's transactions match the `transactionsRoot` in its header. If so, the block's id determines
  * its bytes.
  */
 export function isWhole(block: Block): boolean {

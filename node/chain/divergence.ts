@@ -1,6 +1,7 @@
 /**
- * Errors that stop a node because a quorum has certified a block that contradicts the node's own chain or
- * checks. Either more than a third of the validators is faulty, or this release has a bug.
+ * Creates the errors that stop a node when a certified block conflicts with the node's chain or fails its
+ * checks. Such an error means that more than a third of the validators are faulty, or that this release has a
+ * bug.
  */
 import { NodeError } from '../error.ts'
 

@@ -6,8 +6,8 @@ import { MAX_VERIFIER_JOBS } from '../verifier/limits.ts'
 export const PROGRESS_INTERVAL_MS = 5000
 
 /**
- * Maximum number of remembered ids of verified transactions that are not final yet: enough for a full pool
- * and some proposals.
+ * Maximum number of transaction ids that the chain remembers as verified until the transactions are final.
+ * This is enough for a full pool and a few proposed blocks.
  */
 export const MAX_VERIFIED_IDS = 65_536
 
@@ -17,8 +17,8 @@ export const MAX_VERIFIED_IDS = 65_536
  */
 export const RECHECK_BALLOTS = 16
 /**
- * Maximum number of blocks that `recheck.ts` reads without saving its progress, if none of them has a ballot
- * to verify. Saving after each of these blocks would take longer than reading it.
+ * Maximum number of blocks that `recheck.ts` reads before it saves its progress, when the blocks have no
+ * ballots to verify. Saving after every such block would take longer than reading the block.
  */
 export const RECHECK_BLOCKS = 256
 
@@ -28,8 +28,8 @@ export const MAX_EXECUTED_BLOCKS = 8
 export const MAX_CACHED_BLOCKS = 8
 
 /**
- * Number of blocks over which the interval between blocks is averaged, to estimate the time until an upgrade.
- * Making this many blocks takes at least a minute.
+ * Number of recent blocks used for the average block interval, from which the time until an upgrade is
+ * estimated. The network needs at least a minute to produce this many blocks.
  */
 export const PACE_BLOCKS = 64
 

@@ -1,9 +1,10 @@
 /**
- * Protocol upgrades in a node. The chain says which version holds at which height
- * (core/ledger/governance/governance.ts), and each release knows some versions. If the next block has a
- * version that this release does not know, the node stops before it executes, proposes or signs anything at
- * that height. So two releases can never disagree about a block. The log and `psephos status` announce the
- * stop long in advance.
+ * Tracks protocol upgrades in a node. The chain says which protocol version applies at each height
+ * (core/ledger/governance/governance.ts), and each release supports some of the versions.
+ *
+ * If this release does not support the version of the next block, the node stops before it executes, proposes
+ * or signs anything at that height. So two releases can never disagree about a block. The log and `psephos
+ * status` warn about the stop long in advance.
  */
 import type { Release, State } from '../../core/ledger/index.ts'
 import { governance, newestOf, protocolVersionAt, rulesOf } from '../../core/ledger/index.ts'
@@ -12,7 +13,7 @@ import type { Logger } from '../log.ts'
 import { PACE_BLOCKS } from './limits.ts'
 
 export interface ProtocolStanding {
-  /** Version of the next block. */
+  /** Protocol version of the next block. */
   readonly version: number
   readonly knownTo: number
   /** The protocol upgrade that the validators have decided on. Absent once it has taken effect. */
@@ -31,7 +32,7 @@ export class UpgradeWatch {
   readonly #logger: Logger
   #blockMs: number
   #headTime: number
-  /** The upgrade that was last logged, and how many blocks were left. */
+  /** The upgrade that was last logged, and how many blocks were left at that time. */
   #logged: { readonly version: number; readonly from: number; readonly blocksLeft: number } | undefined
 
   constructor(chain: { state(): State }, logger: Logger) {
@@ -66,8 +67,8 @@ export class UpgradeWatch {
   }
 
   /**
-   * Logs a decided upgrade once. If this release does not know the version, warns again each time half of the
-   * remaining blocks have passed.
+   * Logs an upcoming upgrade once. If this release does not know the new version, warns again each time the
+   * number of remaining blocks has halved.
    */
   #logUpgrade(): void {
     const { upgrade, knownTo } = this.standing()

@@ -1,12 +1,14 @@
 /**
- * Verifies the ballot proofs that the node skipped in certified blocks. While a node catches up, it does not
- * verify the ballots of certified blocks, because more than f honest validators have done so. This class
- * verifies them afterwards in the background, from the lowest height on. Its progress is durable, so that it
- * continues after a restart. An invalid proof means that more than a third of the validators is faulty, and
- * stops the node.
+ * Verifies the ballot proofs that the node skipped while it was catching up. The node skips the proofs in
+ * certified blocks, because more than f honest validators have already verified them (f is the number of
+ * faulty validators that the network tolerates).
  *
- * The recheck has the lowest priority: it runs only while the node has no certified block left to import, and
- * the verifier takes all other ballots first.
+ * The recheck runs in the background, starting at the lowest height. It saves its progress, so it continues
+ * after a restart. An invalid proof stops the node, because it means that more than a third of the validators
+ * are faulty.
+ *
+ * The recheck has the lowest priority. It runs only while the node has no certified blocks left to import,
+ * and the verifier handles all other ballots first.
  */
 import { assert } from '../../core/base/index.ts'
 import {
@@ -26,7 +28,7 @@ import { RECHECK_BALLOTS, RECHECK_BLOCKS } from './limits.ts'
 export interface RecheckDependencies extends Omit<CommonParts, 'transport'> {
   readonly store: ChainStore
   readonly verifier: BallotVerifier
-  /** Called each time the recheck reaches the last block, so that all proofs are verified. */
+  /** Called each time the recheck reaches the last block. At that point all proofs are verified. */
   readonly onDone: () => void
 }
 
@@ -59,8 +61,8 @@ export class Recheck {
   }
 
   /**
-   * Stops and waits for running work. Ballots that were verified since progress was last saved are verified
-   * again after a restart.
+   * Stops the recheck and waits for the work in progress. Ballots that were verified after the last save are
+   * verified again after a restart.
    */
   async stop(): Promise<void> {
     this.#isStopped = true
@@ -114,8 +116,8 @@ export class Recheck {
   }
 
   /**
-   * Verifies the unverified ballots of a block and returns their number. Returns undefined if the node is
-   * stopping.
+   * Verifies the unverified ballots of a block and returns how many there were. Returns undefined if the node
+   * is stopping.
    */
   async #verifyBlock(height: number): Promise<number | undefined> {
     const { store, verifier } = this.#dependencies

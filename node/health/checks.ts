@@ -1,6 +1,6 @@
 /**
- * The checks that decide whether a node is ready. If a check warns, the operator should act soon. If a check
- * fails, clients should use another node.
+ * Defines the health checks that decide whether a node is ready to serve clients. If a check warns, the
+ * operator should act soon. If a check fails, clients should use another node.
  */
 import { durationText } from '../../core/base/index.ts'
 import { MAX_CLOCK_LEAD_MS } from '../agreement/limits.ts'
@@ -51,8 +51,8 @@ interface Rule extends Pick<Check, 'name' | 'unit'> {
   readonly fails?: (vitals: Vitals) => boolean
   readonly advice: string
   /**
-   * Describes the problem, if the check concerns this machine. Absent if the check concerns the network,
-   * because `situations.ts` describes the network's problems.
+   * Describes the problem. Only checks of this machine have this function, because `situations.ts` describes
+   * problems with the network.
    */
   readonly problem?: (value: number) => string
 }
@@ -64,8 +64,7 @@ const RULES: readonly Rule[] = [
     value: ({ height, othersHeight }) =>
       othersHeight === undefined ? undefined : Math.max(0, othersHeight - height),
     limits: () => ({ fail: MAX_BLOCKS_BEHIND }),
-    // Do not fail if the node is only one block behind, because gossip sometimes loses a block, which the
-    // node then fetches.
+    // Being one block behind is not a failure. Gossip sometimes loses a block, and the node then fetches it.
     fails: ({ isCatchingUp, height, othersHeight = Number.POSITIVE_INFINITY }) =>
       isCatchingUp && othersHeight > height + 1,
     advice: 'it is catching up with the others: wait; if the number does not fall, see its log',
@@ -97,8 +96,8 @@ const RULES: readonly Rule[] = [
     name: 'verification',
     unit: 'ballots',
     value: ({ verifying }) => verifying,
-    // Above `warn`, clients will soon be told to try again. Above `fail`, ballots from other nodes have to
-    // wait, too.
+    // Above `warn`, the node will soon tell clients to retry later. Above `fail`, ballots from other nodes
+    // also have to wait.
     limits: () => ({ warn: MAX_SUBMITTED_JOBS / 2, fail: MAX_VERIFIER_JOBS }),
     advice: 'give the node more cores, and see verifierThreads in node.yaml',
     problem: (ballots) => `${ballots} ballots wait to be verified`,
@@ -126,8 +125,8 @@ const RULES: readonly Rule[] = [
     name: 'chain-time',
     unit: 'ms',
     value: ({ chainLeadMs }) => chainLeadMs,
-    // This check never fails: all nodes have the same chain time, so clients would gain nothing by using
-    // another node.
+    // This check only warns and never fails. All nodes have the same chain time, so clients would gain
+    // nothing by using another node.
     limits: () => ({ warn: MAX_CLOCK_LEAD_MS }),
     advice:
       'clocks were set back, or this one is slow. Blocks go on; elections open and close by the time of the chain. Check that every validator keeps its clock by NTP',
@@ -183,7 +182,7 @@ export function timeText(ms: number): string {
 }
 
 /**
- * Logs whether the node is ready, once after the start and then at every change. Returns a function that
+ * Logs whether the node is ready: once after startup, and then whenever that changes. Returns a function that
  * stops the logging.
  */
 export function watchReadiness(

@@ -1,6 +1,6 @@
 /**
- * Records for the latest heights how long each took, how many rounds it needed, and which validators delayed
- * it. Logs the slow heights.
+ * Records how consensus went at recent heights: how long it took, how many rounds it needed, and which
+ * validators delayed it. Logs the heights at which it was slow.
  */
 
 import { type HeightReport, maxFaulty, proposerOf, quorum } from '../../consensus/index.ts'
@@ -16,11 +16,14 @@ import { progressLimitMs } from './vitals.ts'
 export interface PastHeights {
   afterCommit(committed: Committed): void
   last(): PastHeight | undefined
-  /** Returns the last slow height, and when it became final by the monotonic clock. */
+  /** Returns the last slow height. `at` is the time on the monotonic clock when its block became final. */
   slow(): (PastHeight & { readonly at: number }) | undefined
 }
 
-/** Records each height whose consensus this node followed. Skips heights whose blocks it only downloaded. */
+/**
+ * Records each height at which this node followed the consensus. Skips a height if the node only downloaded
+ * the finished block.
+ */
 export function watchHeights(
   validatorSets: Pick<ValidatorSets, 'genesis'>,
   {
@@ -54,9 +57,11 @@ export function watchHeights(
 
 /**
  * Returns the validators that are to blame for the rounds that timed out. Normally a round's proposer is to
- * blame, because a late proposal keeps honest validators from voting. The exception is a round whose proposal
- * got votes, while more than f validators neither voted nor asked for the next round. Then these silent
- * validators are to blame.
+ * blame, because a late proposal keeps honest validators from voting.
+ *
+ * There is one exception: the proposal received votes, but so many validators stayed silent that no quorum
+ * was possible (more than f). A silent validator is one that neither voted nor asked for the next round. In
+ * that case the silent validators are to blame.
  */
 export function lateIn(report: HeightReport, lastRound: number, n: number): readonly number[] {
   const late = new Set<number>()
@@ -76,7 +81,7 @@ export function lateIn(report: HeightReport, lastRound: number, n: number): read
 
 export interface PastHeight {
   readonly height: number
-  /** Milliseconds from the moment when this node began the height until the height's block was final here. */
+  /** Milliseconds from when this node started consensus on this height until it finalised the block. */
   readonly tookMs: number
   /** Number of rounds. 1 if no round timed out. */
   readonly rounds: number
@@ -84,8 +89,8 @@ export interface PastHeight {
 }
 
 /**
- * How slow a height was, as a log level. `info`: the height took at least one round timeout. `warn`: it took
- * longer than `progressLimitMs`, after which a node counts as stuck.
+ * How slow a height was, expressed as a log level. `info`: the height took at least as long as one round
+ * timeout. `warn`: it took longer than `progressLimitMs`, the time after which a node counts as stuck.
  */
 export type Slowness = 'none' | 'info' | 'warn'
 
@@ -101,9 +106,10 @@ interface Series {
 }
 
 /**
- * Logs slow heights without flooding the log. While one of n validators is offline, every n-th height loses a
- * round. So this class logs only the first slow height, an hourly summary, and the return to normal. It also
- * logs a height if a further validator is late, or if the slowness first reaches the level `warn`.
+ * Logs slow heights without flooding the log. While one of n validators is offline, a round times out at
+ * every n-th height. So this class logs only the first slow height, an hourly summary, and the return to
+ * normal. It also logs a height if a validator is late that was not late before, or if the slowness reaches
+ * the level `warn` for the first time.
  */
 export class SlowHeights {
   readonly #logger: Logger

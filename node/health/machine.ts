@@ -20,7 +20,7 @@ export interface Machine {
   stop(): void
 }
 
-/** Interval at which the event loop is sampled. A sample costs some microseconds. */
+/** Interval at which the event loop is sampled. A sample takes a few microseconds. */
 const RESOLUTION_MS = 20
 
 export async function watchMachine(directory: string, clock: Clock): Promise<Machine> {

@@ -1,7 +1,7 @@
 /**
- * Explains in words why a node waits, for `psephos status`, `psephos top`, `/consensus` and the log. The most
- * important situation comes first. A node cannot know whether a silent validator is down or only unreachable
- * from here, so the texts allow for both.
+ * Explains in words what a node is waiting for. The texts appear in `psephos status`, `psephos top`,
+ * `/consensus` and the log, with the most important situation first. A node cannot know whether a silent
+ * validator is down or merely unreachable, so the texts mention both possibilities.
  */
 
 import type { HeightReport } from '../../consensus/index.ts'
@@ -18,9 +18,12 @@ export interface Scene {
   readonly vitals: Vitals
   /** The state of consensus on the next block. Undefined while this node does not take part. */
   readonly report?: HeightReport | undefined
-  /** Whether the journal is ahead of the chain: it belongs to a later height than the next block. */
+  /**
+   * Whether the journal is ahead of the chain, that is, its height is greater than the height of the next
+   * block.
+   */
   readonly isBehindJournal?: boolean
-  /** A text that says why this validator, restored from a backup, cannot vote yet. */
+  /** Set if this validator was restored from a backup and cannot vote yet. The text says why. */
   readonly restored?: string | undefined
   readonly slow?: (PastHeight & { readonly agoMs: number }) | undefined
 }
@@ -66,8 +69,8 @@ const ROWS: readonly Row[] = [
 ]
 
 /**
- * Lists the current problems in this order: at most one that keeps this node from finalising blocks, then
- * silent or late validators, then problems of the machine.
+ * Lists the current problems. First comes the problem that keeps this node from finalising blocks (at most
+ * one is listed), then silent or late validators, then problems with the machine.
  */
 export function situationsOf(scene: Scene): readonly Situation[] {
   const found: Situation[] = []
@@ -138,8 +141,8 @@ function stalled({ timing, report, vitals }: Scene): string | undefined {
 }
 
 function silentValidators({ timing, restored, vitals: { validators, quorum } }: Scene): string | undefined {
-  // A restored node that does not vote yet cannot know whether the network continues. The situation
-  // `restored` already names the validators that the node waits for.
+  // A restored node that does not vote yet cannot know whether the network is still making blocks. The
+  // `restored` situation already names the validators that the node is waiting for.
   if (restored !== undefined) return undefined
   const silent = validators.filter(({ isSilent }) => isSilent)
   const spare = validators.length - silent.length - quorum

@@ -1,8 +1,10 @@
 /**
- * The measurements for a node's health checks. They are taken from outside the node's parts, because a part
- * that has stopped could not report its own failure. A validator counts as present if its signed votes
- * arrive, through any peer. If a validator's node answers status requests but does not vote, the report says
- * so, because the connection is then not the problem.
+ * Collects the measurements for a node's health checks. It observes the node's components from outside,
+ * because a component that has stopped cannot report its own failure.
+ *
+ * A validator counts as present if its signed votes arrive, no matter through which peer. If a validator's
+ * node answers status requests but does not vote, the report points this out, because it shows that the
+ * connection is not the problem.
  */
 
 import { maxFaulty, quorum, type StatementKind, timeoutMs } from '../../consensus/index.ts'
@@ -22,9 +24,14 @@ export interface Vitals extends MachineReadings {
   readonly isValidator: boolean
   readonly isCatchingUp: boolean
   readonly height: number
-  /** The highest height that at least one honest peer claims to have. Absent if no peer has reported one. */
+  /**
+   * The highest height that at least one honest peer claims to have reached. Absent if no peer has reported a
+   * height.
+   */
   readonly othersHeight?: number
-  /** Milliseconds since this node last finalised a block, and the limit above which it counts as stuck. */
+  /**
+   * Milliseconds since this node last finalised a block. Above `progressLimitMs`, the node counts as stuck.
+   */
   readonly progressAgeMs: number
   readonly progressLimitMs: number
   readonly peers: number
@@ -52,11 +59,11 @@ export interface Presence {
     readonly agoMs: number
   }
   /**
-   * Milliseconds since the validator's last vote or, without any vote, since this node started. 0 if the
-   * validator is this node.
+   * Milliseconds since the validator's last vote arrived, or since this node started if no vote has arrived
+   * yet. 0 if the validator is this node.
    */
   readonly silentMs: number
-  /** Whether `silentMs` is longer than the longest gap between the votes of a working validator. */
+  /** Whether `silentMs` exceeds the longest time that may pass between two votes of a working validator. */
   readonly isSilent: boolean
   /** The last known height of the validator's node. Absent if that node is not connected. */
   readonly standsAt?: number
@@ -151,8 +158,9 @@ interface Claim {
 }
 
 /**
- * Returns the heights and clock offsets that the validators' nodes report. Falls back on other nodes' reports
- * only if no validator is connected, because anyone can run any number of nodes.
+ * Returns the heights and clock offsets that the validators' nodes report. Uses the reports of other nodes
+ * only if no validator is connected. Those reports are easy to fake, because anyone can run any number of
+ * nodes.
  */
 function claimsOf({ genesis, sync }: VitalsSources, nodes: readonly PeerName[]): readonly Claim[] {
   const validators = nodes.filter((id) => genesis.validators.some((validator) => isPeerOf(validator, id)))
@@ -163,8 +171,9 @@ function claimsOf({ genesis, sync }: VitalsSources, nodes: readonly PeerName[]):
 }
 
 /**
- * Returns the highest height that more than `faulty` nodes claim to have reached. With `faulty` claims or
- * fewer, returns the lowest claim. So `faulty` lying nodes cannot make this node appear to be behind.
+ * Returns the highest height that more than `faulty` nodes claim to have reached, so that `faulty` lying
+ * nodes cannot make this node appear to be behind. If there are only `faulty` claims or fewer, returns the
+ * lowest claim.
  */
 export function honestHeight(claims: readonly Pick<Claim, 'height'>[], faulty: number): number | undefined {
   const descending = claims.map(({ height }) => height).sort((a, b) => b - a)
@@ -172,9 +181,9 @@ export function honestHeight(claims: readonly Pick<Claim, 'height'>[], faulty: n
 }
 
 /**
- * Returns the median. If there are two middle values, returns the number between them that is nearest to 0.
- * So if half of the peers lie about their time, they can hide that our clock is wrong, but cannot make a
- * correct clock appear wrong.
+ * Returns the median. If there are two middle values, returns the number closest to 0 in the range between
+ * them. So if half of the peers lie about their time, they can hide that our clock is wrong, but cannot make
+ * a correct clock appear wrong.
  */
 export function medianTowardsZero(values: readonly number[]): number | undefined {
   const sorted = [...values].sort((a, b) => a - b)

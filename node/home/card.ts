@@ -1,18 +1,20 @@
 /**
- * A card is the public, signed description of a party that founds a network: an institution with its
- * validator and trustee, an administrator, or a registrar. The genesis file is made from the cards of all
- * founders (`apps/office/founding/founding.ts`).
+ * Creates and verifies cards. A card is the public, signed description of a network's founder. A founder is
+ * an administrator, a registrar, or an institution that runs a validator and a trustee. The genesis file is
+ * made from the cards of all founders (`apps/office/founding/founding.ts`).
  *
  *     {"office":"validator","name":TEXT,"publicKey":HEX,"trustee":HEX,"addresses":[MULTIADDR],"made":TIME,"signatures":[HEX,HEX]}
  *     {"office":"administrator" or "registrar","name":TEXT,"publicKey":HEX,"made":TIME,"signatures":[HEX]}
  *
- * Each key in a card signs the card. So a card is refused if it was changed in transit or contains another
- * party's key. A signature cannot prove who owns a key, so the founders also compare the network id by
- * telephone: the id depends on all cards. The signed bytes contain no network id, because the network has no
- * id yet. So a card is valid for any network that its owner joins.
+ * A card is signed with every key that it lists. So a card is refused if it was changed in transit or lists
+ * another party's key. A signature cannot prove who owns a key, so the founders also compare the network id
+ * by telephone. That id depends on all the cards.
  *
- * A trustee that joins later has a short card, `{"name":TEXT,"publicKey":HEX}`, without a signature. Drafts
- * accept both kinds of card.
+ * The signed bytes contain no network id, because the network has no id yet. So a card is valid for any
+ * network that its owner joins.
+ *
+ * A trustee that joins later has a short card, `{"name":TEXT,"publicKey":HEX}`, without a signature. An
+ * election's draft can name a trustee by either kind of card.
  */
 import * as z from 'zod'
 import {
@@ -68,7 +70,10 @@ export type ValidatorCard = ValidatorFields & Signed
 export type OfficeCard = OfficeFields & Signed
 export type Card = ValidatorCard | OfficeCard
 
-/** A trustee's name and public key (hexadecimal). A draft's list `trustees` has entries of the same form. */
+/**
+ * A trustee's name and public key (hexadecimal). The entries of the `trustees` list in an election's draft
+ * have the same form.
+ */
 export interface TrusteeCard {
   readonly name: string
   readonly publicKey: string

@@ -1,17 +1,17 @@
 /**
- * A node's home directory:
+ * Creates and reads a node's home directory, which contains:
  *
- *     genesis.json          the network; the same bytes on every node (missing until the founders have agreed on it)
+ *     genesis.json          defines the network; identical on every node (missing until the founders have agreed on it)
  *     node.yaml             this node's settings (`settings.ts`)
- *     peer-id               public: the id by which others dial the node; commands on this machine read it without a key
- *     card.json             public: the institution's card, or only its trustee's (`card.ts`)
- *     keys/network.key      the private key of the peer id
- *     keys/validator.key    signs consensus statements (missing: not a validator)
- *     keys/trustee.seed     all secrets of the trustee follow from it and the finalised chain (missing: not a trustee)
+ *     peer-id               public: the id by which others dial the node; local commands can read it without a key
+ *     card.json             public: the institution's card, or a short card for just its trustee (`card.ts`)
+ *     keys/network.key      the private key behind the peer id
+ *     keys/validator.key    signs consensus statements (missing if the node is not a validator)
+ *     keys/trustee.seed     all the trustee's secrets are derived from this seed and the finalised chain (missing if the node is not a trustee)
  *     data/                 database, journal and last-signed record; created by the daemon, and locked by the process that uses the home
  *
- * The three keys are either plain or encrypted with one passphrase. An encrypted key is bound to its purpose,
- * so that it cannot be used in place of another key (`../keys/keystore.ts`).
+ * The three keys are either all unencrypted or all encrypted with the same passphrase. An encrypted key is
+ * bound to its purpose, so that it cannot be used in place of another key (`../keys/keystore.ts`).
  */
 
 import { mkdir, readFile, stat } from 'node:fs/promises'
@@ -31,7 +31,7 @@ import { type NodeSettings, parseSettings, settingsFile } from './settings.ts'
 export interface HomeOfNoNetwork {
   readonly directory: string
   readonly settings: NodeSettings
-  /** Undefined in homes of release 0.1, which have no `peer-id` file. */
+  /** Undefined in homes created by release 0.1, which have no `peer-id` file. */
   readonly peerId?: string
 }
 
@@ -93,8 +93,8 @@ export interface HomeContent {
 }
 
 /**
- * Creates a home directory durably. Never overwrites an existing file (`home-exists`). If `protection` is
- * given, all keys are encrypted.
+ * Creates a home directory durably. Fails with `home-exists` rather than overwrite an existing file. If
+ * `protection` is given, all keys are encrypted.
  */
 export async function createHome(
   directory: string,
@@ -216,8 +216,8 @@ async function readOwn(directory: string): Promise<HomeOfNoNetwork> {
 }
 
 /**
- * Reads a home with all its keys, or only the network key. Calls `ask` at most once, and only if a key is
- * encrypted.
+ * Reads a home, including all its keys or only the network key, depending on `which`. Calls `ask` for the
+ * passphrase at most once, and only if a key is encrypted.
  */
 export async function openHome(
   directory: string,

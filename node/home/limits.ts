@@ -11,8 +11,8 @@ export const MAX_LISTEN_ADDRESSES = 16
 /** Maximum length of a network address. The genesis file has the same limit. */
 export const MAX_ADDRESS_LENGTH = 256
 /**
- * Maximum number of peers, besides the validators, that a node stays connected with. The number is below
- * libp2p's limit on connections.
+ * Maximum number of peers, besides the validators, that a node stays connected to. This is below libp2p's
+ * connection limit.
  */
 export const MAX_PEER_ADDRESSES = 64
 /**
@@ -21,7 +21,10 @@ export const MAX_PEER_ADDRESSES = 64
  */
 export const MAX_SETTINGS_CHARACTERS: number = 64 * KIB
 
-/** Maximum bytes of a card: enough for the signatures and a full list of the longest addresses. */
+/**
+ * Maximum size of a card in bytes. This is enough for the signatures and the maximum number of addresses,
+ * each of maximum length.
+ */
 export const MAX_CARD_BYTES: number = 8 * KIB
 /**
  * How long a founder's card is valid. Founding a network takes weeks at most, so an older card comes from an

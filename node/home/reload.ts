@@ -1,8 +1,10 @@
 /**
- * Applies a changed `node.yaml` while the process runs (SIGHUP). The log level changes at once, and so do a
- * daemon's peers. For any other changed setting, the log says that it needs a restart. A file with errors
- * changes nothing. A value from the command line (`--log-level`, `--peer`) stays in force until the same
- * setting changes in the file.
+ * Reloads `node.yaml` while the process is running (on SIGHUP). A new log level takes effect at once, and so
+ * does a daemon's new list of peers. For any other changed setting, the log says that a restart is needed. If
+ * the file has errors, nothing changes.
+ *
+ * A value from the command line (`--log-level`, `--peer`) stays in force until the same setting changes in
+ * the file.
  */
 import { isDeepStrictEqual } from 'node:util'
 import { reasonOf, Turns } from '../../core/base/index.ts'

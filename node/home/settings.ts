@@ -1,8 +1,10 @@
 /**
- * A node's settings: the file `node.yaml` in its home. The operator chooses them, and they may differ between
- * nodes. The file is YAML 1.2 without anchors and tags, so JSON is also accepted. Unknown keys, wrong types
- * and contradictions are refused with the name of the setting. The schema below has the only description of
- * each setting. The generated file, `psephos config` and the manual all use these descriptions.
+ * Parses and generates `node.yaml`, the settings file in a node's home. The operator chooses the settings,
+ * and they may differ between nodes. The file is YAML 1.2 without anchors or tags, and plain JSON is accepted
+ * too. An unknown key, a wrong type or a contradiction causes an error that names the setting.
+ *
+ * Each setting is described in one place only: the schema below. The generated `node.yaml`, `psephos config`
+ * and the manual all use these descriptions.
  */
 import { isIP } from 'node:net'
 import { availableParallelism } from 'node:os'
@@ -125,9 +127,9 @@ export function describeSetting(name: keyof NodeSettings): string {
   return SETTINGS.shape[name].description ?? ''
 }
 
-/** An error in a setting. Without `setting`, the error concerns the whole file. */
+/** An error in the settings file. If `setting` is absent, the error concerns the whole file. */
 export interface SettingFault extends Fault {
-  /** Name of the setting. Items of a list have their index: `peers.0`. */
+  /** Name of the setting. For a list item, the name includes the index, as in `peers.0`. */
   readonly setting?: string
 }
 
@@ -166,8 +168,8 @@ export function checkSettings(file: string | Uint8Array): CheckedSettings {
 }
 
 /**
- * Parses the text or the bytes of `node.yaml`. Fails with `settings-invalid`, which names `place` and the
- * first faulty setting.
+ * Parses the text or the bytes of `node.yaml`. Fails with `settings-invalid` if the file has errors. The
+ * message names the file's location (`place`) and the first invalid setting.
  */
 export function parseSettings(file: string | Uint8Array, place: string): NodeSettings {
   const { settings, faults } = checkSettings(file)
@@ -223,7 +225,10 @@ function isPeerAddress(text: string): boolean {
   }
 }
 
-/** Returns the text of `node.yaml`: each setting below its description, commented out if it has no value. */
+/**
+ * Generates the text of `node.yaml`. Each setting appears below its description. A setting without a value is
+ * commented out.
+ */
 export function settingsFile(settings: NodeSettings): string {
   const parts = SETTING_NAMES.map((name) => {
     const value = settings[name]

@@ -1,22 +1,25 @@
 /**
- * Records what the trustee of a home has decrypted and what its operator allows, in small files in the home's
- * folder `trustee/`. The daemon and `psephos trustee run` share them.
+ * Records what a home's trustee has decrypted and what its operator has allowed. The records are small files
+ * in the home's `trustee/` folder. The daemon and `psephos trustee run` use the same files.
  *
- *     decrypted.json   which tally was decrypted for which election. Written and synced before a partial decryption is sent, and included in backups.
- *                      A trustee that loses it could be made to decrypt a second tally, and the difference of two tallies can reveal a single ballot. It
- *                      also has the tickets of voters on paper that were opened, because the difference of two batches can reveal a single voter.
- *     decrypted/       the same, with one file for each election, after decrypted.json is full. So no election can
- *                      take the room of another. decrypted.json then has version 2, which earlier releases refuse,
- *                      because they would not look here.
- *     ceremonies/      the draft of each election, and the steps of its key ceremony that the trustee has answered.
- *                      Written and synced before an answer is sent, and included in backups. The elections are spread
- *                      over 256 files, because each answer writes one file again.
- *     waiting.json     decryptions that wait for the operator. `psephos trustee allow` reads them here, because another process holds the database's lock.
- *     allowed.json     decryptions that the operator has allowed
+ * - `decrypted.json` says which tally was decrypted for which election. It is written and synced before a
+ *   partial decryption is sent, and backups include it. A trustee that loses this file could be made to
+ *   decrypt a second tally, and the difference between two tallies can reveal a single ballot. The file also
+ *   lists the tickets that were opened for voters who vote on paper, because the difference between two
+ *   batches of tickets can reveal a single voter.
+ * - `decrypted/` holds the same kind of record once `decrypted.json` is full. Each election has its own file,
+ *   so that no election can use up the space of another. `decrypted.json` is then marked as version 2.
+ *   Earlier releases refuse that version, because they would not look in this folder.
+ * - `ceremonies/` holds the hash of each election's draft, and the key ceremony steps that the trustee has
+ *   answered. A record is written and synced before the answer is sent, and backups include it. The elections
+ *   are spread over 256 files, because each answer rewrites a whole file.
+ * - `waiting.json` lists the decryptions that wait for the operator's permission. `psephos trustee allow`
+ *   reads them from this file, because another process holds the database's lock.
+ * - `allowed.json` lists the decryptions that the operator has allowed.
  *
- * A home that was restored from a backup does not know what was decrypted after the backup. So
- * `decrypted.json` notes the time of the restoration. The trustee decrypts an election that closed before
- * that time only if the operator allows it.
+ * A home that was restored from a backup does not know what was decrypted after the backup was made. So
+ * `decrypted.json` records the time of the restore. If an election closed before that time, the trustee
+ * decrypts it only with the operator's permission.
  */
 import { join } from 'node:path'
 import * as z from 'zod'
@@ -34,22 +37,22 @@ export interface DecryptionOf {
   /** The trustee's public key in hexadecimal. */
   readonly trustee: string
   /**
-   * `tally`: an election's tally, of which a trustee decrypts only one. `tickets`: a batch of tickets of
-   * voters who voted on paper. `ceremony`: a step of a key ceremony that needs the operator's permission.
-   * Later protocol versions may add kinds.
+   * What is decrypted or answered. Later protocol versions may add kinds.
+   * - `tally`: an election's tally. A trustee decrypts only one tally per election.
+   * - `tickets`: a batch of tickets that belong to voters who voted on paper.
+   * - `ceremony`: a key ceremony step that needs the operator's permission.
    */
   readonly kind: 'tally' | 'tickets' | 'ceremony'
 }
 
 /**
- * A recorded decryption. `hash` identifies the decrypted data, in hexadecimal.
- *
- * For a tally, `hash` is the tally's hash in the election's archive or, if ballots are mixed, the SHA-256 of
- * the sums and the shuffled ciphertexts. For a key ceremony, it is the hash of the step's data
- * (`../trustee/views.ts`).
- *
- * For tickets, `hash` is the SHA-256 of the batch's shuffled ciphertexts. But in a `WaitingDecryption` it is
- * the SHA-256 of the exchange's uuid, because the operator allows all batches of an exchange at once.
+ * A recorded decryption. `hash` identifies the decrypted data, in hexadecimal. What it covers depends on the
+ * kind:
+ * - `tally`: it is the tally's hash as given in the election's archive. If the ballots are shuffled, it is
+ *   instead the SHA-256 of the sums and the shuffled ciphertexts.
+ * - `ceremony`: it is the hash of the step's data (`../trustee/views.ts`).
+ * - `tickets`: it is the SHA-256 of the batch's shuffled ciphertexts. But in a `WaitingDecryption` it is the
+ *   SHA-256 of the exchange's uuid, because the operator allows all batches of an exchange at once.
  */
 export interface Decryption extends DecryptionOf {
   readonly hash: string
@@ -60,7 +63,7 @@ export interface Decryption extends DecryptionOf {
 
 /**
  * The decryption of a batch of voters' tickets (docs/glossary.md). A trustee may decrypt many batches for an
- * election, but each ticket in only one batch.
+ * election, but no ticket may appear in more than one batch.
  */
 export interface TicketDecryption extends Decryption {
   readonly kind: 'tickets'
@@ -70,7 +73,9 @@ export interface TicketDecryption extends Decryption {
 
 export interface WaitingDecryption extends Omit<Decryption, 'at'> {
   readonly name: string
-  /** When the election or, for tickets, the exchange closed, in ISO 8601. Empty for a ceremony. */
+  /**
+   * When the election closed, in ISO 8601. For tickets, it is when the exchange closed. Empty for a ceremony.
+   */
   readonly closedAt: string
   /**
    * Why the decryption waits for the operator. `few-voters`: the tally has fewer voters than
@@ -84,11 +89,13 @@ type ElectionOf = Omit<DecryptionOf, 'kind'>
 
 /** The record of a trustee's answers in the key ceremony of an election. Hashes are in hexadecimal. */
 export interface CeremonyAnswers extends ElectionOf {
-  /** The hash of the election's draft and of its administrator's key. */
+  /** A hash that covers the election's draft and the administrator's key. */
   readonly draft: string
-  /** The latest attempt at the ceremony in which the trustee has answered a step; 0 if there is none. */
+  /**
+   * Number of the latest ceremony attempt in which the trustee answered a step, or 0 if it has answered none.
+   */
   readonly attempt: number
-  /** For each answered step of the attempt `attempt`, the hash of the data to which the trustee replied. */
+  /** Maps each step that the trustee answered in that attempt to the hash of the data that it replied to. */
   readonly steps: Readonly<Record<string, string>>
   readonly isEnded?: boolean | undefined
 }
@@ -185,7 +192,10 @@ export class Decryptions {
     await this.#write(path, { ...content, elections: [...others, answers] })
   }
 
-  /** Returns when this home was restored from a backup, in milliseconds since 1970, or undefined if never. */
+  /**
+   * Returns when this home was restored from a backup, in milliseconds since 1970. Returns undefined if it
+   * was never restored.
+   */
   async restoredAt(): Promise<number | undefined> {
     const { restoredAt } = await this.#decrypted()
     return restoredAt === undefined ? undefined : Date.parse(restoredAt)
@@ -269,8 +279,8 @@ function encode(content: object): Uint8Array {
 }
 
 /**
- * Returns the path of an election's own file of decryptions. The file is named by a hash of the uuid, because
- * uuids are case-sensitive and some file systems are not.
+ * Returns the path of the file that holds one election's decryptions. The file name is a hash of the uuid,
+ * because uuids are case-sensitive and some file systems are not.
  */
 function ownPath({ election }: ElectionOf): string {
   return `${DECRYPTED_FOLDER}/${toHex(sha256(election))}.json`

@@ -1,6 +1,6 @@
 /**
- * Parses hand-written YAML 1.2 (including JSON) and explains its mistakes. Used for `node.yaml` and for the
- * files that clerks write.
+ * Parses hand-written YAML 1.2 (including JSON) and explains syntax errors to the author. Used for
+ * `node.yaml` and for the files that clerks write.
  */
 import { type Document, LineCounter, parseDocument } from 'yaml'
 
@@ -16,8 +16,8 @@ export interface YamlDocument {
 }
 
 /**
- * Parses YAML whose lines end in \n. Unusual whitespace in the indentation or after a field's colon counts as
- * plain spaces. Indenting only with tabs is accepted, too.
+ * Parses YAML with \n line endings. Unusual whitespace in the indentation or after a field's colon is treated
+ * as plain spaces. A file that is indented with tabs alone is also accepted.
  */
 export function parseYaml(typed: string): YamlDocument {
   const text = withPlainBlanks(typed)
@@ -39,7 +39,10 @@ const EXPLAINED: Readonly<Record<string, (line: string) => string>> = {
   TAB_AS_INDENT: () => 'the line begins with a tab, others with blanks; use blanks',
 }
 
-/** Replaces unusual whitespace around field names and before list dashes with spaces. Values are kept. */
+/**
+ * Replaces unusual whitespace around field names and before list dashes with spaces. Leaves the values
+ * unchanged.
+ */
 function withPlainBlanks(text: string): string {
   // Remove a Markdown code fence, which often surrounds a file that was copied from a chat or a web page.
   const fenced = /^\s*```[^\n]*(\n[\s\S]*\n)```\s*$/.exec(text)?.[1] ?? text

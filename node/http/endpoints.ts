@@ -33,15 +33,15 @@ function readiness(vitals: Vitals, isVerbose: boolean): HttpAnswer {
   const failing = checks.filter(({ ok }) => !ok).map(({ name }) => name)
   const status = ready ? 200 : 503
   if (!isVerbose) return jsonAnswer({ ready, failing }, status)
-  // One line for each check, for people who use curl.
+  // Put each check on its own line, so that the output of curl is readable.
   const lines = checks.map((check) => `  ${JSON.stringify(check)}`).join(',\n')
   const head = `"ready":${ready},"failing":${JSON.stringify(failing)}`
   return { ...jsonAnswer({}, status), body: `{${head},"checks":[\n${lines}\n]}\n` }
 }
 
 /**
- * Describes the current height with validators' names, for people and dashboards: who voted in which round,
- * and what the height waits for.
+ * Describes the consensus at the current height, for people and dashboards. It shows by name which validators
+ * voted in which round, and what consensus is waiting for.
  */
 function consensusView({
   height,

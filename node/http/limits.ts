@@ -1,6 +1,6 @@
 /** Limits of the operators' HTTP server. */
 
-/** Maximum number of HTTP connections: enough for some monitoring programs and a few people. */
+/** Maximum number of HTTP connections: enough for a few monitoring programs and a few people. */
 export const MAX_HTTP_CONNECTIONS = 64
 /** How long a request may take to arrive. A request is only one line and some headers. */
 export const HTTP_REQUEST_TIMEOUT_MS = 10_000

@@ -1,10 +1,11 @@
 /**
- * The HTTP server of a daemon, for probes, monitors and people. It is read-only: no endpoint changes anything
- * or knows a secret. Only the node's operator relies on the answers. `endpoints.ts` has the endpoints.
+ * Runs a daemon's HTTP server, which is meant for health probes, monitoring tools and people. It is
+ * read-only: no endpoint changes anything or has access to a secret. Only the node's operator relies on the
+ * answers. The endpoints are defined in `endpoints.ts`.
  *
- * Without a token, only programs on this machine can connect, but they include web browsers. A foreign web
- * page whose host name resolves to 127.0.0.1 (DNS rebinding) could then read the endpoints. That page's
- * requests have the foreign name in their `Host` header, so the server refuses them.
+ * If no token is configured, only programs on this machine can connect. But that includes web browsers, so an
+ * attacker's web page could read the endpoints by making its host name resolve to 127.0.0.1 (DNS rebinding).
+ * Such requests carry the attacker's host name in their `Host` header, so the server refuses them.
  */
 import { timingSafeEqual } from 'node:crypto'
 import { lookup } from 'node:dns/promises'
@@ -23,7 +24,7 @@ export interface HttpAnswer {
 
 export interface Endpoint {
   readonly path: string
-  /** `query` has the parameters of the URL. A parameter without a value has an empty string. */
+  /** `query` holds the URL's query parameters. A parameter without a value maps to an empty string. */
   readonly answer: (query: Readonly<Record<string, unknown>>) => HttpAnswer | Promise<HttpAnswer>
 }
 
@@ -45,14 +46,14 @@ export async function startHttpServer(
   { address, token }: { readonly address: HttpAddress; readonly token?: string | undefined },
   endpoints: readonly Endpoint[],
 ): Promise<HttpServer> {
-  // Start one server for each address of `localhost`. Fastify would add a server for the second address
-  // itself, but without our connection limits.
+  // Start one server for each IP address that `localhost` resolves to. Fastify would add a server for the
+  // second address by itself, but that server would not have our connection limits.
   const found = address.host === 'localhost' ? await lookup(address.host, { all: true }).catch(() => []) : []
   const [host = address.host, ...others] = found.map((one) => one.address)
   const first = await serve({ ...address, host }, token, endpoints)
   const port = Number(new URL(first.url).port || 80)
   const servers: (HttpServer | undefined)[] = [first]
-  // Ignore failures on the further addresses: `localhost` may resolve to ::1 on a machine without IPv6.
+  // Ignore failures on the other addresses, because `localhost` may resolve to ::1 on a machine without IPv6.
   for (const other of others)
     servers.push(await serve({ ...address, host: other, port }, token, endpoints).catch(() => undefined))
   return { url: first.url, stop: async () => void (await Promise.all(servers.map((one) => one?.stop()))) }

@@ -1,8 +1,8 @@
 /**
- * The keys of a node and their files. A key file is either plain (64 hexadecimal digits and a newline,
- * unencrypted) or a keystore (`keystore.ts`). Both kinds are written with mode 0600, and a key file that
- * other users may access is refused. Files are written completely or not at all, and new keys never overwrite
- * old ones.
+ * Creates, saves and loads a node's keys. A key file is either unencrypted (64 hexadecimal digits and a
+ * newline) or an encrypted keystore (`keystore.ts`). Both kinds are written with mode 0600, and a key file is
+ * refused if other users have access to it. Files are written completely or not at all, and new keys never
+ * overwrite old ones.
  */
 import { type FileHandle, open } from 'node:fs/promises'
 import { resolve } from 'node:path'
@@ -28,11 +28,13 @@ export interface NodeKeys {
   readonly network: Uint8Array
   /** Ed25519 private key that signs consensus statements. Only validators have one. */
   readonly validator?: Uint8Array
-  /** The seed of all secrets of the trustee (`trustee-secrets.ts`). Only trustees have one. */
+  /**
+   * The seed from which all the trustee's secrets are derived (`trustee-secrets.ts`). Only trustees have one.
+   */
   readonly trusteeSeed?: Uint8Array
 }
 
-/** Returns the passphrase of the encrypted keys, in the form that `normalisePassphrase` gives. */
+/** Returns the passphrase for the encrypted keys, already normalised with `normalisePassphrase`. */
 export type AskPassphrase = () => Promise<string>
 
 export function createKeys(random: Random): Required<NodeKeys> {
@@ -94,7 +96,7 @@ export async function readKeyFile(path: string): Promise<Uint8Array> {
   try {
     file = await open(path, 'r')
     const about = await file.stat()
-    // Skip the check of permissions for pipes and devices, and on Windows, which has no Unix file modes.
+    // Skip the permission check for pipes and devices. Also skip it on Windows, which has no Unix file modes.
     const others = about.isFile() && process.platform !== 'win32' ? about.mode & 0o077 : 0
     if (others !== 0) {
       const mode = (about.mode & 0o777).toString(8)

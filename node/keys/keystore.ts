@@ -1,18 +1,18 @@
 /**
- * Encrypts keys and other secrets of 32 bytes with a passphrase. scrypt (RFC 7914) derives a key from the
- * passphrase and a salt, and AES-256-GCM (NIST SP 800-38D) encrypts the secret with it. An encrypted key file
- * is one line:
+ * Encrypts keys and other 32-byte secrets with a passphrase. scrypt (RFC 7914) derives an AES key from the
+ * passphrase and a salt, and AES-256-GCM (NIST SP 800-38D) encrypts the secret with that key. An encrypted
+ * key file, called a keystore, is a single line of JSON:
  *
  *     {"version":1,"kdf":{"name":"scrypt","n":131072,"r":8,"p":1,"salt":HEX},
  *      "cipher":{"name":"aes-256-gcm","iv":HEX,"tag":HEX},"secret":HEX}
  *
  * All fields are authenticated, together with the key's purpose, which is not stored in the file. So an
  * encrypted validator key cannot be decrypted as a network key. Each file has a new salt and nonce, so no AES
- * key is used twice. scrypt's cost parameter n has limits, so a malicious file can demand only limited memory
- * and time.
+ * key is used twice. scrypt's cost parameter n is bounded, so a malicious file cannot make the reader use
+ * unlimited memory or time.
  *
- * A keystore has exactly one valid JSON text: the reader encodes the decoded value again, and compares the
- * result with the file. So any change to the text is refused.
+ * A keystore has exactly one valid JSON text. The reader re-encodes the value that it decoded, and compares
+ * the result with the file. So any change to the JSON text is refused.
  */
 import { createCipheriv, createDecipheriv, type ScryptOptions, scrypt } from 'node:crypto'
 import { promisify } from 'node:util'
@@ -50,14 +50,15 @@ const SCRYPT_P = 1
 const derive = promisify<Uint8Array, Uint8Array, number, ScryptOptions, Uint8Array>(scrypt)
 
 /**
- * A passphrase, and scrypt's parameter n, a power of two that sets the cost of guessing. Only tests change n.
+ * The passphrase to encrypt with, and scrypt's parameter n. n is a power of two that sets the cost of each
+ * guess at the passphrase. Only tests change it.
  */
 export interface Protection {
   readonly passphrase: string
   readonly scryptN?: number
 }
 
-/** An encrypted secret. All bytes are in hexadecimal. */
+/** An encrypted secret. Binary fields are in hexadecimal. */
 export interface Sealed {
   readonly kdf: {
     readonly name: 'scrypt'
@@ -86,8 +87,8 @@ export const SEALED_FIELDS: { readonly [K in keyof Sealed]: z.ZodType<Sealed[K]>
 }
 
 /**
- * Encrypts a secret of 32 bytes. `about` states the secret's purpose, with a domain tag. It is authenticated
- * but not stored.
+ * Encrypts a 32-byte secret. `about` states the secret's purpose and includes a domain separation tag.
+ * `about` is authenticated but not stored.
  */
 export async function seal(
   secret: Uint8Array,
@@ -108,7 +109,10 @@ export async function seal(
   return { kdf, cipher: { name: 'aes-256-gcm', iv, tag: toHex(cipher.getAuthTag()) }, secret: encrypted }
 }
 
-/** Decrypts the secret. Undefined if the passphrase, the purpose or any byte is wrong. */
+/**
+ * Decrypts the secret. Returns undefined if the passphrase or the purpose (`about`) is wrong, or if the
+ * encrypted data was changed.
+ */
 export async function unseal(
   sealed: Sealed,
   about: string,
@@ -171,7 +175,7 @@ export function decodeKeystore(file: Uint8Array): Result<Keystore, Refusal<'key-
     : ok(keystore)
 }
 
-/** Decrypts the key. A wrong passphrase, another purpose and a damaged file give the same error. */
+/** Decrypts the key. A wrong passphrase, a wrong purpose and a damaged file all give the same error. */
 export async function decryptKey(
   keystore: Keystore,
   purpose: KeyPurpose,

@@ -1,8 +1,8 @@
 /**
- * Computes the shuffles and decryptions that are so large that a trustee publishes them in several
- * transactions ("parts"). They are computed in the background, one at a time for each administrator, and kept
- * only in memory. After a restart the trustee computes the shuffle or decryption again, and publishes it from
- * the first part. The ledger allows such a new start.
+ * Computes shuffles and decryptions that a trustee publishes in several transactions ("parts") because of
+ * their size. The work runs in the background, one job at a time for each administrator, and its results are
+ * kept only in memory. After a restart the trustee computes the shuffle or decryption again, and publishes it
+ * from the first part. The ledger allows a trustee to start over in this way.
  */
 
 import type { ElectionWithCeremony } from '../../client/index.ts'
@@ -67,7 +67,7 @@ export class Publications {
     )
   }
 
-  /** Begins to make a shuffle or decryption. */
+  /** Starts computing a shuffle or decryption in the background. */
   begin(key: string, { uuid, administrator }: Subject, job: MixJob, logger: Logger): void {
     const { mixer, clock, onChange } = this.#dependencies
     const work: Work = { abort: new AbortController() }

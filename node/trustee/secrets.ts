@@ -28,8 +28,8 @@ export interface AttemptSecrets {
   /** A mandatory trustee's private key, or the coefficients of a ceremony member's secret polynomial. */
   readonly secret: readonly bigint[]
   /**
-   * For `keys` and for `secret`, whether an older release made the value. Such values do not depend on the
-   * election's draft, and need extra care (`answers.ts`).
+   * For `keys` and for `secret`, whether the value was derived as in older releases. Such values do not
+   * depend on the election's draft, and need extra care (`answers.ts`).
    */
   readonly isEarlier: { readonly keys: boolean; readonly secret: boolean }
 }
@@ -57,8 +57,9 @@ export function dealingPlace(networkId: Uint8Array, election: ElectionWithCeremo
  * Returns the secrets of the trustee with the index `place` in the draft. Returns undefined if the trustee's
  * keys or commitment on the chain do not match its seed and this draft.
  *
- * The derivation of older releases is used only if it matches a public value that is already final. Only an
- * older release can have published such a value, so new elections never use the old derivation.
+ * Older releases derived the secrets differently. The old derivation is used only if its result matches a
+ * public key or commitment that is already final. Only an older release can have published such a value, so
+ * new elections never use the old derivation.
  */
 export function attemptSecrets(
   holder: Holder,

@@ -1,4 +1,7 @@
-/** Checks tallies in the background through the `TrusteeBoard`, and keeps each election's newest result. */
+/**
+ * Checks tallies in the background through the `TrusteeBoard`, and keeps the result of the latest check for
+ * each election.
+ */
 
 import type { ElectionWithCeremony } from '../../client/index.ts'
 import { reasonOf, refuse, toHex } from '../../core/base/index.ts'
@@ -30,7 +33,7 @@ interface Check {
 export class TallyChecks {
   readonly #networkId: Uint8Array
   readonly #dependencies: Dependencies
-  /** The checks by election. */
+  /** The checks, keyed by election uuid. */
   readonly #checks = new Map<string, Check>()
   /** Runs each administrator's checks one at a time, because a check may have to verify 100,000 ballots. */
   readonly #lanes = new Lanes()
@@ -47,7 +50,7 @@ export class TallyChecks {
     await this.#lanes.ended()
   }
 
-  /** Stops and forgets all checks, except for the current tallies of the given elections. */
+  /** Stops and forgets all checks except those of the given elections' current tallies. */
   keep(elections: readonly ElectionWithCeremony[]): void {
     const views = new Set(elections.map((election) => tallyView(this.#networkId, election)))
     for (const [uuid, { view, abort }] of this.#checks) {

@@ -65,7 +65,7 @@ export class Tasks {
   }
 
   /**
-   * Cancels all recounts, shuffles and decryptions except those that these elections may still need. A
+   * Cancels all tally checks, shuffles and decryptions except those that these elections may still need. A
    * shuffle continues even while it is not this trustee's turn, because a shuffle that takes longer than one
    * turn would otherwise never finish.
    */

@@ -1,16 +1,17 @@
 /**
  * Shuffles and decrypts ("opens") the tickets of voters who voted on paper, so that their credentials can be
- * struck off (`core/ledger/tickets/ticket-batches.ts`). The trustee acts only under the drafts that it has
- * recorded (`answers.ts`). It shuffles any batch of tickets, but decrypts a batch only if all of these
- * conditions hold (T22):
+ * struck off (`core/ledger/tickets/ticket-batches.ts`). The trustee acts only if the drafts match the ones
+ * that it has recorded (`answers.ts`). It shuffles any batch of tickets, but decrypts a batch only if all of
+ * these conditions hold (T22):
  *
- * 1. Each ticket is signed by as many registrars as must sign the election's roll, the ciphertexts come from
- *    the tickets' own ballots, and each shuffle follows from the previous shuffle. The trustee checks this
- *    itself, from the signed transactions (`core/ledger/tickets/ticket-evidence.ts`).
- * 2. This home has opened none of the tickets in another batch, because two batches that differ in one ticket
- *    reveal that voter. The batch is recorded on disk before its decryption is created.
- * 3. If the exchange closed before this home was restored from a backup, the operator has allowed the
- *    decryption, because batches after the backup are not on record.
+ * 1. Each ticket is signed by as many registrars as the election's roll requires. The ciphertexts come from
+ *    the ballots that were cast with these tickets, and each shuffle follows from the previous shuffle. The
+ *    trustee checks all this itself, from the signed transactions (`core/ledger/tickets/ticket-evidence.ts`).
+ * 2. The trustee's records show that it has opened none of the tickets in another batch. Comparing two
+ *    batches that differ in one ticket would reveal the credential of that ticket's voter. The trustee
+ *    records a batch on disk before decrypting it.
+ * 3. If the exchange closed before the trustee's home was restored from a backup, the operator must have
+ *    allowed the decryption. The restored records lack any batch that was opened after the backup.
  *
  * Unlike a tally, a batch needs no minimum number of voters: it reveals no vote, and its voters are struck
  * off in public.

@@ -1,14 +1,14 @@
 /**
- * Runs a trustee, in a validator's daemon or alone (`psephos trustee run`).
+ * Runs a trustee, either inside a validator's daemon or on its own (`psephos trustee run`).
  *
- * For each election whose draft names its key, the trustee takes part in the key ceremony that a quorum
- * certified (T24). After the election closes, it shuffles ranked and graded ballots in its turn, and
- * publishes its partial decryption if `gate.ts` allows that (T22). It also decrypts the tickets of voters who
- * voted on paper (`tickets.ts`).
+ * For each election whose draft names the trustee's key, the trustee takes part in the key ceremony, as
+ * certified by a quorum (T24). After the election closes, the trustee shuffles ranked and graded ballots when
+ * its turn comes, and publishes its partial decryption if `gate.ts` allows that (T22). It also decrypts the
+ * tickets of voters who voted on paper (`tickets.ts`).
  *
- * After a restart the trustee repeats all work that is not final yet (T23). It answers each step only once,
- * and under only one draft (`answers.ts`). Each administrator's elections have their own queue of work
- * (`lanes.ts`), and the trustee keeps reading its duties while that work runs.
+ * After a restart the trustee repeats all work that is not final yet (T23). It gives only one answer to each
+ * step, and accepts only one draft for each election (`answers.ts`). Each administrator's elections have
+ * their own queue of work (`lanes.ts`), and the trustee keeps polling for new duties while that work runs.
  */
 import { AssertionFailure, refuse, Turns, toHex } from '../../core/base/index.ts'
 import type { Random } from '../../core/crypto/index.ts'
@@ -66,11 +66,11 @@ export class Trustee {
   readonly #offered = new Map<string, Offered>()
   readonly #refused = new Map<string, number>()
   readonly #lanes = new Lanes()
-  /** The keys of all tasks that were found when the duties were last read. */
+  /** The keys of all tasks that the latest read of the duties found. */
   #present: ReadonlySet<string> = new Set()
   /**
-   * The work by administrator. `#due` has the tasks that were found last and have not been started. `#passes`
-   * has the promise of the running pass through the administrator's tasks.
+   * The work, keyed by administrator. `#due` holds the tasks that the latest read found and that have not
+   * started yet. `#passes` holds a promise for the current pass through the administrator's tasks.
    */
   #due = new Map<string, Task[]>()
   readonly #passes = new Map<string, Promise<void>>()
@@ -98,8 +98,8 @@ export class Trustee {
   }
 
   /**
-   * Starts to read the duties: now, after each call of `look`, and on a timer. The timer is needed because a
-   * submitted transaction may be lost while no new blocks arrive.
+   * Starts polling for duties. They are read now, after each call to `look`, and on a timer. The timer is
+   * needed because a submitted transaction might be lost at a time when no new blocks arrive.
    */
   start(): void {
     this.look()
@@ -118,7 +118,7 @@ export class Trustee {
 
   /**
    * Allows or forbids the trustee to act. Acting is allowed by default. A node forbids it while the node's
-   * chain may be outdated.
+   * chain might be out of date.
    */
   allow(isAllowed: boolean): void {
     this.#isAllowed = isAllowed

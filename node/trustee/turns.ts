@@ -3,7 +3,7 @@
  * drafts of another.
  */
 
-/** Orders items so that the groups take turns. Each group keeps its own order. */
+/** Interleaves the items round-robin by group. The items within a group keep their order. */
 export function byTurns<T>(items: readonly T[], groupOf: (item: T) => string): readonly T[] {
   const counts = new Map<string, number>()
   const numbered = items.map((item) => {

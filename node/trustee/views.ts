@@ -1,7 +1,7 @@
 /**
  * Hashes the data that a trustee is shown; such a hash is called a "view". A faulty quorum can certify
- * different contents for the same election. So a trustee stores each answer, cached value and result of a
- * check under the hash of the data that it was computed from.
+ * different contents for the same election. So whenever a trustee stores an answer, a cached value or the
+ * result of a check, it uses the hash of the input data as the key.
  */
 
 import type { ElectionWithCeremony } from '../../client/index.ts'
@@ -53,9 +53,9 @@ function plain(value: Value): unknown {
 }
 
 /**
- * Returns, for each kind of duty, the hash of the data that the ceremony's preceding steps have published.
- * The data of the duty's own step is left out, because other trustees still add to it while this trustee
- * acts.
+ * Returns, for each kind of duty, a hash of the data that was published in the ceremony's preceding steps.
+ * The data of the duty's own step is left out, because other trustees are still adding to it while this
+ * trustee acts.
  */
 const stepsOf = remembered(({ attempt, members, mandatory }: Ceremony): Record<Duty['kind'], string> => {
   const certificate = hashOf(
@@ -100,8 +100,8 @@ export function tallyView(networkId: Uint8Array, election: ElectionWithCeremony)
     stepView(networkId, 'decryption', election),
     [electionKey, electionHash, roll?.hash],
     [ballots, ballotsRoot, voted, votedWeight, tally && tallyHash(tally)],
-    // Omit step numbers that are 0. The upgrade to protocol version 4 gives existing shuffles the step 0, and
-    // must not change this hash.
+    // Omit step numbers that are 0. The upgrade to protocol version 4 assigns step 0 to existing shuffles,
+    // and that upgrade must not change this hash.
     safeguards?.shuffleSteps.flatMap(({ owner, step }) => (step === 0 ? [] : [owner, step])) ?? [],
     mixing && [
       mixing.turn === 0,
@@ -123,7 +123,7 @@ export function workView(
   if (record.phase === 'draft') return hashOf(kind, stepView(networkId, kind, election))
   const view = tallyView(networkId, election)
   // Include whether the election has `safeguards`. If the upgrade to protocol version 4 adds them, an
-  // unfinished decryption must be made again, with the factor proof that version 4 requires.
+  // unfinished decryption must be redone, because version 4 requires a proof for the decryption factors.
   if (kind === 'decryption') return hashOf(kind, view, record.safeguards !== undefined)
   // Include how often the ledger has rejected this trustee's shuffle as false, so that the trustee makes a
   // new shuffle after each rejection.

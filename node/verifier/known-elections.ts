@@ -8,8 +8,8 @@ import { type AnyElection, isHomomorphic } from '../../core/election/index.ts'
 import { MAX_WORKER_ELECTIONS_BYTES } from './limits.ts'
 
 /**
- * Estimated bytes of memory for a parsed election: a fixed part, plus a part for each answer of a homomorphic
- * question, for which much data is precomputed. Measured with 1 and with 50 answers.
+ * Estimated memory use of a parsed election, in bytes: a fixed amount, plus an amount for each answer to a
+ * homomorphic question. These answers need a lot of precomputed data. Measured with 1 and with 50 answers.
  */
 const ELECTION_BYTES = 16 * 1024
 const ANSWER_BYTES = 8 * 1024

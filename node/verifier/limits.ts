@@ -2,25 +2,31 @@
 import { assert } from '../../core/base/index.ts'
 import { KIB, MIB } from '../limits.ts'
 
-/** Maximum number of ballots that may wait for verification: one to a few seconds of work. */
+/**
+ * Maximum number of ballots that may wait for verification. Verifying this many takes between one second and
+ * a few seconds.
+ */
 export const MAX_VERIFIER_JOBS = 2048
 /**
- * Maximum number of ballots in verification before clients get the answer `busy`. One sender may use eight
- * ninths of this number. Ballots that other nodes gossip have the higher limit `MAX_VERIFIER_JOBS`.
+ * Maximum number of ballots under verification before clients get the answer `busy`. A single sender may use
+ * up to eight ninths of this limit. Ballots gossiped by other nodes are subject to the higher limit
+ * `MAX_VERIFIER_JOBS` instead.
  */
 export const MAX_SUBMITTED_JOBS = 512
 /** Maximum number of threads that verify ballots. No validator's machine has more cores to spare. */
 export const MAX_VERIFIER_THREADS = 64
 /**
- * How long a thread should need for one batch. The time is short, because an urgent ballot must wait for the
- * running batch.
+ * How long one batch should take on a thread. The time is short, because an urgent ballot must wait for the
+ * running batch to finish.
  */
 export const VERIFIER_BATCH_MS = 20
 /**
- * Maximum bytes of the ballots in one batch. If the ballots have accelerators (extra data that speeds up
- * verification), ballots and accelerators together may always fill this size, even if the batch then takes
- * longer than `VERIFIER_BATCH_MS`. Smaller batches would cost more per ballot. An idle core verifies such a
- * batch in about 10 ms.
+ * Maximum total size of the ballots in one batch, in bytes.
+ *
+ * A batch is normally also limited by `VERIFIER_BATCH_MS`. But if all its ballots have accelerators (extra
+ * data that speeds up verification), it may exceed that time, as long as the ballots and accelerators
+ * together fit in this size. Smaller batches would cost more per ballot. An idle core verifies such a batch
+ * in about 10 ms.
  */
 export const ACCELERATED_BATCH_BYTES: number = 320 * KIB
 /** Maximum number of ballots in one batch. Larger batches are no faster per ballot. */
@@ -31,7 +37,7 @@ export const MAX_VERIFIER_BATCH = 256
  */
 export const WORKER_BATCHES = 2
 /**
- * Maximum number of consecutive batches that may overtake waiting ballots of the urgency `background`. The
+ * Maximum number of consecutive batches that may overtake waiting ballots whose urgency is `background`. The
  * trustee cannot decrypt until those ballots are verified, so a flood of new ballots must not starve them.
  */
 export const MAX_OVERTAKING_BATCHES = 8
@@ -45,9 +51,9 @@ export const MAX_BALLOT_TRIES = 3
 /** The node stops if this many verifier threads die in a row without returning any result. */
 export const MAX_THREAD_DEATHS = 8
 /**
- * How much the verifier threads lower their priority, so that consensus gets the processor first. A higher
- * value would starve them: beside two busy programs, one verification took 1.2 s with a niceness of 4, but 5
- * s with 10.
+ * How much the verifier threads lower their priority, so that consensus gets the CPU first. A higher value
+ * would starve the threads: with two busy programs running, one verification took 1.2 seconds at a niceness
+ * of 4, but 5 seconds at a niceness of 10.
  */
 export const WORKER_NICENESS = 4
 

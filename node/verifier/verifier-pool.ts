@@ -1,14 +1,15 @@
 /**
- * Verifies ballots on worker threads. Ballots wait in queues by urgency and go to the threads in batches, as
- * bytes. A batch may have ballots of different elections. The main thread only passes on batches and results.
- * The size of a batch is calculated from the time that the last batches took, so that a thread is busy for
- * only a moment and urgent ballots never wait long. Ballots with accelerators (extra data that speeds up
- * verification) are cheap only in large batches, so their batches may be larger.
+ * Verifies ballots on worker threads. Ballots wait in one queue for each urgency level, and are sent to the
+ * threads as batches of bytes. A batch can mix ballots from different elections. The main thread only
+ * forwards batches and results. The batch size depends on how long recent batches took, so that each batch
+ * finishes quickly and urgent ballots never wait long. Ballots with accelerators (extra data that speeds up
+ * verification) are cheap to verify only in large batches, so their batches may be larger.
  *
- * If a waiting ballot is requested again, it is verified once, with the highest urgency requested. A thread
- * that dies is replaced. Its ballots are verified again, each in a batch of its own, because one of them may
- * have killed the thread. A ballot whose verification repeatedly kills its thread gets the answer `busy`. If
- * threads die one after the other without a single result, the machine is faulty and the node stops.
+ * If several callers ask for the same waiting ballot, it is verified once, at the highest urgency requested.
+ * A thread that dies is replaced. Its ballots are verified again, each in a batch of its own, because one of
+ * them might have killed the thread. A ballot whose verification repeatedly kills its thread gets the answer
+ * `busy`. If threads keep dying without returning any result, the node assumes that the machine is faulty and
+ * stops.
  */
 import type { Worker } from 'node:worker_threads'
 import { assert, concatAll, equalBytes, ok, toHex } from '../../core/base/index.ts'
@@ -43,7 +44,7 @@ export interface VerifierPoolOptions {
 
 type Verdict = BallotOutcome | 'busy'
 
-/** A call of `verify` that waits for results. */
+/** A call to `verify` that is waiting for its results. */
 interface Call {
   readonly given: BallotOutcome[]
   missing: number
@@ -52,7 +53,8 @@ interface Call {
 }
 
 /**
- * Where a call of `verify` wants a ballot's result. `earlier` links to the previous call for the same ballot.
+ * One request for a ballot's result: the call to `verify`, and the ballot's index in that call. `earlier`
+ * links to the previous request for the same ballot.
  */
 interface Asker {
   readonly call: Call
@@ -65,7 +67,7 @@ interface Asker {
   readonly isChecked: boolean
 }
 
-/** A ballot that waits or is being verified. */
+/** A ballot that is queued or being verified. */
 interface Item {
   readonly job: BallotJob
   urgency: Urgency
@@ -100,15 +102,15 @@ class VerifierPool implements BallotVerifier {
   readonly #threads = new Set<Thread>()
   /** The waiting ballots by urgency, in order of arrival. */
   readonly #queues: Readonly<Record<Urgency, Item[]>> = { urgent: [], normal: [], background: [] }
-  /** The ballots that wait or are being verified, by id. */
+  /** The ballots that are queued or being verified, by id. */
   readonly #items = new Map<string, Item>()
   #waiting: (() => void)[] = []
   #numbers = 0
-  /** Average milliseconds that verifying one ballot takes. The initial value is a guess. */
+  /** Average time to verify one ballot, in milliseconds. The initial value is a guess. */
   #ballotMs = 1
   /** Number of threads that have died since the last result arrived. */
   #deaths = 0
-  /** Number of consecutive batches that have overtaken the waiting ballots of the urgency `background`. */
+  /** Number of consecutive batches that have overtaken the ballots in the `background` queue. */
   #overtaken = 0
   #isStopped = false
 
@@ -202,8 +204,8 @@ class VerifierPool implements BallotVerifier {
   }
 
   /**
-   * Takes the next batch of the most urgent ballots. A busy thread gets a batch only if the batch is full or
-   * urgent, because a smaller batch can still grow until the thread is free.
+   * Takes the next batch of the most urgent ballots. A busy thread normally gets a batch only if the batch is
+   * full or urgent, because a partly filled batch can keep growing until the thread is free.
    */
   #nextItems(isBusy: boolean): readonly Item[] {
     const first = URGENCIES.find((one) => this.#queues[one].length > 0)
@@ -319,10 +321,10 @@ function answer(item: Item, verdict: Verdict): void {
 }
 
 /**
- * Returns how many ballots of a queue go into the next batch. `inTime` is the number of ballots that a thread
- * can verify in `VERIFIER_BATCH_MS`; a batch of ballots with accelerators may have more. The bytes are
- * limited, too, because `inTime` may have been measured with much smaller ballots. A ballot whose thread has
- * died before gets a batch of its own.
+ * Returns how many ballots from a queue go into the next batch. `inTime` is the number of ballots that a
+ * thread can verify in `VERIFIER_BATCH_MS`; a batch of ballots with accelerators may exceed it. The batch's
+ * size in bytes is also limited, because `inTime` might have been measured with much smaller ballots. A
+ * ballot that was on a thread that died gets a batch of its own.
  */
 function batchOf(
   queue: readonly Item[],

@@ -31,7 +31,7 @@ export interface BatchElection {
 
 export interface Batch {
   readonly number: number
-  /** The elections in the order of their ballots. */
+  /** The elections, in the order in which their ballots appear in `bytes`. */
   readonly elections: readonly BatchElection[]
   /**
    * The encoded ballots, each followed by its accelerator (extra data that speeds up verification), if any.
@@ -40,8 +40,8 @@ export interface Batch {
   /** Two entries for each ballot: the ballot's length, then its accelerator's length (0 if absent). */
   readonly lengths: readonly number[]
   /**
-   * For each ballot, whether the thread should compute an accelerator, so that other nodes can verify it
-   * faster.
+   * For each ballot, whether the thread should compute an accelerator, so that other nodes can verify the
+   * ballot faster.
    */
   readonly wanted: readonly boolean[]
 }
@@ -97,7 +97,9 @@ function verdictsOf({ number, elections, bytes, lengths, wanted }: Batch): Verdi
 
 type AnySentBallot = Omit<SentBallot, 'election'> & { readonly election: AnyElection }
 
-/** Verifies ballots. Only ballots with homomorphic answers have accelerators and are verified together. */
+/**
+ * Verifies ballots. Only ballots with homomorphic answers can have accelerators or be verified as a batch.
+ */
 function outcomesOf(sent: readonly AnySentBallot[]): readonly BallotOutcome[] {
   const together = verifySentBallots(sent.filter(isPlain), TOOLS)
   let next = 0

@@ -1,7 +1,7 @@
 /**
- * The BallotVerifier port. All costly checks of ballots go through it, so that callers need not know whether
- * the checks run on worker threads. A job has only the election and the ballot, and needs no access to the
- * ledger's state.
+ * Defines the `BallotVerifier` interface. All expensive ballot checks go through it, so that callers need not
+ * know whether the checks run on worker threads. A job contains only the election and the ballot, and needs
+ * no access to the ledger's state.
  */
 import { assert } from '../../core/base/index.ts'
 import type { AnyBallot, AnyElection, BallotOutcome } from '../../core/election/index.ts'
@@ -34,9 +34,9 @@ export function ballotJob(
 }
 
 /**
- * The priority of a verification. A proposed block waits for `urgent` jobs, so they go first and are never
- * refused. `background` jobs go last, but still get a small share of the threads while `normal` jobs keep
- * coming.
+ * The priority of a verification. `urgent` jobs go first and are never refused, because a proposed block is
+ * waiting for them. `background` jobs go last, but still get a small share of the threads' time even if
+ * `normal` jobs keep arriving.
  */
 export type Urgency = 'urgent' | 'normal' | 'background'
 
@@ -46,7 +46,7 @@ export interface BallotVerifier {
    * anything if the queue has no space for all jobs.
    */
   verify(jobs: readonly BallotJob[], urgency: Urgency): Promise<readonly BallotOutcome[] | 'busy'>
-  /** Number of ballots that wait or are being verified, not counting `background` jobs. */
+  /** Returns the number of ballots that are queued or being verified, not counting `background` jobs. */
   pending(): number
   /** Resolves when the `normal` queue is less than half full. Await it before submitting many ballots. */
   room(): Promise<void>

@@ -21,7 +21,7 @@ export interface KeptCertificate {
   stop(): void
 }
 
-/** The functions with which a server logs events of its TLS certificate. */
+/** The callbacks that a server uses to log events about its TLS certificate. */
 export interface CertificateLog {
   /** Called once a day while the certificate is about to expire. */
   expiring(expires: Date): void
@@ -62,8 +62,8 @@ export async function watchCertificate(
       warnedAt = now
       log.expiring(new Date(current.expiresAt))
     }
-    // Files may be missing or incomplete while they are replaced, so wait until two checks in a row find the
-    // same modification times.
+    // Files might be missing or incomplete while they are being replaced, so wait until two checks in a row
+    // find the same modification times.
     const latest = await changedAt().catch(() => used)
     const isWritten = latest === seen
     seen = latest

@@ -17,14 +17,15 @@ export interface Certificate {
 }
 
 /**
- * Why a TLS certificate or its key is unusable. `code` is the name of the setting with the faulty file, and
+ * Why a TLS certificate or its key is unusable. `code` is the setting that points to the faulty file, and
  * `detail` says what to do.
  */
 export type CertificateFault = Refusal<'certificate' | 'key'>
 
 /**
- * Reads and checks the certificate and key that the settings name. Relative paths start at `directory`. The
- * result is undefined if the settings name no certificate, in which case a proxy provides TLS.
+ * Reads and checks the certificate and key that the settings specify. Relative paths are resolved against
+ * `directory`. The result is undefined if the settings specify no certificate, in which case a proxy provides
+ * TLS.
  */
 export async function readCertificate(
   directory: string,

@@ -3,7 +3,7 @@
 /** A subset of the node's error codes. */
 export type WebErrorCode = 'address-in-use' | 'address-invalid' | 'settings-invalid' | 'failed'
 
-/** An operating error. `message` says what is wrong and what to do. */
+/** An operational error, as opposed to a bug. `message` says what is wrong and what to do. */
 export class WebError extends Error {
   override readonly name = 'WebError'
   readonly code: WebErrorCode

@@ -27,7 +27,7 @@ export interface SiteOptions {
 }
 
 export interface SiteFile {
-  /** The path below the site's address. `index.html` is also served at the address itself. */
+  /** The file's path, relative to the site's URL. `index.html` is also served at the site's URL itself. */
   readonly name: string
   readonly content: Uint8Array
   /** The headers that a server must send with the file, apart from transfer headers such as its length. */
@@ -35,7 +35,8 @@ export interface SiteFile {
   /** A weak entity tag (RFC 9110, 8.8.3). It is weak because compressed and uncompressed content share it. */
   readonly etag: string
   /**
-   * The content as the build compressed it with Brotli (RFC 7932). Absent if the build made no smaller copy.
+   * The content, compressed with Brotli (RFC 7932) at build time. Absent if the build produced no copy that
+   * is smaller than the original.
    */
   readonly brotli?: Uint8Array | undefined
 }
@@ -69,7 +70,9 @@ export async function siteFiles(options: SiteOptions): Promise<ReadonlyMap<strin
   return new Map([...contents].map(([name, content]) => [name, fileOf(name, content)]))
 }
 
-/** Finds the built pages: beside the built command, or in the `dist/` of a checkout. */
+/**
+ * Finds the directory of the built pages: next to the built `psephos` command, or in a checkout's `dist/`.
+ */
 function pagesDirectory(): string {
   const places = ['../pages', '../../dist/pages'].map((place) =>
     fileURLToPath(new URL(place, import.meta.url)),

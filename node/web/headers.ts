@@ -1,10 +1,11 @@
 /**
- * The security headers of the web pages, as strict as the pages allow. Every server of the pages must send
- * them: a node, or a static site from `psephos pages export`.
+ * Defines the security headers of the web pages, which are as strict as possible without breaking the pages.
+ * Every server that hosts the pages must send these headers, whether it is a node or serves a static site
+ * from `psephos pages export`.
  */
 import type { Site } from '../../client/site.ts'
 
-/** Headers by their names in lower case. */
+/** HTTP headers, keyed by lower-case name. */
 export type Headers = Readonly<Record<string, string>>
 
 export interface HeaderOptions {
@@ -37,7 +38,7 @@ const DENIED: readonly string[] = [
   'xr-spatial-tracking',
 ]
 
-/** Returns the headers that every answer of a site has. */
+/** Returns the headers that a site sends with every response. */
 export function siteHeaders({ site, address, trustedTypes = [] }: HeaderOptions): Headers {
   return {
     'content-security-policy': contentPolicy([...site.hosts, ...(site.enrolment ?? [])], trustedTypes),
@@ -81,8 +82,8 @@ function contentPolicy(hosts: readonly string[], trustedTypes: readonly string[]
 }
 
 /**
- * Whether the pages are at the root of an HTTPS host. If they are below a path, `strict-transport-security`
- * is not sent, because it would also affect the host's other pages.
+ * Whether the pages are at the root of an HTTPS host. If they are under a subpath,
+ * `strict-transport-security` is not sent, because it would also affect the host's other pages.
  */
 function hasOwnHost(address: string | undefined): boolean {
   return address !== undefined && /^https:\/\/[^/]+\/?$/i.test(address)

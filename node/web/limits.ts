@@ -1,11 +1,11 @@
-/** The limits of the web server, each with its reason. */
+/** Limits of the web server. */
 
 // ---- settings -------------------------------------------------------------------------------------------------------
 /** Maximum number of other nodes that a web page may query: one for each institution of a large network. */
 export const MAX_HOSTS = 32
 /** Maximum number of enrolment desks in the settings: enough for the registrars of several elections. */
 export const MAX_DESKS = 32
-/** Maximum length of a web address, a path, or a contact detail of the election office in the settings. */
+/** Maximum length of a setting that holds a URL, a path, or a contact detail of the election office. */
 export const MAX_TEXT_LENGTH = 256
 
 // ---- connections ----------------------------------------------------------------------------------------------------
@@ -21,7 +21,7 @@ export const CROWDED_CONNECTIONS: number = MAX_CONNECTIONS / 2
  * school or a mobile network may share one IP address.
  */
 export const MAX_HOST_CONNECTIONS: number = MAX_CONNECTIONS / 2
-/** How long a connection waits for the browser's next request. */
+/** How long an idle connection stays open for the browser's next request. */
 export const KEEP_ALIVE_MS = 10_000
 /** Maximum bytes of a request's headers. Browsers send about 1 KiB, and the pages set no cookies. */
 export const MAX_HEADER_BYTES: number = 8 * 1024
@@ -32,18 +32,21 @@ export const HEADERS_TIMEOUT_MS = 10_000
  * connection.
  */
 export const REQUEST_TIMEOUT_MS = 60_000
-/** How long a connection may be silent before it is closed. The node needs less time for any answer. */
+/**
+ * How long a connection may be silent before it is closed. The node produces every answer in less time than
+ * this.
+ */
 export const SILENCE_MS = 90_000
 /**
  * How long a browser may take to read an answer other than an election's archive: enough for a megabyte on
  * the slowest connection.
  */
 export const READING_MS = 300_000
-/** Maximum bytes of large answers that clients have not read yet. */
+/** Maximum total size, in bytes, of the large answers that clients have not read yet. */
 export const MAX_UNREAD_BYTES: number = 256 * 1024 * 1024
 /**
- * Maximum bytes of large answers that the clients at one IP address have not read yet: about four times the
- * longest list of elections.
+ * Maximum total size, in bytes, of the large answers that the clients at one IP address have not read yet. It
+ * is about four times the size of the longest list of elections.
  */
 export const MAX_UNREAD_HOST_BYTES: number = MAX_UNREAD_BYTES / 4
 /**
@@ -63,19 +66,23 @@ export const MIN_HELD_PART_BYTES = 256
 /** Maximum bytes of unanswered requests from one IP address: enough for thousands of ballots. */
 export const MAX_HELD_HOST_BYTES: number = MAX_HELD_BYTES / 4
 /**
- * The limits of the queues in which queries wait for the node, chosen so that a query gets its turn within
- * `PATIENCE_MS`.
+ * The limits of the queues in which queries wait for the node. They are chosen so that a query gets its turn
+ * within `PATIENCE_MS`.
  *
- * `short` is for queries that the node answers from memory; one client host gets at most half of the places.
- * `ballots` has many places, because ballots wait to be verified together. `long` is for answers that last as
- * long as the client reads. The node serves sixteen archives at once and drops slow readers when others ask.
- * So `long` must admit more than sixteen queries, or the node would never see the others.
+ * - `short` is for queries that the node answers from memory. One client IP address gets at most half of the
+ *   slots.
+ * - `ballots` has many slots, because ballots wait to be verified in batches.
+ * - `long` is for answers that take as long as the client needs to read them, such as archives. The node
+ *   serves sixteen archives at once, and drops a slow reader when another client asks for an archive. So
+ *   `long` must let more than sixteen queries through, or the node would never learn that other clients are
+ *   waiting.
  */
 export const QUESTION_LINES = {
   short: { atOnce: 8, atOncePerHost: 4, waiting: 4096, waitingPerHost: 2048 },
   /**
-   * The queue for the queries that the server itself makes to answer `api/`. If they used the `short` queue,
-   * a visitor could fill both its own share of that queue and, through `api/`, the server's share.
+   * The queue for the queries that the server itself makes to answer requests to `api/`. If these queries
+   * used the `short` queue, a visitor could fill their own share of that queue directly, and also fill the
+   * server's share through `api/`.
    */
   own: { atOnce: 4, atOncePerHost: 4, waiting: 2048, waitingPerHost: 2048 },
   ballots: { atOnce: 512, atOncePerHost: 256, waiting: 4096, waitingPerHost: 2048 },
@@ -95,10 +102,10 @@ export const MAX_SHARED_BYTES: number = 32 * 1024 * 1024
 /** The node collects this many bytes of an answer before it sends them to the server's thread. */
 export const CROSSING_BYTES: number = 64 * 1024
 
-// ---- addresses for software -----------------------------------------------------------------------------------------
-/** How long the server and its clients may cache an answer below `api/`. */
+// ---- the HTTP API -----------------------------------------------------------------------------------------
+/** How long the server and its clients may cache a response of the HTTP API (`api/`). */
 export const API_SECONDS = 5
-/** Maximum bytes of cached answers below `api/`. */
+/** Maximum total size of the HTTP API's cached responses, in bytes. */
 export const MAX_API_BYTES: number = 32 * 1024 * 1024
 
 // ---- the thread -----------------------------------------------------------------------------------------------------
@@ -110,12 +117,12 @@ export const THREAD_NICENESS = 5
  */
 export const RESTART_MS = 1000
 export const RESTART_MAX_MS = 60_000
-/** How often the web server's thread reports its figures for the metrics. */
+/** How often the web server's thread reports its metrics. */
 export const FIGURES_MS = 1000
 /** How often the certificate's files are checked for changes. */
 export const CERTIFICATE_LOOK_MS = 60_000
 /**
- * How long before a certificate expires the log starts to warn. Let's Encrypt renews 30 days before the
- * expiry, so if only 14 days are left, the renewal has probably failed.
+ * How long before a certificate expires the server starts to log warnings. Let's Encrypt renews a certificate
+ * 30 days before it expires, so if only 14 days are left, the renewal has probably failed.
  */
 export const CERTIFICATE_WARNING_MS: number = 14 * 24 * 3_600_000

@@ -8,7 +8,7 @@ export interface HttpAddress extends Socket {
   readonly isLoopback: boolean
 }
 
-/** Parses `HOST:PORT`, with an IPv6 address in brackets. Undefined if the text has another form. */
+/** Parses `HOST:PORT`. An IPv6 host must be in brackets. Returns undefined if the text has any other form. */
 export function parseHttpListen(text: string): HttpAddress | undefined {
   const [, v6, other, digits] = /^(?:\[([0-9a-fA-F:.]+)\]|([^:[\]\s/]+)):(\d{1,5})$/.exec(text) ?? []
   const host = v6 ?? other

@@ -1,5 +1,6 @@
 /**
- * Creates the HTTP or HTTPS server, with limits on the number of connections and on each phase of a request.
+ * Creates the HTTP or HTTPS server, with a limit on the number of connections and a timeout for each phase of
+ * a request.
  */
 import { createServer, type RequestListener, type Server } from 'node:http'
 import { createServer as createTlsServer } from 'node:https'
@@ -96,7 +97,8 @@ function countConnections(server: Server): () => number {
   server.on('connection', (socket: Socket) => {
     const host = hostOfIp(socket.remoteAddress ?? '')
     const ofHost = (hosts.get(host) ?? 0) + 1
-    // Exempt the local address from the limit, because all clients behind a local proxy appear to have it.
+    // Exempt the loopback address from the limit, because all clients behind a local proxy appear to come
+    // from that address.
     if (ofHost > MAX_HOST_CONNECTIONS && !isLocal(host)) return void socket.destroy()
     hosts.set(host, ofHost)
     all++

@@ -1,4 +1,6 @@
-/** The messages between the node and the web server's thread, apart from queries and answers. */
+/**
+ * Defines the messages between the node and the web server's thread, other than queries and their answers.
+ */
 
 import type { WebErrorCode } from './error.ts'
 import type { PagesSettings } from './settings.ts'
@@ -6,7 +8,7 @@ import type { Question } from './thread-bridge.ts'
 
 /** The options with which the web server's thread is started. */
 export interface ThreadOptions {
-  /** The node's home. Relative paths in the settings start there. */
+  /** The node's home directory. Relative paths in the settings are resolved against it. */
   readonly directory: string
   readonly settings: PagesSettings
   readonly networkId: Uint8Array
@@ -16,11 +18,11 @@ export interface ThreadOptions {
   readonly pages?: string | undefined
 }
 
-/** The figures that the web server's thread reports for the metrics. */
+/** The measurements that the web server's thread reports for the metrics. */
 export interface Figures {
   /** The number of requests since the last report, under keys of the form "KIND OUTCOME". */
   readonly requests: readonly (readonly [string, number])[]
-  /** Number of queries that wait for the node. */
+  /** Number of queries that are waiting for the node. */
   readonly waiting: number
   readonly connections: number
   /** When the certificate expires, in milliseconds since 1970. */

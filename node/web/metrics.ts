@@ -2,7 +2,10 @@
 import { Counter, Gauge, type Registry } from 'prom-client'
 import type { Figures } from './messages.ts'
 
-/** Creates the metrics in a registry. Returns a function that updates them from the thread's figures. */
+/**
+ * Creates the metrics in a registry. Returns a function that updates them from a report by the web server's
+ * thread.
+ */
 export function createFigures(registry: Registry): (figures: Figures) => void {
   const registers = [registry]
   const requests = new Counter({

@@ -36,9 +36,9 @@ export type Outcome = 'done' | 'busy' | 'invalid' | 'failed'
 type LineName = keyof typeof QUESTION_LINES
 
 /**
- * The protocols whose answers are cached for a moment and shared by all clients. `acts`, which lists the
- * blocks with an election's transactions, is not shared, because its answer does not say at which height it
- * was made. An outdated answer would look as if this node had hidden a transaction.
+ * The protocols whose answers are cached briefly and shared by all clients. The `acts` protocol, which lists
+ * the blocks that contain an election's transactions, is not among them. Its answer does not say at which
+ * height it was computed, so a stale answer would look as if this node had hidden a transaction.
  */
 const SHARED: ReadonlySet<Protocol> = new Set<Protocol>([
   ...(['elections', 'election', 'summary', 'growth', 'validators', 'governance', 'light'] as const),
@@ -65,7 +65,7 @@ export class Questions {
     this.#ask = ask
   }
 
-  /** Number of queries that wait. */
+  /** Number of queries that are waiting in the queues. */
   get waiting(): number {
     return Object.values(this.#lines).reduce((sum, line) => sum + line.length, 0)
   }
@@ -128,14 +128,14 @@ export class Questions {
     const known = key === undefined ? undefined : this.#shared.known(key)
     if (known !== undefined) return known
     // The sender controls how long a submission takes. So pass `end`, which lets the queue cancel the
-    // submission in favour of another client host.
+    // submission to make room for another client host.
     const leave = await (protocol === 'submit'
       ? this.#lines.ballots.enter(host, signal, end)
       : this.#lines.short.enter(host, signal))
     if (leave === undefined) return undefined
     try {
       if (key === undefined) return await collected(this.#body(question))
-      // Other clients share the answer, so it is not cancelled if this browser leaves.
+      // Other clients share the answer, so the query is not cancelled if this browser disconnects.
       const common = { ...question, host: EVERYBODY, signal: new AbortController().signal }
       // Do not share a refusal. Otherwise an attacker could ask for a block just before it is final, and all
       // other clients would get the cached refusal.
@@ -160,7 +160,7 @@ export class Questions {
     if (LONG.has(protocol)) {
       const leave = await this.#lines.long.enter(host, signal, () => response.destroy())
       if (leave === undefined) return false
-      // Archives get no time limit here, because the node has its own minimum speed for their readers
+      // Archives get no time limit here, because the node itself enforces a minimum download speed for them
       // (`../peers/archive-answer.ts`).
       const timer = protocol === 'archive' ? undefined : setTimeout(() => response.destroy(), READING_MS)
       try {

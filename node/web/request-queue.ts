@@ -1,7 +1,7 @@
 /**
- * The queue in which queries wait for the node. Client hosts (IP addresses) take turns, so that a host with
- * many queries mostly delays itself. A query that cannot be answered soon is refused, because the browser can
- * ask another node.
+ * Implements the queue in which queries wait for the node. Client hosts (IP addresses) take turns, so that a
+ * host with many queries mostly delays itself. A query that cannot be answered soon is refused, because the
+ * browser can ask another node.
  */
 import { assert } from '../../core/base/index.ts'
 import { displace, type Holder } from '../../network/index.ts'
@@ -16,7 +16,7 @@ export interface QueueLimits {
   readonly waitingPerHost: number
 }
 
-/** Frees a query's place for the next query. */
+/** Frees a query's slot for the next query. */
 export type Leave = () => void
 
 type Turn = (hasPlace: boolean) => void
@@ -27,11 +27,11 @@ export class RequestQueue {
   readonly #patienceMs: number
   /** The waiting queries of each host. The most recently served host is at the end of the map. */
   readonly #hosts = new Map<string, Set<Turn>>()
-  /** The number of each host's queries that are being answered. */
+  /** For each host, the number of queries that are being answered. */
   readonly #served = new Map<string, number>()
   /** All waiting queries, the newest last. */
   readonly #waiting = new Set<Holder>()
-  /** The running queries that may be cancelled in favour of another host's query. */
+  /** The running queries that may be cancelled to make room for another host's query. */
   readonly #endable = new Set<Holder>()
   #answered = 0
 
@@ -41,18 +41,18 @@ export class RequestQueue {
     this.#patienceMs = patienceMs
   }
 
-  /** Number of queries that wait. */
+  /** Number of waiting queries. */
   get length(): number {
     return this.#waiting.size
   }
 
   /**
-   * Waits for a query's turn, and resolves to a function that frees its place. Resolves to undefined if the
-   * wait is too long or the signal is aborted. If the queue is full, the query is also refused, unless
-   * another host has clearly more waiting queries than this host.
+   * Waits for a query's turn, and resolves to a function that frees its slot. Resolves to undefined (a
+   * refusal) if the wait is too long or the signal is aborted. If the queue is full, the query is also
+   * refused, unless another host has significantly more waiting queries than this host.
    *
    * Pass `end` if the client controls how long the answer takes. The queue may then call `end` to cancel the
-   * query in favour of another host.
+   * query and give its slot to another host.
    */
   enter(host: string, signal?: AbortSignal, end?: () => void): Promise<Leave | undefined> {
     const { atOncePerHost, waiting, waitingPerHost } = this.#limits
@@ -112,7 +112,7 @@ export class RequestQueue {
     }
   }
 
-  /** Gives the free place to the first host that is below its limit. */
+  /** Gives the free slot to the first host that is below its limit. */
   #next(): void {
     for (const [host, turns] of this.#hosts) {
       if (!this.#hasPlace(host)) continue
@@ -126,7 +126,7 @@ export class RequestQueue {
   }
 }
 
-/** One client host's requests in memory, with the bytes of each, the newest last. */
+/** The requests of one client host that are held in memory, oldest first, each with its size in bytes. */
 interface Share {
   readonly requests: Map<Held, number>
   bytes: number
@@ -153,8 +153,9 @@ export class Room {
 
   /**
    * Reserves more bytes for a request. If too few bytes are free, cancels the newest request of the host that
-   * uses the most bytes. Returns false if the requesting host would exceed its limit, or if too few bytes are
-   * free and no other host uses more than it would.
+   * uses the most bytes. Returns false in two cases:
+   * - The requesting host would exceed its limit.
+   * - Too few bytes are free, and the requesting host would use at least as many bytes as any other host.
    */
   take(request: Held, bytes: number): boolean {
     const share = this.#hosts.get(request.host) ?? { requests: new Map<Held, number>(), bytes: 0 }

@@ -1,4 +1,7 @@
-/** Routes each request to a file of the pages, a query to the node, or `api/`. */
+/**
+ * Routes each request to its handler: a static file of the pages, a query to the node, or the HTTP API
+ * (`api/`).
+ */
 import { createHmac } from 'node:crypto'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { isIP } from 'node:net'
@@ -12,7 +15,7 @@ import { translationsAt } from './translations.ts'
 /** The kinds of requests, for metrics. */
 export type RequestKind = 'file' | 'question' | 'api'
 
-/** The path of the API for other software. */
+/** The path prefix of the HTTP API. */
 const API = 'api/'
 
 /** Everything that the server needs to answer requests. */
@@ -26,13 +29,13 @@ export interface Site {
   /** Whether a proxy is in front of the server and reports the client's address. */
   readonly isProxied: boolean
   readonly questions: Questions
-  /** The node's home directory, which has the translations of elections' texts. */
+  /** The node's home directory, which holds the translated texts of elections. */
   readonly home: string
   /** Answers requests for URLs below `api/`. */
   readonly api: Api
   /**
-   * The secret key from which the pseudonyms of hosts are derived, so that a pseudonym does not reveal an IP
-   * address.
+   * The secret key used to derive a pseudonym for each client host, so that a pseudonym does not reveal the
+   * IP address.
    */
   readonly secret: Uint8Array
   readonly count: (kind: RequestKind, outcome: Outcome) => void

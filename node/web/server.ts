@@ -19,7 +19,7 @@ export interface WebOptions extends ThreadOptions {
   >
   /** Starts a thread (`node/thread.ts`). */
   readonly startThread: (program: string, from: string, data: unknown) => Worker
-  /** The registry of metrics, if they are on. */
+  /** The metrics registry, if metrics are enabled. */
   readonly registry?: Registry | undefined
 }
 
@@ -36,7 +36,7 @@ export async function startWeb(options: WebOptions): Promise<RunningWeb> {
   // Load the metrics on demand, because commands import this module only to read the pages' settings.
   const figures = registry && (await import('./metrics.ts')).createFigures(registry)
   const first = await serve(options, settings.listen, figures)
-  // Fix the port, so that a restarted thread listens on the same one even if the settings say 0 (any port).
+  // Pin the port, so that a restarted thread listens on the same one even if the settings say 0 (any port).
   const listen = settings.listen.replace(/\d+$/, String(first.port))
   const url = settings.address ?? `http://${listen}/`
   logger.info('serving pages', { url })
@@ -79,7 +79,7 @@ interface Thread {
   stop(): Promise<unknown>
 }
 
-/** Starts a thread, and resolves when it serves the pages at `listen`. */
+/** Starts a thread, and resolves once the thread is serving the pages at `listen`. */
 function serve(
   { startThread, answer, logger, settings, directory, networkId, genesis, pages }: WebOptions,
   listen: string,

@@ -1,6 +1,6 @@
 /**
- * Gives the same answer to all clients that send the same query within a moment, so that a thousand browsers
- * cause no more work than one.
+ * Gives the same answer to all clients that send the same query within a short time, so that a thousand
+ * browsers cause no more work than one.
  */
 
 interface Shared<T> {
@@ -20,7 +20,7 @@ export class SharedAnswers<T> {
 
   /**
    * Caches answers for `ms` milliseconds, up to `maxBytes` in total. If `bytesOf` returns infinity for an
-   * answer, the clients that already wait get the answer, but it is not cached.
+   * answer, that answer goes to the clients that are already waiting for it, but is not cached.
    */
   constructor(ms: number, maxBytes: number, bytesOf: (answer: T) => number) {
     this.#ms = ms

@@ -1,4 +1,7 @@
-/** Sends the files of the pages: precompressed, and only if the browser does not have them cached. */
+/**
+ * Serves the pages' static files, which are compressed in advance. A file's content is not sent if the
+ * browser already has it cached.
+ */
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { promisify } from 'node:util'
 import { gzip } from 'node:zlib'

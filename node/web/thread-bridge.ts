@@ -1,8 +1,8 @@
 /**
  * Passes queries about the chain from the web server's thread to the node, and passes the answers back. The
  * thread requests the next piece of an answer only when the client is ready for it, so that a slow reader
- * costs the node nothing. Bytes are copied into buffers of their own, because sending a view to another
- * thread would send its whole underlying buffer.
+ * costs the node nothing. Bytes are copied into buffers of their own, because sending a typed array to
+ * another thread would send its whole underlying buffer.
  */
 import { assert, concatAll } from '../../core/base/index.ts'
 import { type Answerer, NetworkError, type Protocol } from '../../network/index.ts'
@@ -45,7 +45,7 @@ interface Running {
 
 /** The node's end of the bridge to one web thread. */
 export interface Answering {
-  /** Takes a query that came from the thread. */
+  /** Handles a message from the web thread. */
   readonly take: (question: Question) => void
   /** Cancels all running answers. Call it when the web thread has ended. */
   readonly stop: () => void
@@ -112,7 +112,7 @@ async function* answered(answer: Answerer, ...question: Parameters<Answerer>): A
 export interface Asker {
   /** Asks the node. The answer fails with a `NetworkError` if the node refuses. */
   readonly ask: Answerer
-  /** Takes a piece that came from the node. */
+  /** Handles a piece of an answer from the node. */
   readonly take: (piece: Piece) => void
 }
 

@@ -1,6 +1,6 @@
 /**
- * Serves the URLs below `api/` to news sites and other software: elections, results and polls as JSON and
- * CSV. Each answer is cached for a few seconds and shared by all clients.
+ * Serves the HTTP API under `api/`, which gives news sites and other software the elections, results and
+ * polls as JSON and CSV. Each response is cached for a few seconds and shared by all clients.
  */
 import { createHash } from 'node:crypto'
 import { promisify } from 'node:util'
@@ -73,7 +73,7 @@ const ADDRESSES: readonly (readonly [pattern: RegExp, make: Make])[] = [
   ],
 ]
 
-/** The message for all errors that this node or its network causes, as opposed to errors in the request. */
+/** The message for every error that is caused by this node or its network, and not by the request. */
 const UNAVAILABLE =
   'this node cannot answer now; try again in a minute, or ask the node of another institution'
 /** Error codes that are answered with 404: the URL, the election, or its result or proofs do not exist. */
@@ -124,7 +124,7 @@ function errorAnswer(status: number, code: string, message: string): Promise<Api
 }
 
 async function answerOf(status: number, value: object | Table): Promise<ApiAnswer> {
-  // Without a byte order mark, Excel reads the text in the local code page.
+  // The CSV starts with a byte order mark. Without it, Excel would decode the text with the local code page.
   const [type, text] = Array.isArray(value)
     ? ['text/csv', `\ufeff${value.map((cells) => `${csvLine(cells)}\n`).join('')}`]
     : ['application/json', `${JSON.stringify(value)}\n`]

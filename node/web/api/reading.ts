@@ -1,7 +1,7 @@
 /**
- * Reads the chain for `api/` through the project's own client library, so that only one piece of code reads
- * elections. The client asks only this node, and verifies the answers as it would for any other node. The
- * node's raw answers are kept, because the API passes them on as proofs.
+ * Reads the chain for the HTTP API (`api/`). It uses the project's own client library, so that the code for
+ * reading elections exists only once. The client asks only this node, and verifies the answers as it would
+ * for any other node. The node's raw answers are kept, because the API passes them on as proofs.
  */
 import { AsyncLocalStorage } from 'node:async_hooks'
 import { type Client, type ClientError, clientOf, connect } from '../../../client/index.ts'
@@ -19,7 +19,7 @@ export interface Read<T> {
 /** Runs one query with the client. Fails with an {@link ApiError}. */
 export type Reading = <T>(ask: (client: Client) => Promise<Result<T, ClientError>>) => Promise<Read<T>>
 
-/** An error in answering a URL below `api/`, with a code for programs. */
+/** An error from the HTTP API (`api/`), with a machine-readable code. */
 export class ApiError extends Error {
   override readonly name = 'ApiError'
   readonly code: string

@@ -1,6 +1,6 @@
 /**
- * The JSON that other software gets below `api/`. docs/pages.md lists the fields. Releases may add fields,
- * but never remove a field.
+ * Builds the JSON responses of the HTTP API (`api/`). docs/pages.md lists the fields. Releases may add
+ * fields, but must never remove one.
  */
 
 import { numbersView } from '../../../client/counting/index.ts'
@@ -30,8 +30,8 @@ import { decodeCertifiedAnswer, encodeElectionsRequest, encodeUuid } from '../..
 import { ApiError, type Read } from './reading.ts'
 
 /**
- * The proof of an answer: the header of a block, the validators' signatures on it, and a proof that the
- * answer belongs to the state that the header names.
+ * Proves an answer. It contains a block header, the validators' signatures on that header, and a proof that
+ * the answer is part of the state that the header commits to.
  */
 interface Certificate {
   readonly header: string
@@ -151,8 +151,8 @@ export function resultView(read: Read<CertifiedElection & { readonly result: Cou
 }
 
 /**
- * Returns the proofs that the trustees' decryption factors are correct, as the file that `psephos audit`
- * reads together with the election's archive.
+ * Returns the proofs that the trustees' decryption factors are correct. The response is the file that
+ * `psephos audit` reads together with the election's archive.
  */
 export function proofsView(record: ElectionRecord): object {
   const proofs = factorProofsOf(record)
@@ -188,9 +188,9 @@ export function pollView(read: Read<CertifiedPoll>): object {
         certificate: electionCertificate(read, uuid),
       }
     }),
-    // `end` proves that the list of electorates is complete. It certifies that the next electorate's uuid has
-    // no election, or an election that does not belong to the poll. The poll's id determines which elections
-    // belong to the poll.
+    // `end` proves that the list of electorates is complete. It is a certificate for the uuid that the next
+    // electorate would have, and shows that no election with this uuid belongs to the poll: either none
+    // exists, or it is an unrelated election. The poll's id determines which elections belong to the poll.
     end: electionCertificate(read, electorateUuid(id, electorates.length)),
   }
 }
@@ -201,7 +201,10 @@ function turnoutView(record: ElectionRecord): object {
   return { voters: roll, voted: Number(electronic), votedOnPaper: Number(paper), ballots: cast }
 }
 
-/** Returns the votes for each answer. Rankings and grades are counted by the method of their question. */
+/**
+ * Returns the votes for each answer. Rankings and grades are counted by the method that their question
+ * specifies.
+ */
 function votesView(figures: Figures): readonly object[] {
   return resultModel(figures).questions.map((one) => {
     const { question } = one.question

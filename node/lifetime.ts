@@ -15,8 +15,9 @@ export interface Lifetime {
 }
 
 /**
- * Creates a lifetime that calls `close` when the service stops or fails. `name` names the service in the log.
- * `directory` is the service's home directory, for the advice that {@link nodeError} adds to errors.
+ * Creates a `Lifetime` that calls `close` when the service stops or fails. `name` identifies the service in
+ * the log. `directory` is the service's home directory, which {@link nodeError} mentions in its repair
+ * advice.
  */
 export function createLifetime(
   name: string,

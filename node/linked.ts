@@ -1,7 +1,7 @@
 /**
- * Combines abort signals. In Node.js 20, `AbortSignal.any` leaks memory at every call if a parent signal
- * lives as long as the node. `linkedTo` does not leak, provided that the caller finally calls `letGo` to
- * remove the listeners from the parents.
+ * Combines abort signals. In Node.js 20, `AbortSignal.any` leaks memory on every call if a parent signal
+ * lives as long as the node. `linkedTo` does not leak, as long as the caller calls `letGo` when it is done.
+ * That call removes the listeners from the parent signals.
  */
 
 export interface Linked {
@@ -11,8 +11,8 @@ export interface Linked {
 }
 
 /**
- * Creates an abort controller that is aborted as soon as any parent signal is, even if a parent was aborted
- * before this call.
+ * Creates an abort controller that aborts as soon as any parent signal aborts. If a parent is already
+ * aborted, the controller aborts immediately.
  */
 export function linkedTo(...parents: readonly (AbortSignal | undefined)[]): Linked {
   const controller = new AbortController()

@@ -1,9 +1,9 @@
 /**
- * Log levels and formats. They are not in `log.ts`, so that commands can read settings without loading the
- * logger.
+ * Defines the log levels and formats. They are kept out of `log.ts` so that commands can read the settings
+ * without loading the logger.
  */
 
-/** Log levels of the settings, from the fewest lines to the most. */
+/** The log levels that the settings accept, from least to most verbose. */
 export const LOG_LEVELS = ['silent', 'error', 'warn', 'info', 'debug'] as const
 export type LogLevel = (typeof LOG_LEVELS)[number]
 

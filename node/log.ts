@@ -1,8 +1,9 @@
 /**
- * The Logger port and its adapters. A log line is one constant message with structured fields. It never
- * contains a key, a voter's choice, or a link between a ballot and a connection (T38). The level `error`
- * means that an operator must act. `info` writes about one line for each block, and `debug` about one line
- * for each network message.
+ * Defines the `Logger` interface and implements it. A log line consists of a constant message and structured
+ * fields. It never contains a key, a voter's choice, or anything that links a ballot to a connection (T38).
+ *
+ * The level `error` means that an operator must act. The level `info` writes about one line per block, and
+ * `debug` writes about one line per network message.
  */
 import { type DestinationStream, type Logger as PinoLogger, pino } from 'pino'
 import { LOG_LEVELS, type LogFormat, type LogLevel } from './log-levels.ts'
@@ -41,8 +42,8 @@ export function createLogger(level: LogLevel, destination: DestinationStream): R
 }
 
 /**
- * Logs to stderr, because commands print results to stdout. Writes are synchronous, so that a crash loses no
- * lines.
+ * Returns a log stream that writes to stderr, because commands print their results to stdout. Writes are
+ * synchronous, so that a crash loses no lines.
  */
 export async function logStream(format: LogFormat): Promise<DestinationStream> {
   const stream = pino.destination({ fd: process.stderr.fd, sync: true })
@@ -52,8 +53,8 @@ export async function logStream(format: LogFormat): Promise<DestinationStream> {
 }
 
 /**
- * Returns a function that formats a JSON log line for people. It replaces control characters, because a peer
- * may have sent them and they must not reach the terminal.
+ * Returns a function that makes a JSON log line human-readable. The function replaces control characters,
+ * because they may come from a peer and must not reach the terminal.
  */
 export async function prettyLine(hasColors: boolean): Promise<(line: string) => string> {
   // Loaded on demand, because most commands never log.

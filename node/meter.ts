@@ -1,6 +1,6 @@
 /**
- * The Meter port, to which a node reports events for its metrics. The meter's methods return nothing, so a
- * node behaves the same with and without metrics.
+ * Defines the `Meter` interface, through which a node reports events for its metrics. The meter's methods
+ * return nothing, so a node behaves the same with and without metrics.
  */
 import type { HeightReport, StatementKind } from '../consensus/index.ts'
 import type { PoolOutcome } from './pool/entry.ts'
@@ -15,7 +15,10 @@ export interface VerifiedBatch {
   readonly tookMs: number
 }
 
-/** How full a bounded queue or collection is. `length` counts items, unless the name `queue` says "bytes". */
+/**
+ * How full a bounded queue or collection is. `length` counts items, or bytes if the name in `queue` contains
+ * the word "bytes".
+ */
 export interface QueueFill {
   readonly queue: string
   readonly length: number

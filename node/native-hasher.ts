@@ -1,15 +1,16 @@
 /**
- * Hashes Merkle trees with a native library, if the library has a build for this machine and gives the same
- * results as the portable WebAssembly hasher. The library was measured to be nine times as fast. That matters
- * because even a small ballot adds 26 hashes to the computation of its block's root.
+ * Hashes Merkle trees with a native library. The library is used only if it has a build for this machine and
+ * gives the same results as the portable WebAssembly hasher. In measurements it was nine times as fast as
+ * that hasher. Speed matters because even a small ballot adds 26 hashes to the work of computing a block's
+ * Merkle root.
  */
 import { setHasher } from '@chainsafe/persistent-merkle-tree'
 import { hasher as portable } from '@chainsafe/persistent-merkle-tree/hasher/as-sha256'
 import { equalBytes } from '../core/base/index.ts'
 
 /**
- * Input for testing the native library. It has an odd number of pairs of tree nodes, and more pairs than a
- * processor can hash in parallel.
+ * Test input for the native library: 37 pairs of tree nodes. That number is odd, and larger than the number
+ * of pairs that a processor can hash in parallel.
  */
 const SAMPLE: Uint8Array = Uint8Array.from({ length: 64 * 37 }, (_, i) => (i * 167 + (i >> 8)) % 256)
 

@@ -1,6 +1,7 @@
 /**
- * Assembles a node from its ports: clock, transport, storage, randomness and logger. The daemon passes the
- * real adapters. Tests and simulators run the same code with a manual clock and memory adapters.
+ * Assembles a node from its ports (its interfaces to the outside world): clock, transport, storage,
+ * randomness and logger. The daemon passes in the real implementations. Tests and simulators run the same
+ * code with a manual clock and in-memory implementations.
  */
 import { toHex } from '../core/base/index.ts'
 import { arithmetic, createSigner, type Random } from '../core/crypto/index.ts'
@@ -49,7 +50,10 @@ export interface NodeOptions {
   readonly release?: Release
 }
 
-/** A node's interfaces to the outside world. `startNode` takes them over, and closes them when it stops. */
+/**
+ * A node's interfaces to the outside world. The node takes ownership of them in `startNode`, and closes them
+ * when it stops.
+ */
 export interface NodePorts {
   readonly clock: Clock
   readonly transport: Transport
@@ -85,8 +89,8 @@ export interface RunningNode {
 }
 
 /**
- * Starts a node. If it cannot start, closes the ports and rejects. A later failure calls `onFailure` once,
- * and the caller must then stop the node.
+ * Starts a node. If the node cannot start, this function closes the ports and rejects. If the node fails
+ * later, it calls `onFailure` once, and the caller must then stop the node.
  */
 export async function startNode(
   options: NodeOptions,
@@ -220,8 +224,8 @@ function afterCommit(parts: Parts, committed: Committed): void {
   parts.logger.info('finalised', { height, blockId: block.id, round, transactions })
   parts.upgrades.afterCommit()
   parts.pool.afterCommit(committed)
-  // Call `heights` before `agreement`. It needs agreement's report on the finished height, which is gone once
-  // agreement starts the next height.
+  // Call `heights` before `agreement`. `heights` needs the report that `agreement` keeps on the finished
+  // height, and that report is gone once `agreement` starts the next height.
   parts.heights.afterCommit(committed)
   parts.agreement.afterCommit(committed)
   parts.sync.afterCommit()
@@ -245,8 +249,8 @@ async function start(parts: Parts): Promise<void> {
     addresses: transport.addresses(),
   })
   sync.start({
-    // Start agreement, the recheck and the trustee as soon as the node may vote. Do not wait until the node
-    // counts as caught up, because a faulty validator could delay that state.
+    // Start `agreement`, `recheck` and `trustee` as soon as the node may vote. Do not wait until the node is
+    // considered caught up, because a faulty validator could delay that moment.
     onMayVote: (mayVote) => {
       agreement.allow(mayVote)
       recheck.allow(mayVote)

@@ -2,11 +2,14 @@
 import { assert } from '../../core/base/index.ts'
 import { KIB } from '../limits.ts'
 
-/** Maximum bytes of a key file. A keystore or a trustee's backup has about 500 bytes, and a plain key 65. */
+/**
+ * Maximum size of a key file. A keystore or a trustee's backup is about 500 bytes, and an unencrypted key is
+ * 65 bytes.
+ */
 export const MAX_KEY_FILE_BYTES: number = 4 * KIB
 /**
- * scrypt's cost parameter n for new files. Each guess of the passphrase needs 128 MiB and some tenths of a
- * second.
+ * The scrypt cost parameter n for new files. With this value, each guess at the passphrase takes 128 MiB of
+ * memory and a few tenths of a second.
  */
 export const SCRYPT_N: number = 2 ** 17
 /**

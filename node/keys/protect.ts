@@ -17,8 +17,8 @@ export interface ProtectedKeys {
 }
 
 /**
- * Encrypts all keys of a home, or stores them plain if `protection` is undefined. `ask` returns the current
- * passphrase.
+ * Encrypts all keys of a home, or stores them unencrypted if `protection` is undefined. `ask` returns the
+ * current passphrase.
  */
 export async function protectHome(
   directory: string,
@@ -31,8 +31,8 @@ export async function protectHome(
     if (file.purpose === 'network' || (await exists(file.path))) files.push(file)
   const opened = await openAll(files, protection, ask)
   const network = opened.find(({ purpose }) => purpose === 'network')
-  // Add the `peer-id` file to a home of release 0.1, which has none. Without it, a client on this machine
-  // would need the passphrase just to learn the node's address.
+  // Homes created by release 0.1 have no `peer-id` file, so add it. Without that file, a client on this
+  // machine would need the passphrase just to learn the node's address.
   if (peerId === undefined && network !== undefined) await savePeerId(directory, network.key)
   // Delete temporary files that a killed process has left, because they may contain an unencrypted key.
   const folder = join(directory, 'keys')

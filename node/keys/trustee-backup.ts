@@ -1,10 +1,11 @@
 /**
- * The backup of a trustee's seed. One backup covers all past and future elections (`trustee-secrets.ts`).
- * Only the seed is encrypted. The other fields stay readable, so that people can tell backups apart:
+ * Encodes and decrypts the backup of a trustee's seed. One backup covers all past and future elections,
+ * because all of the trustee's secrets are derived from the seed (`trustee-secrets.ts`). Only the seed is
+ * encrypted. The other fields stay readable, so that people can tell backups apart:
  *
  *     {"version":1,"backup":"trustee","name":TEXT,"network":HEX,"publicKey":HEX,"kdf":...,"cipher":...,"secret":HEX}
  *
- * The last three fields are those of a keystore (`keystore.ts`), and all fields are authenticated.
+ * The last three fields are the same as in a keystore (`keystore.ts`). All fields are authenticated.
  */
 
 import * as z from 'zod'
@@ -43,7 +44,10 @@ const BACKUP: z.ZodType<TrusteeBackup> = z.strictObject({
   ...SEALED_FIELDS,
 })
 
-/** Returns the bytes of a trustee's backup file. The passphrase in `protection` must be normalised. */
+/**
+ * Returns the bytes of a trustee's backup file. The passphrase in `protection` must already have gone through
+ * `normalisePassphrase`.
+ */
 export async function encodeBackup(
   trustee: { readonly name: string; readonly networkId: Uint8Array; readonly seed: Uint8Array },
   protection: Protection,

@@ -1,12 +1,14 @@
 /**
- * Derives all secrets of a trustee from one seed of 32 bytes. A secret of a key ceremony depends on
- * everything that the trustee is shown before it uses the secret: the network, the whole draft, its
- * administrator, the attempt and its members. The secret polynomial also depends on the members' keys. So a
- * forged ceremony never gets the secrets of a real one. A trustee that has lost everything but its seed can
- * continue, because all else follows from the seed and the finalised chain (T23).
+ * Derives all of a trustee's secrets from one 32-byte seed.
  *
- * Older releases derived secrets from only the seed, the network, the uuid and the attempt. That derivation
- * (version 1) is still used for the elections whose keys were made with it.
+ * A secret for a key ceremony also depends on everything that the trustee is shown before it uses the secret:
+ * the network, the whole draft, the draft's administrator, the attempt number and the ceremony's members. The
+ * secret polynomial depends on the members' keys as well. As a result, a forged ceremony never yields the
+ * same secrets as a real one. A trustee that has lost everything but its seed can continue, because it can
+ * recompute the rest from the seed and the finalised chain (T23).
+ *
+ * Older releases derived secrets from only the seed, the network, the uuid and the attempt number. That
+ * derivation (version 1) is still used for the elections whose keys were made with it.
  */
 import { concat, toHex } from '../../core/base/index.ts'
 import { deriveBytes, deriveScalar, PRIVATE_KEY_BYTES, publicKeyOf, sha256 } from '../../core/crypto/index.ts'
@@ -32,13 +34,13 @@ export interface ElectionPlace {
 export interface CeremonyPlace {
   /** The hash of the network id, the draft and the administrator's key (`node/trustee/views.ts`). */
   readonly draftHash: Uint8Array
-  /** The indexes of the ceremony's members among the draft's trustees. */
+  /** For each member of the ceremony, its index in the draft's list of trustees. */
   readonly members: readonly number[]
 }
 
 /** The inputs from which a trustee's secret polynomial for a key ceremony is derived. */
 export interface DealingPlace extends CeremonyPlace {
-  /** The two public keys in each member's certificate, 64 bytes. */
+  /** For each member, the two public keys from its certificate (64 bytes in total). */
   readonly memberKeys: readonly Uint8Array[]
 }
 
@@ -57,7 +59,10 @@ export function mandatoryPrivateKey(
   return deriveScalar(seed, `psephos/trustee/single/${placeText(place)}|${attempt}`)
 }
 
-/** Derives the Belenios seed of 22 characters (specification 4.6.1) for one attempt at a ceremony. */
+/**
+ * Derives the 22-character seed that Belenios defines for a trustee (specification 4.6.1), for one attempt at
+ * a key ceremony.
+ */
 export function ceremonySeed(
   seed: Uint8Array,
   place: CeremonyPlace | ElectionPlace,
@@ -66,7 +71,10 @@ export function ceremonySeed(
   return trusteeSeedOf(deriveBytes(seed, `psephos/trustee/ceremony/${placeText(place)}|${attempt}`, 64))
 }
 
-/** Derives the secret polynomial for one attempt: `threshold` coefficients, the constant one first. */
+/**
+ * Derives the secret polynomial for one attempt. Returns `threshold` coefficients, starting with the constant
+ * term.
+ */
 export function ceremonyPolynomial(
   seed: Uint8Array,
   place: DealingPlace | ElectionPlace,
@@ -78,8 +86,8 @@ export function ceremonyPolynomial(
 }
 
 /**
- * Derives which of the 256 record files (0 to 255) holds an election's key ceremony. The number is secret, so
- * that an administrator cannot fill one file by choosing the uuids of drafts.
+ * Derives the number (0 to 255) of the file in which the trustee records an election's key ceremony. The
+ * number is secret, so that an administrator cannot fill up one file by choosing uuids that all map to it.
  */
 export function recordNumber(seed: Uint8Array, uuid: string): number {
   return deriveBytes(seed, `psephos/trustee/record/1|${uuid}`, 1)[0]!

@@ -13,8 +13,8 @@ const PREFIX = 'psephos_'
  */
 export const SHORT_TIMES = [0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 1, 5] as const
 /**
- * Histogram buckets in seconds for the steps of agreement and the intervals between blocks. These normally
- * take tens of milliseconds, and half a minute at most.
+ * Histogram buckets in seconds for consensus steps and for the intervals between blocks. Both normally last
+ * tens of milliseconds, and half a minute at most.
  */
 export const LONG_TIMES = [0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 1.5, 2.5, 5, 10, 30] as const
 

@@ -1,7 +1,7 @@
 /**
- * The metrics of a daemon in the text format of Prometheus. The node behaves the same with and without
- * metrics. They are off unless `httpListen` is set. docs/metrics.md lists every metric and explains which
- * values are alarming. A test compares that list with this registry.
+ * Serves a daemon's metrics in the Prometheus text format. The node behaves the same with and without
+ * metrics. Metrics are off unless `httpListen` is set. docs/metrics.md lists every metric and explains which
+ * values are alarming. A test compares that list with the metrics registered here.
  */
 import { prometheusMetrics } from '@libp2p/prometheus-metrics'
 import { collectDefaultMetrics, Registry } from 'prom-client'
@@ -60,8 +60,8 @@ export function createMetrics(): Metrics {
             vitals: node.vitals(),
             queues: node.queues(),
             records: elections(node.chain.state()),
-            // The signed height is unknown while a restored home's last-signed record is locked
-            // (`../repair/recovery.ts`).
+            // A restored validator's last-signed record reports `MAX_HEIGHT` while it is locked
+            // (`../repair/recovery.ts`). The real height is then unknown.
             signedHeight: signedHeight === MAX_HEIGHT ? undefined : signedHeight,
           }
           read(moment)
@@ -75,8 +75,8 @@ export function createMetrics(): Metrics {
 }
 
 /**
- * The metrics of libp2p that `/metrics` shows. None of them has a peer in its labels (T38). If several
- * daemons run in one process, only the last daemon's values are complete.
+ * The libp2p metrics that `/metrics` shows. None of their labels identifies a peer (T38). If several daemons
+ * run in one process, only the last daemon's values are complete.
  */
 const SHOWN = [
   'libp2p_data_transfer_bytes_total',

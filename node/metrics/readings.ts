@@ -21,7 +21,10 @@ export interface Moment {
 interface Reading {
   readonly help: string
   readonly label?: string
-  /** Returns pairs of a label value and the metric's value. Without a label, the label value is empty. */
+  /**
+   * Returns pairs of the form `[label value, metric value]`. If the metric has no label, the label value is
+   * empty.
+   */
   readonly read: (moment: Moment) => Iterable<readonly [string, number | undefined]>
 }
 
@@ -32,7 +35,7 @@ const one = (help: string, read: (moment: Moment) => number | undefined): Readin
 
 /**
  * Defines a metric with a value for each validator. The metric is omitted while the node catches up, because
- * a node that is behind does not follow agreement.
+ * a node that is behind does not track the consensus in progress.
  */
 const each = (help: string, read: (validator: Presence, moment: Moment) => number | undefined): Reading => ({
   help,
@@ -173,7 +176,7 @@ export function createReadings(instruments: Instruments): (moment: Moment) => vo
       for (const [of, value] of read(moment)) {
         if (label !== undefined && value !== undefined) gauge.set({ [label]: of }, value)
         else if (value !== undefined) gauge.set(value)
-        // Remove the gauge, because a gauge without labels would otherwise show 0.
+        // The value is unknown, so remove it. Otherwise a gauge without labels would show 0.
         else if (label === undefined) gauge.remove()
       }
     }
@@ -181,9 +184,9 @@ export function createReadings(instruments: Instruments): (moment: Moment) => vo
 }
 
 /**
- * Counts the blocks that each validator has missed. A block counts as missed if no vote of the validator
- * arrived for that height or a later one. The block's certificate cannot tell, because it has the commit
- * votes of only a quorum.
+ * Counts the blocks that each validator has missed. A validator has missed a block if this node received no
+ * vote from it for that height or a later one. The block's certificate does not show who missed the block,
+ * because it holds only enough commit votes for a quorum.
  */
 export function createMissedBlocks(instruments: Instruments): (moment: Moment) => void {
   const missed = instruments.counter(
@@ -194,7 +197,7 @@ export function createMissedBlocks(instruments: Instruments): (moment: Moment) =
   /** The height up to which blocks are counted. If undefined, counting starts at the next reading. */
   let counted: number | undefined
   return ({ vitals }) => {
-    // Count a height only one block later, because slow validators may still vote for it.
+    // Stay one block behind, because slow validators may still vote for the latest block.
     const height = vitals.height - 1
     if (!vitals.isCatchingUp && counted !== undefined && height > counted)
       for (const { name, isSelf, lastHeard } of vitals.validators) {

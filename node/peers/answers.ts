@@ -1,7 +1,7 @@
 /**
- * Answers requests about elections. Each answer has a certified block header and Merkle proofs against that
- * header, so clients need not trust this node. The cost of an answer does not depend on the size of the rest
- * of the state.
+ * Answers requests about elections. Each answer contains a certified block header and Merkle proofs against
+ * that header, so clients need not trust this node. The cost of an answer does not grow with the amount of
+ * unrelated data in the state.
  */
 import type { Refusal, Result } from '../../core/base/index.ts'
 import {
@@ -69,7 +69,7 @@ async function* electionsAnswer(
 ): AsyncGenerator<Uint8Array> {
   const { from } = accepted(decodeElectionsRequest(request))
   let listed = 0
-  // Use one state for the whole list, so that blocks that become final meanwhile do not change it.
+  // Use one snapshot of the state for the whole list, so that new blocks do not change the list midway.
   for (const proof of proveListing(chain.state(), from)) {
     const bytes = encodeSummaryProof(proof)
     yield listed === 0 ? certified(chain, bytes) : bytes

@@ -1,8 +1,8 @@
 /**
- * Serves archives of elections, and creates each archive while the client reads it. Ballots are read from the
- * database one by one, and the next piece is made when the previous one has been sent. So an archive needs
- * the same memory for an election of any size, and the work stops when the client disconnects or stops
- * reading.
+ * Serves election archives. Each archive is generated while the client reads it: ballots are read from the
+ * database one by one, and the next piece is generated only after the previous one has been sent. As a
+ * result, memory use does not depend on the size of the election, and the work stops when the client
+ * disconnects or stops reading.
  */
 import { archivePieces } from '../../core/election/index.ts'
 import {
@@ -39,8 +39,9 @@ export type ArchiveAnswers = (
 ) => AsyncGenerator<Uint8Array>
 
 /**
- * Creates the handler for archive requests. It serves at most `MAX_ARCHIVES_AT_ONCE` clients at once, and
- * divides these places fairly among the clients' hosts. A client that gets no place is refused as `busy`.
+ * Creates the handler for archive requests. It runs at most `MAX_ARCHIVES_AT_ONCE` downloads at once, and
+ * divides this capacity fairly among the clients' hosts. If there is no room for a client, its request is
+ * refused as `busy`.
  */
 export function createArchiveAnswers(source: ArchiveSource): ArchiveAnswers {
   const { clock } = source

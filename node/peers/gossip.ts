@@ -1,7 +1,9 @@
 /**
- * Receives gossip and announces final blocks. Each received message gets a result for the gossip layer:
- * `accept` for new and valid messages; `reject` for messages that no honest peer forwards in any state;
- * `ignore` for all other messages (known, outdated, too early, no space).
+ * Receives gossip and announces final blocks. For each message received, the gossip layer gets one of three
+ * verdicts:
+ * - `accept` if the message is new and valid;
+ * - `reject` if an honest peer would never forward the message, whatever the state of its chain;
+ * - `ignore` otherwise: the message is already known, outdated or too early, or there is no space for it.
  */
 import { proposerOf } from '../../consensus/index.ts'
 import { decodeHeaderOf, encodeReferring, type ReferringBlock } from '../../core/ledger/index.ts'
@@ -37,8 +39,8 @@ export function receiveGossip(options: AgreementOptions, dependencies: GossipDep
 }
 
 /**
- * Whether this peer is a validator's node. A validator is never penalised for gossip, because it may only
- * have forwarded a bad message, and disconnecting it could cost the network its quorum.
+ * Whether this peer is a validator's node. A validator is never penalised for gossip, because it may merely
+ * have forwarded another node's bad message. Also, disconnecting it could cost the network its quorum.
  */
 function isValidator(peer: PeerName, { validatorSets }: AgreementOptions): boolean {
   const { validators } = validatorSets.genesis()
@@ -60,9 +62,9 @@ async function receiveTransactions(
   const bad = outcomes.filter(
     ({ code, hasWrongAccelerator }) => isNeverValid(code) || hasWrongAccelerator === true,
   )
-  // Blame the sender only if every transaction of the batch is invalid; a known transaction counts as valid.
-  // An honest node forwards a batch that has one valid transaction, and may not have verified the rest. With
-  // a stricter rule, an attacker could make honest nodes penalise each other.
+  // Blame the sender only if every transaction in the batch is invalid. An already known transaction counts
+  // as valid. An honest node may forward a batch because one transaction is valid, without having verified
+  // the rest. With a stricter rule, an attacker could make honest nodes penalise each other.
   if (bad.length > 0) return bad.length === outcomes.length ? 'reject' : 'ignore'
   // Do not forward a batch in which a ballot's accelerator (extra data that speeds up verification) is too
   // large. Do not blame the sender either, because older releases forward such batches.

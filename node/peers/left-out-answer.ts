@@ -1,6 +1,6 @@
 /**
- * Serves the ballots that were left out of a closed election's bulletin board because their voters were
- * struck off the roll.
+ * Serves the ballots that were left out of a closed election's bulletin board. A ballot is left out if its
+ * voter was struck off the roll.
  */
 import { electionRecord, leftOutBallots } from '../../core/ledger/index.ts'
 import { decodeLeftOutRequest, encodePlacedBallot, NetworkError } from '../../network/index.ts'
@@ -19,8 +19,8 @@ export interface LeftOutSource {
 const BALLOTS_AT_ONCE = 2048
 
 /**
- * Yields the ballots of struck-off voters, each with its position among the election's ballots, from the
- * requested position on. Pauses during a long search, so that other work can run.
+ * Yields the ballots of struck-off voters, starting at the requested position. Each ballot comes with its
+ * position among the election's ballots. A long search pauses now and then, so that other work can run.
  */
 export async function* leftOutAnswer(
   request: Uint8Array,

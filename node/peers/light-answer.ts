@@ -1,7 +1,8 @@
 /**
- * Answers a light client (a client that verifies only block headers). The answer has the last block of each
- * validator set in the requested range, then the target block. The state says at which heights the sets end,
- * so the node reads only the blocks that it sends.
+ * Answers a light client (a client that verifies only block headers). For each validator set that ends in the
+ * requested range, the answer contains the last block that this set signed. The block that the client asked
+ * for comes last. The state records the height at which each set ends, so the node reads only the blocks that
+ * it sends.
  */
 import { assert } from '../../core/base/index.ts'
 import { decodeHeaderOf, encodeHeader, setEnds, validatorsAt } from '../../core/ledger/index.ts'
@@ -11,8 +12,8 @@ import type { ChainStore } from '../../storage/index.ts'
 import type { Chain } from '../chain/chain.ts'
 
 /**
- * Yields the certified headers in order of height. If the validator set changes more often in the range than
- * one answer can hold, the client must request the rest.
+ * Yields the certified headers in order of height. If the range has more changes of the validator set than
+ * fit into one answer, the client must request the rest.
  */
 export async function* lightAnswer(
   { from, to }: LightRequest,

@@ -4,9 +4,9 @@ import { KIB, MIB } from '../limits.ts'
 import { MAX_POOL_BYTES, PEER_TRANSACTIONS_BURST } from '../pool/limits.ts'
 
 /**
- * Milliseconds by which each transaction of a gossiped batch delays the next batch, up to
- * `GOSSIP_BATCH_INTERVAL_MS` in total. So a lone ballot is sent at once, while under load many ballots share
- * the fixed cost of a batch.
+ * How long the node pauses after it gossips a batch, per transaction in that batch. The whole pause is capped
+ * at `GOSSIP_BATCH_INTERVAL_MS`. So a lone ballot is sent at once, while under load many ballots share the
+ * fixed cost of a batch.
  */
 export const GOSSIP_BATCH_TRANSACTION_MS = 40
 /** Maximum time that a node collects transactions before it gossips a batch that is not full. */
@@ -20,8 +20,8 @@ export const MAX_GOSSIP_BATCH_BYTES: number = 320 * KIB
 /** Maximum number of transactions in a gossiped batch. Equal to `MAX_VERIFIER_BATCH`. */
 export const MAX_GOSSIP_BATCH_TRANSACTIONS = 256
 /**
- * How long the node waits for a transaction to become final before it gossips the transaction again, because
- * gossip may have lost it (T27).
+ * How long the node waits for a transaction to become final before it gossips the transaction again.
+ * Resending is needed because gossip can lose messages (T27).
  */
 export const REPUBLISH_AFTER_MS = 5000
 /**
@@ -35,13 +35,14 @@ export const REPUBLISH_PAUSE_MAX_MS = 40_000
  */
 export const MAX_REPUBLISHED_TRANSACTIONS = 512
 /**
- * The node gossips at most one transaction again for this many of its transactions that became final. The
- * ratio keeps repeats from taking most of a slow network's capacity.
+ * Limits resending: for every this many of its own transactions that became final, the node may resend one
+ * transaction. The ratio keeps resent transactions from taking most of a slow network's capacity.
  */
 export const SETTLED_PER_REPUBLISHED = 4
 /**
- * Number of transactions that the node may gossip again at once, even if few or none have become final.
- * Transactions may fail to become final precisely because the other validators have not received them.
+ * Number of transactions that the node may always resend at once, even if few or none have become final. This
+ * minimum is needed because transactions may be stuck precisely because the other validators never received
+ * them.
  */
 export const MIN_REPUBLISHED_TRANSACTIONS = 128
 
@@ -52,8 +53,8 @@ export const MIN_REPUBLISHED_TRANSACTIONS = 128
 export const MAX_ACCELERATOR_RATIO = 2
 
 /**
- * Maximum number of elections whose Merkle proofs the node makes between two pauses, while it serves the list
- * of elections. This many proofs take some milliseconds.
+ * Maximum number of elections for which the node builds Merkle proofs without pausing, while it serves the
+ * list of elections. This many proofs take a few milliseconds.
  */
 export const LISTED_AT_ONCE = 64
 /**
@@ -68,8 +69,8 @@ export const MAX_ARCHIVES_AT_ONCE = 16
 /** Minimum speed at which a client must read an archive while other clients wait: half a megabit a second. */
 export const MIN_ARCHIVE_BYTES_PER_SECOND: number = 64 * KIB
 /**
- * How long a client may read an archive more slowly than `MIN_ARCHIVE_BYTES_PER_SECOND`. Also how long after
- * refusing a client the node assumes that this client still waits.
+ * How long a client may read an archive more slowly than `MIN_ARCHIVE_BYTES_PER_SECOND`. The node also
+ * assumes that a refused client keeps waiting for this long.
  */
 export const ARCHIVE_PATIENCE_MS = 60_000
 /** Maximum bytes of blocks in one answer. A peer that needs more blocks sends another request. */

@@ -1,6 +1,6 @@
 /**
- * Gossips the transactions that this node received from clients or made itself. It collects them briefly, so
- * that one message carries many, and sends them again while they are not final (T27).
+ * Gossips the transactions that this node received from clients or created itself. Transactions are collected
+ * for a short time, so that one message carries many of them. They are resent until they are final (T27).
  */
 import { encodeTransactionBatch, type OfferedTransaction } from '../../network/index.ts'
 import type { Clock, Timer } from '../clock.ts'
@@ -37,7 +37,7 @@ interface Offered {
 }
 
 /**
- * Number of different encodings through which a repeated batch cycles (see `withCopies`). By the time an
+ * A batch that is resent cycles through this many different encodings (see `withCopies`). By the time an
  * encoding is used again, the gossip layer has forgotten it.
  */
 const REPEAT_CYCLE = 4
@@ -122,12 +122,12 @@ export class OwnTransactions {
   }
 
   /**
-   * Resends transactions that are not final after a while, because gossip may have lost them.
+   * Resends transactions that are still not final after a while, because gossip may have lost them.
    *
-   * Under overload, late transactions are only queued, and resending them would add load. So as long as some
-   * transactions become final, a transaction is resent only if a later-sent one has overtaken it. The number
-   * of resent transactions is limited, and the least recently sent go first. A transaction's pause doubles
-   * with each resend.
+   * Under overload, late transactions are usually queued rather than lost, and resending them would add load.
+   * So as long as some transactions are becoming final, a transaction is resent only if one that was sent
+   * after it is already final. The number of resent transactions is limited, and the least recently sent go
+   * first. Each resend doubles the pause before that transaction's next resend.
    */
   #repeat(): void {
     const { clock, pool } = this.#dependencies
@@ -153,8 +153,8 @@ export class OwnTransactions {
 }
 
 /**
- * Adds copies of the smallest transaction to a repeated batch, so that the batch's bytes differ from the last
- * time. Otherwise gossip would drop the batch as a message that it has already seen.
+ * Pads a resent batch with copies of its smallest transaction, so that the batch's bytes differ from those
+ * sent last time. Otherwise gossip would drop the batch as a message that it has already seen.
  */
 function withCopies(batch: readonly OfferedTransaction[], copies: number): readonly OfferedTransaction[] {
   const smallest = batch.reduce((least, one) => (one.bytes.length < least.bytes.length ? one : least))

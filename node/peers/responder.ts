@@ -1,6 +1,6 @@
 /**
- * Answers requests of peers that follow the chain, and of clients. Requests about elections are answered in
- * `answers.ts`.
+ * Answers requests from clients and from peers that follow the chain. Requests about elections are answered
+ * in `answers.ts`.
  */
 
 import { encodeSigned, reachedBytes } from '../../consensus/index.ts'
@@ -106,7 +106,8 @@ function serveChain(dependencies: ResponderDependencies): void {
 }
 
 /**
- * Returns the heights of the blocks with transactions about a subject, such as an election (protocol `acts`).
+ * Answers the `acts` protocol. Returns the heights of the blocks that contain transactions about `subject`,
+ * which may be an election, for example.
  */
 async function actHeights(store: ChainStore, subject: string, from: number): Promise<readonly number[]> {
   const beginning = idInSubject(subject)

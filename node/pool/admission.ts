@@ -8,8 +8,9 @@ const TAKEN: PoolOutcome = { code: 'accepted', detail: 'waiting for a block' }
 
 /**
  * The outcome for a ballot whose voter has already cast the maximum number of ballots in this minute. The
- * ballot waits in the pool for the next minute. If it were refused instead, a voter's two devices could
- * resend their ballots in any order, and the older ballot could replace the newer one.
+ * ballot waits in the pool for the next minute. If it were refused instead, the voter's device would resend
+ * it. Two devices of one voter could then resend in either order, so an older ballot could replace a newer
+ * one.
  */
 export const EARLY: PoolOutcome = {
   code: 'accepted',
@@ -17,8 +18,8 @@ export const EARLY: PoolOutcome = {
 }
 
 /**
- * The outcome for a ballot that would have to wait for the next minute (`EARLY`), if too many such ballots
- * already wait. Its code is `busy`, because clients of all releases then try again.
+ * The outcome for a ballot that would have to wait for the next minute (`EARLY`) when too many such ballots
+ * are already waiting. The code is `busy`, because clients of every release retry on that code.
  */
 export const COME_LATER: PoolOutcome = {
   code: 'busy',
@@ -27,7 +28,8 @@ export const COME_LATER: PoolOutcome = {
 }
 
 /**
- * The outcome for a ballot that would have to wait for the next minute, if the election is closed by then.
+ * The outcome for a ballot that would have to wait for the next minute, when the election will have closed by
+ * then.
  */
 const TOO_MANY: PoolOutcome = {
   code: 'busy',

@@ -1,12 +1,12 @@
 /**
- * Counts the pool space of transactions that are being verified. The space is charged to the sending peer,
- * because an unverified transaction may name a forged author. A peer may use up to `ROOM_SHARE` times the
+ * Counts the pool space used by transactions that are being verified. The space is charged to the sending
+ * peer, because an unverified transaction may name a forged author. A peer's quota is `ROOM_SHARE` times the
  * space that is still free.
  *
  * If the peer's quota is used up, a transaction can still use the space that is guaranteed to its claimed
- * author (the "minimum" of its group, see `space.ts`). Forged transactions can use up that minimum, so each
- * sender has a guaranteed minimum, too. Anyone can create new peer ids, so the sum of the senders' minimums
- * is limited.
+ * author (the "minimum" of the author's group, see `space.ts`). Forged transactions can use up that minimum,
+ * so each sending peer has a guaranteed minimum too. The total of these per-peer minimums is capped, because
+ * anyone can create new peer ids.
  */
 import { MAX_SUBMITTED_JOBS } from '../verifier/limits.ts'
 import { MAX_VERIFYING_BYTES } from './limits.ts'
@@ -21,7 +21,8 @@ const SENDERS_MINIMUMS: Space = { count: MAX_SUBMITTED_JOBS, bytes: MAX_VERIFYIN
 export class Arrivals {
   readonly #all = new Usage<Sender>()
   /**
-   * The usage of the transactions that are verified on guaranteed space (`space.ts`), by group and by sender.
+   * How much guaranteed space (`space.ts`) is taken by transactions that are being verified, by group and by
+   * sender.
    */
   readonly #byGroup = new Usage<string>()
   readonly #bySender = new Usage<Sender>()
@@ -39,7 +40,7 @@ export class Arrivals {
     return fits(this.#all.of(from), size, left)
   }
 
-  /** Whether a transaction's group (`shares.ts`), or else its sender, has guaranteed space left. */
+  /** Whether the transaction's group (`shares.ts`) or its sender has guaranteed space left. */
   hasMinimum(from: Sender, group: string, minimum: Space): boolean {
     if (isBelow(this.#byGroup.of(group), minimum)) return true
     return isBelow(this.#bySender.of(from), minimum) && isBelow(this.#bySender, SENDERS_MINIMUMS)

@@ -1,7 +1,7 @@
 /**
- * Chooses the pool's transactions for the next block. The block's bytes are divided equally among the
+ * Chooses transactions from the pool for the next block. The block's bytes are divided equally among the
  * elections and other parties (the "shares" of `shares.ts`). Bytes that one share leaves unused go to the
- * other shares. A transaction counts against its share even if the ledger then rejects it.
+ * other shares. A chosen transaction is charged to its share even if the ledger then rejects it.
  */
 import { blockRoom, type State } from '../../core/ledger/index.ts'
 import type { PoolEntry } from './entry.ts'
@@ -45,9 +45,9 @@ export function candidatesOf(
 }
 
 /**
- * Chooses the transactions other than ballots that fit into a block's limit on curve points, which bounds the
- * time to verify the block. The parties (`shares.ts`) take turns, one transaction at a time. Ballots do not
- * count towards this limit.
+ * Chooses which non-ballot transactions go into a block, within the block's limit on elliptic-curve points.
+ * That limit bounds the time needed to verify the block, and ballots do not count towards it. The parties
+ * (`shares.ts`) take turns, one transaction at a time.
  */
 function dividePoints(
   { shares, waiting }: PoolSpace,

@@ -1,6 +1,7 @@
 /**
- * Tracks the ballots that wait for the next minute because their voters cast too often (`EARLY`). The limit
- * on such ballots applies to each administrator's elections separately (`MAX_POOL_EARLY`).
+ * Tracks the ballots that wait for the next minute because their voters have cast too many ballots in this
+ * minute (`EARLY`). The limit on such ballots (`MAX_POOL_EARLY`) applies per administrator, across all of
+ * that administrator's elections.
  */
 import type { PoolEntry } from './entry.ts'
 import type { PoolShares } from './shares.ts'

@@ -1,6 +1,6 @@
 /**
- * The pool's entries, the outcomes of offering a transaction, and the slots that limit competing
- * transactions.
+ * Defines the pool's entries, the outcomes of offering a transaction to the pool, and slots. A slot groups
+ * transactions that compete with each other, so that the pool can limit their number.
  */
 import { toHex, unwrap } from '../../core/base/index.ts'
 import { EncodedBallot } from '../../core/election/index.ts'
@@ -15,7 +15,10 @@ import {
 } from '../../core/ledger/index.ts'
 
 export interface PoolOutcome {
-  /** `known`: the transaction waits in the pool or is final. `busy`: no space at the moment, try again. */
+  /**
+   * `known` means that the transaction is already in the pool or final. `busy` means that there is no space
+   * at the moment, and the sender should try again.
+   */
   readonly code: 'accepted' | 'known' | 'busy' | RejectionCode
   readonly detail: string
   /**
@@ -25,7 +28,10 @@ export interface PoolOutcome {
   readonly hasWrongAccelerator?: true
 }
 
-/** The group and, for a ballot, the share (`shares.ts`) that a transaction belongs to if it proves valid. */
+/**
+ * The group (`shares.ts`) that a transaction will belong to if it proves valid. For a ballot, the claim also
+ * names the share.
+ */
 export interface Claim {
   readonly group: string
   readonly share: string | undefined
@@ -35,7 +41,7 @@ export interface Claim {
 export type Slot = string | number
 
 export interface PoolEntry extends Decoded {
-  /** Whether a client or this node submitted the transaction, so that this node must gossip it. */
+  /** Whether the transaction came from a client or from this node itself. If so, this node must gossip it. */
   readonly isOurs: boolean
   readonly slot: Slot | undefined
   /** Whether this ballot is a repeat: its voter has another waiting or recent ballot (`shares.ts`). */
@@ -43,9 +49,10 @@ export interface PoolEntry extends Decoded {
 }
 
 /**
- * Returns the accelerator if its length fits the ballot, and the ballot has the form of a known election.
- * Does not check the accelerator's content. A fitting accelerator is at most twice as long as its ballot, so
- * the limits on the bytes of transactions also bound the memory for accelerators.
+ * Returns the accelerator (extra data that speeds up verification) if it has the right length for the ballot
+ * and the ballot matches the format of a known election. Does not check the accelerator's content. An
+ * accelerator of the right length is at most twice as long as its ballot, so the pool's size limits for
+ * transactions also bound the memory used by accelerators.
  */
 export function fitting(
   transaction: Transaction,
@@ -57,10 +64,10 @@ export function fitting(
 }
 
 /**
- * Whether these entries may keep pointing into the buffer of the network message that brought them, instead
- * of being copied. The whole buffer then stays in memory. So the entries must fill at least half of the
- * buffer. They must also be ballots of different voters in one election, because such ballots leave the pool
- * at about the same time.
+ * Whether these entries may keep pointing into the buffer of the network message that they arrived in,
+ * instead of being copied. That keeps the whole buffer in memory, so the entries must fill at least half of
+ * it. They must also be ballots of different voters in one election, because such ballots leave the pool at
+ * about the same time.
  */
 export function mayShareMessage(entries: readonly PoolEntry[]): boolean {
   const first = entries[0]?.transaction
@@ -75,8 +82,9 @@ export function mayShareMessage(entries: readonly PoolEntry[]): boolean {
 }
 
 /**
- * Returns the entry with `beside` as its accelerator, which is copied unless the entry already has it. The
- * entry must not have `isRepeat`, because that field is dropped.
+ * Returns the entry with a copy of `beside` as its accelerator. If `beside` already is its accelerator,
+ * returns the entry unchanged. Do not pass an entry with `isRepeat` set, because the new entry would lose
+ * that field.
  */
 export function withAccelerator(entry: PoolEntry, beside: Uint8Array | undefined): PoolEntry {
   if (beside === entry.accelerator) return entry
@@ -95,8 +103,8 @@ export function detached(
 ): PoolEntry {
   const { hash, id, isOurs, slot } = entry
   const bytes = new Uint8Array(entry.bytes)
-  // Decode a ballot again from the copy, because a decoded ballot points into its bytes. Other decoded
-  // transactions keep no such pointers.
+  // Decode a ballot again from the copied bytes, because a decoded ballot keeps references into the bytes
+  // that it was decoded from. Other transactions keep no such references.
   const transaction =
     entry.transaction.kind === 'ballot' ? unwrap(decodeSparing(bytes, electionBy)) : entry.transaction
   const accelerator = beside && new Uint8Array(beside)
@@ -113,8 +121,8 @@ const NEVER_VALID: ReadonlySet<PoolOutcome['code']> = new Set<PoolOutcome['code'
   'bad-signature',
   'ballot-invalid',
   'key-invalid',
-  // A key ceremony's message is checked against the data of the attempt that it names. That data never
-  // changes, so the result of the check never changes either.
+  // A key ceremony's message names one attempt at the ceremony, and is checked against that attempt's data.
+  // That data never changes, so the result of the check never changes either.
   'ceremony-invalid',
 ])
 
@@ -146,13 +154,13 @@ export function isAboutValidators(transaction: Transaction): boolean {
 }
 
 /**
- * Returns the key of a transaction's slot. A slot groups competing transactions, of which only one will
- * count, so the pool holds only a few in each slot.
+ * Returns the key of a transaction's slot. A slot groups competing transactions. Only one of them will count,
+ * so the pool holds only a few in each slot.
  *
- * There are slots for a voter's ballots, a trustee's transactions for one duty, evidence against one
- * validator, and one validator's motions, approvals and acceptances. Rolls and lists of struck-off voters
- * have no slot, because they consist of many transactions. Drafts have none, because only an administrator
- * can send them.
+ * For example, one voter's ballots share a slot. So do a trustee's transactions for one duty, and all
+ * evidence against one validator. A validator's motions, approvals and acceptances have slots too. Rolls and
+ * lists of struck-off voters have no slot, because each consists of many transactions. Drafts have none,
+ * because only an administrator can send them.
  */
 export function slotOf(transaction: Transaction, state: State): Slot | undefined {
   switch (transaction.kind) {

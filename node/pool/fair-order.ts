@@ -1,7 +1,7 @@
 /**
- * Merges queues ("lines") so that each line gets an equal part of a resource, whatever the sizes of its
- * values (fair queueing: Demers, Keshav and Shenker, 1989). The next value comes from the line whose total
- * cost, including that value, is lowest.
+ * Merges queues ("lines" in the code) so that each queue gets an equal part of a resource, whatever the sizes
+ * of its values. This is fair queueing (Demers, Keshav and Shenker, 1989). The next value always comes from
+ * the queue that will have the lowest total cost after that value is taken.
  */
 
 export interface Fairness<T> {
@@ -46,7 +46,10 @@ function* merged<T>(lines: readonly Iterator<T>[], { costOf, lead }: Fairness<T>
   }
 }
 
-/** Returns the index at which to insert a turn with this rank into `turns`, sorted by descending rank. */
+/**
+ * Returns the index at which to insert a turn with this rank into `turns`, which is sorted by descending
+ * rank.
+ */
 function placeOf(rank: number, turns: readonly Turn<unknown>[]): number {
   let [from, to] = [0, turns.length]
   while (from < to) {

@@ -1,10 +1,11 @@
-/** The pool's record of a transaction, and the outcomes that the transaction's senders get. */
+/** Defines the pool's record of a transaction, and the outcomes that the pool reports to senders. */
 import { assert } from '../../core/base/index.ts'
 import type { PoolEntry, PoolOutcome } from './entry.ts'
 import type { Link } from './line.ts'
 
 /**
- * The pool's record of a transaction that is being verified, waits for a block, or for a moment does both.
+ * The pool's record of a transaction that is being verified or is waiting for a block. For a brief moment, a
+ * transaction can be in both states.
  */
 export interface Held {
   entry: PoolEntry
@@ -33,8 +34,10 @@ export interface Held {
 }
 
 /**
- * The result of the cheap checks on an offered transaction: a final outcome, the record of a new transaction
- * that is now being verified, or (`repeats`) the record of an identical transaction that came first.
+ * The result of the cheap checks on an offered transaction. It is one of:
+ * - the outcome, if no verification is needed;
+ * - the record of a new transaction that is now being verified;
+ * - the record of an identical transaction that arrived earlier (`repeats`).
  */
 export type Received = PoolOutcome | Held | { readonly repeats: Held }
 
@@ -45,9 +48,9 @@ export const BUSY: PoolOutcome = {
 }
 export const SLOT_FULL: PoolOutcome = { code: 'busy', detail: 'others for the same purpose wait for a block' }
 /**
- * The outcome for the unread rest of a batch with many malformed transactions. The code is `busy`, not
- * `malformed`, so that the sender is not blamed. The sender may be an honest node that could not check the
- * whole batch, and forwarded it because of one good transaction.
+ * The outcome for the transactions that the pool skips after it has found too many malformed ones in a batch.
+ * The code is `busy`, not `malformed`, so that the sender is not blamed. The sender may be an honest node
+ * that could not check the whole batch, and forwarded it because of one good transaction.
  */
 export const UNREAD: PoolOutcome = { code: 'busy', detail: 'not read, because many before it were malformed' }
 export const OVER_BUDGET: PoolOutcome = { code: 'busy', detail: 'too many transactions from this peer' }

@@ -1,6 +1,6 @@
 /**
- * The transactions that the pool holds, from their arrival until a block takes them or makes them invalid.
- * `pool.ts` decides which transactions are admitted, and has them verified.
+ * Holds the pool's transactions from their arrival until a block includes them or makes them invalid.
+ * `pool.ts` decides which transactions are admitted, and sends them for verification.
  */
 import { assert } from '../../core/base/index.ts'
 import type { Decoded, Rejection, Transaction } from '../../core/ledger/index.ts'
@@ -94,8 +94,11 @@ export class Holdings {
 
   /**
    * Whether a ballot must stay out of the next block, because it waits for the next minute or its voter has
-   * an older waiting ballot. Only a voter's oldest ballot is proposed. A block sorts its ballots by id, so
-   * with several ballots of one voter, the ledger might refuse the newest as exceeding the voter's limit.
+   * an older waiting ballot.
+   *
+   * Only a voter's oldest ballot is proposed, because a block sorts its ballots by id, not by age. If a block
+   * held several ballots from one voter, the newest could be the one that the ledger refuses for exceeding
+   * the voter's per-minute limit.
    */
   #isDeferred(entry: PoolEntry): boolean {
     if (entry.isRepeat && this.space.slots.of(entry.slot)[0] !== entry) return true
@@ -126,7 +129,7 @@ export class Holdings {
     return this.crowding(entry, admission) ?? admission
   }
 
-  /** Lets a valid transaction wait for a block. */
+  /** Adds a valid transaction to those that are waiting for a block. */
   take(one: Held, entry: PoolEntry): void {
     assert(one.link === undefined, 'a transaction waits once')
     one.entry = entry
@@ -153,8 +156,8 @@ export class Holdings {
   }
 
   /**
-   * Checks a voter's waiting ballots again, because the voter may have reached this minute's limit with a
-   * ballot that just became final.
+   * Checks a voter's waiting ballots again. One of the voter's ballots has just become final, so the voter
+   * may now have reached the per-minute limit on ballots.
    */
   #checkAgain(voter: Slot): void {
     for (const entry of [...this.space.slots.of(voter)]) {
@@ -166,8 +169,8 @@ export class Holdings {
   }
 
   /**
-   * Removes the transactions that the block made final or invalid. Defers waiting ballots whose voters have
-   * now reached this minute's limit.
+   * Removes the transactions that the block made final or invalid. If a voter has now reached the per-minute
+   * limit on ballots, defers that voter's waiting ballots.
    */
   afterCommit(committed: Committed): void {
     const { transactions } = committed.block

@@ -9,22 +9,23 @@ export const MAX_POOL_TRANSACTIONS = 30_000
  */
 export const MAX_POOL_BYTES: number = 64 * MIB
 /**
- * Maximum number of ballots that wait for a block before clients are held back, as a multiple of the number
- * of transactions in the largest recent block. The multiple is above 1, so that blocks can grow. It is small,
- * so that an overloaded pool holds only a few seconds of work, and all validators have verified a ballot
- * before a proposal names it.
+ * Maximum number of ballots that may wait for a block, measured in blocks. One block here means the number of
+ * transactions in the largest recent block. Beyond this limit, the node makes clients wait.
+ *
+ * The value is above 1, so that blocks can grow. It is small, so that an overloaded pool holds only a few
+ * seconds of work, and so that all validators have verified a ballot before a proposal refers to it.
  */
 export const WAITING_BLOCKS = 3
-/** Number of recent blocks among which the largest one is sought for `WAITING_BLOCKS`. */
+/** Number of recent blocks that `WAITING_BLOCKS` considers when it refers to the largest recent block. */
 export const WAITING_BLOCKS_MEMORY = 4
 /** Number of ballots that may always wait for a block, even after small blocks: about a second of load. */
 export const MIN_WAITING_TRANSACTIONS = 1024
 /**
- * How long a client's transactions wait for a place in the pool. The wait is long because clients resend
- * refused ballots, and a resent ballot costs as much as a new one.
+ * How long a client's transactions wait for a place in the pool. The wait is long because refusing a ballot
+ * saves no work: the client resends it, and a resent ballot costs as much as a new one.
  */
 export const SUBMISSION_PATIENCE_MS = 20_000
-/** How often a node checks for free places in the pool while clients wait: several times a block. */
+/** How often a node checks for free places in the pool while clients wait: several times per block. */
 export const SUBMISSION_LOOK_MS = 50
 /**
  * Maximum number of transactions that are taken from one client's request while other requests wait.
@@ -32,8 +33,9 @@ export const SUBMISSION_LOOK_MS = 50
  */
 export const SUBMISSION_TURN = 32
 /**
- * An election, an institution or a sender may use up to this many times as much pool space as is still free.
- * So a single busy party can fill eight ninths of the pool, and two busy parties nearly half each.
+ * The pool space that one party (an election, an institution or a sender) may use, as a multiple of the space
+ * that is still free. So a single busy party can fill eight ninths of the pool, and two busy parties can fill
+ * nearly half each.
  */
 export const ROOM_SHARE = 8
 /**
@@ -42,14 +44,15 @@ export const ROOM_SHARE = 8
  */
 export const VALIDATORS_RESERVE: number = 1 / 64
 /**
- * Maximum number of waiting ballots of one credential, so that a voter can change their mind twice between
+ * Maximum number of waiting ballots per credential. Three ballots let a voter change their mind twice between
  * two blocks (T10). The limit also applies to a trustee's transactions of one kind.
  */
 export const MAX_POOL_PER_SLOT = 3
 /**
- * Maximum number of ballots, in one administrator's elections, that wait for the next minute because their
- * voters cast too often. The number is small, because these ballots occupy their space for up to a minute.
- * Further ballots get `busy`, and their clients resend them.
+ * Maximum number of ballots that wait for the next minute because their voters have reached the per-minute
+ * limit. It applies per administrator, across all of that administrator's elections. The number is small,
+ * because these ballots occupy their space for up to a minute. Further ballots are refused as `busy`, and
+ * their clients resend them.
  */
 export const MAX_POOL_EARLY = 64
 /** Maximum number of waiting evidence transactions against one validator. One is enough to convict it. */
@@ -60,15 +63,16 @@ export const MAX_POOL_EVIDENCE = 1
  */
 export const MAX_REFUSED_IDS = 8192
 /**
- * Maximum number of transactions a second from one peer: four times the highest measured load, because one
- * peer may forward the load of the whole network.
+ * Maximum number of transactions per second from one peer. It is four times the highest measured load of the
+ * whole network, because one peer may forward all of that load.
  */
 export const PEER_TRANSACTIONS_PER_SECOND = 4000
 /** Maximum burst of transactions from one peer, for example after a delay: a few seconds at the full rate. */
 export const PEER_TRANSACTIONS_BURST = 16_384
 /**
- * A ballot with a wrong accelerator is charged to its sender's rate limit as this many extra transactions.
- * Verifying the ballot without the accelerator takes about as long as this many accelerated verifications.
+ * The penalty for sending a ballot with a wrong accelerator: this many extra transactions are charged to the
+ * sender's rate limit. Verifying the ballot without the accelerator takes about as long as this many
+ * accelerated verifications.
  */
 export const WRONG_ACCELERATOR_TRANSACTIONS = 8
 

@@ -1,6 +1,7 @@
 /**
- * A doubly linked queue, from whose middle a value can be removed without a lookup. A `Map` would need a hash
- * lookup for each removal, which usually misses the processor's cache.
+ * Implements a queue as a doubly linked list, so that a value can be removed from the middle without a
+ * lookup. A `Map` would need a hash lookup for each removal, and that lookup usually misses the processor's
+ * cache.
  */
 
 /** The place of a value in a `Line`. */

@@ -1,8 +1,9 @@
 /**
- * The pool of transactions that wait for a block. Any transaction may come from an attacker. So the pool runs
- * the cheap checks first: size, form, duplicates, free space, the peer's rate limit, and the ledger's cheap
- * rules. Then it verifies proofs through a bounded queue (T10). The chain knows which transactions are
- * verified, so a ballot is not verified again when it is proposed or executed.
+ * Implements the pool of transactions that wait for a block. Any transaction may come from an attacker, so
+ * the pool runs the cheap checks first: size, format, duplicates, free space, the peer's rate limit, and the
+ * ledger's cheap rules. Only then does a transaction enter the bounded queue in which proofs are verified
+ * (T10). The pool tells the chain which ballots it has verified, so a ballot is not verified again when it is
+ * proposed or executed.
  */
 import { assert, RecentMap } from '../../core/base/index.ts'
 import type { Decoded, FindBelenios, Rejection, Transaction } from '../../core/ledger/index.ts'
@@ -94,7 +95,8 @@ export class Pool {
   }
 
   /**
-   * Returns the group and share (`shares.ts`) that a transaction would count towards; undefined if malformed.
+   * Returns the group and share (`shares.ts`) that a transaction would count towards, or undefined if the
+   * transaction is malformed.
    */
   claimOf(bytes: Uint8Array): Claim | undefined {
     const form = decodeSparing(bytes, this.#electionBy)
@@ -146,7 +148,10 @@ export class Pool {
     return this.#holdings.find(id)?.link?.value
   }
 
-  /** Finds a transaction that waits or is being verified. In the second case it may be invalid. */
+  /**
+   * Finds a transaction that is waiting for a block or is still being verified. A transaction that is still
+   * being verified may be invalid.
+   */
   find(id: string): Decoded | undefined {
     const one = this.#holdings.find(id)
     if (one === undefined || one.link !== undefined) return one?.entry
@@ -245,8 +250,9 @@ export class Pool {
   }
 
   /**
-   * Runs the cheap checks on a transaction. If they settle the matter, returns the outcome. Otherwise returns
-   * the pool's record of the transaction, and adds a new record to `arriving` for verification.
+   * Runs the cheap checks on a transaction. If no verification is needed, returns the outcome. Otherwise
+   * returns the pool's record of the transaction. If that record is new, it is also added to `arriving` for
+   * verification.
    */
   #receive(
     transaction: Transaction,
@@ -327,8 +333,8 @@ export class Pool {
   }
 
   /**
-   * Removes the transactions that the block made final or invalid. Defers waiting ballots whose voters have
-   * now reached this minute's limit.
+   * Removes the transactions that the block made final or invalid. If a voter has now reached the per-minute
+   * limit on ballots, defers that voter's waiting ballots.
    */
   afterCommit(committed: Committed): void {
     this.#holdings.afterCommit(committed)

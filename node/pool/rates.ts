@@ -1,7 +1,7 @@
 /**
- * Limits how many transactions a peer may send. An honest peer forwards the transactions of all parties, so
- * one party could use up the peer's budget. Therefore a peer also has a small extra budget for each party (a
- * "group" in `shares.ts`).
+ * Limits how many transactions a peer may send. An honest peer forwards the transactions of all parties (the
+ * "groups" of `shares.ts`), so one party could use up the peer's whole budget and block the others. To
+ * prevent that, a peer also has a small extra budget for each party.
  */
 import { Budget } from '../../core/base/index.ts'
 import type { Clock } from '../clock.ts'

@@ -1,8 +1,9 @@
 /**
- * Limits how many waiting transactions are checked again after a block. Two kinds are costly: checking a
- * draft reads all live elections, and checking a list of tickets reads all exchanges of its election. So only
- * a few transactions of these kinds are checked after each block, in turns. An invalid transaction may
- * therefore stay in the pool for some more blocks, but the ledger rejects it if it is picked for a block.
+ * Limits how many waiting transactions are checked again after a block. Two kinds are costly to check. The
+ * check of a draft reads all live elections, and the check of a list of struck-off tickets reads all
+ * exchanges of its election. So transactions of these kinds take turns, and only a few are checked after each
+ * block. An invalid transaction may therefore stay in the pool for a few more blocks, but the ledger rejects
+ * it if it is picked for a block.
  */
 import type { PoolEntry } from './entry.ts'
 import { MAX_RECHECKS } from './limits.ts'

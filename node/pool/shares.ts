@@ -1,25 +1,26 @@
 /**
- * Divides the pool's verified transactions into shares, so that no party takes all space in the pool or in
- * blocks. Each election has a share for its ballots, and each administrator, registrar, trustee and validator
- * has a share for its transactions. A transaction counts towards a share only after its verification, because
- * until then its author may be forged (`arrivals.ts`).
+ * Divides the pool's verified transactions into shares, so that no party takes all the space in the pool or
+ * in blocks. A share is a queue with its own quota. Each election has a share for its ballots. Each
+ * administrator, registrar, trustee and validator has a share for its transactions. A transaction counts
+ * towards a share only after it is verified, because until then its author may be forged (`arrivals.ts`).
  *
- * An election has a second share for repeats: ballots whose voter has a waiting ballot or a recent final one
- * (`slots.ts`). So voters who vote again and again delay only each other, and never another voter's first
- * ballot.
+ * An election has a second share for repeats. A repeat is a ballot whose voter has another ballot that is
+ * waiting or has recently become final (`slots.ts`). So voters who vote again and again delay only each
+ * other, and never another voter's first ballot.
  *
- * An administrator can create any number of elections and trustees. So the shares of its elections form one
- * group, and the shares of those elections' trustees form a second group. Every other share is a group of its
- * own.
+ * An administrator can create any number of elections and trustees, and thus any number of shares. To keep
+ * this fair, shares are combined into groups. The shares of an administrator's elections form one group, and
+ * the shares of those elections' trustees form a second group. Every other share is a group of its own.
  *
- * Space: a share may use up to `ROOM_SHARE` times as much space as is still free (Choudhury and Hahne,
- * "Dynamic queue length thresholds for shared-memory packet switches", 1998). A group's factor is three times
- * as high. So a share leaves space for other shares of its group, and a group leaves space for other groups.
+ * In the pool, a share may use up to `ROOM_SHARE` times as much space as is still free (Choudhury and Hahne,
+ * "Dynamic queue length thresholds for shared-memory packet switches", 1998). For a group, the factor is
+ * three times as high. So a share leaves space for the other shares in its group, and a group leaves space
+ * for other groups.
  *
- * Blocks: the groups get equal parts of a block, and the shares inside a group get equal parts of the group's
- * part. In a share, the oldest transaction goes first. A block begins with one transaction of any size from
- * the group and share that have waited longest. So every share eventually gets a turn, even if one block has
- * no space for all shares.
+ * In a block, all groups get equal parts, and each group's part is split equally among its shares. Within a
+ * share, the oldest transaction goes first. A block begins with one transaction, however large, from the
+ * group and share that have waited longest. So every share eventually gets a turn, even if a single block has
+ * no room for all shares.
  */
 import { assert, toHex } from '../../core/base/index.ts'
 import type { Transaction } from '../../core/ledger/index.ts'
@@ -78,8 +79,8 @@ interface Share {
   /** Transactions that wait for a block, the oldest first. */
   readonly waiting: Line<PoolEntry>
   /**
-   * While this share is first in its group: the names of the shares that blocks have served meanwhile. Each
-   * of them may move the group to the end of the order only once (see `served`).
+   * The names of the shares that have had a turn in a block while this share was first in its group. Each of
+   * them can send the group to the back of the queue only once (see `served`).
    */
   readonly passedBy: Set<string>
 }
@@ -165,17 +166,20 @@ export class PoolShares {
   }
 
   /**
-   * Moves the shares and groups that have had their turn in a block to the end of the order. Call this method
-   * before the block's transactions are removed. A share has had its turn if its oldest transaction is among
-   * `ids`. A group has had its turn if its first share has. So a large transaction that did not fit keeps its
-   * place, even if smaller ones filled up the block. A ballot that must wait (`IsDeferred`) never counts as
-   * the oldest transaction, because its share could otherwise stay first forever.
+   * Sends the shares and groups that have had their turn in a block to the back of the queue. Call this
+   * method before the block's transactions are removed.
    *
-   * A party can send different transactions to each node, so that the nodes' pools disagree about a share's
-   * oldest transaction and a group's first share. So `named` lists the shares that the block has served. They
-   * and their groups count as having had their turn, whatever this pool holds. But each such share moves its
-   * group to the end only once, until the group's first share has had its own turn. Otherwise a cheating
-   * proposer could keep the first share waiting forever.
+   * A share has had its turn if its oldest transaction is among `ids`. A group has had its turn if its first
+   * share has. So a large transaction that did not fit keeps its place, even if smaller ones filled up the
+   * block. A deferred ballot (`IsDeferred`) never counts as the oldest transaction, because its share could
+   * otherwise stay first forever.
+   *
+   * A party can send different transactions to each node. The nodes' pools then disagree about which
+   * transaction is oldest in a share, and which share is first in a group. To handle this, `named` lists the
+   * shares that had a turn according to the block itself. These shares and their groups go to the back,
+   * whatever this pool holds. However, each listed share can send its group to the back only once, until the
+   * group's first share has had its own turn. Otherwise a cheating proposer could keep the first share
+   * waiting forever.
    */
   served(ids: ReadonlySet<string>, named: ReadonlyMap<string, Transaction> = new Map()): void {
     const moved = new Set<Group>()
@@ -234,9 +238,7 @@ export class PoolShares {
     return share
   }
 
-  /**
-   * Returns the name of a transaction's share. For ballots, the name always differs from every group's name.
-   */
+  /** Returns the name of a transaction's share. A share of ballots never has the same name as a group. */
   shareOf(transaction: Transaction, isRepeat = false): string {
     if (transaction.kind === 'ballot')
       return isRepeat ? `${transaction.ballot.uuid}/repeats` : transaction.ballot.uuid
@@ -245,7 +247,8 @@ export class PoolShares {
   }
 
   #groupName(transaction: Transaction): string {
-    // All evidence forms one group, because its field `validator` names the accused, not the author.
+    // All evidence forms one group, because the `validator` field of an evidence transaction names the
+    // accused, not the author.
     if (transaction.kind === 'evidence') return '/evidence'
     if ('validator' in transaction) return `/validator/${toHex(transaction.validator)}`
     if ('administrator' in transaction) return `/administrator/${toHex(transaction.administrator)}`

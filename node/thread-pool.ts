@@ -1,11 +1,14 @@
-/** Spreads tasks over worker threads that answer each message with one message. */
+/**
+ * Distributes tasks over worker threads. A thread must send exactly one reply for each message that it
+ * receives.
+ */
 import { availableParallelism } from 'node:os'
 import type { Worker } from 'node:worker_threads'
 
 /**
- * Runs the tasks on at most one thread per core, and yields the answers in any order. It takes a task only
- * when a thread is free. All threads end when the tasks are done, a thread fails, or the caller stops
- * reading.
+ * Runs the tasks on at most one thread per core, and yields the answers in any order. The next task is read
+ * from `tasks` only when a thread is free. All threads end when the tasks are done, a thread fails, or the
+ * caller stops reading.
  */
 export async function* onThreads<Answer>(
   start: () => Worker,

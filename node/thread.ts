@@ -1,4 +1,4 @@
-/** Starts worker threads that run a program of psephos, either from the bundle or from TypeScript source. */
+/** Starts worker threads that run psephos code, either from the bundle or from TypeScript source. */
 import { Worker } from 'node:worker_threads'
 
 const IS_SOURCE = import.meta.url.endsWith('.ts')

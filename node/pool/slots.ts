@@ -1,6 +1,6 @@
 /**
- * Tracks the verified transactions in each slot (`slotOf`). Unverified transactions do not count, because a
- * stranger could fill a slot with forgeries.
+ * Tracks the verified transactions in each slot (see `slotOf`). Unverified transactions do not count, because
+ * an attacker could otherwise fill a slot with forgeries.
  */
 import { assert } from '../../core/base/index.ts'
 import { MINUTE_MS } from './admission.ts'
@@ -11,9 +11,9 @@ const NONE: readonly PoolEntry[] = []
 
 export class Slots {
   readonly #waiting = new Map<Slot, PoolEntry[]>()
-  /** The voters with a final ballot in the minute of the last block. */
+  /** The voters whose ballots became final in the same minute as the last block. */
   #voters = new Set<Slot>()
-  /** The voters with a final ballot in the minute before `#minute`. */
+  /** The voters whose ballots became final in the minute before `#minute`. */
   #earlierVoters = new Set<Slot>()
   #minute = 0
 
@@ -27,7 +27,10 @@ export class Slots {
     return this.of(slot).length >= most
   }
 
-  /** Whether a new ballot of this voter is a repeat: the voter has a waiting ballot or a recent final one. */
+  /**
+   * Whether a new ballot from this voter would be a repeat. That is the case if another of the voter's
+   * ballots is waiting in the pool or has recently become final.
+   */
   wouldRepeat(voter: Slot | undefined): boolean {
     if (voter === undefined) return false
     return this.#waiting.has(voter) || this.#voters.has(voter) || this.#earlierVoters.has(voter)

@@ -1,18 +1,18 @@
 /**
- * Counts the space that the pool's transactions use, and decides whether another one fits.
+ * Counts the space that the pool's transactions use, and decides whether another transaction fits.
  *
- * Each party (a "group" in `shares.ts`) has some guaranteed space, called its minimum. While a group uses
- * less than its minimum, other groups cannot keep its next valid transaction out of the queue of clients, the
- * pool, or one of the next blocks.
+ * Transactions belong to groups (`shares.ts`), and each group has some guaranteed space, called its minimum.
+ * While a group uses less than its minimum, other groups cannot keep its next valid transaction out of the
+ * submission queue, the pool, or the next few blocks.
  *
- * Other groups can use up every limit that the groups have in common. So the minimum comes on top of each
- * common limit: in the queue of clients (`submissions.ts`), in a peer's rate limit (`rates.ts`), in the
+ * Other groups could exhaust any limit that all groups share. So a group gets its minimum in addition to each
+ * shared limit: in the submission queue (`submissions.ts`), in a peer's rate limit (`rates.ts`), during
  * verification (`arrivals.ts`, `verification.ts`) and in the pool. The limits in `slots.ts` and `early.ts`
- * need no minimum, because groups do not share them. Blocks need none, because they give each group a turn
- * (`candidates.ts`).
+ * need no minimum, because groups do not share them. Blocks need no minimum either, because they give each
+ * group a turn (`candidates.ts`).
  *
- * Memory stays limited, because only the network's administrators, registrars and validators give rise to
- * groups. A group exceeds its minimum by at most one transaction, which may have any size.
+ * Memory use stays bounded, because new groups come only from the network's administrators, registrars and
+ * validators. A group exceeds its minimum by at most one transaction, which may have any size.
  */
 import { assert } from '../../core/base/index.ts'
 import type { Transaction } from '../../core/ledger/index.ts'
@@ -46,21 +46,20 @@ export class PoolSpace {
     }
   }
 
-  /**
-   * The number and the bytes of the transactions that wait for a block, and the number of ballots among them.
-   */
+  /** The count and total size of the transactions that wait for a block, and how many of them are ballots. */
   get waiting(): Readonly<Record<'count' | 'bytes' | 'ballots', number>> {
     return this.#waiting
   }
 
-  /** Whether the space that all parties share has room to verify one more transaction of this sender. */
+  /** Whether the common space has room to verify one more transaction from this sender. */
   mayArrive(transaction: Transaction, size: number, from: Sender, isOurs: boolean): boolean {
     const left = this.#left(transaction)
     let { count, bytes } = left
     if (from !== undefined) {
-      // Ballots from other nodes have a higher limit than ballots from clients (`isOurs`). Otherwise this
-      // node would refuse ballots that other nodes have accepted, and lack them when a proposal names them.
-      // Neither limit applies to the transactions that this node makes itself.
+      // The limit for ballots from this node's clients (`isOurs`) is lower than the limit for ballots from
+      // other nodes. Otherwise this node would refuse ballots that other nodes have accepted, and would be
+      // missing them when a proposal refers to them. Neither limit applies to transactions that this node
+      // creates itself.
       count = Math.min(count, isOurs ? this.limits.maxSubmitted : MAX_VERIFIER_JOBS)
       bytes = Math.min(bytes, MAX_VERIFYING_BYTES)
     }
@@ -75,7 +74,10 @@ export class PoolSpace {
     return this.#hasLittle(group) && this.arrivals.hasMinimum(from, group, this.minimum)
   }
 
-  /** Returns the entry, with `isRepeat` if its voter has a waiting ballot or a recent final one. */
+  /**
+   * Returns the entry, with `isRepeat` set if another of the voter's ballots is waiting in the pool or has
+   * recently become final.
+   */
   sorted(entry: PoolEntry): PoolEntry {
     const isRepeat = entry.transaction.kind === 'ballot' && this.slots.wouldRepeat(entry.slot)
     return isRepeat ? { ...entry, isRepeat } : entry

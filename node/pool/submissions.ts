@@ -1,17 +1,19 @@
 /**
- * The queue of clients that submit transactions. A node admits ballots to its pool no faster than the network
+ * Queues the transactions that clients submit. A node admits ballots to its pool no faster than the network
  * makes them final. So even under overload, all validators have verified a ballot before it is proposed.
- * Ballots that are not admitted yet wait in this queue. Their clients get the answer later, instead of
- * sending the same ballots again and again.
+ * Ballots wait in this queue until they are admitted. Their clients get a delayed answer, so they need not
+ * send the same ballots again and again.
  *
- * Requests take turns with a few transactions each, so that a voter does not wait behind thousands of ballots
- * of one client.
+ * Requests take turns, a few transactions at a time, so that a voter does not wait behind thousands of
+ * ballots from a single client.
  *
- * Gossiped ballots bypass this queue, and can use up the pool's places for ballots. The queue then still
- * admits a ballot if its election's share (`shares.ts`) has less than an equal part of these places. While
- * the verifier is busy, the queue admits a transaction only into guaranteed space (`space.ts`). The
- * transactions of one request keep their order. They go to the pool only when it is the client's turn to use
- * the main thread (`network/thread.ts`).
+ * Gossiped ballots bypass this queue, and can take all the places that the pool has for ballots. Even then,
+ * the queue admits a ballot if its election holds less than its fair share of those places (`shares.ts`).
+ * While the verifier is busy, the queue admits a transaction only if the transaction's group has guaranteed
+ * space left (`space.ts`).
+ *
+ * The transactions in a request keep their order. They go to the pool only when it is the client's turn to
+ * use the main thread (`network/thread.ts`).
  */
 import type { OfferedTransaction, PeerName, Transport } from '../../network/index.ts'
 import type { Chain } from '../chain/chain.ts'
@@ -52,8 +54,8 @@ interface Waiting {
 const BUSY: PoolOutcome = { code: 'busy', detail: 'the network gets more than it can process; try again' }
 
 /**
- * Maximum number of transactions in verification before clients must wait. Equal to the most that the pool
- * verifies at once for one sender (`arrivals.ts`).
+ * Maximum number of transactions under verification before clients must wait. The pool applies the same limit
+ * to any single sender (`arrivals.ts`).
  */
 const MAX_VERIFYING = Math.floor((MAX_SUBMITTED_JOBS * ROOM_SHARE) / (ROOM_SHARE + 1))
 
@@ -61,9 +63,9 @@ export class Submissions {
   readonly #dependencies: SubmissionsDependencies
   /** Number of requests in the queue. */
   #length = 0
-  /** The requests that wait for space in the pool, each with the function that wakes it. */
+  /** The requests that are waiting for space in the pool. Each maps to the function that wakes it. */
   readonly #sleeping = new Map<Waiting, () => void>()
-  /** Number of transactions in each of the last blocks. */
+  /** Number of transactions in each recent block. */
   #blocks: readonly number[] = []
   /** Maximum number of ballots that wait for a block. */
   #most = MIN_WAITING_TRANSACTIONS
@@ -113,8 +115,8 @@ export class Submissions {
   }
 
   /**
-   * Returns how many more transactions from clients the pool can take. Of the waiting transactions, only
-   * ballots count, so that drafts and rolls cannot keep voters out.
+   * Returns how many more transactions the pool can take from clients. Waiting ballots count against the
+   * limit, but other waiting transactions do not, so that drafts and rolls cannot keep voters out.
    */
   #places(): number {
     const { pool } = this.#dependencies
@@ -122,7 +124,9 @@ export class Submissions {
   }
 
   /**
-   * Whether a request's next transaction may enter a crowded pool, because its party has less than its part.
+   * Whether a request's next transaction may enter although the pool is crowded. It may if its share
+   * (`shares.ts`) holds less than a fair part of the places, or if it fits into guaranteed space
+   * (`space.ts`).
    */
   #mayPass({ claim, from }: Waiting): boolean {
     const { pool } = this.#dependencies
@@ -170,8 +174,8 @@ export class Submissions {
   }
 
   /**
-   * Schedules a check for free space in the pool. The timer only wakes the requests. They are served later,
-   * in their client's turn to use the main thread.
+   * Schedules a check for free space in the pool. The timer only wakes the requests. Each request is served
+   * later, when it is its client's turn to use the main thread.
    */
   #lookSoon(): void {
     const { clock } = this.#dependencies

@@ -1,6 +1,6 @@
-/** Counts how many transactions and bytes each party uses, and the totals of all parties. */
+/** Counts the transactions and bytes that each party has in the pool, and the totals over all parties. */
 
-/** A number of transactions, and their bytes. */
+/** A number of transactions and their total size in bytes. */
 export interface Space {
   readonly count: number
   readonly bytes: number

@@ -1,4 +1,4 @@
-/** The costly checks of new transactions: proofs and signatures. Ballots are verified in batches. */
+/** Runs the costly checks on new transactions: proofs and signatures. Ballots are verified in batches. */
 import { assert } from '../../core/base/index.ts'
 import type { BallotOutcome } from '../../core/election/index.ts'
 import {
@@ -23,7 +23,8 @@ export interface VerificationDependencies extends Pick<CommonParts, 'clock' | 'c
 }
 
 /**
- * The result of verifying a transaction and, for a ballot, its accelerator. `fault` is absent if it is valid.
+ * The result of verifying a transaction. For a ballot, it also covers the accelerator (extra data that speeds
+ * up verification). `fault` is absent if the transaction is valid.
  */
 export interface Verification extends Pick<BallotOutcome, 'accelerator' | 'made'> {
   readonly fault?: PoolOutcome | undefined
@@ -58,9 +59,9 @@ export interface Verifying<T> {
 }
 
 /**
- * Verifies the transactions that are not known to be valid: ballots in batches, and other transactions one at
- * a time. Only the other transactions are reported to the chain as verified, because the chain looks up
- * verified ballots in the pool.
+ * Verifies the transactions that are not already known to be valid. Ballots are verified in batches, and
+ * other transactions one at a time. The chain is told about verified transactions, except for ballots, which
+ * it looks up in the pool.
  */
 export function verifyEntries<T extends Pick<Held, 'entry' | 'minimumOf'>>(
   all: readonly T[],
@@ -120,8 +121,8 @@ async function verifyOther(
 }
 
 /**
- * Whether a transaction is a replay of one that is already final. Only checked under the protocol versions
- * whose ledger would accept the replay.
+ * Whether a transaction is a replay of one that is already final. The check runs only under older protocol
+ * versions, in which the ledger would accept the replay.
  */
 async function isRepeated(
   { transaction: { kind }, hash }: PoolEntry,
@@ -130,9 +131,9 @@ async function isRepeated(
 ): Promise<boolean> {
   if (!REPEATABLE.has(kind) || protocolVersionAt(chain.state(), chain.height() + 1) >= STEPS_VERSION)
     return false
-  // Let this node's own trustee resend the parts of its shuffle or decryption. That is necessary if an
-  // attacker has replayed an old part through a node of an older release, and the ledger has discarded the
-  // trustee's parts as a result.
+  // Let this node's own trustee resend the parts of its shuffle or decryption. An attacker may have replayed
+  // an old part through a node that runs an older release. The ledger then discards the trustee's parts, so
+  // the trustee must send them again.
   if (kind === 'mixingPart' && from === undefined) return false
   return chain.isFinal(hash)
 }
@@ -155,7 +156,7 @@ async function verifyBallots(
   let outcomes = await verifier.verify(jobs, 'normal')
   if (outcomes === 'busy' && usesMinimum) {
     // Some of these ballots use their group's guaranteed space (`space.ts`), so wait for the verifier instead
-    // of refusing them. While they wait, they keep their places among the transactions under verification.
+    // of refusing them. While they wait, they still count as under verification.
     await verifier.room()
     outcomes = await verifier.verify(jobs, 'normal')
   }

@@ -1,7 +1,10 @@
 /**
- * Checks whether a database has a complete finalised chain of this network: all heights exist, each block
- * names its parent, a quorum signed the last block, and the stored state has that block's state root. Blocks
- * are not executed again, because the chain of parent hashes ties every block to the signed last block.
+ * Checks whether a database holds a complete finalised chain for this network:
+ * - No height is missing, and each block refers to its parent.
+ * - A quorum signed the last block.
+ * - The stored state matches the last block's state root.
+ *
+ * Blocks are not executed again, because the parent hashes tie every block to the signed last block.
  */
 
 import type { Trust } from '../../client/index.ts'
@@ -39,7 +42,10 @@ export interface Thorough {
   readonly onHeight: (height: number, total: number) => void
 }
 
-/** The errors found in a database. `faults` describes the first `MAX_REPORTED_FAULTS`; `count` counts all. */
+/**
+ * The faults found in a database. `faults` describes at most the first `MAX_REPORTED_FAULTS` of them, and
+ * `count` is the total.
+ */
 export interface ChainFaults {
   readonly height: number
   readonly faults: readonly string[]
@@ -137,7 +143,8 @@ async function checkEntries(
 ): Promise<void> {
   const stored = await store.block(height)
   await look(async () => {
-    // Skip the signatures if the validator sets could not be loaded. `checkChain` has reported that fault.
+    // Skip the signature check if the validator sets could not be loaded. `checkChain` has already reported
+    // that fault.
     if (stored === undefined || (rules !== undefined && !proveBlock(stored, rules).ok)) throw unsigned(height)
   })
   const block = stored && decodeWholeBlock(stored.block)
@@ -202,8 +209,8 @@ async function checkState(
 }
 
 /**
- * The prefix of the messages about damage. The chain store's errors have the same prefix. `faultsOfChain`
- * removes it from the messages that it returns.
+ * The prefix of error messages that report damage. The chain store's errors have the same prefix.
+ * `faultsOfChain` removes the prefix from the messages that it returns.
  */
 const PREFIX = 'the database does not add up: '
 
@@ -227,8 +234,9 @@ export interface StoredSets {
 }
 
 /**
- * Loads the validator sets from the stored state. The state is not trusted, so this checks that the last
- * block of each set is certified and announces the next set. Returns undefined if the check fails.
+ * Loads the validator sets from the stored state. The state is not trusted, so the sets are checked against
+ * the blocks: the last block that each set signed must have a valid certificate and must announce the next
+ * set. Returns undefined if the check fails.
  */
 export async function storedSets(
   store: ChainStore,

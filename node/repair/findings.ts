@@ -45,8 +45,8 @@ export interface HomeFindings extends Partial<Omit<Findings, 'database'>> {
 }
 
 /**
- * Checks a database. A sound database is returned open, so that its lock keeps a daemon from starting. The
- * caller must close it.
+ * Checks a database. If it is sound, it is returned still open, so that its lock keeps a daemon from
+ * starting. The caller must close the database.
  */
 export async function lookAtDatabase(
   path: string,

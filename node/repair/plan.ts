@@ -1,29 +1,32 @@
 /**
- * Decides how to repair a home. This is a pure function, so that all cases are in one place. The "guards" are
- * the journal and the last-signed record. A "barrier" is a last-signed record that forbids all signatures up
- * to a height. The first goal is that the validator never contradicts a statement that it signed. The second
- * is that it votes again as soon as possible.
+ * Decides how to repair a home. The decision is a pure function, so that all cases are in one place. The
+ * first goal is that the validator never contradicts a statement that it signed. The second is that it votes
+ * again as soon as possible.
  *
- * - The last-signed record is lost and the journal is sound: the record follows exactly from the journal
- *   (`signed-slots.ts`).
- * - The journal is lost: the validator no longer knows which block it had prepared, and its next round change
- *   would have to name that block. So it must not sign again at any height where it may have voted. A barrier
- *   ensures this. A validator signs only at the height after its head, and the head is durable before that
- *   height begins. So no statement is above the database's height + 1, or above a height that a sound guard
- *   names.
- * - Both guards are lost: the database may have been fetched again after the validator last signed, so its
- *   height is not enough. A statement at h + 1 was signed on top of a block h to which a quorum had
- *   committed, and each validator in that quorum had block h - 1 in its database. Any quorum of other
- *   validators shares an honest validator with that quorum [R1]. So at least one of them is now at height
- *   h - 1 or more, and a barrier two above their highest height covers the statement. Therefore the barrier
- *   is two above the height of our own database, which must have caught up with the other validators.
- * - The database is damaged: LevelDB recovers what it can. If the result is not a complete chain, it is set
- *   aside, and the node fetches the chain from the network. The database's height then no longer tells what
- *   was signed.
+ * The "guards" are the journal and the last-signed record. A "barrier" is a last-signed record that forbids
+ * signing anything up to a given height.
  *
- * The other validators must finalise the heights up to a barrier without this validator, which follows as an
- * observer. If the other validators are fewer than a quorum, they could never do that. Then the operator must
- * confirm that no other node has a block above our database's height.
+ * - If the last-signed record is lost but the journal is sound, the exact record can be derived from the
+ *   journal (`signed-slots.ts`).
+ * - If the journal is lost, the validator no longer knows which block it had prepared. Its next round change
+ *   would have to name that block. So it must not sign again at any height where it may have voted, and a
+ *   barrier ensures this. A validator signs only at the height after its last block, and it first stores that
+ *   block durably. So the barrier goes at the database's height + 1, or at the height in a sound guard if
+ *   that is higher.
+ * - If both guards are lost, the database's height + 1 is not enough, because the database may have been
+ *   downloaded again since the validator last signed. Suppose that the validator signed at height h + 1. Then
+ *   a quorum had committed to block h, and each member of that quorum had block h - 1 in its database. Any
+ *   quorum of the other validators includes an honest member of that first quorum [R1]. So the highest height
+ *   among them is at least h - 1, and a barrier two heights higher covers h + 1. The barrier therefore goes
+ *   at the height of our own database + 2. This is safe only if our database has caught up with the other
+ *   validators.
+ * - If the database is damaged, LevelDB recovers what it can. If the result is not a complete chain, the
+ *   database is set aside, and the node fetches the chain from the network. The database's height then no
+ *   longer shows what was signed.
+ *
+ * Up to the barrier, this validator only observes, and the other validators must finalise blocks without it.
+ * They can never do that if they are fewer than a quorum. In that case, the operator must confirm that no
+ * other node has a block above our database's height.
  */
 import { compareSlots, type SignedSlot } from '../../storage/index.ts'
 import type { Findings } from './findings.ts'
@@ -41,7 +44,7 @@ export type RepairStep =
   | { readonly act: 'write-record'; readonly recorded: SignedSlot }
   /**
    * Writes a new journal and last-signed record, so that the validator signs nothing up to `height`. Keeps
-   * the existing last-signed record if that record is for a later statement.
+   * the existing last-signed record if it shows that the validator has signed something later.
    */
   | {
       readonly act: 'bar'
@@ -55,7 +58,7 @@ export type RepairStep =
 
 /**
  * The steps of a repair, or the reason why the home cannot be repaired as requested. If a crash interrupts
- * the steps, the daemon can either run safely in the home or refuses to start.
+ * the steps, the daemon afterwards either runs safely or refuses to start.
  */
 export type Plan =
   | { readonly ok: true; readonly steps: readonly RepairStep[] }
@@ -70,8 +73,9 @@ export function planRepair(
   options: PlanOptions,
 ): Plan {
   const mend: readonly RepairStep[] = database.is === 'damaged' ? [{ act: 'mend-database' }] : []
-  // Repair only the database if the journal and the record were not checked. Either the home has no validator
-  // key, or it was restored and its node will ask the other validators for their heights.
+  // If the journal and the last-signed record were not checked, repair only the database. This happens in a
+  // home without a validator key. It also happens in a restored home, whose node will ask the other
+  // validators for their heights instead.
   if (journal === undefined || lastSigned === undefined) return { ok: true, steps: mend }
   const findings = { database, journal, lastSigned }
   const isJournalSound = journal.is === 'sound' && !isOutOfDate(findings)
@@ -134,7 +138,8 @@ function heightOf({ database }: Findings): number | undefined {
 }
 
 /**
- * Whether no node has ever run in this home. `openGuards` also lets such a home start without its journal.
+ * Whether this home is new, meaning that no node has ever run in it. `openGuards` likewise lets a new home
+ * start without a journal.
  */
 function isNewHome({ database, journal, lastSigned }: Findings): boolean {
   const isJournalNew = journal.is === 'missing' || (journal.is === 'sound' && journal.height === 0)
@@ -146,12 +151,12 @@ function isNewHome({ database, journal, lastSigned }: Findings): boolean {
 /**
  * Whether an undamaged journal is outdated, for example because it comes from an older backup.
  *
- * The journal always reaches a height before the validator signs there. So the journal is outdated if the
- * last-signed record has a higher height.
+ * A validator always moves its journal to a height before it signs at that height. So the journal is outdated
+ * if the last-signed record is at a higher height.
  *
- * A journal below the chain's height counts as outdated only if the record is lost, although the node may
- * merely have observed the later heights. With a sound record, such a journal is harmless, because the node
- * begins a new journal.
+ * A journal may also be behind the chain. If the last-signed record is sound, this is harmless, because the
+ * node begins a new journal. If the record is lost, such a journal counts as outdated, even though the node
+ * may only have been an observer at the later heights.
  */
 function isOutOfDate({ database, journal, lastSigned }: Findings): boolean {
   if (journal.is !== 'sound') return false

@@ -1,36 +1,39 @@
 /**
  * Determines what a validator may have signed before its home was restored from a backup. The backup cannot
- * show this, because the old machine may have signed until it died. So the journal and the last-signed record
- * ("guards") start locked (`restored-home.ts`): no height begins, and the key signs nothing. They unlock when
- * a quorum of the other validators has reported its heights. This is safe for the following reasons:
+ * show this, because the old machine may have kept signing until it failed. So the journal and the
+ * last-signed record (the "guards") start out locked (`restored-home.ts`): the node takes no part in
+ * consensus and signs nothing. The guards unlock once a quorum of the other validators have reported their
+ * heights. This is safe for the following reasons:
  *
- * - Let s be the last height at which the old home signed. It did so on top of block s - 1, to which a quorum
- *   had committed. Each honest validator in that quorum had signed at height s - 1, and had first made its
- *   last-signed record durable.
- * - A validator answers only while its record is at most one height above its last block (`mayTellHeight`).
- *   So each of those honest validators answers with s - 2 or more, or not at all. This holds at any later
- *   time, even if the answering validator was itself restored or repaired.
- * - Any quorum of the other validators shares more than f validators with that quorum, so it includes one of
- *   those honest validators [R1]. So the highest answer H is at least s - 2, and a record at H + 2 covers
- *   everything that was ever signed. Each answer includes a certificate, so no validator can claim a height
- *   that the chain has not reached.
- * - The validator set may have changed since s. When this node knows of the change, its own chain has passed
- *   s, and its own height counts like an answer. An answer from a height whose validators this node does not
- *   know yet is ignored.
+ * - Let s be the last height at which the old home signed. By then, a quorum had committed to block s - 1.
+ *   Each honest member of that quorum had signed at height s - 1, and had first stored that height durably in
+ *   its last-signed record.
+ * - A validator reports its height only while its last-signed record is at most one height above its last
+ *   block (`mayTellHeight`). So each of those honest validators reports s - 2 or more, or does not answer at
+ *   all. This remains true at any later time, even if that validator has itself been restored or repaired.
+ * - Any quorum of the other validators has more than f members in common with that first quorum, where f is
+ *   the maximum number of faulty validators. So it includes one of those honest validators [R1]. The highest
+ *   reported height, H, is therefore at least s - 2, and a last-signed record at H + 2 covers everything that
+ *   the old home signed. Each answer includes a certificate, so no validator can claim a height that the
+ *   chain has not reached.
+ * - The validator set may have changed since height s. If this node knows of the change, its own chain has
+ *   passed s, and its own height is counted among the reported heights. The node ignores a reported height if
+ *   it does not yet know the validator set at that height.
  *
- * A mark in the journal keeps the validator silent at height H + 3, which the last-signed record does not
- * cover. So a statement with this key at that height can only come from the original home, which must still
- * be running. If this node hears such a statement, it stops (`../agreement/own-key.ts`) before it has signed
- * anything.
+ * The validator also stays silent at height H + 3. The last-signed record does not cover that height, so a
+ * mark in the journal enforces the silence. Any statement signed with this key at H + 3 must then come from
+ * the old home, which is therefore still running. If this node receives such a statement, it stops before it
+ * has signed anything (`../agreement/own-key.ts`).
  *
- * Many validators may be restored at once. If the validators that still vote are one short of a quorum, they
- * can never finalise the heights at which the restored validators are silent. Then one restored validator
- * *goes first*, if its operator says so:
+ * Several validators may be restored at once. If the validators that still vote are one short of a quorum,
+ * they can never finalise the heights at which the restored validators are silent. An operator can then tell
+ * one restored validator to *go first*:
  *
- * - All other validators that were not restored must have answered. Together with this validator they are
- *   exactly a quorum, so every decision needs all of them. If a block became final that no node has any more,
- *   one of them committed to it and reports it in its round changes.
- * - This validator votes at height H + 1, above the last round in which any node has heard it.
+ * - All validators that were not restored must have answered. Together with this validator they are exactly a
+ *   quorum, so every decision needs all of them. Suppose that a block became final, but no node has it any
+ *   more. Then one of these validators committed to that block, and reports it in its round changes.
+ * - This validator resumes voting at height H + 1. It skips every round up to the last one in which any node
+ *   has received a statement from it.
  */
 
 import {
@@ -69,9 +72,9 @@ export function mayTellHeight(last: SigningSlot | undefined, height: number): bo
 }
 
 /**
- * Whether a restored validator may vote before other restored validators in a network of n validators. It
- * then asks only quorum - 1 other validators, so every possible quorum must include one of the validators
- * asked.
+ * Whether a network of n validators allows a restored validator to vote before the other restored validators.
+ * Such a validator gets answers from only quorum - 1 others. That is safe only if every possible quorum
+ * includes at least one of those others.
  */
 export function canGoFirst(n: number): boolean {
   return 2 * quorum(n) >= n + 2
@@ -88,7 +91,7 @@ interface Dependencies {
   readonly transport: Transport
   readonly random: Random
   readonly logger: Logger
-  /** Returns the last statement of this validator that any node has heard. */
+  /** Returns this validator's latest statement that any node has received. */
   readonly lastHeard: () => Statement | undefined
   readonly onOpen: () => void
 }
@@ -100,7 +103,7 @@ export class Recovery {
   /** The highest height that each validator has reported, by the validator's public key in hexadecimal. */
   readonly #heights = new Map<string, number>()
   #opening: Promise<void> | undefined
-  /** Whether a peer knows a vote of this validator at a height that no other validator has reached. */
+  /** Whether a peer has seen this validator vote at a height that no other validator has reached. */
   #isAhead = false
   #hasToldOfOthers = false
 
@@ -125,7 +128,7 @@ export class Recovery {
 
   /**
    * Whether this validator votes before the other restored validators. In a network of two validators it
-   * always does, because the one other validator is less than a quorum.
+   * always does, because the other validator alone is not a quorum.
    */
   get #goesFirst(): boolean {
     const n = this.#validators.length
@@ -159,7 +162,7 @@ export class Recovery {
   }
 
   /**
-   * Whether exactly one more validator must report its height. That report may never come, if the missing
+   * Whether exactly one more validator must report its height. That report may never come if the missing
    * validator was also restored from a backup.
    */
   get #mayWaitForRestored(): boolean {
@@ -188,7 +191,7 @@ export class Recovery {
     const { validator, signature, certificate: encoded } = answer.value
     const certificate = encoded.length === 0 ? undefined : decodeCertificate(encoded)
     if (certificate?.ok === false) return false
-    // Without a certificate, the validator has no block yet.
+    // An answer without a certificate means that the validator has no blocks yet.
     const height = certificate?.value.height ?? 0
     // Ignore the answer for now if this node does not know the validators of that height yet. The peer is
     // asked again after the blocks below that height have arrived.
@@ -204,8 +207,8 @@ export class Recovery {
     const key = toHex(validators.keys[validator]!)
     const before = this.#heights.get(key)
     this.#heights.set(key, Math.max(height, before ?? 0))
-    // Warn once if one answer is still missing when another validator already answers for the second time.
-    // The missing validator may have been restored, too.
+    // Log a warning, once, if one answer is still missing by the time another validator answers for the
+    // second time. The missing validator may have been restored, too.
     if (before !== undefined && this.#mayWaitForRestored && !this.#hasToldOfOthers) {
       this.#hasToldOfOthers = true
       const advice = OTHERS_RESTORED
@@ -232,9 +235,9 @@ export class Recovery {
   }
 
   /**
-   * Returns the point from which this validator votes if it is the first restored validator to resume. The
-   * point is at the height after `highest`, above the last round in which peers heard this validator. Returns
-   * undefined if peers heard it at an even later height.
+   * Returns the point at which this validator resumes voting if it goes first. That point is at height
+   * `highest` + 1, after the last round in which peers saw a statement from this validator. Returns undefined
+   * if peers have seen such a statement at a later height.
    */
   #first(highest: number): VotingStart | undefined {
     const height = highest + 1
@@ -242,9 +245,9 @@ export class Recovery {
     if (heard === undefined || heard.height < height)
       return { recorded: barrierAt(highest), height, isSilent: false }
     if (heard.height > height) return undefined
-    // Start in the round after the one in which the validator was last heard, because it may have signed
-    // further statements in that round that no peer received. So the last-signed record is set to the first
-    // step of the new round, with an empty hash.
+    // Start one round after the last round in which peers saw a statement from this validator. In that last
+    // round, it may have signed further statements that no peer received. So set the last-signed record to
+    // the first step of the new round, with an all-zero hash.
     const slot = { height, round: heard.round + 1, step: 0 }
     return { recorded: { slot, hash: new Uint8Array(32) }, height, isSilent: false }
   }

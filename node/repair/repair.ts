@@ -1,8 +1,8 @@
 /**
- * `psephos repair`: checks a home's database, journal and last-signed record, plans their repair, and carries
- * out the plan. It deletes nothing and never forgets what was signed. The database's lock ensures that no
- * daemon runs in the home meanwhile. If the database cannot be opened, there is no lock, but then no daemon
- * can start either.
+ * Implements `psephos repair`: checks a home's database, journal and last-signed record, plans their repair,
+ * and carries out the plan. A repair deletes no data and never forgets what the validator signed. The
+ * database's lock keeps a daemon from running in the home during the repair. If the database cannot be
+ * opened, there is no lock, but then no daemon can start either.
  */
 
 import { quorum } from '../../consensus/index.ts'
@@ -33,7 +33,7 @@ export interface RepairOptions {
   readonly isFirst?: boolean
   readonly signedUpTo: number | undefined
   readonly thorough?: Thorough
-  /** Milliseconds since 1970, used in the names of files that are set aside. */
+  /** The current time in milliseconds since 1970. It goes into the names of files that are set aside. */
   readonly now: number
 }
 
@@ -46,7 +46,10 @@ export interface Repair {
   close(): Promise<void>
 }
 
-/** Checks a home without changing it. Rejects with a `NodeError`, such as `home-in-use` if a daemon runs. */
+/**
+ * Checks a home without changing it. Rejects with a `NodeError`, such as `home-in-use` if a daemon is
+ * running.
+ */
 export function openRepair(options: RepairOptions): Promise<Repair> {
   return look(options).catch(throwNodeError)
 }
@@ -56,7 +59,7 @@ async function look(options: RepairOptions): Promise<Repair> {
   const paths = dataPaths(home.directory)
   const { finding, database } = await lookAtDatabase(paths.database, home, thorough)
   try {
-    // A restored home has no journal and last-signed record to check. Its node will ask the other validators
+    // A restored home has no journal or last-signed record to check. Its node will ask the other validators
     // for their heights, unless the operator passes `--signed-up-to` or `--alone`.
     const isMarked = await isRestored(paths)
     const doesAsk = isMarked && signedUpTo === undefined && !isAlone
@@ -66,8 +69,8 @@ async function look(options: RepairOptions): Promise<Repair> {
     const guards = signatory && (await lookAtGuards(paths, signatory))
     const n = (sets?.genesisAt((store?.height() ?? 0) + 1) ?? home.genesis).validators.length
     const canOthersGoOn = n - 1 >= quorum(n)
-    // If the home was restored, force the step that forbids signing up to a height, even if the home looks
-    // sound or new. No other step removes the mark `data/restored`.
+    // If the home was restored, force the `bar` step (which forbids signing up to a height), even if the home
+    // looks sound or new. No other step removes the marker file `data/restored`.
     const choices = { canOthersGoOn, isAlone, signedUpTo: signedUpTo ?? (isMarked ? 0 : undefined) }
     const plan =
       isFirst === true
@@ -86,8 +89,9 @@ async function look(options: RepairOptions): Promise<Repair> {
 }
 
 /**
- * Returns the data that is needed to derive this validator's signatures from its journal, or undefined
- * without a validator key. If the database is not sound, assumes the validators of the genesis file.
+ * Returns the data needed to work out from the journal what this validator has signed. Returns undefined if
+ * the home has no validator key. If the database is not sound, the validators are assumed to be those in the
+ * genesis file.
  */
 function signatoryOf(
   { genesis, networkId, keys }: Home,
@@ -122,8 +126,8 @@ async function carryOut(
         await keepCopy(paths.lastSigned)
         return saveLastSigned(paths.lastSigned, step.recorded)
       case 'bar':
-        // Write the last-signed record before the journal. If the process crashes in between, the record
-        // alone is the better protection against signing twice.
+        // Write the last-signed record before the journal. If the process crashes in between, only one of the
+        // two is written, and the record protects against double signing better than the journal does.
         await keepCopy(paths.lastSigned)
         await saveLastSigned(paths.lastSigned, step.recorded)
         await keepCopy(paths.journal)

@@ -1,8 +1,8 @@
 /**
- * Keeps a restored home from signing. While the file `data/restored` exists, it is unknown what the validator
- * signed last. So the journal and the last-signed record (the "guards") stay locked until `recovery.ts` has
- * found a safe height. The file is removed only when both guards are on disk, so after an earlier crash the
- * node asks the other validators again.
+ * Keeps a restored home from signing. While the file `data/restored` exists, the node does not know what the
+ * validator signed last. So the journal and the last-signed record (the "guards") stay locked until
+ * `recovery.ts` has found a safe height. The file is removed only after both guards are on disk. If the node
+ * crashes before then, it asks the other validators for their heights again.
  */
 import { rm } from 'node:fs/promises'
 import { MAX_HEIGHT, MAX_ROUND } from '../../consensus/index.ts'
@@ -34,7 +34,7 @@ export interface VotingStart {
   readonly isSilent: boolean
 }
 
-/** Returns a `VotingStart` with which the validator also skips the first height after `recorded`. */
+/** Returns a `VotingStart` that also keeps the validator silent at the first height after `recorded`. */
 export function afterSilence(recorded: SignedSlot): VotingStart {
   return { recorded, height: recorded.slot.height + 1, isSilent: true }
 }
@@ -55,7 +55,8 @@ export function lockGuards(make: (start: VotingStart) => Promise<Guards>, goesFi
   return {
     goesFirst,
     journal: {
-      // While locked, the journal reports a height above every chain, so that the runner begins no height.
+      // While locked, the journal reports a height that no chain can reach, so the consensus runner never
+      // starts a height.
       height: () => guards?.journal.height() ?? MAX_HEIGHT,
       records: () => guards?.journal.records() ?? [],
       append: (record) => journal().append(record),
@@ -79,14 +80,15 @@ export function lockGuards(make: (start: VotingStart) => Promise<Guards>, goesFi
 }
 
 /**
- * Creates the locked journal and last-signed record of a restored home. Unlocking writes a record that lies
- * above everything that the validator may have signed, and a journal for the height at which it resumes.
+ * Creates the locked journal and last-signed record of a restored home. Unlocking them writes a last-signed
+ * record that covers everything the validator may have signed. It also writes a journal for the height at
+ * which the validator resumes.
  */
 export async function restoredGuards(paths: DataPaths): Promise<LockedGuards> {
   return lockGuards(
     async (start) => {
-      // If a crash interrupted an earlier unlock, a higher record may be on disk. Keep that record, because
-      // the last-signed record must never go back.
+      // If a crash interrupted an earlier unlock, a later last-signed record may already be on disk. Keep
+      // that one, because the last-signed record must never move backwards.
       const known = (await readLastSigned(paths.lastSigned))?.recorded
       const isHigher = known !== undefined && compareSlots(known.slot, start.recorded.slot) > 0
       const { recorded, height, isSilent } = isHigher ? afterSilence(known) : start

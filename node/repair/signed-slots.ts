@@ -1,6 +1,7 @@
 /**
  * Determines the last statement that a validator may have signed. The statement is derived from the journal
- * if possible. Otherwise a "barrier" takes its place: a record that forbids all signatures up to a height.
+ * if possible. Otherwise a "barrier" is used instead: a last-signed record that forbids signing anything up
+ * to a given height.
  */
 
 import {
@@ -41,14 +42,14 @@ export function barrierAt(height: number): SignedSlot {
 }
 
 /**
- * Derives the last-signed record from a sound journal. All inputs that lead to a statement are durable before
- * the statement is signed. So replaying the journal yields every statement that was signed, and at most adds
- * statements that were about to be signed. The resulting record also forbids signatures below the journal's
- * height.
- *
- * Returns undefined if a journal record cannot be decoded. If the validators are only assumed (`isCertain` is
- * false) and a signature in the journal disproves the assumption, the record forbids all signatures at the
+ * Derives the last-signed record from a sound journal. The validator stores every input durably before it
+ * signs a statement that follows from that input. So replaying the journal yields every statement that was
+ * signed, and possibly some that were about to be signed. The resulting record also forbids signing below the
  * journal's height.
+ *
+ * Returns undefined if a journal entry cannot be decoded. If `isCertain` is false, the validator set is only
+ * a guess. If a signature in the journal shows that guess to be wrong, the returned record also forbids
+ * signing anything at the journal's height.
  */
 export function signedAccordingTo(
   journal: { readonly height: number; readonly records: readonly Uint8Array[] },

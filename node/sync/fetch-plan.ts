@@ -1,11 +1,12 @@
 /**
- * Decides which blocks to request from which peer, based on the blocks that have arrived, the requests in
- * progress, and the heights that peers claim. Blocks are imported in order, so the lowest missing heights
- * come first. Each range goes to one peer, and each peer has one range at a time.
+ * Decides which blocks to request from which peer. The decision depends on the blocks that have arrived, the
+ * requests in progress, and the heights that peers claim. Blocks are imported in order, so the lowest missing
+ * heights are requested first. Each range of heights goes to one peer, and each peer is asked for one range
+ * at a time.
  *
- * The next block to import is exempt from the limits on requests, so that neither slow peers nor a full
- * buffer can hold it up. If that block does not arrive in time, a second peer is asked for the same range. A
- * node that has nearly caught up asks the second peer sooner, because the other validators may need its vote.
+ * The request limits do not apply to the next block to import, so that neither slow peers nor a full buffer
+ * can hold it up. If that block does not arrive in time, a second peer is asked for the same range. A node
+ * that has nearly caught up asks the second peer sooner, because the other validators may need its vote.
  */
 import {
   SYNC_BATCH_BLOCKS,
@@ -27,14 +28,19 @@ export interface FetchRange {
 
 export interface FetchView {
   readonly head: number
-  /** The first height that cannot be requested yet, because this node does not know its validators. */
+  /**
+   * The first height that cannot be requested yet, because this node does not know the validator set at that
+   * height.
+   */
   readonly end: number
   readonly nowMs: number
   /** Peers without a current request, in order of preference, each with the height that it claims. */
   readonly free: readonly { readonly peer: string; readonly height: number }[]
   /** Requests in progress. `from` is the next height that the peer must send. */
   readonly underWay: readonly (FetchRange & { readonly sinceMs: number })[]
-  /** Whether the block of this height has been downloaded and waits for lower blocks to be imported. */
+  /**
+   * Whether the block at this height has been downloaded and is waiting for earlier blocks to be imported.
+   */
   readonly hasArrived: (height: number) => boolean
   readonly heldBytes: number
 }
@@ -76,15 +82,15 @@ export function planFetches(view: FetchView): readonly FetchRange[] {
 }
 
 /**
- * Returns the requested range with the next block to import, if that request is overdue and no second peer
- * has been asked yet.
+ * Returns the requested range that contains the next block to import, if that request is overdue and no
+ * second peer has been asked yet.
  */
 function lateRange({ head, nowMs, free, underWay, hasArrived }: FetchView): FetchRange | undefined {
   if (hasArrived(head + 1)) return undefined
   const awaited = underWay.filter(({ from, to }) => from <= head + 1 && head + 1 < to)
   const [only] = awaited
-  // The node counts as nearly caught up if at least one peer claims a height just above ours. Using the
-  // highest claim instead would let a faulty peer lengthen the wait.
+  // The node counts as nearly caught up if at least one idle peer claims a height just above ours. If the
+  // highest claim were used instead, a faulty peer could lengthen the wait.
   const isNear = free.some(({ height }) => head < height && height <= head + SYNC_NEAR_BLOCKS)
   const waitMs = isNear ? SYNC_GRACE_MS : SYNC_HEDGE_MS
   return awaited.length === 1 && only !== undefined && nowMs - only.sinceMs >= waitMs ? only : undefined

@@ -1,13 +1,16 @@
 /**
- * Fetches missing blocks: requests ranges from several peers at once (`fetch-plan.ts` decides which),
- * verifies certificates as blocks arrive, and imports the blocks in order. The buffer holds only blocks that
- * a quorum has signed. The proofs of their ballots are not verified during the import, but later
+ * Fetches missing blocks. The node requests ranges of blocks from several peers at once, as planned by
+ * `fetch-plan.ts`. It verifies each block's certificate on arrival, and imports the blocks in order. So only
+ * blocks that a quorum has signed are buffered. The proofs in their ballots are verified after the import
  * (`../chain/recheck.ts`).
  *
- * A peer that sends a wrong block is disconnected. If a peer sends nothing, or fewer blocks than it claims to
- * have, the node lowers the height that it assumes for the peer. If a peer is so slow that another peer
- * delivers its range first, the slow peer is not asked for a while. In all cases another peer gets the range.
- * The node stops reading an answer after `BLOCKS_TIMEOUT_MS`, so that a slow peer cannot keep its range.
+ * If a peer fails to deliver its range, another peer gets the range. In addition:
+ * - A peer that sends a wrong block is disconnected.
+ * - If a peer sends nothing, or fewer blocks than it claims to have, the node lowers its record of that
+ *   peer's height.
+ * - If a peer is so slow that another peer delivers the range first, the slow peer is not asked for a while.
+ *
+ * The node stops reading an answer after `BLOCKS_TIMEOUT_MS`, so that a slow peer cannot hold on to a range.
  */
 import { type Refusal, type Result, refuse } from '../../core/base/index.ts'
 import type { PeerName } from '../../network/index.ts'
@@ -55,14 +58,14 @@ export class Fetching {
   #heldBytes = 0
   #highestProven = 0
   /**
-   * When the node started, or when a fetched block last showed that the node is behind. A peer's mere claim
-   * to have higher blocks never changes this time.
+   * The time at which the node started, or at which a fetched block last showed that the node is behind. A
+   * peer cannot change this time merely by claiming to have later blocks.
    */
   #behindAt = 0
   #isBehind = false
   /**
-   * The first height whose validators are not known yet. The certificates of blocks from this height on
-   * cannot be checked, so these blocks are not requested.
+   * The first height for which the validator set is not known yet. Blocks from this height on are not
+   * requested, because their certificates cannot be checked.
    */
   #unknownFrom = Number.POSITIVE_INFINITY
   /** Aborted to wake the loop in `run`. */
@@ -84,18 +87,18 @@ export class Fetching {
   }
 
   /**
-   * Whether the node believes a peer's unproved claim to have higher blocks, and counts as catching up. It
-   * does so for `BLOCKS_TIMEOUT_MS` after its start, and for as long after a fetched block has shown that it
-   * is behind.
+   * Whether a peer's unproven claim to have later blocks is enough for this node to count as catching up.
+   * This is true for `BLOCKS_TIMEOUT_MS` after the node starts, and again for `BLOCKS_TIMEOUT_MS` whenever a
+   * fetched block shows that the node is behind.
    */
   get mayBeBehind(): boolean {
     return this.#dependencies.clock.monotonic() - this.#behindAt < BLOCKS_TIMEOUT_MS
   }
 
   /**
-   * Whether certificates have proved that this node lacks blocks. Stays true until the node has imported all
-   * blocks whose certificates it has verified. Peers' claimed heights and the blocks' times play no part,
-   * because a faulty validator can choose both freely.
+   * Whether certificates have proved that this node is missing blocks. Stays true until the node has imported
+   * every block whose certificate it has verified. The heights that peers claim and the timestamps of blocks
+   * are ignored, because a faulty validator can choose both freely.
    */
   get isBehind(): boolean {
     if (this.#hasAllProven()) this.#isBehind = false
@@ -103,8 +106,8 @@ export class Fetching {
   }
 
   /**
-   * Fetches and imports blocks until no available peer claims a higher block or the signal is aborted.
-   * Rejects with a `NodeError` if the node must stop. Only one call may run at a time.
+   * Fetches and imports blocks until the signal is aborted, or until no available peer claims to have a later
+   * block. Rejects with a `NodeError` if the node must stop. Only one call may run at a time.
    */
   async run(signal: AbortSignal): Promise<void> {
     const { chain, clock, onChange } = this.#dependencies
@@ -154,9 +157,9 @@ export class Fetching {
   }
 
   /**
-   * Records whether an imported block shows that this node is behind. A node that lacks only one recent block
-   * does not count as behind. Otherwise a peer could keep the node from voting by relaying each new block to
-   * it.
+   * Records whether an imported block shows that this node is behind. A node that is missing only one recent
+   * block does not count as behind. Otherwise a peer could stop the node from voting just by relaying each
+   * new block to it.
    */
   #noteProgress(): void {
     const { chain, clock } = this.#dependencies
@@ -184,8 +187,8 @@ export class Fetching {
     if (this.#options.validatorSets.isCertain(this.#unknownFrom)) this.#unknownFrom = Number.POSITIVE_INFINITY
     const free = standings.above(head).filter(({ peer }) => !this.#underWay.has(peer))
     const isKept = ({ peer }: { readonly peer: PeerName }): boolean => transport.isKept?.(peer) === true
-    // If a validator or configured peer has the next block, ask it even if other peers were already asked for
-    // that block.
+    // If a validator or configured peer has the next block, ask that peer for the block even if other peers
+    // have already been asked.
     const counts = (range: UnderWay): boolean => range.from > head + 1 || isKept(range) || !free.some(isKept)
     return planFetches({
       head,
@@ -227,8 +230,9 @@ export class Fetching {
         timer.cancel()
         timer = startTimer()
         const proven = this.#prove(chunk, range.from)
-        // Excuse the error `unknown-set` only if this node does not know the validators of the requested
-        // height yet. Otherwise the error means that the peer has sent a block of another height.
+        // The error `unknown-set` is not the peer's fault if this node does not yet know the validator set at
+        // the requested height. Otherwise the error means that the peer has sent a block from a different
+        // height.
         const isEarly = !this.#options.validatorSets.isCertain(range.from)
         if (!proven.ok && proven.error.code === 'unknown-set' && isEarly) {
           this.#unknownFrom = Math.min(range.from, this.#unknownFrom)
@@ -281,8 +285,8 @@ export class Fetching {
   }
 
   /**
-   * Removes buffered blocks at heights that the chain already has. Stops the node if a buffered block has the
-   * height of the chain's last block but differs from it, because that is a fork.
+   * Removes buffered blocks at heights that the chain has already reached. Stops the node if it finds a fork:
+   * a buffered block that differs from the chain's last block but has the same height.
    */
   async #dropOld(): Promise<void> {
     const { chain } = this.#dependencies

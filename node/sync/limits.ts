@@ -1,21 +1,24 @@
-/** Limits and delays of catching up with the chain. */
+/** Limits and delays for catching up with the chain. */
 import { assert } from '../../core/base/index.ts'
 import { MIB } from '../limits.ts'
 import { MAX_BLOCKS_ANSWER_BYTES } from '../peers/limits.ts'
 
-/** How often peers are asked for their height. If gossip loses a block, the node notices within this time. */
+/**
+ * How often peers are asked for their height. If the node misses a gossiped block, it notices within this
+ * time.
+ */
 export const STATUS_INTERVAL_MS = 2000
 /**
- * Maximum number of validators and configured peers that are asked for their height at once. Up to as many
- * other peers are asked as well.
+ * Maximum number of validators and configured peers that are asked for their height at once. The same limit
+ * applies separately to all other peers.
  */
 export const MAX_STATUS_PEERS = 16
 /**
- * How long a starting validator waits for a quorum of validators to report their heights. After that, it
+ * How long a validator waits at startup for a quorum of validators to report their heights. After that, it
  * continues with the peers that it can reach.
  */
 export const START_WAIT_MS = 3000
-/** How often a starting validator asks its peers for their heights. */
+/** How often a validator asks its peers for their heights during startup. */
 export const START_STATUS_INTERVAL_MS = 200
 /**
  * How long the node waits before it asks a peer for its height again, if that peer has never answered. Most
@@ -24,27 +27,31 @@ export const START_STATUS_INTERVAL_MS = 200
 export const STATUS_SILENCE_MS = 30_000
 /** How long the node waits for a peer's answer about its height. */
 export const STATUS_TIMEOUT_MS = 2000
-/** How long the node waits for each further block that it has requested from a peer. */
+/** How long the node waits for each block that it has requested from a peer. */
 export const BLOCKS_TIMEOUT_MS = 10_000
 /** How long the node waits for a missing block to arrive by gossip before it requests the block. */
 export const SYNC_GRACE_MS = 300
 /** Maximum number of blocks in one request. It must not exceed the limit of the `blocks` protocol. */
 export const SYNC_BATCH_BLOCKS = 64
 /**
- * Maximum bytes of blocks that the node accepts in one answer. Equal to the most that an honest peer sends
- * (`MAX_BLOCKS_ANSWER_BYTES`). The node requests the rest of the range again, from any peer.
+ * Maximum total size of the blocks that the node accepts in one answer. An honest peer has the same limit for
+ * sending (`MAX_BLOCKS_ANSWER_BYTES`). If an answer ends at this limit, the node requests the rest of the
+ * range again, from any peer.
  */
 export const SYNC_RANGE_BYTES: number = 16 * MIB
 /**
- * Maximum number of ranges of blocks that are fetched at once, each from a different peer. One extra range is
- * allowed if it has the next block to import, because all later blocks wait for that block.
+ * Maximum number of block ranges that are fetched at once, each from a different peer. One extra range is
+ * allowed if it contains the next block to import, because all later blocks are waiting for that block.
  */
 export const SYNC_RANGES = 4
-/** Maximum bytes of downloaded blocks that wait for lower blocks: enough for all requested ranges. */
+/**
+ * Maximum total size of the downloaded blocks that are waiting for earlier blocks. It is enough for all
+ * requested ranges.
+ */
 export const SYNC_BUFFER_BYTES: number = SYNC_RANGES * SYNC_RANGE_BYTES
 /**
- * How many blocks above the chain's height may be requested: two full requests for each of the `SYNC_RANGES`
- * peers. The window limits the number of buffered blocks when blocks are small.
+ * How far beyond its own height the node may request blocks. This allows two full requests for each of the
+ * `SYNC_RANGES` peers. The window limits how many blocks are buffered when blocks are small.
  */
 export const SYNC_WINDOW_BLOCKS: number = 2 * SYNC_RANGES * SYNC_BATCH_BLOCKS
 /**
@@ -58,23 +65,23 @@ export const SYNC_HEDGE_MS = 3000
  */
 export const SYNC_NEAR_BLOCKS = 4
 /**
- * How often a validator asks peers for their heights after it has seen a commit vote, until it has the final
+ * How often a validator asks peers for their heights between seeing a commit vote and getting the final
  * block. The peers may have finalised the block without this validator.
  */
 export const OVERDUE_STATUS_INTERVAL_MS = 500
 /**
  * Maximum number of validators and configured peers that are asked for their height in each
- * `OVERDUE_STATUS_INTERVAL_MS`. Up to as many other peers are asked as well.
+ * `OVERDUE_STATUS_INTERVAL_MS`. The same limit applies separately to all other peers.
  */
 export const OVERDUE_STATUS_PEERS = 4
 /** How often a node that is catching up logs its progress. */
 export const SYNC_PROGRESS_MS = 5000
 /**
- * How long a peer is not asked for blocks after it has sent a wrong block, or has been so slow that another
- * peer delivered the requested blocks first.
+ * How long the node stops asking a peer for blocks after the peer has sent a wrong block. It also applies to
+ * a peer that was so slow that another peer delivered the requested blocks first.
  */
 export const SYNC_AVOID_MS = 30_000
-/** How long a peer is not asked for blocks after it has answered a request without any block. */
+/** How long the node stops asking a peer for blocks after the peer has answered a request with no blocks. */
 export const SYNC_PATIENCE_MS = 2000
 /** Maximum number of peers whose heights are remembered. */
 export const MAX_KNOWN_PEERS = 1024

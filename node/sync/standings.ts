@@ -10,27 +10,31 @@ import { MAX_KNOWN_PEERS, STATUS_SILENCE_MS } from './limits.ts'
 
 interface Standing {
   readonly height: number
-  /** The peer is not asked for blocks before this time. All times here are of the monotonic clock. */
+  /**
+   * The peer is not asked for blocks before this time. All times in this record come from the monotonic
+   * clock.
+   */
   readonly avoidedUntil: number
   /**
-   * When the peer was last asked for blocks or, if never, when it was first seen. The peer that has waited
-   * longest is asked next.
+   * When the peer was last asked for blocks. For a peer that has never been asked, when it was first seen.
+   * The peer with the earliest time is asked next.
    */
   readonly askedAt: number
-  /** Whether the peer delivered all blocks of its last request in time. Such peers are preferred. */
+  /** Whether the peer delivered all the blocks in time when it was last asked. Such peers are preferred. */
   readonly hasServed: boolean
   /**
-   * By how many milliseconds, at least, the peer's clock was ahead of ours when it last reported its status.
-   * Negative if the peer's clock was behind. 0 if the time that the request took can explain the difference.
+   * How far ahead of our clock the peer's clock was when it last reported its status, in milliseconds.
+   * Negative if the peer's clock was behind. Only the part of the difference that the request's round trip
+   * cannot explain is counted, so the value may be 0.
    */
   readonly clockLeadMs?: number
   /**
-   * Since when the peer has answered every status request, and when its last answer came. Absent if the peer
-   * did not answer the last request.
+   * The peer has answered every status request since the time `since`, most recently at the time `last`.
+   * Absent if the peer did not answer the last request.
    */
   readonly answers?: { readonly since: number; readonly last: number } | undefined
   /**
-   * A peer that has never answered is not asked for its status again before this time. Most of these peers
+   * If the peer has never answered, it is not asked for its status again before this time. Most such peers
    * are clients.
    */
   readonly silentUntil: number
@@ -62,7 +66,10 @@ export class Standings {
     return this.#of(peer).clockLeadMs
   }
 
-  /** Returns since when the peer has answered all status requests, or undefined if it missed the last one. */
+  /**
+   * Returns the time since which the peer has answered every status request, or undefined if it missed the
+   * last one.
+   */
   answersSince(peer: PeerName): number | undefined {
     return this.#of(peer).answers?.since
   }
@@ -72,7 +79,7 @@ export class Standings {
     return this.#connected().filter((peer) => this.#of(peer).silentUntil <= now)
   }
 
-  /** Records a peer's status. `askedAt` is the time of the request by our wall clock. */
+  /** Records a peer's status. `askedAt` is when the request was sent, according to our wall clock. */
   answered(
     peer: PeerName,
     { height, time }: { readonly height: number; readonly time: number },
@@ -82,8 +89,8 @@ export class Standings {
     const clockLeadMs = time > now ? time - now : Math.min(0, time - askedAt)
     const last = this.#clock.monotonic()
     const before = this.#of(peer).answers
-    // After a long gap, restart the time `since`. The peer was probably disconnected during the gap, and
-    // missed no request only because it was not asked.
+    // Reset `since` after a long gap between answers. The peer was probably disconnected during the gap. It
+    // did not miss any request, but only because none was sent.
     const isAgain = before !== undefined && last - before.last <= STATUS_SILENCE_MS
     this.#change(peer, { height, clockLeadMs, answers: { since: isAgain ? before.since : last, last } })
   }
@@ -108,7 +115,7 @@ export class Standings {
     for (const peer of this.#connected()) this.claims(peer, height)
   }
 
-  /** Lowers a peer's height to the last block that it has delivered. */
+  /** Lowers a peer's recorded height to the height of the last block that it has delivered. */
   showed(peer: PeerName, height: number): void {
     this.#change(peer, { height: Math.min(height, this.#of(peer).height) })
   }
@@ -127,9 +134,9 @@ export class Standings {
   }
 
   /**
-   * Lists the connected peers that claim more than `height` and may be asked for blocks. Validators and
+   * Lists the connected peers that claim a height above `height` and may be asked for blocks. Validators and
    * configured peers come first, because an attacker can claim a height under any number of peer ids. Next
-   * are the peers that answered their last request in full, then the peers that were asked longest ago.
+   * come the peers that answered their last request in full, then the peers that were least recently asked.
    */
   above(height: number): readonly { readonly peer: PeerName; readonly height: number }[] {
     const now = this.#clock.monotonic()
@@ -153,7 +160,7 @@ export class Standings {
   }
 
   #change(peer: PeerName, change: Partial<Standing>): void {
-    // Treat a new peer as just asked, so that the known peers are asked for blocks before it.
+    // Treat a new peer as if it had just been asked, so that known peers are asked for blocks first.
     const before = this.#peers.get(peer) ?? { ...UNKNOWN, askedAt: this.#clock.monotonic() }
     this.#peers.set(peer, { ...before, ...change })
   }

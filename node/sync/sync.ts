@@ -1,20 +1,21 @@
 /**
- * Catches up with the chain. It learns of missing blocks from status requests, gossiped blocks, and consensus
- * messages of later heights, and has the missing blocks fetched (`fetching.ts`). It relies only on blocks
- * that a quorum has signed. If a peer claims heights that it cannot deliver, the claim is dropped.
+ * Catches up with the chain. The node learns of missing blocks from status requests, from gossiped blocks,
+ * and from consensus messages for later heights. `fetching.ts` then fetches those blocks. The node relies
+ * only on blocks that a quorum has signed. If a peer cannot deliver the blocks that it claims to have, its
+ * claim is dropped.
  *
- * A starting validator counts as catching up until it knows the heights of a quorum. After START_WAIT_MS it
- * goes on with the peers that it can reach, so that a new network can start. Later it counts as catching up
- * whenever certificates prove that it is behind, until it has imported the certified blocks. Not voting while
- * catching up only saves work. Safety does not depend on it, because the journal and the last-signed record
- * prevent the validator from equivocating.
+ * At startup, a validator counts as catching up until it knows the heights of a quorum of validators. After
+ * `START_WAIT_MS` it makes do with the peers that it can reach, so that a new network can start. Later, it
+ * counts as catching up whenever certificates prove that it is behind, until it has imported the certified
+ * blocks. A validator does not vote while it catches up, but this is only to save work. Safety does not
+ * depend on it, because the journal and the last-signed record prevent the validator from equivocating.
  *
  * Status requests and fetching run in separate loops, so that a slow peer in one loop does not delay the
- * other loop. A poll for the peers' status lasts at most STATUS_TIMEOUT_MS.
+ * other loop. A poll for the peers' status lasts at most `STATUS_TIMEOUT_MS`.
  *
- * A faulty validator could delay another's start by claiming a high block and supplying old blocks slowly
- * (`Fetching.mayBeBehind`). This delay is limited to BLOCKS_TIMEOUT_MS. After that time, a validator votes
- * whenever it has imported all certified blocks that it knows of.
+ * A faulty validator could delay another validator's startup by claiming a much greater height and then
+ * supplying old blocks slowly (`Fetching.mayBeBehind`). This delay is limited to `BLOCKS_TIMEOUT_MS`. After
+ * that time, a validator votes whenever it has imported all certified blocks that it knows of.
  */
 import { setMaxListeners } from 'node:events'
 import { quorum } from '../../consensus/index.ts'
@@ -44,8 +45,8 @@ import { Standings } from './standings.ts'
 export interface SyncListener {
   readonly onMayVote: (mayVote: boolean) => void
   /**
-   * Called for each node that answers a status request. The callback can ask that node further questions that
-   * must be answered before this node votes.
+   * Called for each node that answers a status request. The callback can send that node any further requests
+   * that must be answered before this node votes.
    */
   readonly onNode: (peer: PeerName, signal: AbortSignal) => Promise<void>
 }
@@ -61,13 +62,15 @@ export class Sync {
   /** Number of status polls so far. If there are many peers, each poll asks different peers. */
   #turns = 0
   #isStarting = true
-  /** Whether a status poll has had enough answers, or has ended after `START_WAIT_MS`. */
+  /**
+   * Whether enough peers have answered a status poll, or a poll has finished after `START_WAIT_MS` ran out.
+   */
   #hasAskedEnough = false
   #isCaughtUp = false
   #mayVote = false
-  /** Running requests for a peer's block that differs from our head. */
+  /** Requests in progress for the last block of a peer that has our height but reports a different block. */
   readonly #comparisons = new Map<PeerName, Promise<void>>()
-  /** Running status requests that `expectBlock` has sent. */
+  /** Status requests in progress that `expectBlock` has sent. */
   readonly #overdueAsks = new Map<PeerName, Promise<void>>()
   #overdueTimer: Timer | undefined
   #waking = new AbortController()
@@ -87,7 +90,8 @@ export class Sync {
 
   start(listener: SyncListener): void {
     this.#listener = listener
-    // Each running request adds an abort listener. The number of peers bounds the number of requests.
+    // Lift the limit on abort listeners, because each request in progress adds one. The number of requests is
+    // bounded by the number of peers.
     setMaxListeners(Number.POSITIVE_INFINITY, this.#stopping.signal)
     this.#startedAt = this.#dependencies.clock.monotonic()
     this.#fetching.start()
@@ -121,7 +125,7 @@ export class Sync {
     return this.#isCaughtUp
   }
 
-  /** Whether a peer is a node, which it shows by sending a status. Clients never send one. */
+  /** Whether a peer is a node rather than a client. Only nodes answer status requests. */
   isNode(peer: PeerName): boolean {
     return this.#standings.hasAnswered(peer)
   }
@@ -136,7 +140,7 @@ export class Sync {
   }
 
   /**
-   * Returns since when a peer has answered all status requests, by the monotonic clock, or undefined if it
+   * Returns the monotonic time since which a peer has answered every status request, or undefined if it
    * missed the last one.
    */
   answersSince(peer: PeerName): number | undefined {
@@ -148,8 +152,8 @@ export class Sync {
   }
 
   /**
-   * Records a peer's claim that a height is final. If only one block is missing, it is requested only if
-   * gossip does not bring it soon.
+   * Records a peer's claim that a height is final. If this node is missing just one block, it waits briefly
+   * for gossip to deliver the block before requesting it.
    */
   noteHeight(peer: PeerName, height: number): void {
     const { chain, clock } = this.#dependencies
@@ -168,9 +172,10 @@ export class Sync {
   }
 
   /**
-   * Polls a few nodes for their heights until this node has the final block of `height`. Other validators may
-   * have finalised that block and stopped voting, and a faulty proposer may not announce it. A validator
-   * calls this when it sees a commit vote, because the block cannot be final earlier.
+   * Polls a few nodes for their heights until this node has the final block at `height`. Polling is needed
+   * because the other validators may have finalised that block and stopped voting on it, while a faulty
+   * proposer keeps quiet about it. A validator calls this when it sees a commit vote, because the block
+   * cannot be final before then.
    */
   expectBlock(height: number): void {
     if (height > this.#dependencies.chain.height() && this.#overdueTimer === undefined) this.#pollSoon(0)
@@ -250,8 +255,8 @@ export class Sync {
   async #askStatus(): Promise<void> {
     const { transport } = this.#dependencies
     const nodes = this.#isStarting ? transport.peers().map(({ id }) => id) : this.#standings.worthAsking()
-    // Pick the peers to which this node keeps a connection separately, so that strangers cannot crowd them
-    // out.
+    // Pick validators and configured peers separately from other peers, so that unknown peers cannot crowd
+    // them out.
     const isKept = (peer: PeerName): boolean => transport.isKept?.(peer) === true
     const groups = [nodes.filter(isKept), nodes.filter((peer) => !isKept(peer))]
     const turn = this.#turns++
@@ -304,7 +309,7 @@ export class Sync {
   }
 }
 
-/** Picks at most `count` items, different ones in each turn. */
+/** Picks at most `count` items. Successive turns rotate through the list. */
 function pick<T>(all: readonly T[], count: number, turn: number): readonly T[] {
   if (all.length <= count) return all
   const first = (turn * count) % all.length

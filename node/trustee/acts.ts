@@ -1,8 +1,8 @@
 /**
- * Creates the transactions with which a trustee fulfils its duties, from the trustee's seed and the finalised
- * state. A transaction that is created again after a restart has the same keys, coefficients and shares
- * (T23); only the randomness of its proofs is new. `answers.ts` and `gate.ts` decide whether a transaction
- * may be sent.
+ * Creates the transactions with which a trustee fulfils its duties. They are built from the trustee's seed
+ * and the finalised state. If a transaction is created again after a restart, it has the same keys,
+ * coefficients and shares (T23). Only the randomness in its proofs is new. `answers.ts` and `gate.ts` decide
+ * whether a transaction may be sent.
  */
 
 import type { ElectionWithCeremony } from '../../client/index.ts'
@@ -58,9 +58,10 @@ export interface Actor {
 }
 
 /**
- * A created transaction, or the reason why there is none. `later`: try again. `other-seed`: the trustee's
- * published keys do not match its seed, so an operator must act. `refused`: the trustee must not create the
- * transaction.
+ * The transaction that was created, or the reason why none was:
+ * - `later`: try again later.
+ * - `other-seed`: the trustee's published keys do not match its seed, so an operator must step in.
+ * - `refused`: the trustee must not create the transaction.
  */
 export type Act = Result<Transaction, ActRefusal>
 export type ActRefusal = Refusal<'later' | 'other-seed' | 'refused'>
@@ -102,7 +103,8 @@ export async function decryptionKey(
 }
 
 /**
- * A key share that the ceremony member `dealer` sent to this trustee, and that fails to decrypt or verify.
+ * A key share that cannot be decrypted or fails verification. `dealer` is the ceremony member that sent it to
+ * this trustee.
  */
 interface BadShare {
   readonly dealer: number
@@ -223,9 +225,9 @@ class Part {
   }
 
   /**
-   * Returns this trustee's share of the election's key: the sum of the shares that all members sent to it. If
-   * one of those shares is bad, returns the first bad share instead. Returns undefined if a member's
-   * transaction with the shares cannot be read.
+   * Returns this trustee's share of the election's private key, which is the sum of the shares that all
+   * members sent to this trustee. If any of those shares is bad, returns the first bad one instead. Returns
+   * undefined if the transaction that carries a member's shares cannot be read.
    */
   async #ownShare(): Promise<bigint | BadShare | undefined> {
     const { members } = this.#ceremony
@@ -257,8 +259,8 @@ class Part {
   }
 
   /**
-   * Whether the member that is named as the sender of a bad share really signed it, for this attempt and
-   * these members. The trustee checks this itself instead of trusting a quorum's certificate, because a
+   * Whether a bad share was really signed by its alleged sender, for this attempt at the ceremony and this
+   * list of members. The trustee checks this itself instead of trusting a quorum's certificate, because a
    * complaint reveals a secret share.
    */
   #isDealers({ dealer, dealt }: BadShare): boolean {

@@ -1,16 +1,17 @@
 /**
- * Lets a trustee act under only one draft for each election, and answer each step of a key ceremony only once
- * (T24). Each answer is recorded on disk before it is sent.
+ * Ensures that a trustee accepts only one draft for each election, and answers each step of a key ceremony
+ * only once (T24). Each answer is recorded on disk before it is sent.
  *
- * A forged ceremony gets other secrets than the real one, because the secrets depend on the draft and the
- * members (`trustee-secrets.ts`). That protection needs no record. But a complaint reveals a share of the
- * real attempt, so complaints do need the record. A trustee either complains or publishes its key share,
- * never both. It never complains after the election has opened according to this machine's clock.
+ * The trustee's secrets depend on the draft and on the ceremony's members (`trustee-secrets.ts`). So even
+ * without this record, the trustee uses different secrets in a forged ceremony than in the real one. The
+ * record is still needed for complaints, because a complaint reveals a share from the real ceremony. A
+ * trustee either complains or publishes its key share, never both. It never complains after the election has
+ * opened according to this machine's clock.
  *
- * Secrets that older releases made do not depend on the draft. For an election with such secrets, the trustee
- * keeps to the first draft that this release sees. Sending shares (a "dealing") or a complaint could reveal
- * these secrets, and the older release did not record its answers. So the trustee sends a dealing or
- * complaint only if its own daemon has executed the chain, or if its operator allows it.
+ * Older releases made secrets that do not depend on the draft. For an election with such secrets, the trustee
+ * sticks to the first draft that it sees after the upgrade. Sending shares (a "dealing") or a complaint could
+ * reveal these secrets, and the older release kept no record of what it had already sent. So the trustee
+ * sends a dealing or complaint only if its own daemon has executed the chain, or if its operator allows it.
  */
 
 import type { ElectionWithCeremony } from '../../client/index.ts'
@@ -45,7 +46,7 @@ export class Answers {
   readonly #ended = new RecentMap<true>(MAX_SETTLED_ELECTIONS)
   /** The hashes of the finished ceremonies in which this trustee's published keys match its seed. */
   readonly #own = new RecentMap<true>(MAX_SETTLED_ELECTIONS)
-  /** Serialises the access to each record file, so that reading and rewriting a file is atomic. */
+  /** Serialises access to each record file, so that reading and rewriting a file is atomic. */
   readonly #files = new Lanes()
 
   constructor(actor: Actor, dependencies: Dependencies) {
@@ -55,8 +56,8 @@ export class Answers {
   }
 
   /**
-   * Records an election's draft, and whether its ceremony is over. Refuses if another draft of the election
-   * is already recorded.
+   * Records an election's draft, and whether its ceremony is over. Refuses if a different draft is already
+   * recorded for the election.
    */
   async note(record: ElectionRecord): Promise<Admitted> {
     if (record.phase === 'draft') return await this.#change(record, ok)
@@ -67,7 +68,7 @@ export class Answers {
     return noted
   }
 
-  /** Refuses a shuffle or decryption unless the trustee's key was made for the draft that it is now shown. */
+  /** Refuses a shuffle or decryption unless the trustee's key was made for the draft in `election`. */
   async admit(place: number, election: ElectionWithCeremony): Promise<Admitted> {
     const view = stepView(this.#actor.networkId, 'decryption', election)
     if (!this.#own.has(view) && attemptSecrets(this.#actor, place, election) === undefined) return OTHER_SEED
@@ -77,7 +78,7 @@ export class Answers {
 
   /**
    * Records the trustee's transaction for a step of a key ceremony, and returns the transaction if it may be
-   * sent. Returns undefined if the operator must allow it first.
+   * sent. Returns undefined if the trustee needs the operator's permission first.
    */
   async release(duty: Duty, election: ElectionWithCeremony, answer: Transaction): Promise<Act | undefined> {
     const { record, ceremony } = election
@@ -107,7 +108,10 @@ export class Answers {
     return isOwnChain || (await gate.allowsEarlierSecrets(record, view)) ? ok(next) : WAITS
   }
 
-  /** Changes the record of an election's ceremony. Refuses if another draft of the election is recorded. */
+  /**
+   * Updates the stored record of this trustee's answers in an election's ceremony. Refuses if a different
+   * draft is recorded for the election.
+   */
   async #change(
     record: ElectionRecord,
     change: (

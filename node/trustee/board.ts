@@ -1,6 +1,6 @@
 /**
- * The port through which a trustee reads finalised data and submits transactions. Inside a daemon it uses the
- * daemon's chain; otherwise it asks peers.
+ * Defines the interface through which a trustee reads finalised data and submits transactions. A trustee
+ * inside a daemon uses the daemon's chain, and a standalone trustee asks peers.
  */
 
 import type { CheckOptions, ElectionWithCeremony, TallyCheck } from '../../client/index.ts'
@@ -23,16 +23,16 @@ import type { Chain } from '../chain/chain.ts'
 import type { Pool } from '../pool/pool.ts'
 
 /**
- * A batch of tickets that the trustees must decrypt (`core/ledger/tickets/ticket-batches.ts`), with the
- * certified records of its election and its exchange.
+ * A batch of tickets that the trustees must decrypt (`core/ledger/tickets/ticket-batches.ts`), together with
+ * the certified records of the batch's election and exchange.
  */
 export interface OpenBatch {
   readonly election: ElectionRecord
   readonly batch: TicketBatch
   readonly exchange: ElectionWithCeremony
   /**
-   * Whether the election accepts credentials from the batch's exchange (docs/exchange.md). Before protocol
-   * version 4, the ledger also lets tickets of other exchanges into a batch.
+   * Whether the election accepts credentials from the batch's exchange (docs/exchange.md). This can be false
+   * because, before protocol version 4, the ledger also allows batches of tickets from other exchanges.
    */
   readonly isCounting: boolean
 }
@@ -41,23 +41,26 @@ export interface TrusteeBoard {
   /** Returns the finalised elections in which this trustee may have a duty. */
   elections(): Promise<readonly ElectionWithCeremony[]>
   /**
-   * Returns the trustee's elections whose key ceremony was over at the last call of `elections`, so that the
-   * trustee can record their drafts. Not needed if `isExecuted` is true.
+   * Returns the trustee's elections whose key ceremony had ended when `elections` was last called. The
+   * trustee uses them to record their drafts. This method is not needed if `isExecuted` is true.
    */
   resting?(): readonly ElectionRecord[]
   /**
-   * Returns all elections that are being decrypted. Needed only if `elections` sometimes omits such
-   * elections. The trustee continues its background work for them, but sends transactions only for the
-   * elections that `elections` returns.
+   * Returns all elections that are being decrypted. This method is needed only if `elections` sometimes omits
+   * such elections. The trustee continues its background work for all of them, but sends transactions only
+   * for those that `elections` returns.
    */
   decrypting?(): readonly ElectionWithCeremony[]
-  /** Whether this machine has executed the chain itself, so that a faulty quorum cannot forge the state. */
+  /**
+   * Whether this machine has executed the chain's blocks itself. If so, a faulty quorum cannot forge the
+   * state.
+   */
   readonly isExecuted?: boolean
   /** Returns the batches of tickets in which this trustee may have a duty. */
   batches(): Promise<readonly OpenBatch[]>
   /**
    * Checks on this machine that the certified tally of a closed election matches the election's valid
-   * ballots, and that each shuffle follows from the previous shuffle.
+   * ballots, and that each shuffle is a valid shuffle of the previous one's output.
    */
   checkTally(election: ElectionWithCeremony, options: CheckOptions): Promise<TallyCheck>
   /** Returns a finalised transaction, checked against its id, or undefined if it is not available now. */
@@ -68,8 +71,8 @@ export interface TrusteeBoard {
 }
 
 /**
- * Creates the `TrusteeBoard` of a trustee inside a daemon. The daemon computes each tally itself, so the
- * tally is known to be correct as soon as the proofs of all ballots are verified.
+ * Creates the `TrusteeBoard` for a trustee that runs inside a daemon. The daemon computes each tally itself,
+ * so the tally is known to be correct as soon as the proofs of all ballots are verified.
  */
 export function createChainBoard({
   chain,

@@ -9,8 +9,8 @@ import type { Actor } from './acts.ts'
 export class Downloads {
   readonly #actor: Actor
   /**
-   * The downloaded transactions of each duty that must be retried, by the duty's key and the transaction's
-   * id.
+   * The transactions downloaded so far for each duty that must be retried. Indexed first by the duty's key,
+   * then by transaction id.
    */
   readonly #interrupted = new Map<string, Map<string, Transaction>>()
 
@@ -19,8 +19,8 @@ export class Downloads {
   }
 
   /**
-   * Runs `work` for a duty. If a transaction is unavailable, keeps the transactions that `work` has
-   * downloaded, for the next try.
+   * Runs `work` for a duty. If a transaction is unavailable, the transactions that `work` did download are
+   * kept for the next attempt.
    */
   attempt<T>(key: string, work: (actor: Actor) => Promise<T>): Promise<T> {
     const known = this.#interrupted.get(key) ?? new Map<string, Transaction>()

@@ -1,6 +1,6 @@
 /**
- * Determines what a trustee must do for an election now, from the election's record, the ceremony and the
- * trustee's key.
+ * Determines what a trustee must do next for an election. The answer depends on the election's record, the
+ * state of its key ceremony, and the trustee's public key.
  */
 import type { ElectionWithCeremony } from '../../client/index.ts'
 import {
@@ -41,7 +41,10 @@ export function dutyOf(election: ElectionWithCeremony, publicKey: Uint8Array): D
   return record.mixing?.turn === ownerOf(record.draft, ceremony, duty.place) ? duty : undefined
 }
 
-/** Returns the trustee's duty like {@link dutyOf}, but includes a shuffle whose turn has not come yet. */
+/**
+ * Returns the trustee's duty like {@link dutyOf}, but also returns a shuffle duty if it is not yet this
+ * trustee's turn to shuffle.
+ */
 export function owedDutyOf(
   { record, ceremony }: ElectionWithCeremony,
   publicKey: Uint8Array,

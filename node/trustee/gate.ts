@@ -1,4 +1,20 @@
-/** While the trustee waits for one of these conditions, it logs the reason once. */
+/**
+ * Decides whether a trustee may decrypt a tally. All of these conditions must hold (T22):
+ *
+ * - The election is closed according to this machine's own clock.
+ * - This home has never decrypted a different tally for the election. Each decryption is recorded on disk
+ *   before the partial decryption is created.
+ * - The tally matches the valid ballots on the board. That is, the encrypted sum and the ciphertexts to be
+ *   shuffled come from exactly the ballots that count. If trustees shuffle the ballots, each shuffle must be
+ *   a valid shuffle of the previous one's output. The {@link TrusteeBoard} checks all this on this machine.
+ * - The number of voters who voted reaches the minimum in the operator's settings, or the operator has
+ *   allowed this tally.
+ * - If the election closed before this home was restored from a backup, the operator has allowed this tally.
+ *   This is required because the home has no record of decryptions made after the backup.
+ *
+ * The operator is asked only after the tally has been checked, so that the number of voters shown to the
+ * operator is correct. While the trustee waits for one of these conditions, it logs the reason once.
+ */
 
 import type { ElectionWithCeremony } from '../../client/index.ts'
 import { assert, concat, concatAll, reasonOf, toHex } from '../../core/base/index.ts'
@@ -29,7 +45,7 @@ interface Dependencies {
   readonly board: Pick<TrusteeBoard, 'checkTally'>
   readonly decryptions: Decryptions
   readonly logger: Logger
-  /** Called when a decryption may have become possible for another reason than a new block. */
+  /** Called when something other than a new block may have made a decryption possible. */
   readonly onChange: () => void
 }
 
@@ -39,12 +55,12 @@ export class DecryptionGate {
   readonly #checks: TallyChecks
   readonly #told = new Map<string, string>()
   /**
-   * The decryptions that wait for the operator, by administrator. `#found` collects them while the trustee
-   * goes through an administrator's duties (one "pass"). `#waiting` has the result of the last complete pass.
+   * The decryptions that are waiting for the operator's permission, by administrator. `#found` collects them
+   * during a pass over an administrator's duties. `#waiting` holds the result of the last complete pass.
    */
   readonly #found = new Map<string, WaitingDecryption[]>()
   readonly #waiting = new Map<string, readonly WaitingDecryption[]>()
-  /** Serialises the access to each record file, so that reading and rewriting a file is atomic. */
+  /** Serialises access to each record file, so that reading and rewriting a file is atomic. */
   readonly #files = new Lanes()
   #shown: string | undefined
   #isStopped = false
@@ -63,7 +79,10 @@ export class DecryptionGate {
     await this.#checks.stop()
   }
 
-  /** Starts a new list of the decryptions that wait for the operator in this administrator's elections. */
+  /**
+   * Starts a new list of the decryptions in this administrator's elections that need the operator's
+   * permission.
+   */
   begin(administrator: string): void {
     this.#found.set(administrator, [])
   }
@@ -74,7 +93,7 @@ export class DecryptionGate {
     await this.#files.run('waiting', () => this.#show())
   }
 
-  /** Stops and forgets the checks of tallies, except for the given elections. */
+  /** Stops and discards all tally checks, except those for the given elections. */
   keepChecks(elections: readonly ElectionWithCeremony[]): void {
     this.#checks.keep(elections)
   }
@@ -108,15 +127,18 @@ export class DecryptionGate {
     this.#found.get(toHex(administrator))?.push(waiting)
   }
 
-  /** Records a batch of tickets. Rejects if a ticket was decrypted in another batch, or if the disk fails. */
+  /**
+   * Records that the trustee decrypts a batch of tickets. Rejects if one of the tickets was already decrypted
+   * in another batch, or if the disk fails.
+   */
   recordTickets(batch: TicketDecryption): Promise<void> {
     return this.#files.run('decrypted', () => this.#dependencies.decryptions.recordTickets(batch))
   }
 
   /**
-   * Records that the trustee decrypts this election's tally, and returns the shuffled ballots that it must
-   * also decrypt. The list is empty if the election shuffles no ballots. Returns undefined if the trustee may
-   * not decrypt now.
+   * Records that the trustee is about to decrypt this election's tally. Returns the shuffled ballots that the
+   * trustee must also decrypt, or an empty list if the election does not shuffle ballots. Returns undefined
+   * if the trustee is not allowed to decrypt now.
    */
   async rowsToDecrypt(election: ElectionWithCeremony): Promise<MixedRows | undefined> {
     if (this.#isStopped) return undefined
@@ -160,8 +182,8 @@ export class DecryptionGate {
   }
 
   /**
-   * Whether the trustee may decrypt tickets of the batch's exchange. It needs the operator's permission if
-   * its home was restored from a backup after the exchange closed.
+   * Whether the trustee may decrypt tickets from the batch's exchange. The trustee needs the operator's
+   * permission if its home was restored from a backup after the exchange closed.
    */
   async allowsTickets({ election, batch, exchange }: OpenBatch): Promise<boolean> {
     const { draft } = election
@@ -184,8 +206,8 @@ export class DecryptionGate {
   }
 
   /**
-   * Whether the operator allows the trustee to answer a step of a key ceremony with secrets that an older
-   * release made. `hash` is the hash of the step's data (`views.ts`).
+   * Whether the operator allows the trustee to use secrets from an older release when it answers a step of a
+   * key ceremony. `hash` is the hash of the step's data (`views.ts`).
    */
   async allowsEarlierSecrets(record: ElectionRecord, hash: string): Promise<boolean> {
     const { draft } = record

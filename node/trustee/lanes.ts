@@ -1,5 +1,5 @@
 /**
- * Shares a trustee's time between the administrators of elections. Each administrator has a "lane": a queue
+ * Divides a trustee's time among the administrators of elections. Each administrator has a "lane": a queue
  * whose jobs run one after the other. The lanes run in parallel, so a slow job does not delay the jobs of
  * other administrators. If too many lanes have work, they take turns, one job each.
  */

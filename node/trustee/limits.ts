@@ -1,4 +1,4 @@
-/** Limits and delays of a trustee, with or without a validator. */
+/** Limits and delays for a trustee, whether it runs inside a validator or standalone. */
 import { MIB } from '../limits.ts'
 
 /** How long the trustee waits for its transaction to become final before it submits the transaction again. */
@@ -9,28 +9,28 @@ export const TRUSTEE_RETRY_MS = 5000
  */
 export const MAX_ACTS_PER_ADMINISTRATOR = 32
 /**
- * Maximum number of administrators whose jobs of one kind (such as recounts or shuffles) a trustee runs in
- * parallel. The number is small because each recount or shuffle needs threads.
+ * Maximum number of jobs of one kind (such as recounts or shuffles) that a trustee runs in parallel, each for
+ * a different administrator. The number is small because each recount or shuffle needs threads.
  */
 export const MAX_TRUSTEE_LANES = 4
 /**
- * How long a trustee without a validator waits for its peers to answer one kind of request. After that time
- * it continues with the data that it already has.
+ * How long a standalone trustee (one without a validator) waits for its peers to answer one kind of request.
+ * After that time it continues with the data that it already has.
  */
 export const TRUSTEE_READ_WAIT_MS = 500
 /**
- * If the list of elections is long, a trustee without a validator reads the whole list only once in this many
- * searches for duties, or about every ten minutes. Otherwise it reads only the end of the list.
+ * How many times a standalone trustee looks for duties between two full reads of a long list of elections.
+ * This amounts to about ten minutes. In between, it reads only the end of the list.
  */
 export const WHOLE_LIST_PASSES = 600
 /**
- * Maximum number of its own elections that a trustee without a validator reads each time it looks for duties.
- * This many requests take about a second.
+ * Maximum number of its own elections that a standalone trustee reads each time it looks for duties. Reading
+ * this many takes about a second.
  */
 export const MAX_OWN_READS = 32
 /**
- * Maximum number of unknown elections that a trustee without a validator reads each time it looks for duties.
- * The limit bounds the delay that a peer can cause by listing invented elections.
+ * Maximum number of unknown elections that a standalone trustee reads each time it looks for duties. The
+ * limit bounds the delay that a peer can cause by listing elections that do not exist.
  */
 export const MAX_NEW_READS = 32
 /**
@@ -39,8 +39,8 @@ export const MAX_NEW_READS = 32
  */
 export const MAX_TRANSACTION_QUESTIONS = 4
 /**
- * Maximum number of ticket exchanges (docs/exchange.md) that a trustee without a validator caches while it
- * decrypts their tickets: enough for a few large elections.
+ * Maximum number of ticket exchanges (docs/exchange.md) that a standalone trustee caches while it decrypts
+ * their tickets. This is enough for a few large elections.
  */
 export const MAX_KNOWN_EXCHANGES = 64
 /**
@@ -48,15 +48,15 @@ export const MAX_KNOWN_EXCHANGES = 64
  * trustee forgets such an election, it only has to read the election again.
  */
 export const MAX_SETTLED_ELECTIONS = 65_536
-/** How often a trustee without a validator stores the newest block header. */
+/** How often a standalone trustee stores the newest block header. */
 export const LIGHT_SYNC_MS = 60_000
-/** Maximum value of the setting `trusteeMinVoters`: the largest allowed number of voters on a roll. */
+/** Maximum value of the setting `trusteeMinVoters`. It equals the maximum number of voters on a roll. */
 export const MAX_TRUSTEE_MIN_VOTERS: number = 2 ** 20
 /** Maximum bytes of `decrypted.json`, which all elections share: enough for about 10,000 elections. */
 export const MAX_SHARED_RECORD_BYTES: number = 4 * MIB
 /**
- * Maximum bytes of any file of a trustee's records. The limit exceeds `MAX_SHARED_RECORD_BYTES`, because
- * older releases let `decrypted.json` grow just past 32 MiB.
+ * Maximum size of each of a trustee's record files, in bytes. The limit exceeds `MAX_SHARED_RECORD_BYTES`,
+ * because older releases let `decrypted.json` grow just past 32 MiB.
  */
 export const MAX_DECRYPTIONS_BYTES: number = 64 * MIB
 /** How often a recount logs its progress. */

@@ -1,4 +1,4 @@
-/** A worker thread that does one job of the mixnet, such as a shuffle, and then ends. */
+/** A worker thread that runs one mixnet job, such as a shuffle, and then exits. */
 import { getPriority, setPriority } from 'node:os'
 import { parentPort, workerData } from 'node:worker_threads'
 import { type MixJob, mix } from '../../core/ledger/index.ts'

@@ -7,7 +7,7 @@ import type { CheckShuffle } from '../../client/index.ts'
 import type { MixJob } from '../../core/ledger/index.ts'
 import { startThread } from '../thread.ts'
 
-/** Runs a job of `core/ledger/mixing/mix.ts`. Rejects if the job fails or is aborted. */
+/** Runs a job defined in `core/ledger/mixing/mix.ts`. Rejects if the job fails or is aborted. */
 export type Mixer = (job: MixJob, signal: AbortSignal) => Promise<Uint8Array>
 
 export const mixOnThread: Mixer = async (job, signal) => {

@@ -1,7 +1,7 @@
 /**
- * Compiles the kernel (`core/crypto/kernel/assembly`, AssemblyScript) to WebAssembly in three variants:
- * without 128-bit vectors, with vectors, and with fused multiply-add. Also compiles the kernel that computes
- * with secrets, which needs vectors.
+ * Compiles the arithmetic kernel (`core/crypto/kernel/assembly`) from AssemblyScript to WebAssembly in three
+ * variants: without SIMD (128-bit vectors), with SIMD, and with fused multiply-add. Also compiles the
+ * separate kernel for secret values, which requires SIMD.
  *
  * `npm run build:kernel` writes `binaries.json` and `secrets.json` in `core/crypto/kernel`. Both files are in
  * the repository, so that psephos runs without the compiler. A test checks that they match their source.
@@ -45,13 +45,13 @@ const FEATURES: Readonly<Record<KernelKind, readonly string[]>> = {
   scalar: ['--disable', 'simd'],
 }
 
-/** Compiles one variant of the kernel from the file `entry`. `more` are further options of the compiler. */
+/** Compiles one variant of the kernel from the file `entry`. `more` holds extra compiler options. */
 export async function compileKernel(
   kind: KernelKind,
   more: readonly string[] = [],
   entry = 'index.ts',
 ): Promise<Uint8Array<ArrayBuffer>> {
-  // Enable relaxed vectors, because tests and benchmarks run the compiled binary in this same process.
+  // Enable relaxed SIMD, because tests and benchmarks run the compiled binary in this same process.
   if (kind === 'fused') allowRelaxedVectors()
   const isQuick = more.includes(HARDLY_OPTIMISED)
   const directory = await mkdtemp(join(tmpdir(), 'psephos-kernel-'))
@@ -64,8 +64,8 @@ export async function compileKernel(
       // `--converge` repeats all optimisation passes until the code stops shrinking. It is omitted with
       // `--runPasses`, because the repetition never ends if a pass adds instructions.
       ...(isQuick || more.includes('--runPasses') ? [] : ['--converge']),
-      // Optimise the kernel for secrets for size, because every voter's page loads it. This makes it a
-      // quarter smaller and no slower.
+      // The kernel for secrets is optimised for size, because every voter's browser loads it. This makes the
+      // kernel a quarter smaller and no slower.
       ...(entry === SECRETS_ENTRY ? ['--shrinkLevel', '1'] : []),
       ...more,
       ...FEATURES[kind],
@@ -119,7 +119,9 @@ function startCompiler(): ChildProcess {
   })
 }
 
-/** Compiles the kernels, and returns the texts of `binaries.json` and `secrets.json`, by file name. */
+/**
+ * Compiles the kernels, and returns the contents of `binaries.json` and `secrets.json`, keyed by file name.
+ */
 export async function kernelBinaries(): Promise<Readonly<Record<string, string>>> {
   return {
     'binaries.json': await binariesOf(KERNEL_KINDS),

@@ -1,4 +1,4 @@
-/** Compiles the translations, or lists their mistakes. `npm run build:locales`. */
+/** Compiles the translations, or lists the errors in them. Run it with `npm run build:locales`. */
 import { buildLocales } from './build/locales.ts'
 
 await buildLocales().catch((error: Error) => {

@@ -1,7 +1,7 @@
 /**
- * Makes the zip files of the clerk's desk, for people without Node.js. Reads `dist/` and writes to
- * `archives/`. Run `npm run package:desk`, optionally with the names of some operating systems. Prints the
- * SHA-256 of each zip file, to be published beside it.
+ * Builds the zip files of the clerk's desk, for people who do not have Node.js. Reads `dist/` and writes to
+ * `archives/`. Run `npm run package:desk`, optionally followed by the operating systems to build for. The
+ * script prints the SHA-256 of each zip file, which should be published with the file.
  */
 import { createHash } from 'node:crypto'
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
@@ -29,7 +29,7 @@ for (const name of names) {
     source.report(message)
     process.exitCode = 1
   })
-  // Go on, so that a person without a network sees all missing files at once.
+  // Continue with the next system, so that a user who is offline sees all missing files in one run.
   if (!runtime) continue
   const archive = deskArchive(system, runtime)
   const file = `psephos-desk-${version}-${name}.zip`

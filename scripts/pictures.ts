@@ -1,7 +1,9 @@
 /**
- * Makes the picture of the README from the real web pages: a question, the end of a vote, and the result, on
- * three telephones side by side. The script holds an election on a temporary network, which takes some
- * minutes. `npm run build && npx tsx scripts/pictures.ts`; it needs Chromium.
+ * Creates the picture for the README from the real web pages. It shows three phones side by side: a question,
+ * the confirmation after voting, and the result. The script runs an election on a temporary network, which
+ * takes a few minutes.
+ *
+ * Run it with `npm run build && npx tsx scripts/pictures.ts`. It needs Chromium.
  */
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -42,11 +44,14 @@ const ELECTION = {
   ],
 }
 const VOTERS = 420
-/** Numbers of ballots: first the blank ones, then one number an answer. The browser casts one more. */
+/**
+ * How many ballots to cast: first the number of blank ballots, then the number for each answer. The browser
+ * casts one more ballot.
+ */
 const VOTES = [9, 131, 86, 47]
 /** How long the election is open: enough to cast the ballots on a busy machine. */
 const OPEN_S = 240
-/** How long a step of the page may take on a busy machine. */
+/** How long to wait for each step on the page. It allows for a busy machine. */
 const PATIENCE_MS = 120_000
 
 async function castOthers(town: PagesTown, { uuid, credentials }: Prepared): Promise<void> {
@@ -82,7 +87,7 @@ async function vote(page: Page, link: string): Promise<readonly Buffer[]> {
   return [question, await page.screenshot()]
 }
 
-/** Puts the screenshots side by side, each in the frame of a telephone. */
+/** Puts the screenshots side by side, each in a phone frame. */
 async function compose(browser: Browser, screens: readonly Buffer[]): Promise<Buffer> {
   const page = await browser.newPage()
   const sources = screens.map((screen) => `data:image/png;base64,${screen.toString('base64')}`)

@@ -1,7 +1,7 @@
 /**
- * The keys of the chain store. Each kind of entry has a numbered bucket, and the number is the first byte of
- * its keys. A number is never reused for another kind. A change of this layout raises `SCHEMA_VERSION` and
- * adds a step to `migrations.ts`.
+ * Defines the database keys of the chain store. Each kind of entry has a numbered bucket, and every key
+ * starts with one byte that holds its bucket number. A bucket number is never reused for another kind of
+ * entry. If you change this layout, increase `SCHEMA_VERSION` and add a step to `migrations.ts`.
  */
 import { assert, concat } from '../core/base/index.ts'
 
@@ -9,8 +9,8 @@ import { assert, concat } from '../core/base/index.ts'
 export const SCHEMA_VERSION = 6
 
 /**
- * The buckets, each with its keys and values. Numbers in keys are big-endian, so that the order of keys is
- * the order of heights.
+ * The bucket numbers. Each comment below gives the bucket's layout as `key -> value`, without the key's
+ * bucket byte. Numbers in keys are big-endian, so that keys sort by height.
  */
 export const BUCKET = {
   /** nothing -> schema version (4 bytes) */
@@ -29,7 +29,7 @@ export const BUCKET = {
   state: 6,
   /** nothing -> height up to which this node has verified the proofs of all ballots (8 bytes) */
   proofsVerified: 7,
-  /** subject, such as an election (32 bytes), height (8 bytes) of a block about this subject -> nothing */
+  /** id of a subject such as an election (32 bytes), height of a block about it (8 bytes) -> nothing */
   subject: 8,
   /**
    * nothing -> height up to which the current migration is done (8 bytes); absent when no migration is under

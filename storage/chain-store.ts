@@ -1,11 +1,11 @@
 /**
- * The finalised chain in a Database: blocks, certificates, an index of transactions, an index of subjects,
- * and the state after the last block. Each height is written in one batch, so that a crash leaves either the
- * whole height or nothing of it.
+ * Stores the finalised chain in a `Database`: blocks, certificates, an index of transactions, an index of
+ * blocks by subject (such as an election), and the state after the last block. All data for one height is
+ * written in one batch, so after a crash it is either complete or absent.
  *
- * The caller must have verified block, certificate and changes, which are opaque here. When it opens, the
- * store checks the schema version and the network id. It allows no gap between heights, and fails with
- * `damaged` if a required entry is missing.
+ * The store treats blocks, certificates and state changes as opaque bytes, so the caller must have verified
+ * them. On opening, the store checks the schema version and the network id. It allows no gaps between
+ * heights, and fails with `damaged` if a required entry is missing.
  */
 import { assert, concat, equalBytes, toHex } from '../core/base/index.ts'
 import {
@@ -26,8 +26,8 @@ import type { ChainStore, Database, FinalisedHeight, Operation, Place, Range } f
 
 const ID_BYTES = 32
 /**
- * Number of leading bytes of a transaction id that the index stores. Among a billion ids, the chance that any
- * two share these bytes is 1 in 40. An attacker needs about 2^64 hashes for each further id with a given
+ * How many leading bytes of a transaction id the index stores. Among a billion ids, the chance that some pair
+ * shares this prefix is 1 in 40. An attacker needs about 2^64 hashes for each id that is to match a given
  * prefix.
  */
 const INDEXED_BYTES = 8
@@ -35,8 +35,8 @@ const INDEXED_BYTES = 8
 const LAST: Uint8Array = Uint8Array.of(255)
 
 /**
- * Opens the chain store, which takes ownership of the database. If `upgrade` is given, converts the database
- * of an older release first (`migrations.ts`).
+ * Opens the chain store, which takes ownership of the database. If `upgrade` is given, a database from an
+ * older release is migrated first (`migrations.ts`).
  */
 export async function openChainStore(
   database: Database,
@@ -214,8 +214,8 @@ function operationsOf(finalised: FinalisedHeight): Operation[] {
 }
 
 /**
- * Returns the index keys of a block's transactions. The keys share one buffer, because each separate array
- * would need a new buffer when it is passed to LevelDB.
+ * Returns the index keys of a block's transactions. The keys are views into one shared buffer. Separate
+ * arrays would each need their own buffer allocated when they are passed to LevelDB.
  */
 function placeKeys(ids: readonly Uint8Array[], height: Uint8Array): readonly Uint8Array[] {
   const blank = keyIn(BUCKET.transaction, new Uint8Array(INDEXED_BYTES), height, uint32(0))

@@ -1,4 +1,4 @@
-/** Checks of arguments, shared by all database adapters. */
+/** Argument checks shared by all implementations of `Database`. */
 import { assert } from '../core/base/index.ts'
 import { MAX_BATCH_OPERATIONS, MAX_KEY_BYTES, MAX_VALUE_BYTES } from './limits.ts'
 import type { Operation, Range } from './types.ts'

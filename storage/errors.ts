@@ -1,10 +1,10 @@
-/** The only error class of this folder. */
+/** Defines `StorageError`, the only error class in this folder. */
 
 /**
  * The code of a storage error:
- * - `closed`: used after `close`;
- * - `failed`: the disk or the operating system refused (full, no permission, I/O error), so the storage can
- *   no longer be trusted;
+ * - `closed`: the storage was used after `close`;
+ * - `failed`: the disk or the operating system reported an error (disk full, no permission, I/O error), so
+ *   the storage can no longer be trusted;
  * - `damaged`: the stored data is inconsistent in a way that a power cut does not explain;
  * - `missing`: a required file is missing, such as the journal or the last-signed record;
  * - `locked`: another process has the database open;

@@ -1,7 +1,7 @@
 /**
- * The Files port on the system's disk. It follows the rules of POSIX for files that survive a power cut. A
- * new file is durable once both its bytes and the directory that names it are synced. To replace a file, a
- * complete new file is renamed over the old one.
+ * Implements the `Files` interface on the real file system. It follows the POSIX rules for making files
+ * survive a power cut. A new file is durable once both the file and its directory are synced. To replace a
+ * file, the code writes a complete new file and renames it over the old one.
  */
 import { closeSync, fsync, openSync, writeFileSync } from 'node:fs'
 import { constants, copyFile, type FileHandle, mkdir, open, readFile, rename, stat } from 'node:fs/promises'
@@ -18,7 +18,7 @@ export const systemFiles: Files = {
   open: async (path) => opened(await open(path, 'r+')),
 }
 
-/** A file that stores nothing, for a journal and a last-signed record in memory. */
+/** A file that discards all writes. The in-memory journal and last-signed record use it. */
 export const NO_FILE: OpenFile = {
   write: async () => {},
   truncate: async () => {},
@@ -36,8 +36,8 @@ async function prepare(path: string): Promise<void> {
   const directory = dirname(path)
   const made = await mkdir(directory, { recursive: true, mode: 0o700 })
   if (made !== undefined) await syncDirectory(dirname(made))
-  // If a process was killed after a rename but before the sync, a power cut could still undo the rename. This
-  // sync prevents that.
+  // An earlier process may have been killed between renaming a file and syncing the directory. Sync now, or a
+  // power cut could still undo that rename.
   await syncDirectory(directory)
 }
 
@@ -51,9 +51,9 @@ async function replace(path: string, bytes: Uint8Array): Promise<void> {
 const syncDescriptor = promisify(fsync)
 
 /**
- * Opens a file or directory, writes the bytes if there are any, and makes it durable. Only the sync runs on
- * another thread: for the other calls, the switch to a thread would take longer than the call. Speed matters
- * because a validator replaces three files for each block.
+ * Opens a file or directory, writes `bytes` if given, and syncs it to disk. Only the sync runs on another
+ * thread. The other calls are synchronous, because handing them to a thread would take longer than running
+ * them. Speed matters because a validator replaces three files for each block.
  */
 async function syncFile(path: string, flags: string, bytes?: Uint8Array): Promise<void> {
   const descriptor = openSync(path, flags, 0o600)
@@ -91,7 +91,7 @@ function opened(file: FileHandle): OpenFile {
   }
 }
 
-/** Writes all bytes at a position, in several calls if the system writes only a part. */
+/** Writes all the bytes at a position, and keeps writing after a partial write. */
 async function writeWhole(file: FileHandle, bytes: Uint8Array, position: number): Promise<void> {
   let written = 0
   while (written < bytes.length) {
@@ -109,7 +109,7 @@ export async function withFailure<T>(path: string, work: () => Promise<T>): Prom
   }
 }
 
-/** Wraps an error of the system in a `StorageError`. A `StorageError` stays as it is. */
+/** Wraps an operating system error in a `StorageError`. An existing `StorageError` is returned unchanged. */
 export function failure(path: string, error: unknown): StorageError {
   if (error instanceof StorageError) return error
   return new StorageError(
@@ -125,7 +125,8 @@ export function syncDirectory(path: string): Promise<void> {
 }
 
 /**
- * Copies a file durably to a new name. The original stays, so a crash before it is replaced loses nothing.
+ * Copies a file durably to a new name. The original stays in place, so nothing is lost if the process crashes
+ * before the caller replaces the original.
  */
 export function copyAside(path: string, aside: string): Promise<void> {
   return withFailure(aside, async () => {

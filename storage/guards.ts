@@ -1,12 +1,14 @@
 /**
- * Opens the two guards against double signing, the journal and the last-signed record, and detects if one was
- * lost. Both files are created on a node's first start, before anything is signed. Later they are replaced
- * but never removed. So a missing file was lost, unless the node's home directory is new. A home is new if
- * its chain has no block and neither file has recorded anything. In a new home, a missing file only means
- * that the first start was interrupted.
+ * Opens the two files that guard against double signing: the journal and the last-signed record. Also detects
+ * whether either file was lost.
  *
- * A home that lost all its files looks like a new one, and nothing on this disk tells them apart.
- * `node/agreement/own-key.ts` asks the peers whether they have seen this validator's key in use.
+ * Both files are created on a node's first start, before anything is signed. Later they are replaced but
+ * never removed. A missing file must therefore have been lost, unless the node's home directory is new. A
+ * home counts as new if its chain has no block and neither file has recorded anything. In a new home, a
+ * missing file only means that the first start has not completed.
+ *
+ * A home that has lost all its files looks exactly like a new one, so this module cannot detect that case. To
+ * catch it, `node/agreement/own-key.ts` asks the peers whether they have seen this validator's key in use.
  */
 import { StorageError } from './errors.ts'
 import { systemFiles } from './files.ts'
@@ -36,8 +38,9 @@ export async function openGuards(
   if (!isNew && content === undefined)
     throw missing(paths.journal, '', 'what this validator knew when it signed last')
   const signedAt = record?.recorded?.slot.height ?? 0
-  // The journal moves to a height before the validator signs anything at that height. So a journal whose
-  // height is below that of the last signature is outdated. `openJournal` reports a damaged journal later.
+  // The journal advances to a height before the validator signs anything at that height. So if the last
+  // signature is at a greater height than the journal, the journal is outdated. A damaged journal is reported
+  // later, by `openJournal`.
   if (content?.ok && signedAt > content.height)
     throw missing(paths.journal, `of height ${signedAt}`, 'what this validator knew when it signed last')
   if (record === undefined) await saveLastSigned(paths.lastSigned, undefined, files)

@@ -1,4 +1,7 @@
-/** The Database port with its LevelDB adapter, the chain store, the journal and the last-signed record. */
+/**
+ * Exports the `Database` interface and its LevelDB implementation, the chain store, the journal and the
+ * last-signed record.
+ */
 
 export { openChainStore, storedHeight } from './chain-store.ts'
 export { StorageError, type StorageErrorCode } from './errors.ts'

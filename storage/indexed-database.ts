@@ -1,14 +1,16 @@
 /**
- * The Database port on IndexedDB (W3C Indexed Database API 3.0), for browsers.
+ * Implements the `Database` interface with IndexedDB (W3C Indexed Database API 3.0), for browsers.
  *
- * Keys are IndexedDB's binary keys, which have the order that the port requires. A batch is one transaction
- * with durability `strict`. An iteration reads its whole range at once, because IndexedDB ends a transaction
- * that has no pending request. Pages store little data, so the range fits in memory.
+ * Keys are stored as IndexedDB binary keys, which sort in the order that `Database` requires. Each batch is
+ * one transaction with durability `strict`. An iteration reads its whole range at once, because IndexedDB
+ * ends a transaction as soon as it has no pending request. Pages store little data, so the range fits in
+ * memory.
  *
- * A Web Lock ensures that only one page has the database open. Pages loaded over plain HTTP, except from
- * localhost, have no Web Locks and must avoid opening the database twice themselves. A browser may delete the
- * database if the disk is full or its user asks for it, so the program must be able to start again without
- * it.
+ * A Web Lock ensures that only one page has the database open. Web Locks are unavailable over plain HTTP,
+ * except on localhost. In that case, the caller must make sure that the database is not opened twice.
+ *
+ * A browser may delete the database if the disk is full or the user asks it to, so the program must be able
+ * to start again without the stored data.
  */
 import { compareBytes, reasonOf } from '../core/base/index.ts'
 import { checkBatch, checkKey, checkRange } from './checks.ts'
@@ -71,8 +73,8 @@ class IndexedDatabase implements Database {
     this.#indexed = indexed
     this.#keyRange = keyRange
     this.#unlock = unlock
-    // Close the database when another page wants to delete the database, or when the browser has closed the
-    // connection. Later calls then fail with `closed`.
+    // Close the database when another page wants to delete it, or when the browser has closed the connection.
+    // Later calls then fail with `closed`.
     indexed.onversionchange = () => void this.close()
     indexed.onclose = () => void this.close()
   }

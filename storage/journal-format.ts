@@ -1,19 +1,19 @@
 /**
- * The journal's bytes. All numbers are little-endian, checksums are CRC-32 (IEEE 802.3).
+ * Encodes and decodes the journal file. All numbers are little-endian, and checksums are CRC-32 (IEEE 802.3).
  *
  *     file   = header frame*
  *     header = "PSEPHOSJ" | version, 4 bytes | height, 8 bytes | checksum of the 20 bytes before, 4 bytes
  *     frame  = length of the body, 4 bytes | checksum of those 4 bytes | checksum of the body | body
  *     body   = (length of the record, 4 bytes | record)+
  *
- * One `sync` writes one frame, so a power cut can damage only the last frame. The file may then end early, or
- * some sectors of the frame may never have been written; they contain zeros. Decoding drops such a torn
- * frame. All other errors are damage:
+ * Each `sync` writes one frame, so a power cut can affect only the last frame. That frame is then torn:
+ * either the file ends early, or some of the frame's sectors were never written and read as zeros. The
+ * decoder drops a torn frame, and reports any other error as damage. It tells the two apart like this:
  *
- * - A length that does not match its checksum is damage, unless its sector was never written and no intact
- *   frame follows. Lengths have checksums of their own because a wrong length would make the intact frames
- *   after it look like a torn end.
- * - A body that does not match its checksum is damage if another frame follows it.
+ * - A length that does not match its checksum counts as damage, unless its sector was never written and no
+ *   intact frame follows. The length has its own checksum because a corrupted length could otherwise make all
+ *   later frames look like one torn frame.
+ * - A body that does not match its checksum counts as damage if another frame follows it.
  */
 import { crc32 } from 'node:zlib'
 import { assert } from '../core/base/index.ts'
@@ -21,7 +21,7 @@ import { assert } from '../core/base/index.ts'
 const MAGIC: Uint8Array = new TextEncoder().encode('PSEPHOSJ')
 const VERSION = 1
 
-/** The unit that a disk writes completely or not at all. Larger sectors are a multiple of this. */
+/** The number of bytes that a disk writes atomically. Larger sector sizes are multiples of this. */
 const SECTOR_BYTES = 512
 
 export const HEADER_BYTES = 24

@@ -1,11 +1,14 @@
 /**
- * The journal in a file. Appended records wait in memory until `sync` writes them as one frame and forces it
- * to disk. Starting another height replaces the file. After a failed write the journal accepts no more
- * records, because the content of the disk is then unknown until the journal is opened again.
+ * Implements the `Journal` interface with a file. Appended records stay in memory until `sync` writes them as
+ * one frame and flushes that frame to disk. Moving to another height replaces the file. After a failed write,
+ * the journal accepts no more records, because the file's contents are unknown until it is reopened.
  *
- * Only one process may open the journal at a time; the lock of the database in the same home ensures this.
- * Opening drops a last frame that a power cut left incomplete. A last frame that was damaged later looks the
- * same, and is dropped too. The last-signed record protects against double signing in this case.
+ * Only one process may have the journal open at a time. The lock on the database in the same home directory
+ * ensures this.
+ *
+ * When the journal is opened, its last frame is dropped if a power cut left it incomplete. A last frame that
+ * was fully written and later corrupted looks the same, so it is dropped too. In that case, the last-signed
+ * record still prevents double signing.
  */
 import { assert, concat, Turns } from '../core/base/index.ts'
 import { StorageError } from './errors.ts'
@@ -62,8 +65,8 @@ export function readJournal(path: string, files: Files = systemFiles): Promise<J
 }
 
 /**
- * Replaces the journal file by one of this height with these records. The new file is durable when the
- * promise resolves.
+ * Replaces the journal file with a new one that has the given height and records. The new file is durable
+ * when the promise resolves.
  */
 export async function saveJournal(
   path: string,

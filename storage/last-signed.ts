@@ -1,13 +1,15 @@
 /**
- * The last-signed record in a file: one line of JSON, which is replaced as a whole before each signature.
+ * Implements the `LastSigned` interface with a file. The file holds one line of JSON, and is replaced as a
+ * whole before each new signature.
  *
- * Before it signs, the record durably saves the slot (height, round and step) and the hash of the bytes to
- * sign. So after a crash, the file may name a slot whose signature was never returned. If asked for the same
- * bytes again, the record signs them again and gets the same signature, because Ed25519 is deterministic (RFC
- * 8032 section 5.1.6). So the file needs no signature, and it contains no secret.
+ * Before signing, the code durably saves the slot (height, round and step) and the hash of the bytes to be
+ * signed. After a crash, the file might therefore name a slot whose signature never reached the caller. If
+ * the caller asks for the same bytes again, they are signed again. The signature is the same, because Ed25519
+ * is deterministic (RFC 8032 section 5.1.6). So the file does not need to store the signature, and it
+ * contains no secret.
  *
- * If the validator has signed nothing yet, the file exists but has no slot. So a missing file was lost
- * (`guards.ts`).
+ * The file exists even before the validator's first signature, but without a slot. A missing file must
+ * therefore have been lost (`guards.ts`).
  */
 import { crc32 } from 'node:zlib'
 import {
@@ -69,8 +71,8 @@ export function saveLastSigned(
 }
 
 /**
- * Opens the record in a file. A missing file means that nothing was signed yet. Rejects with `damaged` if the
- * file is not a valid record.
+ * Opens the last-signed record at `path`. A missing file is treated as if nothing had been signed yet
+ * (`guards.ts` detects lost files). Rejects with `damaged` if the file is not a valid record.
  */
 export function openLastSigned(path: string, files: Files = systemFiles): Promise<LastSigned> {
   return withFailure(path, async () => {

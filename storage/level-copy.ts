@@ -1,20 +1,20 @@
 /**
- * Makes a consistent copy of a LevelDB database while another process writes to it. It uses only the
- * database's files.
+ * Makes a consistent copy of a LevelDB database while another process writes to it. The copy is made directly
+ * from the database's files.
  *
  * This relies on how LevelDB treats its files (LevelDB, doc/impl.md):
- * - A complete table never changes.
- * - The MANIFEST lists the current tables and logs, and it only grows.
- * - Logs only grow, and a log is complete when a newer one appears.
+ * - A table file never changes once it is complete.
+ * - The MANIFEST lists the current tables and logs, and is append-only.
+ * - Logs are append-only, and a log is complete once a newer one appears.
  * - LevelDB removes a file only after the MANIFEST records that the file is no longer needed.
  *
- * So if the file CURRENT and the length of the MANIFEST are the same before and after the copy, all files
- * that the MANIFEST lists existed in between. The copy is then the database as a power cut at that moment
- * would have left it: it has all batches up to some point, and a torn end of the last log does no harm.
+ * So if neither the file CURRENT nor the length of the MANIFEST changes during the copy, every file listed in
+ * the MANIFEST existed the whole time. The copy then looks like the database after a power cut: it has all
+ * batches up to some point. The last log might end in a partial write, which does no harm.
  *
- * Tables are hard-linked first, which is fast however large they are, and copied from the links afterwards.
- * Never open the directory of links as a database. LevelDB reuses file numbers, so it would write through the
- * links into the original database's files.
+ * The tables are first hard-linked into a staging directory, which is fast whatever their size, and then
+ * copied from there. Never open the staging directory as a database. LevelDB reuses file numbers, so it would
+ * write through the links into the original database's files.
  */
 import * as fs from 'node:fs/promises'
 import { join } from 'node:path'
@@ -111,7 +111,8 @@ async function indexOf(path: string): Promise<Index> {
     try {
       return { manifest, size: (await fs.stat(join(path, manifest))).size }
     } catch (error) {
-      // The database was opened again after CURRENT was read, and has a new MANIFEST.
+      // The MANIFEST is gone if the database was reopened after CURRENT was read. Try again to find the new
+      // MANIFEST.
       if (!isGone(error)) throw error
     }
   }

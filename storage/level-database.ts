@@ -1,9 +1,10 @@
 /**
- * The Database port on LevelDB (classic-level 3).
+ * Implements the `Database` interface with LevelDB (classic-level 3).
  *
- * Every batch is written with `sync: true`, because `write` promises to survive a power cut. If the file
- * `CURRENT` is missing, LevelDB itself would start with an empty database and delete the tables that it
- * finds. So this adapter checks for that file first.
+ * Every batch is written with `sync: true`, because `write` promises that the data survives a power cut.
+ *
+ * Before opening a database, this module checks that the file `CURRENT` exists. Without that file, LevelDB
+ * would start an empty database and delete any existing tables.
  */
 import { readdir } from 'node:fs/promises'
 import { ClassicLevel } from 'classic-level'
@@ -116,8 +117,8 @@ async function refuseHeadless(path: string): Promise<void> {
 }
 
 /**
- * Matches LevelDB's message about a missing file, which can mean that the database is damaged. LOCK and LOG
- * do not match, because these two files are missing only if LevelDB cannot write to the directory.
+ * Matches LevelDB's message about a missing file, which can mean that the database is damaged. The files LOCK
+ * and LOG are excluded, because they are missing only when LevelDB cannot write to the directory.
  */
 const LOST_FILE = /\/(?!LOCK:|LOG:)[^/]+: No such file or directory/
 

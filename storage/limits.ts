@@ -1,4 +1,4 @@
-/** The limits of this folder, each with its reason. */
+/** Limits for the storage code. */
 
 /**
  * Maximum length of a key. A key needs only a bucket number and a few ids of 32 bytes. Long keys waste space,
@@ -7,15 +7,15 @@
 export const MAX_KEY_BYTES = 512
 
 /**
- * Maximum size of a value: more than the largest block and the largest record of the state. Several such
- * values fit into memory.
+ * Maximum size of a value. The limit is above the size of the largest block and of the largest state record,
+ * yet several values of this size fit in memory.
  */
 export const MAX_VALUE_BYTES: number = 64 * 1024 * 1024
 
 /**
- * Maximum size of a block that the store compresses. A larger block either has large ballots, which hardly
- * shrink, or comes from a load of over a thousand ballots a second. Under such a load, speed matters more
- * than disk space.
+ * Maximum size of a block that the store compresses. A larger block means either large ballots, which hardly
+ * compress, or a load of over a thousand ballots a second. Under such a load, speed matters more than disk
+ * space.
  */
 export const MAX_DEFLATED_BYTES: number = 384 * 1024
 
@@ -26,8 +26,8 @@ export const MAX_DEFLATED_BYTES: number = 384 * 1024
 export const MAX_COPY_TRIES = 100
 
 /**
- * Maximum number of blocks that a migration converts in one batch. A killed migration then repeats only about
- * a second of work, and a batch stays below `MAX_BATCH_OPERATIONS`.
+ * Maximum number of blocks that a migration converts in one batch. With this limit, an interrupted migration
+ * loses only about a second of work, and a batch stays below `MAX_BATCH_OPERATIONS`.
  */
 export const BLOCKS_A_PIECE = 200
 
@@ -38,19 +38,22 @@ export const BLOCKS_A_PIECE = 200
 export const MAX_BATCH_OPERATIONS = 1_000_000
 
 /**
- * Maximum number of files that LevelDB keeps open; 74 is the lowest limit that LevelDB accepts, and leaves
- * room for 64 table files. LevelDB maps each open table of 2 MB into memory. With its default of 1,000 files,
- * a node that reads the whole chain would use half a gigabyte. 64 tables use 130 MB, and reopening a table
- * takes about 50 microseconds.
+ * Maximum number of files that LevelDB keeps open. 74 is the lowest value that LevelDB accepts, and leaves
+ * room for 64 table files.
+ *
+ * The limit is low to save memory, because LevelDB maps each open table (2 MB) into memory. With the default
+ * of 1,000 files, a node that reads the whole chain would use half a gigabyte. 64 tables use only 130 MB, and
+ * reopening a table takes about 50 microseconds.
  */
 export const MAX_OPEN_FILES = 74
 
-/** Maximum size of a journal record: more than the largest message of the network. */
+/** Maximum size of a journal record. The limit is above the size of the largest network message. */
 export const MAX_JOURNAL_RECORD_BYTES: number = 8 * 1024 * 1024
 
 /**
- * Maximum size of the journal, which is read into memory whole. The journal holds one height, which usually
- * takes some kilobytes. With four validators, the limit is reached only if a height stalls for weeks.
+ * Maximum size of the journal, because the whole file is read into memory. The journal holds the records of
+ * one height, usually a few kilobytes. With four validators, the limit is reached only if consensus is stuck
+ * at one height for weeks.
  */
 export const MAX_JOURNAL_BYTES: number = 256 * 1024 * 1024
 

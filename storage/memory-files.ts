@@ -1,4 +1,7 @@
-/** The Files port in memory, for tests that read, damage and copy files. Every write is durable at once. */
+/**
+ * Implements the `Files` interface in memory, for tests that read, corrupt and copy files. Every write counts
+ * as durable immediately.
+ */
 import { assert } from '../core/base/index.ts'
 import { StorageError } from './errors.ts'
 import type { Files } from './types.ts'

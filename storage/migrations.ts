@@ -1,11 +1,12 @@
 /**
- * Upgrades the database of an older release to the present layout. Each step leads from one schema version to
- * the next and works in pieces. A piece is one batch, which also records how far the step has come, so that
- * an interrupted migration can resume. The last batch of a step raises the version. Until that batch, the
- * older release must still be able to read the database. So a step may only add entries that the older
- * release ignores.
+ * Upgrades a database from an older release to the current layout.
  *
- * The tests keep a database of each version from which an upgrade is possible (`test/fixtures`).
+ * Each step upgrades one schema version to the next, and works in pieces. Each piece is written as one batch
+ * that also records the step's progress, so that an interrupted migration can resume. The last batch of a
+ * step increases the schema version. Until then, the older release must still be able to read the database,
+ * so a step may only add entries that the older release ignores.
+ *
+ * `test/fixtures` holds a sample database for each schema version that can be upgraded.
  */
 import { assert } from '../core/base/index.ts'
 import { BUCKET, fromUint32, fromUint64, keyIn, SCHEMA_VERSION, uint32, uint64 } from './buckets.ts'
@@ -14,14 +15,17 @@ import { BLOCKS_A_PIECE } from './limits.ts'
 import { unpack } from './packing.ts'
 import type { Database, Operation } from './types.ts'
 
-/** The callbacks of a migration. The caller must read the blocks, because this folder cannot decode them. */
+/**
+ * The callbacks of a migration. The storage code cannot decode blocks, so the caller supplies a function that
+ * does.
+ */
 export interface Upgrade {
   /** Returns the ids of a block's subjects, such as elections; undefined if the block cannot be read. */
   readonly subjectsOf: (block: Uint8Array) => readonly Uint8Array[] | undefined
   readonly onProgress?: (progress: UpgradeProgress) => void
 }
 
-/** The progress of a step: `done` of `total` heights are converted to this schema version. */
+/** The progress of a step: `done` out of `total` heights have been converted to schema version `version`. */
 export interface UpgradeProgress {
   readonly version: number
   readonly done: number

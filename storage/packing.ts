@@ -1,11 +1,14 @@
 /**
- * The form of blocks in the database. The first byte says whether the block is deflated (RFC 1951, by Node's
- * zlib) or plain. A block stays plain if it is large or if deflating does not shrink it. The ballots of a
- * block repeat the election's uuid and hash and their SSZ offsets, which make up about a sixth of a small
- * ballot. The rest looks random, so zlib's fastest level compresses as well as its slower levels. A zlib
- * window of 2 kB reaches back to the previous ballot, and compresses twice as fast as the largest window.
+ * Packs and unpacks blocks for the database. The first byte of a packed block says whether the rest is plain
+ * or compressed with DEFLATE (RFC 1951, using Node's zlib). A block stays plain if it is large or if
+ * compression does not shrink it.
  *
- * Unpacking accepts any bytes. It returns undefined if they are not a packed value or would unpack to more
+ * Compression helps because every ballot in a block repeats the election's uuid, the election's hash and the
+ * offsets of the SSZ encoding. These make up about a sixth of a small ballot. The other bytes look random, so
+ * zlib's fastest level compresses as well as its slower levels. A 2 kB zlib window is large enough to reach
+ * the previous ballot, and is twice as fast as the largest window.
+ *
+ * `unpack` accepts any input. It returns undefined if the input is not a packed value or would unpack to more
  * than the size limit.
  */
 import { deflateRawSync, inflateRawSync } from 'node:zlib'

@@ -1,8 +1,8 @@
-/** Measures the disk space of the parts of a chain's database. */
+/** Measures how much disk space each part of the chain database uses. */
 import { BUCKET, type Bucket, keyIn, rangeOf, uint64 } from './buckets.ts'
 import type { Upkeep } from './types.ts'
 
-/** The parts of the database, as operators call them. */
+/** The parts of the database, under the names shown to operators. */
 export type DataKind = 'blocks' | 'certificates' | 'transactionIndex' | 'electionIndex' | 'state'
 
 const KINDS: Readonly<Record<DataKind, Bucket>> = {
@@ -21,7 +21,8 @@ export async function sizesByKind(database: Upkeep): Promise<Readonly<Record<Dat
 }
 
 /**
- * Returns the approximate disk space in bytes of the blocks from height `from` up to, but excluding, `to`.
+ * Returns the approximate number of bytes on disk used by the blocks from height `from` (inclusive) to `to`
+ * (exclusive).
  */
 export function sizeOfHeights(database: Upkeep, from: number, to: number): Promise<number> {
   return database.sizeOf({ from: keyIn(BUCKET.block, uint64(from)), to: keyIn(BUCKET.block, uint64(to)) })

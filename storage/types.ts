@@ -1,6 +1,5 @@
 /**
- * The ports of this folder. Each has a durable adapter and a memory adapter, and both pass the same contract
- * tests.
+ * Defines the storage interfaces. Their durable and in-memory implementations pass the same contract tests.
  */
 import type { Refusal, Result } from '../core/base/index.ts'
 
@@ -20,16 +19,20 @@ export interface Range {
 }
 
 /**
- * An ordered map from bytes to bytes. Every method rejects with a `StorageError` (codes `closed`, `failed`,
- * `damaged`) if it fails; opening a database may also fail with `locked`. A failing database stops the node.
- * Keys have 1 to `MAX_KEY_BYTES` bytes and values at most `MAX_VALUE_BYTES`; exceeding these limits fails an
- * assertion. The database copies the bytes passed to it, and the caller may change the bytes returned.
+ * An ordered key-value store whose keys and values are bytes.
+ *
+ * On failure, every method rejects with a `StorageError` (code `closed`, `failed` or `damaged`). Opening a
+ * database can also fail with `locked`. A database failure stops the node.
+ *
+ * A key must have 1 to `MAX_KEY_BYTES` bytes, and a value at most `MAX_VALUE_BYTES`. Any other size fails an
+ * assertion. The database copies the bytes passed to it, and the caller is free to modify the bytes it gets
+ * back.
  */
 export interface Database {
   get(key: Uint8Array): Promise<Uint8Array | undefined>
   /**
-   * Applies a batch completely or not at all, in order: the last operation on a key wins. Durable when the
-   * promise resolves.
+   * Applies a batch atomically. Operations apply in order, so the last one on a key wins. The batch is
+   * durable when the promise resolves.
    */
   write(batch: readonly Operation[]): Promise<void>
   /** Iterates over the entries as they are when the iteration starts; later writes do not appear. */
@@ -40,7 +43,10 @@ export interface Database {
 
 /** Maintenance of a database on disk, for operators' commands. */
 export interface Upkeep {
-  /** Returns the approximate disk space of a range in bytes. The latest writes may not be included yet. */
+  /**
+   * Returns the approximate number of bytes on disk used by a range. The latest writes might not be counted
+   * yet.
+   */
   sizeOf(range: Pick<Range, 'from' | 'to'>): Promise<number>
   /**
    * Removes overwritten and deleted entries from the files. This is slow, and temporarily needs as much free
@@ -50,20 +56,28 @@ export interface Upkeep {
 }
 
 /**
- * A finalised height, which is written in one atomic and durable batch. Blocks, certificates and values are
- * opaque bytes here.
+ * All the data stored for one finalised height. It is written in one atomic, durable batch. The store treats
+ * the block, the certificate and the state values as opaque bytes.
  */
 export interface FinalisedHeight {
   readonly height: number
   readonly block: Uint8Array
   readonly certificate: Uint8Array
-  /** The ids (32 bytes) of the block's transactions in order, for `places`. */
+  /**
+   * The ids (32 bytes each) of the block's transactions, in order. They are indexed for `ChainStore.places`.
+   */
   readonly transactionIds: readonly Uint8Array[]
-  /** The ids (32 bytes each) of the subjects that the block concerns, such as elections, for `heightsOf`. */
+  /**
+   * The ids (32 bytes each) of the subjects that the block is about, such as elections. They are indexed for
+   * `ChainStore.heightsOf`.
+   */
   readonly subjects: readonly Uint8Array[]
-  /** New values in the saved state; undefined removes the key. */
+  /** Changes to the saved state. A `value` of undefined removes the key. */
   readonly changes: readonly { readonly key: Uint8Array; readonly value: Uint8Array | undefined }[]
-  /** Whether the node accepted the block on its certificate, and has not yet verified the ballots' proofs. */
+  /**
+   * True if the node accepted the block because of its certificate, and has not yet verified the ballots'
+   * proofs.
+   */
   readonly areProofsDeferred?: boolean
 }
 
@@ -76,7 +90,7 @@ export interface Place {
 export interface ChainStore {
   /** Returns the last height, or 0 before the first block. */
   height(): number
-  /** Stores the next height, durably and completely or not at all. Calls must not overlap. */
+  /** Stores the data of the next height atomically and durably. Calls must not overlap. */
   append(finalised: FinalisedHeight): Promise<void>
   /**
    * Returns the height up to which this node has verified the proofs of all ballots. `append` raises that
@@ -93,8 +107,9 @@ export interface ChainStore {
    */
   block(height: number): Promise<{ readonly block: Uint8Array; readonly certificate: Uint8Array } | undefined>
   /**
-   * Returns the positions in the chain where a transaction may be; there is rarely more than one. The caller
-   * must compare the transaction at each position, because the index stores only a prefix of each id.
+   * Returns the positions in the chain where the transaction with this id might be. There is rarely more than
+   * one. The caller must check the full id of the transaction at each position, because the index stores only
+   * a prefix of each id.
    */
   places(id: Uint8Array): Promise<readonly Place[]>
   /**
@@ -103,7 +118,8 @@ export interface ChainStore {
    */
   heightsWithId(beginning: Uint8Array, limit: number): Promise<readonly number[]>
   /**
-   * Returns the heights of up to `limit` blocks about a subject, such as an election, ascending from `from`.
+   * Returns the heights of up to `limit` blocks that are about a subject, such as an election. The heights
+   * are in ascending order, starting at `from`.
    */
   heightsOf(subject: Uint8Array, from: number, limit: number): Promise<readonly number[]>
   /** Iterates over the saved state in the order of its keys. */
@@ -112,20 +128,20 @@ export interface ChainStore {
 }
 
 /**
- * The file operations of the journal and the last-signed record. They reject with the operating system's
- * errors. `read` rejects with `damaged` if the file is larger than `maxBytes`.
+ * The file operations that the journal and the last-signed record need. On failure, they reject with the
+ * operating system's error. `read` rejects with `damaged` if the file is larger than `maxBytes`.
  */
 export interface Files {
   /** Reads a whole file; undefined if it is missing. */
   read(path: string, maxBytes: number): Promise<Uint8Array | undefined>
   /**
-   * Creates the directory of a file if it is missing. All names in that directory are durable when the
-   * promise resolves.
+   * Creates the directory that contains `path`, if that directory is missing. All entries of the directory
+   * are durable when the promise resolves.
    */
   prepare(path: string): Promise<void>
   /**
-   * Creates or replaces a file. Durable when the promise resolves. After a crash the file is either the old
-   * or the new one, complete.
+   * Creates or replaces a file atomically: a crash leaves either the complete old file or the complete new
+   * one. The new file is durable when the promise resolves.
    */
   replace(path: string, bytes: Uint8Array): Promise<void>
   /** Opens an existing file for writing. */
@@ -142,11 +158,11 @@ export interface OpenFile {
 }
 
 /**
- * The write-ahead journal of one height. Opening the journal drops the last batch of records if a power cut
- * left it incomplete; any other inconsistency is `damaged`.
+ * A write-ahead journal that holds the records of one height. Opening the journal drops the last batch of
+ * records if a power cut left that batch incomplete. Any other inconsistency causes a `damaged` error.
  */
 export interface Journal {
-  /** Returns the height of the records, or 0 in a new journal. */
+  /** Returns the height that the records belong to, or 0 for a new journal. */
   height(): number
   /** Returns all records of this height in order, including those from before the journal was opened. */
   records(): readonly Uint8Array[]
@@ -157,15 +173,15 @@ export interface Journal {
   append(record: Uint8Array): Promise<void>
   /** Makes all appended records durable. */
   sync(): Promise<void>
-  /** Removes all records and starts another height. Durable, and happens completely or not at all. */
+  /** Removes all records and moves the journal to the given height, atomically and durably. */
   reset(height: number): Promise<void>
   /** Syncs, then closes. */
   close(): Promise<void>
 }
 
 /**
- * A position in which a validator signs at most one statement. Slots are ordered by height, then round, then
- * step.
+ * A point in the consensus protocol at which a validator may sign at most one statement. Slots are ordered by
+ * height, then round, then step.
  */
 export interface SigningSlot {
   readonly height: number
@@ -190,8 +206,9 @@ export interface LastSigned {
   ): Promise<Result<Uint8Array, Refusal<'slot-regression' | 'conflicting-statement'>>>
   last(): SigningSlot | undefined
   /**
-   * Whether this record may have signed these bytes in this slot. True for any slot below the last signed
-   * slot, and false for any slot above it. In the last signed slot, the bytes must match the recorded hash.
+   * Returns whether these bytes might have been signed in this slot. The result is true for any slot below
+   * the last signed slot, and false for any slot above it. For the last signed slot itself, it is true only
+   * if the bytes match the recorded hash.
    */
   mayHaveSigned(slot: SigningSlot, bytes: Uint8Array): boolean
   /** Waits for running calls, then refuses further ones. */

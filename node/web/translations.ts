@@ -1,6 +1,7 @@
 /**
- * Serves translations of elections' texts from `translations/` in the node's home. Each file is named by its
- * hash, and only files that match their hash are served, so visitors cannot read other files there.
+ * Serves the translations of election texts from `translations/` in the node's home directory. Each file is
+ * named after its hash. A file is served only if its content matches that hash, so visitors cannot read any
+ * other files in the directory.
  */
 import { readFile, stat } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -8,7 +9,7 @@ import { readTranslations, TRANSLATIONS_BYTES_MAX } from '../../client/index.ts'
 import type { Headers } from './headers.ts'
 import type { ReadyFile } from './static.ts'
 
-/** The name of the directory with the translations, both in a node's home and below the site's address. */
+/** The name of the directory that holds the translations, both in a node's home and in the site's URLs. */
 export const TRANSLATIONS = 'translations'
 
 /**
@@ -18,8 +19,8 @@ export const TRANSLATIONS = 'translations'
 const verified = new Map<string, Uint8Array>()
 
 /**
- * Returns the translation at a path of the site. Returns undefined if the file does not exist or its hash
- * differs from its name.
+ * Returns the translation file for a URL path. Returns undefined if the file is missing or too large, or if
+ * its hash does not match its name.
  */
 export async function translationsAt(
   home: string,

@@ -1,4 +1,4 @@
-/** Limits the memory of answers that clients have not finished reading. */
+/** Limits the memory used by answers that clients have not finished reading. */
 import type { ServerResponse } from 'node:http'
 import { MAX_UNREAD_BYTES, MAX_UNREAD_HOST_BYTES, READING_MS, SMALL_ANSWER_BYTES } from './limits.ts'
 import { Room } from './request-queue.ts'
@@ -7,8 +7,9 @@ export class UnreadAnswers {
   readonly #room = new Room(MAX_UNREAD_BYTES, MAX_UNREAD_HOST_BYTES)
 
   /**
-   * Counts an answer's bytes until its response closes, and ends the response if the client reads too slowly.
-   * Returns false if the answer must not be sent, because it would exceed the limits or its client has left.
+   * Counts an answer's bytes against the memory limits until the response closes, and aborts the response if
+   * the client reads too slowly. Returns false if the answer must not be sent, because it would exceed the
+   * limits or the client has disconnected.
    */
   admit(host: string, bytes: number, response: ServerResponse): boolean {
     // A destroyed response emits no further `close`, so its bytes would never be freed.

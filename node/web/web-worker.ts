@@ -1,7 +1,7 @@
 /**
- * The thread that serves the web pages. It handles TLS, HTTP, compression and files, so that browsers do not
- * slow down agreement. It has none of the node's keys, and sends the node only queries about the chain
- * (`thread-bridge.ts`).
+ * The thread that serves the web pages. It handles TLS, HTTP, compression and files, so that requests from
+ * browsers do not slow down consensus. It holds none of the node's keys, and all it sends to the node are
+ * queries about the chain (`thread-bridge.ts`).
  */
 import { randomBytes } from 'node:crypto'
 import { getPriority, setPriority } from 'node:os'

@@ -1,11 +1,11 @@
 /**
- * Reduces the number of files that a page loads. esbuild makes a separate file for each set of modules that
- * several lazily loaded parts share. On a phone, an extra file costs more time than its bytes do, because
- * browsers load only six files at once from a server.
+ * An esbuild plugin that reduces the number of files that a page loads. By default, esbuild puts each set of
+ * modules that several lazily loaded parts share into a separate file. On a phone, each extra file adds more
+ * delay than its size would suggest, because browsers load only six files at once from a server.
  *
- * So this plugin makes each lazily loaded part also import every module that the earlier parts import. The
- * page has already loaded these modules, so the imports cost nothing, and esbuild then makes one file for
- * each part.
+ * This plugin therefore makes each lazily loaded part also import every module that the earlier parts import.
+ * The added imports cost nothing, because the page has already loaded those modules. With them, esbuild
+ * produces just one file for each part.
  */
 import { readFile } from 'node:fs/promises'
 import { dirname, join, relative, sep } from 'node:path'
@@ -22,11 +22,12 @@ export function fewFiles(first: string, next: string): Plugin {
   return {
     name: 'few-files',
     setup: async ({ initialOptions, onResolve, onLoad, resolve }) => {
-      // The added imports bind no names, so silence esbuild's warning. They only steer how modules are
-      // grouped into files.
+      // Silence esbuild's warning that the added imports bind no names. Their only purpose is to control how
+      // modules are grouped into files.
       initialOptions.logOverride = { 'ignored-bare-import': 'silent' }
       const [ofFirst, ofNext] = await Promise.all([first, next].map(importsOf))
-      // Modules that `browser` in package.json excludes must stay empty, so they get no added imports.
+      // Modules excluded by the `browser` field of package.json must stay empty, so no imports are added to
+      // them.
       const { browser } = JSON.parse(await readFile(join(ROOT, 'package.json'), 'utf8'))
       /** For each lazily loaded part, the modules that the page has loaded before that part. */
       const known = new Map([[join(ROOT, next), ofFirst]])
@@ -62,8 +63,8 @@ async function importsOf(module: string): Promise<readonly string[]> {
 }
 
 /**
- * Returns a relative import path. Bundled files are named by a hash of their source text, which must not
- * contain this machine's paths.
+ * Returns the path of `module` relative to `importer`. An absolute path would put this machine's directories
+ * into the source text, whose hash determines the names of the bundled files.
  */
 function pathFrom(importer: string, module: string): string {
   return `${relative(dirname(importer), module).replaceAll(sep, '/')}`.replace(/^(?!\.)/, './')

@@ -1,7 +1,7 @@
 /**
- * Bundles the modules that programs and pages import (`exports` of package.json), with their dependencies,
- * into `dist/library/node/` and `dist/library/browser/`. The entry points of one platform share their
- * modules, so that a value made by one entry point can be passed to any other.
+ * Bundles the library's entry points (`exports` in package.json) and their dependencies into
+ * `dist/library/node/` and `dist/library/browser/`. All entry points for a platform share one copy of each
+ * module, so that a value created by one entry point can be passed to any other.
  */
 import { isBuiltin } from 'node:module'
 import { join } from 'node:path'
@@ -38,8 +38,8 @@ const BUILTINS: Plugin = {
 }
 
 /**
- * Bundles the arithmetic kernel into the browser's `election` and `ledger` entry points, because their
- * functions are synchronous and cannot wait for the kernel to load. Other code in pages loads the kernel on
+ * Bundles the arithmetic kernel into the `election` and `ledger` entry points for browsers, because their
+ * functions are synchronous and cannot wait for the kernel to load. Other browser code loads the kernel on
  * demand (`core/crypto/kernel/start-in-pages.ts`).
  */
 const WITH_KERNEL: Plugin = {

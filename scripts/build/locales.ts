@@ -1,7 +1,10 @@
 /**
- * Compiles the messages of `apps/locales/LANGUAGE/` into modules in `apps/locales/compiled/`, which git
- * ignores. A part is a file `PART.json`, or a folder `PART/` of such files. `compiled/PART.ts` exports the
- * type `Texts`, the English `TEXTS`, and `loadTexts(language)`.
+ * Compiles the messages in `apps/locales/LANGUAGE/` into modules in `apps/locales/compiled/`, which git
+ * ignores.
+ *
+ * The messages are divided into sets, called parts. The source of a part is either a file `PART.json` or a
+ * folder `PART/` of JSON files. The result, `compiled/PART.ts`, exports the type `Texts`, the English
+ * `TEXTS`, and `loadTexts(language)`.
  */
 import { createHash } from 'node:crypto'
 import {
@@ -21,19 +24,19 @@ import { ROOT } from './settings.ts'
 
 const SOURCE = 'apps/locales'
 const TARGET = `${SOURCE}/compiled`
-/** The file with a hash of the inputs of the last compilation. */
+/** The file that stores a hash of the last compilation's inputs. */
 const STAMP = `${TARGET}/inputs.txt`
 
 /**
- * The client may import no app, so the types and English texts that it needs are compiled into this folder
- * inside `client/`.
+ * Code in `client/` must not import from `apps/`, so the types and English texts that it needs are compiled
+ * into this folder.
  */
 const CLIENT_TARGET = 'client/compiled'
 const CLIENT_PARTS = ['counting', 'custody']
 
 /**
- * The sets of messages that are needed synchronously, so that a dynamic import is too late. Their modules
- * export all languages as `ALL_TEXTS`.
+ * The sets of messages that are needed synchronously and so cannot be loaded with a dynamic import. Their
+ * modules export all languages as `ALL_TEXTS`.
  */
 const EAGER_PARTS = ['letters', 'warnings']
 
@@ -47,7 +50,8 @@ export async function buildLocales(
   root: string = ROOT,
   languages: readonly string[] = Object.keys(LANGUAGES),
 ): Promise<void> {
-  // Tags become identifiers in the compiled code, and `bestLanguage` ignores the reader's region.
+  // Language tags must not include a region, as `pt-BR` does. They become identifiers in the compiled code,
+  // and `bestLanguage` ignores the reader's region anyway.
   for (const tag of languages)
     if (!/^[a-z]{2,3}$/.test(tag))
       throw new Error(
@@ -107,7 +111,7 @@ function fileNames(root: string, languages: readonly string[]): readonly string[
   return english
 }
 
-/** Returns the source code of the modules for one set of messages, by path. */
+/** Returns the source code of the modules for one set of messages, keyed by path. */
 function modulesOf(part: string, { type, code }: Compiled): ReadonlyMap<string, string> {
   const modules = new Map<string, string>()
   const others = Object.keys(code).filter((language) => language !== 'en')
@@ -177,7 +181,10 @@ function partOf(name: string): string {
   return name.split(/[/.]/)[0]!
 }
 
-/** Returns the sorted relative paths that match `pattern`; none if the folder does not exist. */
+/**
+ * Returns the sorted relative paths of the files under `folder` that match `pattern`. The list is empty if
+ * the folder does not exist.
+ */
 function filesBelow(folder: string, pattern: RegExp): readonly string[] {
   if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory()) return []
   return readdirSync(folder, { recursive: true, encoding: 'utf8' })

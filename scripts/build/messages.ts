@@ -1,7 +1,7 @@
 /**
- * Checks ICU messages against the English ones, and compiles them into TypeScript that needs no library. A
- * message without placeholders becomes a string. A message with placeholders becomes a function that takes an
- * object with their values.
+ * Checks translated messages (in ICU MessageFormat) against the English ones, and compiles all messages into
+ * TypeScript that needs no runtime library. A message without placeholders becomes a string. A message with
+ * placeholders becomes a function that takes an object with the placeholders' values.
  */
 import core from '@messageformat/core'
 import { parse, type Token } from '@messageformat/parser'
@@ -22,7 +22,7 @@ export interface Compiled {
 type Use = 'shown' | 'number' | 'boolean' | 'choice'
 type Uses = Map<string, Set<Use>>
 
-/** The names of the cases in a message's selects, by placeholder. */
+/** Maps each placeholder to the case names that a message's `select` expressions list for it. */
 type Cases = Map<string, Set<string>>
 
 /** The value that one language's file has for one key. */
@@ -73,7 +73,7 @@ export function compileMessages(files: Readonly<Record<string, readonly MessageF
   }
 }
 
-/** Compiles a message, a list or a group of messages. `entries` has one entry a language, English first. */
+/** Compiles a message, a list or a group of messages. `entries` has one entry per language, English first. */
 function compileEntry(entries: readonly Entry[], key: string, complain: Complain): Compiled {
   const kind = kindOf(entries[0]!.value)
   if (kind === undefined) {
@@ -169,8 +169,8 @@ function checkUses(uses: Uses, english: Uses): void {
 }
 
 /**
- * Throws if the selects of a translation have other cases than the English ones. The page would silently show
- * the case `other` instead of a case that is missing or misnamed.
+ * Throws if a translation's `select` expressions do not have the same cases as the English ones. Without this
+ * check, a missing or misspelt case would make the page silently show the `other` case.
  */
 function checkCases(cases: Cases, english: Cases): void {
   for (const [name, keys] of cases)
@@ -185,7 +185,8 @@ function checkCases(cases: Cases, english: Cases): void {
 }
 
 /**
- * Collects the cases of all selects, also of nested ones. Plural forms differ by language and are left out.
+ * Collects the cases of all `select` expressions, including nested ones. Plural forms are left out, because
+ * they differ between languages.
  */
 function casesIn(tokens: readonly Token[], cases: Cases = new Map()): Cases {
   for (const token of tokens) {
@@ -225,8 +226,9 @@ function usesIn(tokens: readonly Token[], uses: Uses = new Map(), count = ''): U
 }
 
 /**
- * Returns the code of a compiled message, with `"" +` before a leading value. messageformat concatenates with
- * `+`, which would add two adjacent numbers instead of joining them.
+ * Returns the code of a compiled message, and inserts `"" +` wherever a text starts with a placeholder.
+ * messageformat concatenates with `+`, so two numbers at the start would otherwise be summed instead of
+ * joined.
  */
 function joined(message: unknown): string {
   const textOrFirstValue = /"(?:[^"\\]|\\.)*"|(?<=(?:=>|:) )d[.[]/g
@@ -235,7 +237,9 @@ function joined(message: unknown): string {
   )
 }
 
-/** `@messageformat/core` exports the class itself, but its types declare the class as a member `default`. */
+/**
+ * `@messageformat/core` exports the class directly, but its type declarations put the class under `default`.
+ */
 const MessageFormat = core as unknown as typeof core.default
 type MessageFormat = InstanceType<typeof MessageFormat<'string'>>
 
@@ -272,7 +276,7 @@ function kindOf(value: unknown): 'message' | 'list' | 'group' | undefined {
   return typeof value === 'object' && value !== null ? 'group' : undefined
 }
 
-/** Returns the keys of a list or a group, except the keys of notes, which begin with `@`. */
+/** Returns the keys of a list or a group. Skips keys that begin with `@`, which hold notes. */
 function keysOf(value: unknown): readonly string[] {
   return Object.keys(value ?? {}).filter((key) => !key.startsWith(NOTE))
 }

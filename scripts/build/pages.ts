@@ -1,8 +1,8 @@
 /**
- * Builds the web pages into `dist/pages/`: one HTML file for each page, and the scripts, styles and icon,
- * whose names contain a hash of their content. The output is the same on every machine and in every
- * directory. `manifest.json` names the release and lists the files' hashes, so that anybody can check the
- * files that a server delivers.
+ * Builds the web pages into `dist/pages/`: one HTML file for each page, plus the scripts, styles and icon.
+ * The file names of these assets contain a hash of their content. The build is reproducible on any machine
+ * and in any directory. `manifest.json` names the release and lists the files' hashes, so that anybody can
+ * check the files that a server delivers.
  */
 import { createHash } from 'node:crypto'
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises'
@@ -59,8 +59,8 @@ export async function buildPages(): Promise<readonly string[]> {
 }
 
 /**
- * Builds one page. Pages share no scripts, because on a slow connection an extra file costs more time than
- * its bytes do.
+ * Builds one page. Pages share no script files, because on a slow connection each extra file adds more delay
+ * than its size would suggest.
  */
 async function buildPage({
   file,
@@ -104,8 +104,8 @@ async function buildPage({
       .map((style) => `<link rel="stylesheet" href="${outputOf(metafile, style)}">`)
       .join('\n'),
     icon: outputOf(metafile, 'icon'),
-    // Preload at normal priority. At low priority, Chromium would wait for the first script before it
-    // requests the client's files.
+    // Preload at normal priority. At low priority, Chromium would wait for the first script before requesting
+    // the files with the network client's code.
     preloads: [...first, ...later].map((part) => `<link rel="modulepreload" href="${part}">`).join('\n'),
   }
   await writeFile(

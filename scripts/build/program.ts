@@ -1,7 +1,7 @@
 /**
- * Bundles the command `psephos` and the programs of its threads into ES modules in `dist/program/`. Without
- * the bundle, a daemon would load a thousand files at its start. All modules are in one directory, because
- * they use their own `import.meta.url` to find the threads' programs, the AVX-512 addon and the web pages.
+ * Bundles the `psephos` command and its worker threads into ES modules in `dist/program/`. Without the
+ * bundle, a daemon would load a thousand files at startup. All modules go into one directory, because they
+ * locate the worker scripts, the AVX-512 addon and the web pages relative to their own `import.meta.url`.
  */
 import { chmod, mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -9,7 +9,7 @@ import { build } from 'esbuild'
 import { bundledIn, EXTERNAL, NODE_TARGET, ROOT } from './settings.ts'
 import { buildWideKernel } from './wide-kernel.ts'
 
-/** The command, and the programs of its threads. */
+/** The entry points of the command and of its worker threads. */
 const PROGRAMS = [
   'apps/cli/main.ts',
   'apps/office/audit/audit-worker.ts',
@@ -44,7 +44,8 @@ export async function buildProgram(): Promise<readonly string[]> {
     logLevel: 'warning',
     external: EXTERNAL,
   })
-  // Mark the files as ES modules here, because the top package.json in the desk's zip files has no `type`.
+  // Mark the files as ES modules here, because the top-level package.json in the zip files of the clerk's
+  // desk has no `type` field.
   await writeFile(join(outdir, 'package.json'), '{ "type": "module" }\n')
   await chmod(join(outdir, 'main.js'), 0o755)
   await wideKernel

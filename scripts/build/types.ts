@@ -32,7 +32,7 @@ export async function buildTypes(): Promise<readonly string[]> {
   const compiled = await mkdtemp(join(tmpdir(), 'psephos-types-'))
   try {
     await compile(compiled)
-    /** The source file of each target file. */
+    /** Maps each file to be written to the file that it is copied from. */
     const files = new Map(
       ENTRIES.map((entry) => [join(TARGET, `${entry}.d.ts`), join(compiled, `${entry}.d.ts`)]),
     )
@@ -86,7 +86,7 @@ function relativeImport(from: string, to: string): string {
   return path.startsWith('.') ? path : `./${path}`
 }
 
-/** Returns the declaration file behind an import; undefined for Node's own modules. */
+/** Returns the declaration file that an import resolves to, or undefined for Node's built-in modules. */
 function declarationsOf(specifier: string, importer: string, compiled: string): string | undefined {
   if (isBuiltin(specifier)) return undefined
   const found = specifier.startsWith('.')
@@ -96,13 +96,16 @@ function declarationsOf(specifier: string, importer: string, compiled: string): 
   return found
 }
 
-/** Returns the declaration file next to a file of code. */
+/** Returns the `.d.ts` file that belongs to a `.js` or `.ts` file, if it exists. */
 function declarationsAt(path: string): string | undefined {
   const file = path.replace(/(?:\.d)?\.[jt]s$/, '.d.ts')
   return existsSync(file) ? file : undefined
 }
 
-/** Finds the declaration file of a package, in the way TypeScript does from a directory. */
+/**
+ * Finds a package's declaration file as TypeScript does, by searching `node_modules` in `from` and then in
+ * its parent directories.
+ */
 function inPackage(specifier: string, from: string): string | undefined {
   const [, name = '', rest = ''] = /^((?:@[^/]+\/)?[^/]+)(.*)$/.exec(specifier) ?? []
   const directory = join(from, 'node_modules', name)

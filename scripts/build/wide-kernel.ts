@@ -13,8 +13,8 @@ import { ROOT } from './settings.ts'
 const execute = promisify(execFile)
 const SOURCES = join(ROOT, 'core/crypto/kernel/wide')
 /**
- * The source file that checks whether the processor has AVX-512, and so must be compiled without these
- * instructions.
+ * The source file that checks whether the processor has AVX-512. This file must therefore be compiled without
+ * AVX-512 instructions.
  */
 const BINDING = 'binding.c'
 const INSTRUCTIONS = ['-mavx512f', '-mavx512dq', '-mavx512ifma']
@@ -34,7 +34,7 @@ const OPTIONS = [
 
 /**
  * Compiles the addon to `file`. The portable variant is for tests: it is slow, but runs on every processor.
- * `more` are further options of the compiler.
+ * `more` holds extra compiler options.
  */
 export async function compileWideKernel(
   file: string,

@@ -1,10 +1,11 @@
 /**
- * Makes the zip file with which people open the clerk's desk without Node.js or a terminal. It contains a
- * start script, a read-me file, psephos from `dist/`, and Node.js. The zip file is reproducible on every
- * machine, because names are sorted, all times are equal, and `fflate` is deterministic.
+ * Builds the zip file that lets people run the clerk's desk without installing Node.js or using a terminal.
+ * It contains a start script, a read-me file, psephos from `dist/`, and Node.js. The zip file is reproducible
+ * on every machine, because the entries are sorted by name, all timestamps are the same, and `fflate` is
+ * deterministic.
  *
- * The desk uses no package with a native binary (`classic-level`, `@chainsafe/hashtree`), which
- * `test/e2e/desk-archive.test.ts` checks.
+ * The desk does not use the packages that contain native binaries (`classic-level`, `@chainsafe/hashtree`).
+ * `test/e2e/desk-archive.test.ts` checks this.
  */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -21,16 +22,22 @@ export interface Runtime {
 /** The compression level: 0 for tests, otherwise 6. */
 type Level = 0 | 6
 
-/** The top folder in the zip file. Its name must differ from that of the folder with the clerk's work. */
+/**
+ * The top-level folder in the zip file. It must not have the same name as the folder that stores the clerk's
+ * work.
+ */
 export const FOLDER = 'psephos-program'
 
 const READ_ME = 'Read me first.txt'
 /** The files of `dist/` that the desk needs. */
 const NEEDED = /^(?:program|desk|pages)\/|^licences\.txt$/
 const EXECUTABLE = /(?:\/node|\.sh|\.desktop|\/MacOS\/[^/]+)$/
-/** The Unix file type of a regular file. Zip stores the mode in the upper half of its attributes. */
+/**
+ * The Unix mode bits that mark a regular file. Zip stores the mode in the upper 16 bits of an entry's
+ * attributes.
+ */
 const REGULAR_FILE = 0o100000
-/** Zip's code for attributes that are Unix file modes. */
+/** The value that marks a zip entry's attributes as a Unix file mode. */
 const UNIX = 3
 /**
  * The modification time of every file in the zip file. Zip stores local times without a zone, so a fixed

@@ -1,6 +1,6 @@
 /**
- * Downloads Node.js for an operating system, and keeps the file so that the next run needs no network. The
- * file may also be put into the downloads folder by hand. Its hash is checked in each run.
+ * Downloads Node.js for an operating system, and keeps the file so that the next run needs no network. You
+ * can also put the file into the downloads folder by hand. The file's hash is checked on every run.
  */
 import { strict as assert } from 'node:assert'
 import { execFileSync } from 'node:child_process'
@@ -17,11 +17,11 @@ export interface Source {
   readonly release: string
   /** The folder for the downloaded files. */
   readonly downloads: string
-  /** Called with a line about the progress, at the start and after each 10 MB. */
+  /** Called with a progress message at the start and after every 10 MB. */
   readonly report: (line: string) => void
   /** How long the server may stay silent before the download fails. */
   readonly silenceMs?: number
-  /** Maximum bytes of a download. The files of Node.js 24 have up to 60 MB. */
+  /** Maximum size of a download in bytes. The downloads of Node.js 24 are up to 60 MB. */
   readonly bytesMax?: number
 }
 
@@ -101,8 +101,8 @@ async function contentAt(
 }
 
 /**
- * Describes why `fetch` failed. The reason is in the error's `cause`. If several addresses failed, the cause
- * has a code but no message.
+ * Describes why `fetch` failed, using the error's `cause`. If connections to several IP addresses failed, the
+ * cause has a code but no message.
  */
 function reasonOf(error: unknown): string {
   const { message, cause } = error as Error & { cause?: NodeJS.ErrnoException }

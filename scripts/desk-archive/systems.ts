@@ -1,6 +1,6 @@
 /**
- * The systems for which there is an archive of the clerk's desk, and their release of Node.js. The Node.js
- * project publishes the files' hashes in the signed list `SHASUMS256.txt`:
+ * Lists the operating systems that the clerk's desk is packaged for, and the Node.js download for each. The
+ * Node.js project publishes the hashes of these downloads in the signed file `SHASUMS256.txt`:
  * https://github.com/nodejs/node#verifying-binaries
  */
 
@@ -26,7 +26,7 @@ export const RELEASE: string = `https://nodejs.org/dist/${VERSION}`
 const UNIX = { path: 'bin/node', name: 'node' }
 const IN_APP = 'Open the desk.app/Contents/Resources/program'
 
-/** The supported operating systems, by the name that appears in the zip file's name. */
+/** The supported operating systems, keyed by the name used in the zip file's name. */
 export const SYSTEMS: Readonly<Record<string, System>> = {
   linux: {
     template: 'linux',

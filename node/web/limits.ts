@@ -102,7 +102,7 @@ export const MAX_SHARED_BYTES: number = 32 * 1024 * 1024
 /** The node collects this many bytes of an answer before it sends them to the server's thread. */
 export const CROSSING_BYTES: number = 64 * 1024
 
-// ---- the HTTP API -----------------------------------------------------------------------------------------
+// ---- the HTTP API ---------------------------------------------------------------------------------------------------
 /** How long the server and its clients may cache a response of the HTTP API (`api/`). */
 export const API_SECONDS = 5
 /** Maximum total size of the HTTP API's cached responses, in bytes. */

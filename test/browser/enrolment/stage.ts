@@ -204,3 +204,7 @@ export async function logIn(page: Page, name: string): Promise<void> {
   await page.getByLabel('Name').fill(name)
   await page.getByRole('button', { name: 'Log in' }).click()
 }
+
+/** Returns the newest key that the browser keeps. */
+export const storedKey = (page: Page): Promise<{ readonly code: string; readonly entry: string }> =>
+  page.evaluate(() => JSON.parse(localStorage.getItem('psephos-keys') ?? '[]')[0])

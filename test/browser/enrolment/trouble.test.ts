@@ -8,14 +8,10 @@ import { DRAFT, draft } from '../../e2e/town.ts'
 import { codesOf } from '../scanner.ts'
 import { assertEveryLanguage, assertScreen, atHeading } from '../vote/screen.ts'
 import { aBrowser, savedWith } from '../vote/stage.ts'
-import { type Enrolling, type EnrolmentStage, logIn, onEnrolmentStage } from './stage.ts'
+import { type Enrolling, type EnrolmentStage, logIn, onEnrolmentStage, storedKey } from './stage.ts'
 
 const ENTRIES = '**/entries'
 const TO_START = { name: 'Go to the first page' }
-
-/** What this browser keeps of the voter's key. */
-const storedKey = (page: Page): Promise<{ readonly code: string; readonly entry: string }> =>
-  page.evaluate(() => JSON.parse(localStorage.getItem('psephos-keys') ?? '[]')[0])
 
 /**
  * Gives a browser whose key is not on the roll an earlier key that is. Only the voter's answer takes it up.

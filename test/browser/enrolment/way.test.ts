@@ -7,7 +7,7 @@ import type { Page } from 'playwright-core'
 import { press, tabTo } from '../vote/keyboard.ts'
 import { assertScreen, assertTree, atHeading } from '../vote/screen.ts'
 import { aBrowser, savedWith } from '../vote/stage.ts'
-import { type EnrolmentStage, onEnrolmentStage } from './stage.ts'
+import { type EnrolmentStage, onEnrolmentStage, storedKey } from './stage.ts'
 
 /** What the browser complains about on our pages. The form of the provider has no icon, for example. */
 function complaintsOf(page: Page, site: string): readonly string[] {
@@ -93,6 +93,7 @@ describe("the voters' page for elections with a log-in", () => {
     await page.keyboard.press('Enter')
     await atHeading(page, 'You have voted')
     await assertTree(page, 'done-with-key')
+    await removeKeyAfterVoting(page)
 
     const plain = code.replaceAll('-', '')
     for (const one of sent)
@@ -121,3 +122,15 @@ describe("the voters' page for elections with a log-in", () => {
     await page.context().close()
   })
 })
+
+/** Goes from the receipt to the key and removes it, as a voter on a shared device does. */
+async function removeKeyAfterVoting(page: Page): Promise<void> {
+  await page.getByText('Do others use this device?').click()
+  await page.getByText('This browser keeps your key.').waitFor()
+  await page.getByRole('button', { name: 'Show my key' }).click()
+  await atHeading(page, 'The key on this device')
+  await page.getByText('Do others use this device?').click()
+  await page.getByRole('button', { name: 'Remove the key from this device' }).click()
+  await page.getByRole('status').filter({ hasText: 'The key was removed' }).waitFor()
+  assert.equal(await storedKey(page), undefined)
+}

@@ -5,6 +5,7 @@
   - paragraph: You can change your vote until the end. Only your last ballot counts.
   - button "Start"
   - button "Vote with another voting code"
+  - button "Show my key"
   - paragraph:
     - button "Vote on paper instead"
   - list:

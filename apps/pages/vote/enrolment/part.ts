@@ -14,8 +14,10 @@ export interface Voting {
   readonly need: string
   /** The key on this device, if the voter can vote with it. */
   readonly code?: string | undefined
-  /** Additional controls, for loading the key from a file or for voting on paper. */
+  /** Additional controls, for showing the key, loading it from a file or voting on paper. */
   readonly more?: Child
+  /** Warns that the browser keeps the key, and links to the screen where the voter can remove the key. */
+  readonly keyWarning?: Child
 }
 
 /** The enrolment module, opened for one election. */

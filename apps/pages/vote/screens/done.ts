@@ -30,7 +30,8 @@ export function doneScreen(visit: Visit, arrival: Arrival): Screen {
   const { name, phase, closesAt } = electionOf(visit)
   const time = (at: number): string => writeTime(visit.language(), at)
   const { receipt } = arrival
-  const hasKey = visit.enrolment?.voting().code !== undefined
+  const voting = visit.enrolment?.voting()
+  const hasKey = voting?.code !== undefined
   const print = button(texts.print, () => window.print(), { class: 'secondary' })
   const save =
     receipt !== undefined &&
@@ -64,6 +65,7 @@ export function doneScreen(visit: Visit, arrival: Arrival): Screen {
         'details',
         {},
         element('summary', {}, texts.shared),
+        phase === 'open' && voting?.keyWarning,
         phase === 'open' && element('p', {}, texts.linkStays),
         element('p', {}, texts.sharedHelp),
         element(

@@ -135,6 +135,15 @@ function code(key: Key): HTMLElement {
   return element('p', { class: 'exact', dir: 'ltr', translate: 'no' }, key.code)
 }
 
+/** Returns the button that opens the key's screen. */
+export function showKey(state: State): HTMLElement {
+  const show = (): void => {
+    state.hasJustEnrolled = false
+    state.visit.go({ name: 'enrolment', view: 'key' })
+  }
+  return element('div', { class: 'actions' }, button(state.texts().showKey, show, { class: 'secondary' }))
+}
+
 /** Returns the button that removes the key. */
 export function removeButton({ visit, election, keys, texts }: State): HTMLElement {
   const remove = async (): Promise<void> => {

@@ -12,7 +12,7 @@ import { emptyMemory } from '../../visit.ts'
 import type { Key } from '../keys.ts'
 import { askDesks, isOpen, leave } from '../log-in.ts'
 import { type Desks, isEnrolled, keyOf, type State, usableKey } from '../state.ts'
-import { removeButton, usedLetter } from './key.ts'
+import { removeButton, showKey, usedLetter } from './key.ts'
 import { lettersOf } from './letter.ts'
 import { paperInstead } from './paper.ts'
 import { remains } from './remains.ts'
@@ -244,14 +244,6 @@ function enrolled(state: State, key: Key): readonly Child[] {
     ),
     letter === undefined && letterInstead(state, removeKeyOffer),
   ]
-}
-
-function showKey(state: State): HTMLElement {
-  const show = (): void => {
-    state.hasJustEnrolled = false
-    state.visit.go({ name: 'enrolment', view: 'key' })
-  }
-  return actions(button(state.texts().showKey, show, { class: 'secondary' }))
 }
 
 /** Says whether the key is on the roll, and what to do if it is not. */

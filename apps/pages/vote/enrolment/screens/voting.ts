@@ -8,6 +8,7 @@ import { emptyMemory } from '../../visit.ts'
 import type { Key } from '../keys.ts'
 import type { Voting } from '../part.ts'
 import { isEnrolled, keyOf, type State } from '../state.ts'
+import { showKey } from './key.ts'
 import { paperInstead } from './paper.ts'
 
 /**
@@ -27,7 +28,13 @@ export function votingOf(state: State): Voting {
   const { visit, election } = state
   const texts = state.texts()
   const key = keyOf(state)
-  if (isEnrolled(key)) return { need: readyText(state, key), code: key.code, more: paperInstead(state) }
+  if (isEnrolled(key))
+    return {
+      need: readyText(state, key),
+      code: key.code,
+      more: element('div', {}, showKey(state), paperInstead(state)),
+      keyWarning: element('div', {}, element('p', {}, texts.keyHere), showKey(state)),
+    }
   const take = async (): Promise<void> => {
     const text = (await file.files?.[0]?.text()) ?? ''
     const code = text.split(`#${election.uuid}/`)[1]?.match(/^[\w-]+/)?.[0]

@@ -46,9 +46,9 @@ export function readHolders(bytes: Uint8Array): Result<readonly Holder[], Creden
     if (cells.slice(width).some(hasCredential)) return refuse('credentials-invalid', unreadText(number))
     const credential = cells[credentialAt] ?? ''
     const text = cells.join()
-    // If the row has a private credential, search all its cells for text that looks like a public credential.
-    // A voter number can look like one. Unless that text is added to `read`, `faultOfUnread` wrongly reports
-    // that the parser missed this row.
+    // `faultOfUnread` reports a row as missed if the row seems to have a public credential that is not in
+    // `read`. A voter number can look like a public credential. So if the row has a private credential, add
+    // such a look-alike from any of its cells to `read`.
     const [visible = ''] = credentialsOf(isCredential(credential) ? text : credential)
     read.push({ credential: visible, proof: proofsOf(text)[0] })
     const name = cleanName(cells[nameAt] ?? '')

@@ -4,19 +4,20 @@
  * ceremony by sending transactions. No person takes part, and no party ever has the whole private key.
  *
  * The *members* are the trustees that share the threshold key. Each mandatory trustee has a key of its own
- * instead. The steps are:
+ * instead. Each member chooses a secret polynomial. Its *public coefficients* are the points g^a, one for
+ * each secret coefficient a. The steps are:
  *
  *   certificates  Every member publishes its keys for this attempt. They are signed together with the
  *                 group, the number of members, the threshold and the member's own number.
- *   commitments   Every member publishes a hash of its coefficients, and every mandatory trustee a hash of
- *                 its key. So the last trustee to reveal its values cannot choose the election key (T17),
- *                 and no trustee can present another's key as its own.
- *   dealings      Every member reveals its coefficients and publishes an encrypted share for each member.
- *                 Mandatory trustees reveal their keys.
+ *   commitments   Every member publishes a hash of its public coefficients, and every mandatory trustee a
+ *                 hash of its public key. So the last trustee to reveal its values cannot choose the
+ *                 election key (T17), and no trustee can present another's key as its own.
+ *   dealings      Every member reveals its public coefficients and publishes an encrypted share for each
+ *                 member. Mandatory trustees reveal their public keys.
  *   keys          Every member checks the shares that it received. It then publishes its public key share
  *                 with a proof, or complains.
  *   done          The ledger computes the members' joint public key, which is the product of their constant
- *                 coefficients (T16).
+ *                 public coefficients (T16).
  *
  * The next step begins in the block that holds the last missing part of the current step. If members have not
  * published their part by the deadline (in block time), the ceremony records them as at fault and leaves them

@@ -94,9 +94,9 @@ describe('the architecture', () => {
     assert.deepEqual(checkIndexes(PRODUCT, folders), [])
   })
 
-  it('has no files that import each other in a circle, also among benchmarks and scripts', () => {
+  it('has no files that import each other in a circle, also among tests and scripts', () => {
     assert.deepEqual(
-      checkCircles([...PRODUCT, ...sourceFiles(['test/bench', 'test/support', 'scripts'])]),
+      checkCircles([...PRODUCT, ...sourceFiles(['test', 'scripts'])]),
       [],
     )
   })

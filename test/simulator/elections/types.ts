@@ -1,10 +1,7 @@
 /** The types that the world, the parties, the tricks and the checkers of an election under attack share. */
-import type { ElectionWithCeremony } from '../../../client/index.ts'
+import type { ElectionWithCeremony, Entry } from '../../../client/index.ts'
 import type { RollEntry } from '../../../core/election/index.ts'
 import type { Decoded, ElectionDraft, PaperTotals, Transaction } from '../../../core/ledger/index.ts'
-import type { Dice } from '../types.ts'
-import type { Enrolment } from './parties/desks.ts'
-import type { World } from './world/world.ts'
 
 export type Kind = 'plain' | 'weighted' | 'lists' | 'ranked' | 'exchanged' | 'paper' | 'poll'
 
@@ -48,29 +45,17 @@ export interface Plan extends Setting {
   readonly tricks: readonly { readonly name: string; readonly role: Role }[]
 }
 
-/** A way to cheat. */
-export interface Trick {
-  readonly describe: string
-  /** The roles that can play it. */
-  readonly roles: readonly Role[]
-  /** A further role that must be faulty. */
-  readonly accomplice?: Role
-  /** The values that the setting must have. */
-  readonly needs?: { readonly [K in keyof Setting]?: readonly Setting[K][] }
-  /** How often a seed chooses it, for each role. Default: 1. */
-  readonly weight?: number
-  /** What a faulty administrator writes into the draft of the election itself. */
-  readonly draft?: Partial<ElectionDraft>
-  play(scene: Scene): Play
-}
-
-export interface Scene {
-  readonly world: World
-  /** The name of the faulty party. */
-  readonly party: string
-  readonly dice: Dice
-  /** Notes for the report that the trick was tried. */
-  readonly tried: () => void
+/** What the desks hold, and how a party gets another entry. */
+export interface Enrolment {
+  /** The entries of each desk, by its name. */
+  readonly books: Map<string, readonly Entry[]>
+  /** The roll of letters that a registrar brings without a register. */
+  letters?: readonly RollEntry[]
+  /**
+   * Returns an entry with a true log-in under this name, for the credential or ticket of `holder`.
+   * `inReserve` adds a ticket for the last exchange.
+   */
+  entry(name: string, holder: Person, claims?: object, inReserve?: Person): Promise<Entry>
 }
 
 /** What a faulty party does besides its honest work. All of it begins with protocol version 4. */

@@ -23,7 +23,7 @@ import { preparedElection } from '../../../../core/ledger/index.ts'
 import { privateKeyOf, seededRandom } from '../../../support/basics/parties.ts'
 import { aDeskKey } from '../../../support/enrolment/enrolment-desk.ts'
 import { memoryDatabase } from '../../../support/storage/memory-database.ts'
-import type { Contest, Person } from '../types.ts'
+import type { Contest, Enrolment, Person } from '../types.ts'
 import { ABSTAINER, DESKS, REGISTRARS, VOTERS } from '../world/cast.ts'
 import { exchangesIn } from '../world/contests.ts'
 import { addressOf, atOffice, listOf, type Office } from '../world/office.ts'
@@ -35,19 +35,6 @@ export const LOG_IN_S = 2000
 const ISSUER = 'https://login.example/'
 /** The identity provider's key differs between processes. No byte of a roll depends on it. */
 const PROVIDER = generateKeyPairSync('ec', { namedCurve: 'P-256' })
-
-/** What the desks hold, and how a party gets another entry. */
-export interface Enrolment {
-  /** The entries of each desk, by its name. */
-  readonly books: Map<string, readonly Entry[]>
-  /** The roll of letters that a registrar brings without a register. */
-  letters?: readonly RollEntry[]
-  /**
-   * Returns an entry with a true log-in under this name, for the credential or ticket of `holder`.
-   * `inReserve` adds a ticket for the last exchange.
-   */
-  entry(name: string, holder: Person, claims?: object, inReserve?: Person): Promise<Entry>
-}
 
 /** Rolls by the uuid of their election or exchange. */
 export type Rolls = ReadonlyMap<string, RollFile>

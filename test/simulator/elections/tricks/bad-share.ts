@@ -1,4 +1,4 @@
-import type { Trick } from '../types.ts'
+import type { Trick } from './trick.ts'
 import { signedAgain } from './changes.ts'
 
 export const badShare: Trick = {

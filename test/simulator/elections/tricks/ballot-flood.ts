@@ -1,6 +1,6 @@
 import { createDice } from '../../dice.ts'
 import { aBallotOf } from '../parties/voters.ts'
-import type { Trick } from '../types.ts'
+import type { Trick } from './trick.ts'
 import { answersTo } from '../world/contests.ts'
 
 const BALLOTS = 8

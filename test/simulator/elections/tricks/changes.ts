@@ -8,7 +8,8 @@ import { type AnyBallot, decodeAnyBallot, encodeAnyBallot } from '../../../../co
 import { signAnyBallot } from '../../../../core/election/internal.ts'
 import { identified, type Transaction, transactionId } from '../../../../core/ledger/index.ts'
 import { seededRandom } from '../../../support/basics/parties.ts'
-import type { Play, Scene } from '../types.ts'
+import type { Play } from '../types.ts'
+import type { Scene } from './trick.ts'
 
 /** Returns the values that may replace a value; none if it is to stay. */
 export type Replacements = (value: unknown) => readonly unknown[]

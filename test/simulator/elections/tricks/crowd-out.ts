@@ -1,5 +1,5 @@
 import { modOrder } from '../../../../core/crypto/index.ts'
-import type { Trick } from '../types.ts'
+import type { Trick } from './trick.ts'
 
 /** More than the pool keeps of one voter. */
 const FORGERIES = 4

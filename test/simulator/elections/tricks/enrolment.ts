@@ -1,7 +1,9 @@
 /** Tricks before the registrars merge the evidence of the enrolment desks. */
 import { choose } from '../../dice.ts'
-import { type Enrolment, LOG_IN_S } from '../parties/desks.ts'
-import type { Person, Scene, Trick } from '../types.ts'
+import { LOG_IN_S } from '../parties/desks.ts'
+import type { Enrolment } from '../types.ts'
+import type { Person } from '../types.ts'
+import type { Scene, Trick } from './trick.ts'
 import { ABSTAINER, DESKS } from '../world/cast.ts'
 import { aPerson } from '../world/contests.ts'
 

@@ -1,5 +1,5 @@
 import { ORDER } from '../../../../core/crypto/index.ts'
-import type { Trick } from '../types.ts'
+import type { Trick } from './trick.ts'
 import { changing } from './changes.ts'
 
 const NUMBERS = [0, 1, 255, 2 ** 16 - 1, 2 ** 32 - 1, 9e15, Number.MAX_SAFE_INTEGER]

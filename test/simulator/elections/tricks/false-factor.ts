@@ -25,7 +25,7 @@ import { decryptionKey } from '../../../../node/trustee/acts.ts'
 import { dutyOf } from '../../../../node/trustee/duty.ts'
 import { seededRandom } from '../../../support/basics/parties.ts'
 import { actorOn } from '../parties/trustees.ts'
-import type { Trick } from '../types.ts'
+import type { Trick } from './trick.ts'
 
 export const falseFactor: Trick = {
   describe: "decrypts with false factors, for which Belenios' proofs verify",

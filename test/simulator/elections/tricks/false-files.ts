@@ -2,7 +2,7 @@
 import { toHex } from '../../../../core/base/index.ts'
 import { splitStrikes } from '../../../../core/ledger/index.ts'
 import { keyOf } from '../../../support/basics/parties.ts'
-import type { Trick } from '../types.ts'
+import type { Trick } from './trick.ts'
 import { aPerson } from '../world/contests.ts'
 
 export const falseRoll: Trick = {

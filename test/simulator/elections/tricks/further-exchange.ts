@@ -5,7 +5,7 @@ import { keyOf } from '../../../support/basics/parties.ts'
 import { signedDraft } from '../parties/administrator.ts'
 import { rollOf } from '../parties/registrars.ts'
 import { exchangeBallotOf } from '../parties/voters.ts'
-import type { Scene, Trick } from '../types.ts'
+import type { Scene, Trick } from './trick.ts'
 import { aPerson } from '../world/contests.ts'
 
 export const furtherExchange: Trick = {

@@ -1,5 +1,5 @@
 /** The tricks of faulty parties, by name. */
-import type { Trick } from '../types.ts'
+import type { Trick } from './trick.ts'
 import { badShare } from './bad-share.ts'
 import { ballotFlood } from './ballot-flood.ts'
 import { crowdOut } from './crowd-out.ts'

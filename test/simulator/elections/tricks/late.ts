@@ -1,5 +1,5 @@
 import { identified, type Transaction } from '../../../../core/ledger/index.ts'
-import type { Trick } from '../types.ts'
+import type { Trick } from './trick.ts'
 import { WAITING_MS } from '../world/cast.ts'
 
 export const late: Trick = {

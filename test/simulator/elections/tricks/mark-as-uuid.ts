@@ -1,6 +1,6 @@
 import { sha256Hex } from '../../../../core/crypto/index.ts'
 import { isUuid } from '../../../../core/election/index.ts'
-import type { Trick } from '../types.ts'
+import type { Trick } from './trick.ts'
 
 const markAt = (place: number): string => sha256Hex(`psephos mark of point ${place}`)
 

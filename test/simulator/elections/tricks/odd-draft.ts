@@ -1,7 +1,8 @@
 import type { ElectionDraft } from '../../../../core/ledger/index.ts'
 import { keyOf } from '../../../support/basics/parties.ts'
 import { aSideDraft, signedDraft } from '../parties/administrator.ts'
-import type { Play, Scene, Trick } from '../types.ts'
+import type { Play } from '../types.ts'
+import type { Scene, Trick } from './trick.ts'
 import { TRUSTEES } from '../world/cast.ts'
 
 export const farFuture: Trick = {

@@ -1,6 +1,6 @@
 import { agreedTotals } from '../../../../core/ledger/index.ts'
 import { keyOf } from '../../../support/basics/parties.ts'
-import type { Trick } from '../types.ts'
+import type { Trick } from './trick.ts'
 
 export const otherTotals: Trick = {
   describe: 'states other paper totals after the registrars have agreed, also more than the roll has voters',

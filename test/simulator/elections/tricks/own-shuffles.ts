@@ -18,7 +18,7 @@ import {
   type TestChain,
 } from '../../../support/ledger/ledger-builders.ts'
 import { recountFrom } from '../parties/trustees.ts'
-import type { Scene, Trick } from '../types.ts'
+import type { Scene, Trick } from './trick.ts'
 import { electionsIn } from '../world/site.ts'
 import type { World } from '../world/world.ts'
 

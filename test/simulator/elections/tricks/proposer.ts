@@ -1,5 +1,5 @@
 import { choose } from '../../dice.ts'
-import type { Trick } from '../types.ts'
+import type { Trick } from './trick.ts'
 
 /** The faulty validator proposes one of so many blocks. */
 const TURN = 4

@@ -1,5 +1,5 @@
 import { checkTransaction } from '../../../../core/ledger/index.ts'
-import type { Trick } from '../types.ts'
+import type { Trick } from './trick.ts'
 
 /** Maximum times that one transaction is sent again. */
 const MAX_REPLAYS = 3

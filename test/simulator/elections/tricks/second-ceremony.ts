@@ -9,7 +9,7 @@ import { attemptSecrets } from '../../../../node/trustee/secrets.ts'
 import { trusteeNamed } from '../../../support/trustees/material.ts'
 import { signedDraft } from '../parties/administrator.ts'
 import { actorOn, boardOf } from '../parties/trustees.ts'
-import type { Scene, Trick } from '../types.ts'
+import type { Scene, Trick } from './trick.ts'
 import { electionsIn, openSite, type Site } from '../world/site.ts'
 
 /** Certificates, commitments and dealings. */

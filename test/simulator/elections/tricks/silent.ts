@@ -1,4 +1,4 @@
-import type { Trick } from '../types.ts'
+import type { Trick } from './trick.ts'
 
 export const silent: Trick = {
   describe: 'sends nothing from some transaction on',

@@ -1,5 +1,5 @@
 import type { Transaction } from '../../../../core/ledger/index.ts'
-import type { Trick } from '../types.ts'
+import type { Trick } from './trick.ts'
 
 const MAX_REPLAYS = 2
 

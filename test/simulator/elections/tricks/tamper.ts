@@ -1,7 +1,7 @@
 import { fromHex } from '../../../../core/base/index.ts'
 import { encodePoint, GENERATOR, IDENTITY, modOrder, POINT_BYTES } from '../../../../core/crypto/index.ts'
 import type { Dice } from '../../types.ts'
-import type { Trick } from '../types.ts'
+import type { Trick } from './trick.ts'
 import { changing } from './changes.ts'
 
 /** The generator, the neutral element, and the point of order 2. */

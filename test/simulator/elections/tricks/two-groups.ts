@@ -1,6 +1,6 @@
 import { electionOf } from '../../../../core/ledger/index.ts'
 import { exchangeBallotOf } from '../parties/voters.ts'
-import type { Trick } from '../types.ts'
+import type { Trick } from './trick.ts'
 import { DESKS } from '../world/cast.ts'
 import { aPerson, GROUPS } from '../world/contests.ts'
 

@@ -3,7 +3,7 @@ import type { RollEntry } from '../../../../core/election/index.ts'
 import { splitRoll, type TransactionOf, type Unsigned, withStep } from '../../../../core/ledger/index.ts'
 import { keyOf } from '../../../support/basics/parties.ts'
 import { rollOf } from '../parties/registrars.ts'
-import type { Scene, Trick } from '../types.ts'
+import type { Scene, Trick } from './trick.ts'
 
 export const withdrawnRoll: Trick = {
   describe: 'publishes the true roll, and replaces it whenever another registrar is about to sign it',

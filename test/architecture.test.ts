@@ -95,10 +95,7 @@ describe('the architecture', () => {
   })
 
   it('has no files that import each other in a circle, also among tests and scripts', () => {
-    assert.deepEqual(
-      checkCircles([...PRODUCT, ...sourceFiles(['test', 'scripts'])]),
-      [],
-    )
+    assert.deepEqual(checkCircles([...PRODUCT, ...sourceFiles(['test', 'scripts'])]), [])
   })
 
   it('has no file that nothing imports', () => {

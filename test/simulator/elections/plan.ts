@@ -5,8 +5,8 @@
 import { createDice } from '../dice.ts'
 import type { Dice } from '../types.ts'
 import { TRICKS } from './tricks/index.ts'
-import type { Kind, Plan, Role, Setting, TrusteeSet } from './types.ts'
 import type { Trick } from './tricks/trick.ts'
+import type { Kind, Plan, Role, Setting, TrusteeSet } from './types.ts'
 import { ADMINISTRATOR, DESKS, REGISTRARS, TRUSTEE_SETS, VOTERS } from './world/cast.ts'
 
 export const KINDS: readonly Kind[] = ['plain', 'weighted', 'lists', 'ranked', 'exchanged', 'paper', 'poll']

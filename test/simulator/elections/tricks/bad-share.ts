@@ -1,5 +1,5 @@
-import type { Trick } from './trick.ts'
 import { signedAgain } from './changes.ts'
+import type { Trick } from './trick.ts'
 
 export const badShare: Trick = {
   describe: 'deals each member the share of another',

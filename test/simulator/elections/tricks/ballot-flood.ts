@@ -1,7 +1,7 @@
 import { createDice } from '../../dice.ts'
 import { aBallotOf } from '../parties/voters.ts'
-import type { Trick } from './trick.ts'
 import { answersTo } from '../world/contests.ts'
+import type { Trick } from './trick.ts'
 
 const BALLOTS = 8
 const FIRST_NUMBER = 100

@@ -1,11 +1,10 @@
 /** Tricks before the registrars merge the evidence of the enrolment desks. */
 import { choose } from '../../dice.ts'
 import { LOG_IN_S } from '../parties/desks.ts'
-import type { Enrolment } from '../types.ts'
-import type { Person } from '../types.ts'
-import type { Scene, Trick } from './trick.ts'
+import type { Enrolment, Person } from '../types.ts'
 import { ABSTAINER, DESKS } from '../world/cast.ts'
 import { aPerson } from '../world/contests.ts'
+import type { Scene, Trick } from './trick.ts'
 
 const WITH_LOG_IN = { hasLogIn: [true], upgrades: [false] }
 /**

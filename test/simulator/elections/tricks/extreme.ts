@@ -1,6 +1,6 @@
 import { ORDER } from '../../../../core/crypto/index.ts'
-import type { Trick } from './trick.ts'
 import { changing } from './changes.ts'
+import type { Trick } from './trick.ts'
 
 const NUMBERS = [0, 1, 255, 2 ** 16 - 1, 2 ** 32 - 1, 9e15, Number.MAX_SAFE_INTEGER]
 const BIG_NUMBERS = [0n, 10n ** 6n, 2n ** 64n - 1n, ORDER - 1n, ORDER]

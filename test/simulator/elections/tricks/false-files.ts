@@ -2,8 +2,8 @@
 import { toHex } from '../../../../core/base/index.ts'
 import { splitStrikes } from '../../../../core/ledger/index.ts'
 import { keyOf } from '../../../support/basics/parties.ts'
-import type { Trick } from './trick.ts'
 import { aPerson } from '../world/contests.ts'
+import type { Trick } from './trick.ts'
 
 export const falseRoll: Trick = {
   describe: 'asks the others to sign a roll with a friend in place of a voter',

@@ -5,8 +5,8 @@ import { keyOf } from '../../../support/basics/parties.ts'
 import { signedDraft } from '../parties/administrator.ts'
 import { rollOf } from '../parties/registrars.ts'
 import { exchangeBallotOf } from '../parties/voters.ts'
-import type { Scene, Trick } from './trick.ts'
 import { aPerson } from '../world/contests.ts'
+import type { Scene, Trick } from './trick.ts'
 
 export const furtherExchange: Trick = {
   describe: 'drafts one more exchange, in which one registrar alone invents a voter',

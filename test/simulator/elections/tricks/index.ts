@@ -1,5 +1,5 @@
 /** The tricks of faulty parties, by name. */
-import type { Trick } from './trick.ts'
+
 import { badShare } from './bad-share.ts'
 import { ballotFlood } from './ballot-flood.ts'
 import { crowdOut } from './crowd-out.ts'
@@ -21,6 +21,7 @@ import { secondCeremony } from './second-ceremony.ts'
 import { silent } from './silent.ts'
 import { staleShuffle } from './stale-shuffle.ts'
 import { tamper } from './tamper.ts'
+import type { Trick } from './trick.ts'
 import { twoGroups } from './two-groups.ts'
 import { rollFlood, withdrawnRoll } from './withdrawn-roll.ts'
 

@@ -1,6 +1,6 @@
 import { identified, type Transaction } from '../../../../core/ledger/index.ts'
-import type { Trick } from './trick.ts'
 import { WAITING_MS } from '../world/cast.ts'
+import type { Trick } from './trick.ts'
 
 export const late: Trick = {
   describe: 'holds transactions back for some blocks, or until about their deadline',

@@ -2,8 +2,8 @@ import type { ElectionDraft } from '../../../../core/ledger/index.ts'
 import { keyOf } from '../../../support/basics/parties.ts'
 import { aSideDraft, signedDraft } from '../parties/administrator.ts'
 import type { Play } from '../types.ts'
-import type { Scene, Trick } from './trick.ts'
 import { TRUSTEES } from '../world/cast.ts'
+import type { Scene, Trick } from './trick.ts'
 
 export const farFuture: Trick = {
   describe: 'drafts an election at a time that no calendar has',

@@ -18,9 +18,9 @@ import {
   type TestChain,
 } from '../../../support/ledger/ledger-builders.ts'
 import { recountFrom } from '../parties/trustees.ts'
-import type { Scene, Trick } from './trick.ts'
 import { electionsIn } from '../world/site.ts'
 import type { World } from '../world/world.ts'
+import type { Scene, Trick } from './trick.ts'
 
 export const ownShuffles: Trick = {
   describe: "shows a trustee its own keys in the others' seats, and shuffles in their names",

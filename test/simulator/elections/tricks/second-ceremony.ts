@@ -9,8 +9,8 @@ import { attemptSecrets } from '../../../../node/trustee/secrets.ts'
 import { trusteeNamed } from '../../../support/trustees/material.ts'
 import { signedDraft } from '../parties/administrator.ts'
 import { actorOn, boardOf } from '../parties/trustees.ts'
-import type { Scene, Trick } from './trick.ts'
 import { electionsIn, openSite, type Site } from '../world/site.ts'
+import type { Scene, Trick } from './trick.ts'
 
 /** Certificates, commitments and dealings. */
 const STEPS = 3

@@ -1,8 +1,8 @@
 import { fromHex } from '../../../../core/base/index.ts'
 import { encodePoint, GENERATOR, IDENTITY, modOrder, POINT_BYTES } from '../../../../core/crypto/index.ts'
 import type { Dice } from '../../types.ts'
-import type { Trick } from './trick.ts'
 import { changing } from './changes.ts'
+import type { Trick } from './trick.ts'
 
 /** The generator, the neutral element, and the point of order 2. */
 const POINTS = [encodePoint(GENERATOR), encodePoint(IDENTITY), fromHex(`7f${'ff'.repeat(30)}ec`)!]

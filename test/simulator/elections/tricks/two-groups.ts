@@ -1,8 +1,8 @@
 import { electionOf } from '../../../../core/ledger/index.ts'
 import { exchangeBallotOf } from '../parties/voters.ts'
-import type { Trick } from './trick.ts'
 import { DESKS } from '../world/cast.ts'
 import { aPerson, GROUPS } from '../world/contests.ts'
+import type { Trick } from './trick.ts'
 
 /**
  * The other group has no voters. So its first exchange is abandoned, and its reserve is held if it has a

@@ -116,7 +116,7 @@ export interface PreparedExchange {
   /** The id (UUID) of the election that the new credential is for. */
   readonly election: string
   /**
-   * The private credential. Nobody else has a copy. Store it before you call `cast`, because it cannot be
+   * The private credential. This is the only copy. Store it before you call `cast`, because it cannot be
    * recovered later from the code in the letter.
    */
   readonly credential: string

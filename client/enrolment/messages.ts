@@ -92,7 +92,7 @@ export type DeskRefusalCode =
   | 'not-logged-in'
   /** The proof or ballot of a ticket does not verify. */
   | 'ticket-invalid'
-  /** Nobody on the list of voters matches this log-in. */
+  /** The log-in matches no person on the list of voters. */
   | 'not-on-list'
   /** Several people on the list of voters match this log-in. */
   | 'several-on-list'

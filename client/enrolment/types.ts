@@ -4,7 +4,7 @@ import type { DeskNotice, DeskRefusalCode, EntryReceipt } from './messages.ts'
 /** A new credential, and the entry to hand in for it after a log-in. */
 export interface PreparedLogIn {
   /**
-   * The private credential that the voter will vote with. Nobody else has a copy. Store it before the voter
+   * The private credential that the voter will vote with. This is the only copy. Store it before the voter
    * leaves the page to log in.
    */
   readonly credential: string

@@ -1,6 +1,6 @@
 /**
  * Converts transactions into *acts*, which say who did what in an election. Ballots are not listed as acts.
- * They are only counted, because nobody should learn when somebody voted (T34).
+ * They are only counted, because the records must not show when a voter voted (T34).
  */
 import { toHex, unreachable } from '../../core/base/index.ts'
 import { allTrustees, type ElectionDraft, type Transaction } from '../../core/ledger/index.ts'

@@ -1,10 +1,10 @@
 /**
  * Reads how many ballots arrived on each day, if the voting lasts several days. A court may want to see that
- * the voting went normally, but nobody may learn when an individual voted (T34). So the table has at most one
- * row per day, and each row has at least `DAY_BALLOTS_MIN` ballots: quiet days are merged with their
+ * the voting went normally, but the table must not show when a voter voted (T34). So the table has at most
+ * one row per day, and each row has at least `DAY_BALLOTS_MIN` ballots: quiet days are merged with their
  * neighbours. The table identifies no individual ballot.
  *
- * Nobody signs these daily figures. The client works them out by searching certified blocks for the last
+ * The daily figures are not signed. The client works them out by searching certified blocks for the last
  * ballot before each midnight. That ballot's certified position on the board says how many ballots came
  * before it.
  */

@@ -3,12 +3,15 @@
  *
  *     genesis.json          defines the network; identical on every node (missing until the founders have agreed on it)
  *     node.yaml             this node's settings (`settings.ts`)
- *     peer-id               public: the id by which others dial the node; local commands can read it without a key
+ *     peer-id               public: the id by which others dial the node; local commands can read it
+ *                           without a key
  *     card.json             public: the institution's card, or a short card for just its trustee (`card.ts`)
  *     keys/network.key      the private key behind the peer id
  *     keys/validator.key    signs consensus statements (missing if the node is not a validator)
- *     keys/trustee.seed     all the trustee's secrets are derived from this seed and the finalised chain (missing if the node is not a trustee)
- *     data/                 database, journal and last-signed record; created by the daemon, and locked by the process that uses the home
+ *     keys/trustee.seed     the trustee derives all its secrets from this seed and the finalised chain
+ *                           (missing if the node is not a trustee)
+ *     data/                 database, journal and last-signed record; created by the daemon, and
+ *                           locked by the process that uses the home
  *
  * The three keys are either all unencrypted or all encrypted with the same passphrase. An encrypted key is
  * bound to its purpose, so that it cannot be used in place of another key (`../keys/keystore.ts`).

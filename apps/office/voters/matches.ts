@@ -12,7 +12,7 @@ import { TABLE_FORMATS, type TableFormat } from '../table-format.ts'
 import { printable } from '../text.ts'
 import type { Person } from './directory.ts'
 
-/** An entry's file and position, and the voter on the registrar's list whom the entry matches. */
+/** A voter on the registrar's list, with the file and position of the entry that matches this voter. */
 export interface Match extends Person {
   readonly file: string
   /** The position as text, such as `line 3`, or `entry 3` if the file is a JSON array. */

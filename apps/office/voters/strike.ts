@@ -163,8 +163,8 @@ export async function checkRegisters(
   if (files.length === 0) return []
   const { record } = election
   const exchanges = heldExchanges(orFail(await client.exchanges(election)))
-  // If the roll comes from exchanges, accept only the exchanges' registers. Nobody knows who is who on such a
-  // roll, so a register for the roll itself must be forged, even if its fingerprint was saved.
+  // If the roll comes from exchanges, accept only the exchanges' registers. The shuffle hides who has which
+  // credential, so a register for the roll itself must be forged, even if its fingerprint was saved.
   const isExchanged = canBeExchanged(exchanges, record.roll?.voters ?? 0)
   const fixed = await fixedRegisters(key, isExchanged ? exchanges : [record])
   if (fixed.size === 0 || despiteRegister)

@@ -68,8 +68,11 @@ async function writeMerged(path: string, table: VoterTable, out: string): Promis
  * Matches people across two lists by name, if the name is unique in both lists. Voter numbers cannot
  * distinguish people who share a name, because in some lists they are only line numbers.
  */
-function matchesOf(before: readonly Named[], after: readonly Voter[]): ReadonlyMap<Named, Voter> {
-  const matches = new Map<Named, Voter>()
+export function matchesOf<T extends Named>(
+  before: readonly T[],
+  after: readonly Voter[],
+): ReadonlyMap<T, Voter> {
+  const matches = new Map<T, Voter>()
   const newer = byUniqueName(after)
   for (const [name, person] of byUniqueName(before)) {
     const voter = newer.get(name)

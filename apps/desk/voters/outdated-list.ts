@@ -11,7 +11,8 @@ import type { ElectionVisit } from '../elections/situation.ts'
 import { formatOf } from '../format.ts'
 import { facts, largePanel, link, paragraph } from '../frame/components.ts'
 import { linkTo } from '../page.ts'
-import { differencesOf, viewList } from './list.ts'
+import { viewList } from './list.ts'
+import { matchesOf } from './newer-addresses.ts'
 
 /** Maximum number of names shown for each kind of difference. */
 const NAMES_SHOWN = 100
@@ -44,10 +45,12 @@ export async function outdatedPeopleHtml(
     const shown = formatOf(texts).names(names.slice(0, NAMES_SHOWN))
     return names.length === 0 ? '0' : `${names.length}: ${shown}${names.length > NAMES_SHOWN ? ', …' : ''}`
   }
+  const { changed, shared } = namesInBoth(accepted, newest)
   const people = facts([
     [t.onlyNewest, some(namesOnlyIn(newest, accepted))],
     [t.onlyAccepted, some(namesOnlyIn(accepted, newest))],
-    [texts.voters.changed, some(differencesOf(accepted, newest).changed)],
+    [texts.voters.changed, some(changed)],
+    [t.sharedNames, some(shared)],
   ])
   return largePanel([paragraph(t.outdatedList), people, ...t.outdatedHelp.map((text) => paragraph(text))])
 }
@@ -66,4 +69,25 @@ function namesOnlyIn(list: readonly Voter[], other: readonly Voter[]): readonly 
     else left.set(nameKey(name), count - 1)
   }
   return names
+}
+
+/**
+ * Compares the people whose names are on both lists. `changed` names those with a new weight. `shared` has
+ * the names that several people share, because the desk cannot tell these people apart.
+ */
+function namesInBoth(
+  accepted: readonly Voter[],
+  newest: readonly Voter[],
+): { readonly changed: readonly string[]; readonly shared: readonly string[] } {
+  const matches = matchesOf(accepted, newest)
+  const newestNames = new Set(newest.map(({ name }) => nameKey(name)))
+  const changed: string[] = []
+  const shared = new Map<string, string>()
+  for (const voter of accepted) {
+    const match = matches.get(voter)
+    const key = nameKey(voter.name)
+    if (match === undefined && newestNames.has(key)) shared.set(key, voter.name)
+    if (match !== undefined && match.weight !== voter.weight) changed.push(voter.name)
+  }
+  return { changed, shared: [...shared.values()] }
 }

@@ -7,7 +7,7 @@ import { versionOf } from '../../../apps/desk/folder/json-file.ts'
 import { readRecipients } from '../../../apps/office/mail/recipients.ts'
 import { readCredentials } from '../../../apps/office/voters/credentials-file.ts'
 import { electorateOf, matchPaperList } from '../../../apps/office/voters/paper-list.ts'
-import { readRoll } from '../../../apps/office/voters/roll.ts'
+import { type RollFile, readRoll } from '../../../apps/office/voters/roll.ts'
 import { readVoterList } from '../../../apps/office/voters/voter-list.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import { splitRoll, withStep } from '../../../core/ledger/index.ts'
@@ -46,6 +46,17 @@ async function bringList(browser: DeskScene['browser'], election: string, list: 
   await browser.send('voters', { election, does: 'take', seen, passphrase })
 }
 
+/** Has the two other registrars publish and sign a roll. */
+function accept(chain: DeskScene['chain'], election: string, { entries, hash: rollHash }: RollFile): void {
+  const hasWeights = entries.some(({ weight }) => weight !== 1n)
+  const [chunk] = splitRoll(election, keyOf('registrar 2'), entries, hasWeights)
+  extend(chain, [signed(chain.networkId, withStep(recordOf(chain, election), chunk!), 'registrar 2')])
+  for (const name of ['registrar 2', 'registrar 3']) {
+    const body = { kind: 'rollSignature', uuid: election, registrar: keyOf(name), rollHash } as const
+    extend(chain, [signed(chain.networkId, withStep(recordOf(chain, election), body), name)])
+  }
+}
+
 describe('a registrar that has the roll of an outdated list accepted', () => {
   it('makes the desk warn before it sends, and use the addresses that the clerk has corrected @long', () =>
     atADesk(
@@ -65,14 +76,9 @@ describe('a registrar that has the roll of an outdated list accepted', () => {
         await bring(OLD + OLD_REST)
         await browser.send('codes', { election, passphrase })
         const before = await lasting()
-        const { entries, hash: rollHash } = await readRoll(join(directory, 'roll.json'))
+        const roll = await readRoll(join(directory, 'roll.json'))
         await bring(NEW + NEW_REST)
-        const [chunk] = splitRoll(election, keyOf('registrar 2'), entries, false)
-        extend(chain, [signed(chain.networkId, withStep(recordOf(chain, election), chunk!), 'registrar 2')])
-        for (const name of ['registrar 2', 'registrar 3']) {
-          const body = { kind: 'rollSignature', uuid: election, registrar: keyOf(name), rollHash } as const
-          extend(chain, [signed(chain.networkId, withStep(recordOf(chain, election), body), name)])
-        }
+        accept(chain, election, roll)
         await browser.send('codes', { election, passphrase })
 
         assert.deepEqual(await lasting(), before)
@@ -104,6 +110,26 @@ describe('a registrar that has the roll of an outdated list accepted', () => {
         )
         assert.match(people, /still get a code.*not even on paper.*under the old name.*a new election/s)
         assert.match((await PLACES.register.find(join(directory, '..'))).join(), /register-for-mails/)
+      },
+      { protocolVersion: 4, registrars: 3 },
+    ))
+
+  it('makes the desk name a new weight under a moved number, and a replaced namesake @long', () =>
+    atADesk(
+      async ({ chain, browser, folder }) => {
+        const election = drafted(chain)
+        const heading = 'name,number,weight\n'
+        await bringList(browser, election, `${heading}Ada,1,1\nCy,2,2\nAnn,3,1\nAnn,4,1\n`)
+        await browser.send('codes', { election, passphrase })
+        const roll = await readRoll(join(folder, 'elections', election, 'credentials', 'roll.json'))
+        await bringList(browser, election, `${heading}Ada,1,3\nCy,7,5\nAnn,3,1\nAnn,9,1\n`)
+        accept(chain, election, roll)
+        await browser.send('codes', { election, passphrase })
+
+        const { text } = await browser.open(`voters?election=${election}`)
+        assert.match(text, /number of votes<\/dt><dd>2: Ada, Cy</)
+        assert.match(text, /compare these people yourself\)<\/dt><dd>1: Ann</)
+        assert.match(text, /shows the earlier list, without your corrections/)
       },
       { protocolVersion: 4, registrars: 3 },
     ))

@@ -90,9 +90,13 @@ export function createVisit(dependencies: Dependencies): Visit {
   addEventListener('online', () => {
     if (visit.memory.casting?.kind === 'unknown') void castNow(visit)
   })
-  // Redraw when another tab has cast a ballot or removed a receipt.
-  addEventListener('storage', () => {
-    if (visit.isBegun && visit.step.name === 'start') frame.redraw()
+  // Redraw when another tab has cast a ballot or removed a receipt. Forget the key if that tab has removed
+  // it.
+  addEventListener('storage', (event) => {
+    if (visit.enrolment?.isKeyRemovedBy(event) === true) {
+      visit.memory = emptyMemory()
+      void begin(visit, visit.election?.uuid)
+    } else if (visit.isBegun && visit.step.name === 'start') frame.redraw()
   })
   return visit
 }

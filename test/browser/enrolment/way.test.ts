@@ -93,7 +93,9 @@ describe("the voters' page for elections with a log-in", () => {
     await page.keyboard.press('Enter')
     await atHeading(page, 'You have voted')
     await assertTree(page, 'done-with-key')
+    const stored = await page.evaluate(() => Object.entries(localStorage))
     await removeKeyAfterVoting(page)
+    await removeKeyAfterStart(page, election.address, stored)
 
     const plain = code.replaceAll('-', '')
     for (const one of sent)
@@ -133,4 +135,35 @@ async function removeKeyAfterVoting(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'Remove the key from this device' }).click()
   await page.getByRole('status').filter({ hasText: 'The key was removed' }).waitFor()
   assert.equal(await storedKey(page), undefined)
+}
+
+/**
+ * Restores the key, presses Start in two tabs, and removes the key in one of them. Both tabs must forget it.
+ */
+async function removeKeyAfterStart(
+  page: Page,
+  address: string,
+  stored: readonly (readonly [string, string])[],
+): Promise<void> {
+  await page.evaluate((entries) => {
+    for (const [name, value] of entries) localStorage.setItem(name, value)
+  }, stored)
+  const tabs = [await page.context().newPage(), await page.context().newPage()] as const
+  for (const tab of tabs) {
+    await tab.goto(address)
+    await tab.getByText('Your key is on this device').waitFor()
+    await tab.getByRole('button', { name: 'Start', exact: true }).click()
+    await tab.getByRole('button', { name: 'Change my vote' }).waitFor()
+  }
+  const [first] = tabs
+  await first.goBack()
+  await first.getByRole('button', { name: 'Show my key' }).click()
+  await atHeading(first, 'The key on this device')
+  await first.getByText('Do others use this device?').click()
+  await first.getByRole('button', { name: 'Remove the key from this device' }).click()
+  for (const tab of tabs) {
+    await tab.getByRole('button', { name: 'Start', exact: true }).click()
+    await atHeading(tab, 'Your voting code')
+    assert.equal(await tab.getByLabel('Your voting code').inputValue(), '')
+  }
 }

@@ -6,6 +6,7 @@ import { button, type Child, element, foreign } from '../../../parts/element.ts'
 import { fileName, saveFile } from '../../../parts/files.ts'
 import type { Screen } from '../../../parts/frame.ts'
 import { writeTime } from '../../../parts/times.ts'
+import { emptyMemory } from '../../visit.ts'
 import type { Key } from '../keys.ts'
 import { enrolAgain } from '../log-in.ts'
 import { qrCode } from '../qr.ts'
@@ -148,6 +149,8 @@ export function showKey(state: State): HTMLElement {
 export function removeButton({ visit, election, keys, texts }: State): HTMLElement {
   const remove = async (): Promise<void> => {
     keys.remove(election.uuid)
+    // The tab has a copy of the key if the voter has pressed Start.
+    visit.memory = emptyMemory()
     await visit.begin(election.uuid)
     visit.frame.say(texts().removed)
   }

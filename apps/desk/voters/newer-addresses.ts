@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { moveDurably } from '../../../node/file-system.ts'
 import { exists } from '../../../node/home/home.ts'
 import { readBytesAs } from '../../office/files.ts'
+import { addressColumns } from '../../office/letters/address.ts'
 import { CREDENTIALS_BYTES_MAX, VOTERS_BYTES_MAX } from '../../office/limits.ts'
 import { kindOf } from '../../office/reading/headings.ts'
 import { writeTable } from '../../office/spreadsheet.ts'
@@ -41,27 +42,47 @@ export async function useAddresses(
 
 /**
  * Reads the people from the file at `path`, updates their details from `table`, and writes them to `out`. A
- * person who is not found in `table` keeps their old e-mail address, and their old values in the columns that
- * both lists share.
+ * person who is not found in `table` keeps their old e-mail and postal address, and their old values in the
+ * columns that both lists share. If `table` has no postal addresses, all people keep their old ones.
  */
 async function writeMerged(path: string, table: VoterTable, out: string): Promise<void> {
   const holders = await readBytesAs(path, CREDENTIALS_BYTES_MAX, readHolders)
   const columns = Object.keys(holders[0]?.columns ?? {})
   const kept = columns.filter((one) => ['weight', 'voting link'].includes(one) || kindOf(one) === 'id')
-  const others = [...table.otherColumns.entries()].filter(([, one]) => !kept.includes(one))
+  const newer = table.otherColumns.filter((one) => !kept.includes(one))
+  const sources = oldAddressSources(columns, newer)
+  const others = [...new Set([...newer, ...sources.keys()])].filter((one) => !kept.includes(one))
+  const hasNewAddresses = addressColumns(newer) !== undefined
   const matches = matchesOf(holders, table.voters)
   const rows = holders.map((holder) => {
     const [voter, cells] = [matches.get(holder), holder.columns]
+    const cellOf = (heading: string): string | undefined => {
+      const isNew = voter !== undefined && (hasNewAddresses || newer.includes(heading))
+      return isNew
+        ? voter.others?.[table.otherColumns.indexOf(heading)]
+        : cells[sources.get(heading) ?? heading]
+    }
     return [
       holder.name,
       holder.credential,
       ...kept.map((one) => cells[one] ?? ''),
       (voter ?? holder).email ?? '',
-      ...others.map(([i, one]) => (voter === undefined ? cells[one] : voter.others?.[i]) ?? ''),
+      ...others.map((one) => cellOf(one) ?? ''),
     ]
   })
   const heading = ['name', 'credential', ...kept, table.headings.email ?? 'email']
-  await writeTable(out, [...heading, ...others.map(([, one]) => one)], rows, 0o600)
+  await writeTable(out, [...heading, ...others], rows, 0o600)
+}
+
+/**
+ * Maps headings of the merged file to the old columns that hold the same part of an address. A part keeps its
+ * old heading if the newer list has no column for it.
+ */
+function oldAddressSources(older: readonly string[], newer: readonly string[]): ReadonlyMap<string, string> {
+  const merged = addressColumns([...newer, ...older])
+  return new Map(
+    [...(addressColumns(older) ?? [])].map(([part, heading]) => [merged?.get(part) ?? heading, heading]),
+  )
 }
 
 /**

@@ -114,6 +114,31 @@ describe('a registrar that has the roll of an outdated list accepted', () => {
       { protocolVersion: 4, registrars: 3 },
     ))
 
+  const OLD_STREETS = 'name,number,address\nAda,1,Old A\nAnn,2,First St\nAnn,3,Second St\nDi,4,D St\n'
+  for (const [change, heading, address, adas] of [
+    ['has other columns for addresses', 'street,city', 'New A,Town', 'New A'],
+    ['has another heading for addresses', 'Anschrift', 'New A', 'New A'],
+    ['has no addresses', 'ward', 'North', 'Old A'],
+  ] as const)
+    it(`makes no letter lose its address if the newest list ${change} @long`, () =>
+      atADesk(
+        async ({ chain, browser, folder }) => {
+          const election = drafted(chain)
+          await bringList(browser, election, OLD_STREETS)
+          await browser.send('codes', { election, passphrase })
+          const roll = await readRoll(join(folder, 'elections', election, 'credentials', 'roll.json'))
+          const rows = ['Ada', 'Ann', 'Ann', 'Dina'].map((name, i) => `${name},${i + 1},${address}\n`)
+          await bringList(browser, election, `name,number,${heading}\n${rows.join('')}`)
+          accept(chain, election, roll)
+          await browser.send('codes', { election, passphrase })
+          await browser.send('letters', { election, before: versionOf(null), language: 'en', page: 'Hall' })
+
+          const { text } = await browser.open(`letters-file?election=${election}&batch=1`)
+          assert.deepEqual(text.match(/(?:Old|New) A|\w+ St\b/g), [adas, 'First St', 'Second St', 'D St'])
+        },
+        { protocolVersion: 4, registrars: 3 },
+      ))
+
   it('makes the desk name a new weight under a moved number, and a replaced namesake @long', () =>
     atADesk(
       async ({ chain, browser, folder }) => {
@@ -176,6 +201,12 @@ describe('a registrar that has the roll of an outdated list accepted', () => {
           /accepted an earlier list of voters/,
         )
         assert.match((await later.open(`voters?election=${election}`)).text, /Ben/)
+
+        await bringList(later, election, OLD)
+        assert.doesNotMatch(
+          (await later.open(`voters?election=${election}`)).text,
+          /accepted an earlier list/,
+        )
 
         await bringList(later, election, OLD.replace('b@old.org', 'b@other.org'))
         assert.match((await later.open(`voters?election=${election}`)).text, /b@old\.org/)

@@ -17,8 +17,11 @@ export function differenceOf(record: ElectionRecord, report: AuditReport): strin
   const onBoard = record.ballots - (record.paper?.leftOut ?? 0)
   if (record.phase !== 'sorting' && report.ballots !== onBoard)
     return `the archive has ${report.ballots} ballots, but the validators' state has ${onBoard}`
-  if (report.counted !== record.voted)
-    return `${report.counted} ballots count in the archive, but ${record.voted} in the validators' state`
+  // The ballots of struck-off voters stay on the board until the closing. In `sorting`, the board is rebuilt
+  // without them, so it may still lack ballots that count.
+  const counted = record.voted + (record.phase === 'open' ? (record.paper?.withdrawn ?? 0) : 0)
+  if (record.phase === 'sorting' ? report.counted > counted : report.counted !== counted)
+    return `${report.counted} ballots count in the archive, but ${counted} in the validators' state`
   const [claimed, certified] = [claimedResult(report), resultOf(record)].map((result) =>
     result?.map((row) => row.join(';')),
   )

@@ -80,6 +80,7 @@ export async function runCompare(
   throw new OfficeError(
     'board-changed',
     `${first}${others}; keep both files: ` +
-      'if both are from the same election, they are evidence that its record was changed',
+      'if both are from the same election and no voter was struck off, ' +
+      'they are evidence that its record was changed; psephos verify checks an election with paper ballots',
   )
 }

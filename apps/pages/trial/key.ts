@@ -26,7 +26,6 @@ export function trialKeys(file: () => TrialFile, addTexts: Translation<Texts>['a
         voting: () => ({ need: texts().ready, code }),
         has: () => false,
         draw: () => undefined,
-        isKeyRemovedBy: () => false,
         continue: () => false,
       }
     },

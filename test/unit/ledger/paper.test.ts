@@ -1,4 +1,5 @@
 import { strict as assert } from 'node:assert'
+import { differenceOf } from '../../../client/index.ts'
 import { equalBytes, toHex, unwrap } from '../../../core/base/index.ts'
 import {
   type ArchiveEntry,
@@ -109,6 +110,26 @@ describe('a voter who voted on paper', () => {
     assert.deepEqual([paper?.named, paper?.struck, paper?.withdrawn], [2, 1, 1])
     assert.deepEqual([voted, votedWeight, ballots], [0, 0n, 1])
     assertLoads(chain)
+  })
+
+  it('does not make an honest archive differ from the record, in any phase', async () => {
+    const chain = aChain()
+    const uuid = anOpenElection(chain)
+    const election = beleniosOf(chain, uuid)
+    extend(chain, [aBallot(election, 0, YES), aBallot(election, 1, NO)].map(cast))
+    strike(chain, uuid, [1])
+    const compare = async (): Promise<unknown> => {
+      const record = recordOf(chain, uuid)
+      return [record.phase, differenceOf(record, auditArchive(await archiveOf(chain, uuid)))]
+    }
+    assert.deepEqual(await compare(), ['open', undefined])
+    const open = recordOf(chain, uuid)
+    const report = auditArchive(await archiveOf(chain, uuid))
+    assert.match(differenceOf({ ...open, voted: 2 }, report) ?? '', /2 ballots count in the archive, but 3/)
+    assert.equal(differenceOf({ ...open, phase: 'sorting' }, { ...report, counted: 0 }), undefined)
+    assert.match(differenceOf({ ...open, phase: 'sorting' }, report) ?? '', /2 ballots count in the archive/)
+    decryptElection(chain, uuid)
+    assert.deepEqual(await compare(), ['tallied', undefined])
   })
 
   it('has no electronic ballot that counts, and the archive verifies without any of theirs', async () => {

@@ -11,7 +11,7 @@
 import type { Election } from '../../../../client/pages.ts'
 import { loadTexts, TEXTS } from '../../../locales/compiled/vote-enrolment.ts'
 import type { Visit } from '../visit.ts'
-import { type Key, type Keys, openKeys, removesKey } from './keys.ts'
+import { type Key, type Keys, openKeys } from './keys.ts'
 import { lookAtLetters, statusOf } from './letters.ts'
 import { askDesks, handIn, readArrival, sentKeys } from './log-in.ts'
 import type { Enrolment } from './part.ts'
@@ -88,7 +88,6 @@ export async function openEnrolment(
       if (view === 'log-in' || !isEnrolled(key)) return undefined
       return view === 'key' ? keyScreen(state, key) : paperScreen(state, key)
     },
-    isKeyRemovedBy: (event) => removesKey(event, election.uuid),
     continue: () => {
       if (state.arrival === undefined) return false
       if (state.arrival.kind === 'under-way') void handIn(state, state.arrival)

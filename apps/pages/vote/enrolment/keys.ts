@@ -97,7 +97,8 @@ export interface Keys {
 export function openKeys(storage: () => Storage = () => localStorage): Keys {
   const read = (): readonly Key[] => {
     try {
-      return keysIn(storage().getItem(KEYS_NAME))
+      const stored: unknown = JSON.parse(storage().getItem(KEYS_NAME) ?? '[]')
+      return Array.isArray(stored) ? stored.filter(isKey) : []
     } catch {
       return []
     }
@@ -121,21 +122,6 @@ export function openKeys(storage: () => Storage = () => localStorage): Keys {
       return of(key.election)?.code === key.code
     },
     remove: (election) => write(without(election)),
-  }
-}
-
-/** Whether a change that another tab made to the storage has removed the key of this election. */
-export function removesKey({ key, oldValue, newValue }: StorageEvent, election: string): boolean {
-  const hasKey = (text: string | null): boolean => keysIn(text).some((one) => one.election === election)
-  return key === KEYS_NAME && hasKey(oldValue) && !hasKey(newValue)
-}
-
-function keysIn(text: string | null): readonly Key[] {
-  try {
-    const stored: unknown = JSON.parse(text ?? '[]')
-    return Array.isArray(stored) ? stored.filter(isKey) : []
-  } catch {
-    return []
   }
 }
 

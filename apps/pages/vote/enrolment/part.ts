@@ -30,8 +30,6 @@ export interface Enrolment {
   /** Whether the view can be shown now. */
   has(view: View): boolean
   draw(view: View): Screen | undefined
-  /** Whether another tab has removed this election's key with this change to the storage. */
-  isKeyRemovedBy(event: StorageEvent): boolean
   /**
    * If the voter has just returned from a log-in, sends the entry to the enrolment desks and returns true.
    * Otherwise returns false.

@@ -9,6 +9,7 @@ import { laterPart } from '../parts/opening.ts'
 import { codeOf } from '../parts/problem.ts'
 import { castNow } from './casting.ts'
 import { excessOf, NO_CHOICE } from './choices.ts'
+import { removesKey } from './enrolment/needed.ts'
 import { UNKNOWN_OWNER } from './receipts.ts'
 import { castingScreen, lookingScreen } from './screens/casting.ts'
 import { checkScreen } from './screens/check.ts'
@@ -93,7 +94,7 @@ export function createVisit(dependencies: Dependencies): Visit {
   // Redraw when another tab has cast a ballot or removed a receipt. Forget the key if that tab has removed
   // it.
   addEventListener('storage', (event) => {
-    if (visit.enrolment?.isKeyRemovedBy(event) === true) {
+    if (removesKey(event)) {
       visit.memory = emptyMemory()
       void begin(visit, visit.election?.uuid)
     } else if (visit.isBegun && visit.step.name === 'start') frame.redraw()

@@ -40,6 +40,16 @@ export async function hasExchange(
   return (await exchangesOf(uuid)).length > 0
 }
 
+/** Whether a change that another tab made to the storage has removed a key. */
+export function removesKey({ key, oldValue, newValue }: StorageEvent): boolean {
+  const keysIn = (text: string | null): number => (JSON.parse(text ?? '[]') as readonly unknown[]).length
+  try {
+    return key === KEYS_NAME && keysIn(newValue) < keysIn(oldValue)
+  } catch {
+    return false
+  }
+}
+
 function hasKey(election: string): boolean {
   try {
     return localStorage.getItem(KEYS_NAME)?.includes(`"${election}"`) === true

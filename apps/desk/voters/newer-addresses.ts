@@ -49,19 +49,17 @@ async function writeMerged(path: string, table: VoterTable, out: string): Promis
   const holders = await readBytesAs(path, CREDENTIALS_BYTES_MAX, readHolders)
   const columns = Object.keys(holders[0]?.columns ?? {})
   const kept = columns.filter((one) => ['weight', 'voting link'].includes(one) || kindOf(one) === 'id')
-  const newer = table.otherColumns.filter((one) => !kept.includes(one))
+  const newer = usableColumns(columns, table.otherColumns).filter((one) => !kept.includes(one))
   const sources = oldAddressSources(columns, newer)
   const others = [...new Set([...newer, ...sources.keys()])].filter((one) => !kept.includes(one))
-  const hasNewAddresses = addressColumns(newer) !== undefined
+  const keepsOld = keepsOldAddresses(columns, table.otherColumns)
   const matches = matchesOf(holders, table.voters)
   const rows = holders.map((holder) => {
     const [voter, cells] = [matches.get(holder), holder.columns]
-    const cellOf = (heading: string): string | undefined => {
-      const isNew = voter !== undefined && (hasNewAddresses || newer.includes(heading))
-      return isNew
-        ? voter.others?.[table.otherColumns.indexOf(heading)]
-        : cells[sources.get(heading) ?? heading]
-    }
+    const cellOf = (heading: string): string | undefined =>
+      voter === undefined || (keepsOld && sources.has(heading))
+        ? cells[sources.get(heading) ?? heading]
+        : voter.others?.[table.otherColumns.indexOf(heading)]
     return [
       holder.name,
       holder.credential,
@@ -72,6 +70,20 @@ async function writeMerged(path: string, table: VoterTable, out: string): Promis
   })
   const heading = ['name', 'credential', ...kept, table.headings.email ?? 'email']
   await writeTable(out, [...heading, ...others], rows, 0o600)
+}
+
+/** Whether all people keep their old postal address, because only the older list has columns for one. */
+export function keepsOldAddresses(older: readonly string[], newer: readonly string[]): boolean {
+  return addressColumns(older) !== undefined && addressColumns(newer) === undefined
+}
+
+/**
+ * Returns the newer list's columns, but no parts of an incomplete address that would mix with the old one.
+ */
+function usableColumns(older: readonly string[], newer: readonly string[]): readonly string[] {
+  if (!keepsOldAddresses(older, newer)) return newer
+  const parts = new Set(addressColumns([...newer, ...older])?.values())
+  return newer.filter((heading) => !parts.has(heading))
 }
 
 /**

@@ -6,13 +6,13 @@
 import type { Texts } from '../../locales/compiled/desk.ts'
 import type { Html } from '../../office/html.ts'
 import { nameKey } from '../../office/voters/names.ts'
-import type { Voter } from '../../office/voters/voter-list.ts'
+import type { Voter, VoterList } from '../../office/voters/voter-list.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
 import { formatOf } from '../format.ts'
 import { facts, largePanel, link, paragraph } from '../frame/components.ts'
 import { linkTo } from '../page.ts'
 import { viewList } from './list.ts'
-import { matchesOf } from './newer-addresses.ts'
+import { keepsOldAddresses, matchesOf } from './newer-addresses.ts'
 
 /** Maximum number of names shown for each kind of difference. */
 const NAMES_SHOWN = 100
@@ -34,7 +34,7 @@ export function outdatedListHtml({ elections }: Texts, { uuid, journal }: Electi
 export async function outdatedPeopleHtml(
   texts: Texts,
   { folder, journal }: ElectionVisit,
-  accepted: readonly Voter[],
+  { voters: accepted, otherColumns }: VoterList,
 ): Promise<Html | undefined> {
   if (journal.newerVoters === undefined) return undefined
   const { list } = await viewList(folder, journal.newerVoters)
@@ -52,7 +52,9 @@ export async function outdatedPeopleHtml(
     [texts.voters.changed, some(changed)],
     [t.sharedNames, some(shared)],
   ])
-  return largePanel([paragraph(t.outdatedList), people, ...t.outdatedHelp.map((text) => paragraph(text))])
+  const addresses = keepsOldAddresses(otherColumns, list.value.otherColumns) ? [t.oldAddresses] : []
+  const help = [...addresses, ...t.outdatedHelp].map((text) => paragraph(text))
+  return largePanel([paragraph(t.outdatedList), people, ...help])
 }
 
 /**

@@ -92,7 +92,7 @@ async function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistake
     body: [
       report,
       lead(t.taken({ count: voters.voters })),
-      list.ok && (await outdatedPeopleHtml(texts, election, list.value.voters)),
+      list.ok && (await outdatedPeopleHtml(texts, election, list.value)),
       list.ok && firstRows(visit, list.value),
       areMade
         ? panel(t.isFixed)

@@ -118,6 +118,7 @@ describe('a registrar that has the roll of an outdated list accepted', () => {
   for (const [change, heading, address, adas] of [
     ['has other columns for addresses', 'street,city', 'New A,Town', 'New A'],
     ['has another heading for addresses', 'Anschrift', 'New A', 'New A'],
+    ['has incomplete addresses', 'street,municipality', 'New A,Town', 'Old A'],
     ['has no addresses', 'ward', 'North', 'Old A'],
   ] as const)
     it(`makes no letter lose its address if the newest list ${change} @long`, () =>
@@ -135,6 +136,11 @@ describe('a registrar that has the roll of an outdated list accepted', () => {
 
           const { text } = await browser.open(`letters-file?election=${election}&batch=1`)
           assert.deepEqual(text.match(/(?:Old|New) A|\w+ St\b/g), [adas, 'First St', 'Second St', 'D St'])
+          const notice = (await browser.open(`voters?election=${election}`)).text
+          assert.equal(
+            notice.includes('All letters go to the addresses in the earlier list'),
+            adas === 'Old A',
+          )
         },
         { protocolVersion: 4, registrars: 3 },
       ))

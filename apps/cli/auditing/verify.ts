@@ -1,6 +1,6 @@
 /** Implements `psephos verify UUID` and `psephos compare A.bel B.bel`. */
 
-import { hasPaperBallots, recordFigures } from '../../../client/index.ts'
+import { hasPaperBallots, isUnsorted, recordFigures } from '../../../client/index.ts'
 import { isoTime, toHex } from '../../../core/base/index.ts'
 import type { AuditReport } from '../../../core/election/audit/index.ts'
 import { compareArchives } from '../../../core/election/index.ts'
@@ -17,7 +17,13 @@ export async function runVerify(uuid: string, options: VerifyOptions, context: C
   const { height, time, record } = certified
   const { phase, board } = record
   const hasPaper = hasPaperBallots(recordFigures(record))
-  context.say(await auditText(audit, hasPaper))
+  const isEarly = problem === undefined && isUnsorted(record)
+  context.say(await auditText(audit, hasPaper, isEarly ? record.voted : audit.report.counted))
+  if (isEarly)
+    context.say(
+      'The ballots of struck-off voters do not count. They are taken off the board after the closing. Until ' +
+        'that is done, the number of counted ballots is the one that the validators certified.',
+    )
   if (problem === undefined)
     context.say(
       `\n${verifiedText(audit.report)}. No peer had to be trusted.`,

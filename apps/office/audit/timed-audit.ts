@@ -81,10 +81,14 @@ const UNPROVEN = 'Not every decryption is fully proven: read the note on A16.'
 
 /**
  * Formats an audit's findings as readable text. `hasPaper` says whether people also voted on paper. The
- * archive itself does not record this.
+ * archive itself does not record this. `counted` replaces the archive's number of ballots that count.
  */
-export async function auditText({ report, summary }: TimedAudit, hasPaper?: boolean): Promise<string> {
-  const { ok, result, counted } = report
+export async function auditText(
+  { report, summary }: TimedAudit,
+  hasPaper?: boolean,
+  counted: number = report.counted,
+): Promise<string> {
+  const { ok, result } = report
   const verdict = ok ? 'All checks passed' : 'NOT SOUND'
   const pending = result === undefined ? ', no result yet' : ''
   return [

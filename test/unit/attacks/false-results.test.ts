@@ -44,6 +44,26 @@ function aRankingWithPaper(): { readonly chain: TestChain; readonly uuid: string
   return { chain, uuid }
 }
 
+describe('an open election in which a voter who has cast a ballot is struck off', () => {
+  it('passes `verify`, which does not count that ballot', async () => {
+    const chain = aChain(aGenesis({ protocolVersion: 2 }))
+    const uuid = anOpenElection(chain, { voters: 4, draft: { questions: ALL_TYPES.slice(2) } })
+    extend(
+      chain,
+      [0, 1].map((voter) => cast(anAnyBallot(chain, uuid, voter, [[1, 2, 3]]))),
+    )
+    extend(
+      chain,
+      ['registrar 1', 'registrar 2'].map((name) => aStrike(chain, uuid, name, [1])),
+    )
+    await withChainCommands(chain, async ({ run }) => {
+      const { exitCode, stdout } = await run('verify', uuid)
+      assert.equal(exitCode, 0)
+      assert.match(stdout, /2 ballots, 1 counted.*struck-off voters do not count/s)
+    })
+  })
+})
+
 describe('a ranking with paper ballots', () => {
   let made: ReturnType<typeof aRankingWithPaper>
   before(() => {

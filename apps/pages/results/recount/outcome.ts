@@ -3,7 +3,7 @@
  * the certified one, and the outcome of each check.
  */
 
-import { differenceOf } from '../../../../client/index.ts'
+import { differenceOf, isUnsorted } from '../../../../client/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import { type AuditReport, isNotYet } from '../../../../core/election/audit/index.ts'
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
@@ -39,6 +39,7 @@ export function outcomeScreen(words: Words, outcome: Outcome, again: () => void)
   const { recount } = texts
   const { report, seconds, record, download, isWhole } = outcome
   const { name, ballots, counted, election } = report
+  const counting = [recount.counting, format.number(counted)] as const
   const leftOut = record?.paper?.leftOut ?? 0
   return {
     title: name === '' ? recount.title : recount.titleOf({ election: name }),
@@ -49,7 +50,7 @@ export function outcomeScreen(words: Words, outcome: Outcome, again: () => void)
       ballots > 0 &&
         pairs([
           [recount.checked, format.number(ballots)],
-          [recount.counting, format.number(counted)],
+          ...(record !== undefined && isUnsorted(record) ? [] : [counting]),
           [recount.duration, recount.seconds({ seconds: format.number(Math.ceil(seconds)) })],
         ]),
       leftOut > 0 &&

@@ -67,8 +67,8 @@ export function startScreen(
           'p',
           {},
           recount.size({
-            ballots: format.number(record.ballots),
-            count: record.ballots,
+            ballots: format.number(ballotsOnBoard(record)),
+            count: ballotsOnBoard(record),
             size: format.size(archiveBytes(record)),
           }),
         ),
@@ -95,4 +95,9 @@ function archiveBytes({ draft, ballots }: ElectionRecord): number {
   const ranked = draft.questions.filter(isNumbers).length
   const trustees = draft.mandatoryTrustees.length + draft.trusteeThreshold
   return 20_000 + ballots * (2400 + 564 * choices + (300 + 760 * trustees) * ranked)
+}
+
+/** Counts the ballots in the archive. The ballots of struck-off voters leave it after the closing. */
+function ballotsOnBoard({ ballots, paper }: ElectionRecord): number {
+  return ballots - (paper?.leftOut ?? 0)
 }

@@ -31,14 +31,6 @@ export function differenceOf(record: ElectionRecord, report: AuditReport): strin
 }
 
 /**
- * Whether the board has yet to lose ballots of struck-off voters, or is being rebuilt without them. The
- * number of ballots that count is then only in the record, and not in the archive.
- */
-export function isUnsorted({ phase, paper }: ElectionRecord): boolean {
-  return phase === 'sorting' || (phase === 'open' && (paper?.withdrawn ?? 0) > 0)
-}
-
-/**
  * Returns the result that an archive claims, in the same format as `resultOf`. Undefined if the archive has
  * no result.
  */

@@ -49,7 +49,8 @@ function paperFigures(record: ElectionRecord): PaperFigures | undefined {
   const struck = votersOnPaper(record)
   if (paper === undefined && struck === 0) return undefined
   const totals = agreedTotals(record)
-  const leftOut = (phase === 'open' ? paper?.withdrawn : paper?.leftOut) ?? 0
+  const isUnsorted = phase === 'open' || phase === 'sorting'
+  const leftOut = (isUnsorted ? paper?.withdrawn : paper?.leftOut) ?? 0
   return { struck, undecided: undecidedStrikes(record), leftOut, ...(totals && { totals }) }
 }
 

@@ -80,7 +80,10 @@ export function storyOf(read: CertifiedElection, all: readonly Act[], turns: Tur
     add('frozen', 'Key and roll were ready: from here on nothing about the election could change', whenReady)
   if (board !== undefined) addAt('opened', `The ${voting} began`, turns.opening)
   if (board !== undefined && phase !== 'open') {
-    const text = `The ${voting} ended with ${counted(ballots, 'ballot')}, of which ${voted} count; ${record.mixing === undefined ? 'their encrypted sum was fixed' : 'these were fixed'}`
+    const fixed = record.mixing === undefined ? 'their encrypted sum was fixed' : 'these were fixed'
+    // In `sorting`, more voters can still be struck off by their tickets.
+    const counting = phase === 'sorting' ? '' : `, of which ${voted} count; ${fixed}`
+    const text = `The ${voting} ended with ${counted(ballots, 'ballot')}${counting}`
     addAt('closed', text, turns.closing)
     placed.push(...passedOver(read, acts, turns.closing ?? 0))
   }

@@ -1,6 +1,6 @@
 /** Implements `psephos verify UUID` and `psephos compare A.bel B.bel`. */
 
-import { hasPaperBallots, isUnsorted, recordFigures } from '../../../client/index.ts'
+import { hasPaperBallots, recordFigures } from '../../../client/index.ts'
 import { isoTime, toHex } from '../../../core/base/index.ts'
 import type { AuditReport } from '../../../core/election/audit/index.ts'
 import { compareArchives } from '../../../core/election/index.ts'
@@ -17,7 +17,7 @@ export async function runVerify(uuid: string, options: VerifyOptions, context: C
   const { height, time, record } = certified
   const { phase, board } = record
   const hasPaper = hasPaperBallots(recordFigures(record))
-  const isEarly = problem === undefined && isUnsorted(record)
+  const isEarly = problem === undefined && phase === 'open' && (record.paper?.withdrawn ?? 0) > 0
   context.say(await auditText(audit, hasPaper, isEarly ? record.voted : audit.report.counted))
   if (isEarly)
     context.say(

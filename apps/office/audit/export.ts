@@ -76,7 +76,10 @@ async function exportTo(client: Client, uuid: string, out: string, prompter: Pro
   return { archive: out, proofs: await writeProofs(out, proofsFileOf(record)), bytes, record, isUpdate }
 }
 
-/** Writes the certified archive to a file as it arrives, and reports progress from time to time. */
+/**
+ * Writes the certified archive to a file as it arrives, and reports progress from time to time. Fails in the
+ * phase `sorting`, because the board is incomplete then.
+ */
 export async function fetchArchive(
   client: Client,
   uuid: string,
@@ -92,11 +95,17 @@ export async function fetchArchive(
     onBusy: () =>
       prompter.progress('export: the peers are busy with other archives; asking again in a moment'),
   })
-  return orFail(
+  const certified = orFail(
     await exported.catch((error: unknown) => {
       if (!signal.aborted) throw error
       throw new OfficeError('interrupted', 'stopped on request; no archive was written')
     }),
+  )
+  if (certified.record.phase !== 'sorting') return certified
+  throw new OfficeError(
+    'board-incomplete',
+    `the board of ${uuid} is incomplete, because it is being rebuilt without the ballots of voters who ` +
+      'voted on paper; try again when psephos election show no longer says "sorting"',
   )
 }
 

@@ -125,6 +125,7 @@ function actionsOf(
       !isExchange &&
       element('a', { class: 'button', href: votingAddress(uuid) }, texts.toVoting),
     board !== undefined &&
+      phase !== 'sorting' &&
       element(
         'a',
         { class: hasResult && 'button', href: `#${uuid}/recount` },

@@ -6,11 +6,13 @@ import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { recordFigures } from '../../../client/index.ts'
 import { withChainCommands } from '../../support/client/chain-commands.ts'
 import {
+  aBallot,
   aChain,
   aGenesis,
   anOpenElection,
   aPaperCount,
   aStrike,
+  beleniosOf,
   cast,
   closeElection,
   extend,
@@ -18,6 +20,13 @@ import {
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
 import { ALL_TYPES, aLongDecryption, anAnyBallot, aShuffle } from '../../support/ledger/mixing-builders.ts'
+import {
+  anExchangedElection,
+  credentialNumber,
+  ELECTION,
+  nameTickets,
+  openElection,
+} from '../../support/ledger/ticket-builders.ts'
 
 const NAMES_WINNERS = /Winners?:|elected in|Enough votes for a seat|More ballots prefer/
 const NAMES_NONE = /No winner can be named from these ballots alone/
@@ -60,6 +69,28 @@ describe('an open election in which a voter who has cast a ballot is struck off'
       const { exitCode, stdout } = await run('verify', uuid)
       assert.equal(exitCode, 0)
       assert.match(stdout, /2 ballots, 1 counted.*struck-off voters do not count/s)
+    })
+  })
+})
+
+describe('a closed election whose board waits for the trustees to open a ticket', () => {
+  it('gives no archive, and no command takes the empty board for the ballots', async () => {
+    const chain = anExchangedElection({ voters: 24 })
+    openElection(chain)
+    extend(chain, [cast(aBallot(beleniosOf(chain, ELECTION), credentialNumber(0), [[1, 0]]))])
+    await withChainCommands(chain, async ({ run, path }) => {
+      assert.equal((await run('export', ELECTION, '--out', path('a.bel'))).exitCode, 0)
+      const saved = readFileSync(path('a.bel'))
+      nameTickets(chain, [0])
+      closeElection(chain, ELECTION)
+      for (const [command = '', ...options] of [
+        ['export', '--out', path('a.bel')],
+        ['verify'],
+        ['records', '--html', path('report.html')],
+      ])
+        assert.match((await run(command, ELECTION, ...options)).stderr, /is being rebuilt.*try again/s)
+      assert.deepEqual(readFileSync(path('a.bel')), saved)
+      assert.doesNotMatch((await run('records', ELECTION)).stdout, /of which 1 count|was fixed/)
     })
   })
 })

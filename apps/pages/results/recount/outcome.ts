@@ -3,7 +3,7 @@
  * the certified one, and the outcome of each check.
  */
 
-import { differenceOf, isUnsorted } from '../../../../client/index.ts'
+import { differenceOf } from '../../../../client/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import { type AuditReport, isNotYet } from '../../../../core/election/audit/index.ts'
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
@@ -39,6 +39,8 @@ export function outcomeScreen(words: Words, outcome: Outcome, again: () => void)
   const { recount } = texts
   const { report, seconds, record, download, isWhole } = outcome
   const { name, ballots, counted, election } = report
+  // An archive without a result can still have the ballots of voters who are struck off.
+  const isOver = report.result !== undefined
   const counting = [recount.counting, format.number(counted)] as const
   const leftOut = record?.paper?.leftOut ?? 0
   return {
@@ -50,10 +52,11 @@ export function outcomeScreen(words: Words, outcome: Outcome, again: () => void)
       ballots > 0 &&
         pairs([
           [recount.checked, format.number(ballots)],
-          ...(record !== undefined && isUnsorted(record) ? [] : [counting]),
+          ...(isOver ? [counting] : []),
           [recount.duration, recount.seconds({ seconds: format.number(Math.ceil(seconds)) })],
         ]),
-      leftOut > 0 &&
+      isOver &&
+        leftOut > 0 &&
         element(
           'p',
           {},

@@ -57,12 +57,14 @@ export function startScreen(
     element('label', { class: 'field', for: 'file' }, recount.file),
     element('input', { type: 'file', id: 'file', multiple: true, onchange: choose }),
   )
+  const hasBoard = record !== undefined && record.phase !== 'sorting'
   return {
     title: titleOf(words, record),
     body: [
       isStopped && element('p', { class: 'panel' }, recount.stopped),
       element('p', {}, recount.story),
-      record !== undefined &&
+      record?.phase === 'sorting' && element('p', { class: 'panel' }, texts.standing.sorting),
+      hasBoard &&
         element(
           'p',
           {},
@@ -72,7 +74,7 @@ export function startScreen(
             size: format.size(archiveBytes(record)),
           }),
         ),
-      record !== undefined &&
+      hasBoard &&
         element(
           'p',
           { class: 'actions' },

@@ -121,6 +121,10 @@ function phaseText({ phase, isStruckOff }: Standing, { closesAt }: ElectionDraft
     case 'frozen':
       return 'The election has not opened yet.'
     case 'sorting':
+      return (
+        `The election closed on ${localTime(closesAt)}, but voters who voted on paper may still be struck off. ` +
+        'Check again when there is a result.'
+      )
     case 'decrypting':
     case 'tallied':
       return `The election closed on ${localTime(closesAt)}: its ballots can no longer change.`

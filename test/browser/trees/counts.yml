@@ -1,5 +1,5 @@
 - main:
   - heading "Your ballot counts" [level=1]
-  - paragraph: It has arrived and is on the public list of ballots. There is nothing left to do.
+  - paragraph: It has arrived and is on the public list of ballots. This answer is final only when the vote has a result.
   - button "Check another ballot"
   - button "Go to the first page"

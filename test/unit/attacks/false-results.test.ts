@@ -4,6 +4,8 @@ import { readFileSync } from 'node:fs'
 import { noticeText } from '../../../apps/desk/afterwards/tables.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { recordFigures } from '../../../client/index.ts'
+import { ballotName } from '../../../client/voting/ballot-name.ts'
+import { transactionId } from '../../../core/ledger/index.ts'
 import { withChainCommands } from '../../support/client/chain-commands.ts'
 import {
   aBallot,
@@ -77,7 +79,8 @@ describe('a closed election whose board waits for the trustees to open a ticket'
   it('gives no archive, and no command takes the empty board for the ballots', async () => {
     const chain = anExchangedElection({ voters: 24 })
     openElection(chain)
-    extend(chain, [cast(aBallot(beleniosOf(chain, ELECTION), credentialNumber(0), [[1, 0]]))])
+    const ballot = cast(aBallot(beleniosOf(chain, ELECTION), credentialNumber(0), [[1, 0]]))
+    extend(chain, [ballot])
     await withChainCommands(chain, async ({ run, path }) => {
       assert.equal((await run('export', ELECTION, '--out', path('a.bel'))).exitCode, 0)
       const saved = readFileSync(path('a.bel'))
@@ -91,6 +94,8 @@ describe('a closed election whose board waits for the trustees to open a ticket'
         assert.match((await run(command, ELECTION, ...options)).stderr, /is being rebuilt.*try again/s)
       assert.deepEqual(readFileSync(path('a.bel')), saved)
       assert.doesNotMatch((await run('records', ELECTION)).stdout, /of which 1 count|was fixed/)
+      const name = ballotName({ networkId: chain.networkId, uuid: ELECTION, ballotId: transactionId(ballot) })
+      assert.match((await run('receipt', 'check', name)).stdout, /may still be struck off/)
     })
   })
 })

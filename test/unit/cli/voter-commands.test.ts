@@ -479,6 +479,7 @@ describe('psephos verify', () => {
       await vote()
       const run = await runCommand(['verify', VOTERS_UUID, ...network])
       assert.equal(run.exitCode, 0, run.stderr)
+      assert.match(run.stdout, /A17 +not yet/)
       assert.match(run.stdout, /A01 +yes.*All checks passed: 1 ballot, 1 counted, no result yet/s)
       assert.match(run.stdout, /At height \d+ .*, a quorum of the 4 validators of ".*" certified/)
       const whole = json<Record<string, unknown>>(

@@ -206,14 +206,19 @@ describe('libp2p transport, among peers that keep to no rule', () => {
     const node = await raw()
     const topic = topicName(NETWORK_ID, 'transactions')
     node.pubsub!.subscribe(topic)
-    await dial(transport, node)
+    const peer = await dial(transport, node)
     await node.identify.identify(node.libp2p.getConnections()[0]!)
     await eventually('the raw peer hears of the topic', () => node.pubsub!.getSubscribers(topic).length === 1)
     await node.pubsub!.publish(topic, new Uint8Array(MAX_BATCH_BYTES))
     await eventually('one at the limit is heard', () => heard.length === 1)
-    for (let i = 0; i < 6; i++) await node.pubsub!.publish(topic, new Uint8Array(MAX_BATCH_BYTES + 1).fill(i))
+    await node.pubsub!.publish(topic, new Uint8Array(MAX_BATCH_BYTES + 1))
+    await node.pubsub!.publish(topic, new Uint8Array(1))
+    await eventually('the next one is heard', () => heard.length === 2)
+    // More long messages would not do, because gossipsub ignores a peer before its points reach the
+    // threshold.
+    transport.penalise(peer, SCORE_THRESHOLD - 1, 'too few points to end the connection by themselves')
     await eventually('the peer is gone', () => transport.peers().length === 0)
-    assert.deepEqual(heard, [MAX_BATCH_BYTES])
+    assert.deepEqual(heard, [MAX_BATCH_BYTES, 1])
   })
 
   it('T32 a gossiped message that names an author is refused: that field would carry bytes that no limit counts', async () => {

@@ -19,6 +19,8 @@ export async function runVerify(uuid: string, options: VerifyOptions, context: C
   const hasPaper = hasPaperBallots(recordFigures(record))
   const isEarly = problem === undefined && phase === 'open' && (record.paper?.withdrawn ?? 0) > 0
   context.say(await auditText(audit, hasPaper, isEarly ? record.voted : audit.report.counted))
+  if (hasPaper && audit.report.result !== undefined)
+    context.say('\nThese are only the electronic votes. psephos election result adds the paper ballots.')
   if (isEarly)
     context.say(
       'The ballots of struck-off voters do not count. They are taken off the board after the closing. Until ' +
@@ -39,6 +41,7 @@ export async function runVerify(uuid: string, options: VerifyOptions, context: C
   context.end({
     ...audit.summary,
     ...(hasPaper && audit.summary.results && { results: await resultsJson(audit.report.outcomes, true) }),
+    ...(hasPaper && { lacksPaperBallots: true }),
     ok: problem === undefined,
     phase,
     height,

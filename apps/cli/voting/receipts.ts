@@ -73,13 +73,14 @@ function failureOf(
       'struck-off',
       'the registrars recorded that you voted on paper and struck you off, ' +
         'so no electronic ballot of this credential counts. If you did not vote on paper, ' +
-        'tell the registrars, then vote on paper. psephos records shows who struck you off',
+        'tell the registrars, then vote on paper if voting is still open. psephos records shows who struck you off',
     )
   if (isOnBoard)
     return new OfficeError(
       'ballot-replaced',
       `another ballot of the same credential counts now, ${replacedBy}. ` +
-        'If you did not vote again, somebody else has your credential: vote again, and tell the registrars',
+        'If you did not vote again, somebody else has your credential: ' +
+        'vote again, and tell the registrars. After the closing, only tell the registrars',
     )
   if (receipt !== undefined && height >= receipt.height)
     return new OfficeError(

@@ -115,7 +115,8 @@ function notesOf(checks: readonly AuditCheck[]): readonly string[] {
 
 export function checksTable(checks: readonly AuditCheck[]): string {
   const rows = checks.map(({ id, name, ok, detail }) => {
-    const passed = detail !== undefined && isNotYet(detail) ? 'not yet' : 'yes'
+    // A05 has checked the order of the events so far; its note only lists those that are still to come.
+    const passed = id !== 'A05' && detail !== undefined && isNotYet(detail) ? 'not yet' : 'yes'
     return [id, ok ? passed : 'NO', ok || detail === undefined ? name : `${name}: ${detail}`]
   })
   return table([['check', 'ok', 'what'], ...rows])

@@ -155,9 +155,8 @@ export function turnoutSection(
 function paperRows({ struck, undecided, leftOut, totals }: PaperFigures, words: Words): readonly Html[] {
   const { number } = words.format
   const t = words.texts.turnout
-  const rows = [pair(t.struck, number(struck))]
+  const rows = [pair(t.struck, number(struck)), pair(t.leftOut, number(leftOut))]
   if (undecided > 0) rows.push(pair(t.undecided, number(undecided)))
-  rows.push(pair(t.leftOut, number(leftOut)))
   if (totals === undefined) return [...rows, pair(t.paper, t.noTotals)]
   const ballots = number(totals.ballots)
   return [...rows, pair(t.paper, totals.ballots === struck ? ballots : t.mismatch({ ballots }))]

@@ -113,6 +113,7 @@ describe('a ranking with paper ballots', () => {
       await run('records', uuid, '--html', path('report.html'))
       const files = ['result.csv', 'report.html'].map((name) => readFileSync(path(name), 'utf8'))
       const verified = (await run('verify', uuid)).stdout
+      assert.match(verified, /only the electronic votes/)
       for (const text of [result, verified, (await run('election', 'show', uuid)).stdout, ...files]) {
         assert.doesNotMatch(text, NAMES_WINNERS)
         assert.match(text, NAMES_NONE)

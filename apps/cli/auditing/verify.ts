@@ -20,7 +20,9 @@ export async function runVerify(uuid: string, options: VerifyOptions, context: C
   const isEarly = problem === undefined && phase === 'open' && (record.paper?.withdrawn ?? 0) > 0
   context.say(await auditText(audit, hasPaper, isEarly ? record.voted : audit.report.counted))
   if (hasPaper && audit.report.result !== undefined)
-    context.say('\nThese are only the electronic votes. psephos election result adds the paper ballots.')
+    context.say(
+      '\nThese are only the electronic votes. People also voted on paper: see psephos election result.',
+    )
   if (isEarly)
     context.say(
       'The ballots of struck-off voters do not count. They are taken off the board after the closing. Until ' +

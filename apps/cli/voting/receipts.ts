@@ -92,7 +92,7 @@ function failureOf(
   return new OfficeError(
     'ballot-missing',
     'the ballot is not on the certified board. ' +
-      'If you cast it a moment ago, check again soon; otherwise vote again',
+      'If you cast it a moment ago, check again soon; otherwise vote again while voting is open',
   )
 }
 

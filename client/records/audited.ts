@@ -7,6 +7,11 @@ import type { AuditReport } from '../../core/election/audit/index.ts'
 import type { AnyResult } from '../../core/election/internal.ts'
 import { type ElectionRecord, resultOf } from '../../core/ledger/index.ts'
 
+/** Counts the ballots in an election's archive. Those of struck-off voters leave it after the closing. */
+export function ballotsOnBoard({ ballots, paper }: ElectionRecord): number {
+  return ballots - (paper?.leftOut ?? 0)
+}
+
 /**
  * Says how an archive that passed its audit differs from the election's certified record. Undefined if they
  * agree.
@@ -14,7 +19,7 @@ import { type ElectionRecord, resultOf } from '../../core/ledger/index.ts'
 export function differenceOf(record: ElectionRecord, report: AuditReport): string | undefined {
   const { uuid } = record.draft
   if (report.election !== uuid) return `the archive is of election ${report.election}, not ${uuid}`
-  const onBoard = record.ballots - (record.paper?.leftOut ?? 0)
+  const onBoard = ballotsOnBoard(record)
   if (record.phase !== 'sorting' && report.ballots !== onBoard)
     return `the archive has ${report.ballots} ballots, but the validators' state has ${onBoard}`
   // The ballots of struck-off voters stay on the board until the closing. In `sorting`, the board is rebuilt

@@ -85,10 +85,8 @@ export async function adoptIfFitting(
     const voter = find(person)
     return voter !== undefined && marksOf(voter) === marksOf(person)
   }
-  if (voters.length !== people.length || !people.every(isOnList)) return
-  await noteComparedList(election.folder, accepted.hash, list, true)
-  // The newest list now fits the accepted roll, so the warning about an outdated list no longer holds.
-  await election.folder.journal.change((before) => ({ ...before, newerVoters: undefined }))
+  if (voters.length === people.length && people.every(isOnList))
+    await noteComparedList(election.folder, accepted.hash, list, true)
 }
 
 function marksOf({ id = '', email = '' }: Pick<Voter, 'id' | 'email'>): string {

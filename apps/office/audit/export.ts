@@ -77,10 +77,30 @@ async function exportTo(client: Client, uuid: string, out: string, prompter: Pro
 }
 
 /**
- * Writes the certified archive to a file as it arrives, and reports progress from time to time. Fails in the
- * phase `sorting`, because the board is incomplete then.
+ * How long to wait, after an election has closed, for the ballots of paper voters to be removed from the
+ * board. The removal takes a few blocks, once the trustees have opened the last tickets.
+ */
+const SORTING_TIMEOUT_MS = 60_000
+
+/**
+ * Writes the certified archive to a file as it arrives, and reports progress from time to time. Waits for the
+ * end of the phase `sorting`, because the board is incomplete until then.
  */
 export async function fetchArchive(
+  client: Client,
+  uuid: string,
+  sink: ArchiveSink,
+  prompter: Prompter,
+): Promise<CertifiedExport> {
+  const first = await fetchBoard(client, uuid, sink, prompter)
+  if (first.record.phase !== 'sorting') return first
+  prompter.progress('export: waiting until the ballots of voters on paper are off the board')
+  orFail(await client.waitFor(uuid, ({ phase }) => phase !== 'sorting', SORTING_TIMEOUT_MS))
+  await sink.restart()
+  return fetchArchive(client, uuid, sink, prompter)
+}
+
+async function fetchBoard(
   client: Client,
   uuid: string,
   sink: ArchiveSink,
@@ -95,17 +115,11 @@ export async function fetchArchive(
     onBusy: () =>
       prompter.progress('export: the peers are busy with other archives; asking again in a moment'),
   })
-  const certified = orFail(
+  return orFail(
     await exported.catch((error: unknown) => {
       if (!signal.aborted) throw error
       throw new OfficeError('interrupted', 'stopped on request; no archive was written')
     }),
-  )
-  if (certified.record.phase !== 'sorting') return certified
-  throw new OfficeError(
-    'board-incomplete',
-    `the board of ${uuid} is incomplete, because it is being rebuilt without the ballots of voters who ` +
-      'voted on paper; try again when psephos election show no longer says "sorting"',
   )
 }
 

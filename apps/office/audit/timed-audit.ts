@@ -4,6 +4,7 @@ import {
   type AuditReport,
   auditArchive,
   isNotYet,
+  isPending,
   type Progress,
 } from '../../../core/election/audit/index.ts'
 import { OfficeError } from '../error.ts'
@@ -114,9 +115,9 @@ function notesOf(checks: readonly AuditCheck[]): readonly string[] {
 }
 
 export function checksTable(checks: readonly AuditCheck[]): string {
-  const rows = checks.map(({ id, name, ok, detail }) => {
-    // A05 has checked the order of the events so far; its note only lists those that are still to come.
-    const passed = id !== 'A05' && detail !== undefined && isNotYet(detail) ? 'not yet' : 'yes'
+  const rows = checks.map((check) => {
+    const { id, name, ok, detail } = check
+    const passed = isPending(check) ? 'not yet' : 'yes'
     return [id, ok ? passed : 'NO', ok || detail === undefined ? name : `${name}: ${detail}`]
   })
   return table([['check', 'ok', 'what'], ...rows])

@@ -1,5 +1,5 @@
 /** Describes each check of the audit, and its outcome, for people who know no cryptography. */
-import { type AuditCheck, type AuditReport, isNotYet } from '../../../core/election/audit/index.ts'
+import { type AuditCheck, type AuditReport, isPending } from '../../../core/election/audit/index.ts'
 import { type Html, html } from '../html.ts'
 import { inEnglish, type Words } from './words.ts'
 
@@ -24,10 +24,11 @@ export function problemHtml(problem: string, words: Words): Html {
   return html`<strong>${words.texts.notSound} ${inEnglish(words, problem)}.</strong>`
 }
 
-function checkRow({ id, name, ok, detail }: AuditCheck, words: Words): Html {
+function checkRow(check: AuditCheck, words: Words): Html {
+  const { id, name, ok, detail } = check
   const t = words.texts.checks
   const sentences: Readonly<Record<string, string>> = words.results.recount.words
-  const passed = detail !== undefined && isNotYet(detail) ? t.notYet : t.passed
+  const passed = isPending(check) ? t.notYet : t.passed
   const outcome = ok ? passed : html`<strong>${t.failed}</strong>`
   const more = detail === undefined ? undefined : html`<br><small>${inEnglish(words, detail)}</small>`
   return html`<tr><th scope="row" class="short">${id}</th><td>${sentences[id] ?? name}${more}</td><td class="short">${outcome}</td></tr>`

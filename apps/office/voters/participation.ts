@@ -7,7 +7,6 @@
 
 import { archivedBallots, type Client } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
-import type { ElectionRecord } from '../../../core/ledger/index.ts'
 import { fetchArchive } from '../audit/export.ts'
 import { sourceOfShared } from '../audit/file-source.ts'
 import { withTemporaryFile } from '../audit/temporary-file.ts'
@@ -60,12 +59,6 @@ export async function readParticipation(
 }
 
 /**
- * How long to wait, after an election has closed, for the ballots of paper voters to be removed from the
- * board. The removal takes a few blocks.
- */
-const SORTING_TIMEOUT_MS = 60_000
-
-/**
  * Returns the public credentials, in hexadecimal, that have a ballot on the board. The set is empty before
  * the election opens.
  */
@@ -74,8 +67,7 @@ async function voterCredentials(
   uuid: string,
   prompter: Prompter,
 ): Promise<ReadonlySet<string>> {
-  const isWhole = ({ phase }: ElectionRecord): boolean => phase !== 'sorting'
-  const { board, ballots } = orFail(await client.waitFor(uuid, isWhole, SORTING_TIMEOUT_MS)).record
+  const { board, ballots } = orFail(await client.election(uuid)).record
   if (board === undefined || ballots === 0) return new Set()
   return withTemporaryFile(async (file) => {
     await fetchArchive(client, uuid, file, prompter)

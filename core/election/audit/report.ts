@@ -27,6 +27,14 @@ export function isNotYet(detail: string): boolean {
   return detail.startsWith(NOT_YET)
 }
 
+/**
+ * Whether a check has passed only because it has nothing to check yet. A05 always checks the order of the
+ * events so far; its `detail` only lists the events that are still to come.
+ */
+export function isPending({ id, ok, detail }: AuditCheck): boolean {
+  return ok && id !== 'A05' && detail !== undefined && isNotYet(detail)
+}
+
 /** A question with the votes that the archive claims, if the archive has a result. */
 export type QuestionOutcome =
   /** The votes for each answer. If blank votes are allowed, the first number counts the blank votes. */

@@ -5,6 +5,7 @@ import { noticeText } from '../../../apps/desk/afterwards/tables.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { recordFigures } from '../../../client/index.ts'
 import { ballotName } from '../../../client/voting/ballot-name.ts'
+import { auditArchive } from '../../../core/election/index.ts'
 import { transactionId } from '../../../core/ledger/index.ts'
 import { withChainCommands } from '../../support/client/chain-commands.ts'
 import {
@@ -28,6 +29,7 @@ import {
   ELECTION,
   nameTickets,
   openElection,
+  openTickets,
 } from '../../support/ledger/ticket-builders.ts'
 
 const NAMES_WINNERS = /Winners?:|elected in|Enough votes for a seat|More ballots prefer/
@@ -76,26 +78,22 @@ describe('an open election in which a voter who has cast a ballot is struck off'
 })
 
 describe('a closed election whose board waits for the trustees to open a ticket', () => {
-  it('gives no archive, and no command takes the empty board for the ballots', async () => {
+  it('makes `export` wait, and no command takes the empty board for the ballots', async () => {
     const chain = anExchangedElection({ voters: 24 })
     openElection(chain)
     const ballot = cast(aBallot(beleniosOf(chain, ELECTION), credentialNumber(0), [[1, 0]]))
-    extend(chain, [ballot])
+    extend(chain, [ballot, cast(aBallot(beleniosOf(chain, ELECTION), credentialNumber(1), [[1, 0]]))])
     await withChainCommands(chain, async ({ run, path }) => {
-      assert.equal((await run('export', ELECTION, '--out', path('a.bel'))).exitCode, 0)
-      const saved = readFileSync(path('a.bel'))
       nameTickets(chain, [0])
       closeElection(chain, ELECTION)
-      for (const [command = '', ...options] of [
-        ['export', '--out', path('a.bel')],
-        ['verify'],
-        ['records', '--html', path('report.html')],
-      ])
-        assert.match((await run(command, ELECTION, ...options)).stderr, /is being rebuilt.*try again/s)
-      assert.deepEqual(readFileSync(path('a.bel')), saved)
-      assert.doesNotMatch((await run('records', ELECTION)).stdout, /of which 1 count|was fixed/)
+      const exporting = run('export', ELECTION, '--out', path('a.bel'))
+      assert.doesNotMatch((await run('records', ELECTION)).stdout, /of which 2 count|was fixed/)
       const name = ballotName({ networkId: chain.networkId, uuid: ELECTION, ballotId: transactionId(ballot) })
       assert.match((await run('receipt', 'check', name)).stdout, /may still be struck off/)
+      openTickets(chain)
+      while (recordOf(chain, ELECTION).phase === 'sorting') extend(chain, [])
+      assert.equal((await exporting).exitCode, 0)
+      assert.equal(auditArchive(readFileSync(path('a.bel'))).ballots, 1)
     })
   })
 })

@@ -208,12 +208,6 @@ describe('a registrar that has the roll of an outdated list accepted', () => {
         )
         assert.match((await later.open(`voters?election=${election}`)).text, /Ben/)
 
-        await bringList(later, election, OLD)
-        assert.doesNotMatch(
-          (await later.open(`voters?election=${election}`)).text,
-          /accepted an earlier list/,
-        )
-
         await bringList(later, election, OLD.replace('b@old.org', 'b@other.org'))
         assert.match((await later.open(`voters?election=${election}`)).text, /b@old\.org/)
         await bringList(

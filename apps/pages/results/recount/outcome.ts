@@ -5,7 +5,7 @@
 
 import { differenceOf } from '../../../../client/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
-import { type AuditReport, isNotYet } from '../../../../core/election/audit/index.ts'
+import { type AuditReport, isNotYet, isPending } from '../../../../core/election/audit/index.ts'
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
 import { button, type Child, element } from '../../parts/element.ts'
 import type { Screen } from '../../parts/frame.ts'
@@ -132,11 +132,12 @@ function failures({ checks }: AuditReport): HTMLElement {
 }
 
 function checksOf({ texts: { recount } }: Words, { checks }: AuditReport): HTMLElement {
-  const rows = checks.map(({ id, ok, detail }) => {
-    const isMissing = detail !== undefined && isNotYet(detail)
-    const outcome = ok ? (isMissing ? recount.notYet : recount.passed) : recount.failed
+  const rows = checks.map((check) => {
+    const { id, ok, detail } = check
+    const passed = isPending(check) ? recount.notYet : recount.passed
+    const outcome = ok ? passed : recount.failed
     const what = `${id}: ${checkWords(recount, id)}`
-    const isNote = ok && detail !== undefined && !isMissing
+    const isNote = ok && detail !== undefined && !isNotYet(detail)
     return [
       isNote ? element('div', {}, what, exact(detail)) : what,
       ok ? outcome : element('strong', {}, outcome),

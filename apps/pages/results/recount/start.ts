@@ -2,6 +2,7 @@
  * Draws the first screen of a recount. It lets the visitor choose where the archive comes from, and shows the
  * estimated size of the download.
  */
+import { ballotsOnBoard } from '../../../../client/index.ts'
 import { choiceCount, isNumbers } from '../../../../core/election/index.ts'
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
 import { button, element } from '../../parts/element.ts'
@@ -97,9 +98,4 @@ function archiveBytes({ draft, ballots }: ElectionRecord): number {
   const ranked = draft.questions.filter(isNumbers).length
   const trustees = draft.mandatoryTrustees.length + draft.trusteeThreshold
   return 20_000 + ballots * (2400 + 564 * choices + (300 + 760 * trustees) * ranked)
-}
-
-/** Counts the ballots in the archive. The ballots of struck-off voters leave it after the closing. */
-function ballotsOnBoard({ ballots, paper }: ElectionRecord): number {
-  return ballots - (paper?.leftOut ?? 0)
 }

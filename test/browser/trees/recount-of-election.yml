@@ -1,7 +1,7 @@
 - main:
   - 'heading "Recount: Town vote" [level=1]'
   - paragraph: Your device can count all electronic ballots again and check every proof. No ballot is decrypted for this.
-  - paragraph: The record has 2 ballots. Your device will download about SIZE from the servers.
+  - paragraph: The record has 1 ballot. Your device will download about SIZE from the servers.
   - paragraph:
     - button "Recount here"
     - button "Save the record as a file"

@@ -24,10 +24,15 @@ export interface Counted {
 }
 
 /** Counts the ballots for a question. Undefined if the question does not specify a known counting method. */
-export function countNumbers(question: NumbersQuestion, ballots: Numbers): Counted | undefined {
+export function countNumbers(
+  question: NumbersQuestion,
+  ballots: Numbers,
+  more: Pick<CountSettings, 'mistakes' | 'withdrawn'> = {},
+): Counted | undefined {
   const stated = statedMethod(question)
   if (stated === undefined) return undefined
-  const { method, settings, grades } = stated
+  const { method, grades } = stated
+  const settings = { ...stated.settings, ...more }
   const outcome = countBallots(method, ballots, settings)
   return { answers: question.answers, method, settings, grades, outcome }
 }

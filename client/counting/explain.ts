@@ -18,11 +18,16 @@ import { gradesParts, pairsParts, pointsParts } from './rankings.ts'
 import { roundsParts } from './rounds.ts'
 import type { CountWords } from './texts.ts'
 
+/** Names the winners of a count, and then explains the count. */
+export function explainCount(counted: Counted, words: CountWords): readonly CountPart[] {
+  return [winnersPart(counted, words), ...explainDetails(counted, words)]
+}
+
 /**
- * Explains a count. For invalid ballots, it shows only how many there were. It hides their content, because
- * an unusual ballot can identify its voter.
+ * Explains a count, without the sentence that names the winners. For invalid ballots, it shows only how many
+ * there were. It hides their content, because an unusual ballot can identify its voter.
  */
-export function explainCount(original: Counted, words: CountWords): readonly CountPart[] {
+export function explainDetails(original: Counted, words: CountWords): readonly CountPart[] {
   const { texts, number, name } = words
   const { method, outcome, answers, grades } = original
   const counted = { ...original, answers: answers.map(name), grades: grades.map(name) }
@@ -37,8 +42,7 @@ export function explainCount(original: Counted, words: CountWords): readonly Cou
   })
   return [
     ...textPart(texts.method({ method: texts.methods[method], count: seats, seats: number(seats) }), ballots),
-    winnersPart(counted, words),
-    ...tableParts(counted, words),
+    ...(valid === 0 ? [] : tableParts(counted, words)),
     ...textPart(...ties.map((tie) => tieText(tie, counted, words))),
   ]
 }
@@ -120,8 +124,8 @@ export function explainResult(
 }
 
 function winnersPart({ answers, outcome: { winners, seats } }: Counted, words: CountWords): TextPart {
-  const { texts, number, all } = words
-  const names = winners.map((answer) => answers[answer]!)
+  const { texts, number, name, all } = words
+  const names = winners.map((answer) => name(answers[answer]!))
   const empty = seats - winners.length
   const won = names.length === 1 ? texts.winner({ name: names[0]! }) : texts.winners({ names: all(names) })
   return {

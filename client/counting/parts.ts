@@ -5,7 +5,7 @@
 import { decimalText, type Fraction, type RankedOutcome } from '../../core/election/counting/index.ts'
 import type { CountWords } from './texts.ts'
 
-export type CountPart = TextPart | TablePart | PicturePart
+export type CountPart = TextPart | TablePart | PicturePart | RoundsPart
 
 export interface TextPart {
   readonly kind: 'text'
@@ -35,6 +35,40 @@ export interface PicturePart {
     /** The answer's median grade. Grades are numbered from 1. */
     readonly middle: number
   }[]
+}
+
+/**
+ * A chart of a count in rounds. A table and sentences beside it say the same. Its numbers are rounded, and
+ * only give the lengths of bars: show the labels instead.
+ */
+export interface RoundsPart {
+  readonly kind: 'rounds'
+  readonly caption: string
+  /** The votes of the longest bar or line in any round. It is more than 0. */
+  readonly scale: number
+  readonly rounds: readonly RoundPicture[]
+}
+
+export interface RoundPicture {
+  /** For example "Round 2". */
+  readonly title: string
+  /** The votes that win a seat in this round, and a sentence that says so. */
+  readonly line: { readonly votes: number; readonly label: string }
+  /** A bar for each answer that has votes to count in this round. All rounds use the same order. */
+  readonly bars: readonly RoundBar[]
+  /** The votes that no longer count for any answer, if there are some. */
+  readonly exhausted?: RoundBar
+}
+
+export interface RoundBar {
+  readonly name: string
+  readonly votes: number
+  /** The votes, formatted. */
+  readonly label: string
+  /** The part of `votes` that the round before has transferred, with a label such as "+5 from Cy". */
+  readonly gained?: { readonly votes: number; readonly from: string; readonly label: string }
+  /** Present if the answer is elected by now, or drops out in this round. */
+  readonly fate?: { readonly kind: 'elected' | 'excluded'; readonly label: string }
 }
 
 export function textPart(...lines: readonly string[]): readonly TextPart[] {

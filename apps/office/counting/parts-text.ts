@@ -5,10 +5,13 @@ import { oneLine } from '../text.ts'
 import { dividedTable, figuresTable, shortName } from './figures.ts'
 
 export function partsText(parts: readonly CountPart[]): string {
-  return parts.map(partText).join('\n\n')
+  return parts
+    .filter((part) => part.kind !== 'rounds')
+    .map(partText)
+    .join('\n\n')
 }
 
-function partText(part: CountPart): string {
+function partText(part: Exclude<CountPart, { kind: 'rounds' }>): string {
   if (part.kind === 'text') return part.lines.map(oneLine).join('\n')
   if (part.kind === 'picture') return `${part.caption}\n\n${pictureText(part)}`
   const rows = [

@@ -21,6 +21,7 @@ export function partsHtml(parts: readonly CountPart[]): Html {
 
 function partHtml(part: CountPart): Html {
   if (part.kind === 'table') return html`${dividedTable(part)}`
+  if (part.kind === 'rounds') return html``
   if (part.kind === 'picture') return pictureHtml(part)
   const lines = part.lines.map((line) => (part.isResult ? html`<strong>${line}</strong>` : line))
   return html`${lines.map((line) => html`<p>${line}</p>`)}`

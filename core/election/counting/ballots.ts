@@ -19,19 +19,20 @@ export interface SortedBallots<T> extends Pick<Outcome, 'valid' | 'blank' | 'inv
 
 /**
  * Sorts ballots into valid, blank and invalid ones. `read` returns undefined for an invalid ballot, and is
- * never called for a blank ballot (all zeros).
+ * never called for a blank ballot.
  */
 export function sortBallots<T>(
   ballots: readonly Ballot[],
-  { answers }: Pick<Settings, 'answers'>,
+  settings: Settings,
   read: (ballot: Ballot) => T | undefined,
 ): SortedBallots<T> {
   const groups = new Map<string, { readonly content: T | undefined; count: number }>()
   const invalid: number[] = []
+  const standing = standingAnswers(settings)
   let blank = 0
   for (const [place, ballot] of ballots.entries()) {
-    assert(ballot.length === answers, 'a ballot has a number for each answer')
-    if (ballot.every((number) => number === 0)) {
+    assert(ballot.length === settings.answers, 'a ballot has a number for each answer')
+    if (standing.every((answer) => ballot[answer] === 0)) {
       blank++
       continue
     }
@@ -49,25 +50,12 @@ export function sortBallots<T>(
   }
 }
 
-/**
- * Returns the answers from best to worst rank. Undefined unless the ballot uses the ranks 1, 2, 3 and so on,
- * each once and without gaps.
- */
-export function strictRanking(ballot: Ballot): readonly number[] | undefined {
-  const ranking = clearRanking(ballot)
-  return ranking?.length === ballot.filter((place) => place > 0).length ? ranking : undefined
+/** Lists the answers that are not withdrawn. */
+export function standingAnswers({ answers, withdrawn = [] }: Settings): readonly number[] {
+  return Array.from({ length: answers }, (_, answer) => answer).filter((one) => !withdrawn.includes(one))
 }
 
-/**
- * Returns the answers from best to worst rank, stopping before the first rank that is missing or used twice.
- * Undefined if rank 1 is missing or used twice.
- */
-export function clearRanking(ballot: Ballot): readonly number[] | undefined {
-  const ranking: number[] = []
-  for (let place = 1; place <= ballot.length; place++) {
-    const answer = ballot.indexOf(place)
-    if (answer === -1 || ballot.includes(place, answer + 1)) break
-    ranking.push(answer)
-  }
-  return ranking.length === 0 ? undefined : ranking
+/** Returns each answer's place on a ballot. Unranked answers share a place after all others. */
+export function placesOf(ballot: Ballot): readonly number[] {
+  return ballot.map((place) => (place === 0 ? Number.POSITIVE_INFINITY : place))
 }

@@ -1,4 +1,5 @@
 /** Lists the counting methods, and counts ballots with the method of a given name. */
+import { countInstantRunoff } from './instant-runoff.ts'
 import { countMajorityJudgment, type GradesOutcome } from './majority-judgment.ts'
 import type { RoundsOutcome } from './papers.ts'
 import { countBorda, countScore, type PointsOutcome } from './points.ts'
@@ -24,7 +25,7 @@ export type Method = (typeof METHODS)[number]
 export interface CountSettings extends StvSettings {
   /** Number of grades, for majority judgment. */
   readonly grades?: number
-  /** Maximum points for an answer, for score voting. */
+  /** Maximum points for an answer, for score voting. Default: no limit. */
   readonly most?: number
 }
 
@@ -47,10 +48,10 @@ export function countBallots(
   ballots: readonly Ballot[],
   settings: CountSettings,
 ): MethodOutcome {
-  const { grades = NUMBER_MAX, most = NUMBER_MAX } = settings
+  const { grades = NUMBER_MAX, most = Number.POSITIVE_INFINITY } = settings
   switch (method) {
     case 'instant-runoff':
-      return { kind: 'rounds', ...countStv(ballots, { ...settings, seats: 1 }) }
+      return { kind: 'rounds', ...countInstantRunoff(ballots, settings) }
     case 'stv':
       return { kind: 'rounds', ...countStv(ballots, settings) }
     case 'scottish-stv':

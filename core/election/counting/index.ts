@@ -3,12 +3,12 @@
  * integers and fractions.
  */
 
-export { clearRanking, strictRanking } from './ballots.ts'
 export { type CountSettings, countBallots, METHODS, type Method, type MethodOutcome } from './count.ts'
 export { decimalText } from './fraction.ts'
 export { countMajorityJudgment, type GradeSettings, type GradesOutcome } from './majority-judgment.ts'
 export type { Round, RoundsOutcome, Transfer } from './papers.ts'
 export { countBorda, countScore, type PointsOutcome, type ScoreSettings } from './points.ts'
+export { MISTAKES, type Mistakes, preferencesOf } from './preferences.ts'
 export { countSchulze, type PairsOutcome, type Strength } from './schulze.ts'
 export { countScottishStv } from './scottish-stv.ts'
 export { countStv, type StvSettings } from './stv.ts'

@@ -6,7 +6,7 @@
  * differ. With an even number of ballots there are two middle grades. Balinski and Laraki take the worse one.
  * Belenios takes the better one, which can lead to a different winner.
  */
-import { sortBallots } from './ballots.ts'
+import { sortBallots, standingAnswers } from './ballots.ts'
 import { fillSeats, groupsOf } from './ties.ts'
 import type { Ballot, RankedOutcome, Settings } from './types.ts'
 
@@ -27,18 +27,27 @@ export interface GradesOutcome extends RankedOutcome {
   readonly middles: readonly number[]
 }
 
-/** Counts grades. A valid ballot grades every answer. */
+/**
+ * Counts grades. A valid ballot grades every answer. An answer that every ballot gives the worst grade takes
+ * no seat.
+ */
 export function countMajorityJudgment(ballots: readonly Ballot[], settings: GradeSettings): GradesOutcome {
   const { answers, middle } = settings
+  const standing = standingAnswers(settings)
   const { groups, ...sorted } = sortBallots(ballots, settings, (ballot) =>
-    ballot.every((grade) => grade >= 1 && grade <= settings.grades) ? ballot : undefined,
+    standing.every((answer) => ballot[answer]! >= 1 && ballot[answer]! <= settings.grades)
+      ? ballot
+      : undefined,
   )
   const grades = Array.from({ length: answers }, () => Array.from({ length: settings.grades }, () => 0))
   for (const { content, count } of groups)
-    for (const [answer, grade] of content.entries()) grades[answer]![grade - 1]! += count
-  const ranking = groupsOf(answers, (one, other) => compare(grades[one]!, grades[other]!, middle))
+    for (const answer of standing) grades[answer]![content[answer]! - 1]! += count
+  const ranking = groupsOf(standing, (one, other) => compare(grades[one]!, grades[other]!, middle))
   const middles = grades.map((row) => middlesOf(row, middle).next().value ?? 0)
-  return { ...sorted, grades, middles, ...fillSeats(ranking, settings) }
+  // If there is only one grade, it is also the best one.
+  const worst = Math.max(settings.grades, 2)
+  const hasSupport = (answer: number): boolean => groups.some(({ content }) => content[answer]! < worst)
+  return { ...sorted, grades, middles, ...fillSeats(ranking, settings, hasSupport) }
 }
 
 function compare(one: readonly number[], other: readonly number[], middle: GradeSettings['middle']): number {

@@ -21,7 +21,9 @@ export interface Round {
    * Each answer's votes at the start of the round; undefined for an answer that is no longer in the running.
    */
   readonly votes: readonly (Fraction | undefined)[]
-  /** The answers that reach the quota in this round. */
+  /** In an instant runoff: the ballots that still count in this round, and the smallest majority of them. */
+  readonly majority?: { readonly needed: number; readonly of: number }
+  /** The answers that reach the quota or the majority in this round. */
   readonly elected: readonly number[]
   /**
    * The answers that are elected without reaching the quota, because there are enough seats for all remaining

@@ -1,5 +1,5 @@
 /** The methods that add up points: Borda, score and approval. */
-import { sortBallots } from './ballots.ts'
+import { placesOf, sortBallots, standingAnswers } from './ballots.ts'
 import { fillSeats, groupsOf } from './ties.ts'
 import type { Ballot, Fraction, RankedOutcome, Settings } from './types.ts'
 
@@ -19,7 +19,7 @@ export interface PointsOutcome extends RankedOutcome {
  */
 export function countBorda(ballots: readonly Ballot[], settings: Settings): PointsOutcome {
   return countPoints(ballots, settings, 2, (ballot) => {
-    const places = ballot.map((place) => (place === 0 ? Number.POSITIVE_INFINITY : place))
+    const places = placesOf(ballot)
     return places.map(
       (place) =>
         2 * places.filter((other) => place < other).length +
@@ -39,17 +39,23 @@ export function countScore(ballots: readonly Ballot[], settings: ScoreSettings):
   )
 }
 
+/** Adds up points. `pointsOf` gets a ballot's numbers for the answers that are not withdrawn. */
 function countPoints(
   ballots: readonly Ballot[],
   settings: Settings,
   denominator: number,
   pointsOf: (ballot: Ballot) => readonly number[] | undefined,
 ): PointsOutcome {
-  const { groups, ...sorted } = sortBallots(ballots, settings, pointsOf)
-  const sums = Array.from({ length: settings.answers }, () => 0)
+  const standing = standingAnswers(settings)
+  const { groups, ...sorted } = sortBallots(ballots, settings, (ballot) => {
+    const points = pointsOf(standing.map((answer) => ballot[answer]!))
+    return points && { ballot, points }
+  })
+  const sums = Array.from({ length: settings.answers }, () => 0n)
   for (const { content, count } of groups)
-    for (const [answer, points] of content.entries()) sums[answer]! += count * points
-  const ranking = groupsOf(settings.answers, (one, other) => sums[other]! - sums[one]!)
-  const points = sums.map((sum) => ({ numerator: BigInt(sum), denominator: BigInt(denominator) }))
-  return { ...sorted, points, ...fillSeats(ranking, settings) }
+    for (const [i, answer] of standing.entries()) sums[answer]! += BigInt(count) * BigInt(content.points[i]!)
+  const ranking = groupsOf(standing, (one, other) => Number(sums[other]! - sums[one]!))
+  const points = sums.map((sum) => ({ numerator: sum, denominator: BigInt(denominator) }))
+  const isMarked = (answer: number): boolean => groups.some(({ content }) => content.ballot[answer]! > 0)
+  return { ...sorted, points, ...fillSeats(ranking, settings, isMarked) }
 }

@@ -8,7 +8,7 @@
  * "A beats C, and C beats B". A chain is as strong as its weakest defeat. Answer A is better than answer B if
  * the strongest chain from A to B is stronger than the strongest chain from B to A.
  */
-import { sortBallots } from './ballots.ts'
+import { placesOf, sortBallots, standingAnswers } from './ballots.ts'
 import { fillSeats } from './ties.ts'
 import type { Ballot, RankedOutcome, Settings } from './types.ts'
 
@@ -33,16 +33,14 @@ export interface PairsOutcome extends RankedOutcome {
  * ranked answers.
  */
 export function countSchulze(ballots: readonly Ballot[], settings: Settings): PairsOutcome {
-  const { answers } = settings
-  const { groups, ...sorted } = sortBallots(ballots, settings, (ballot) =>
-    ballot.map((place) => (place === 0 ? Number.POSITIVE_INFINITY : place)),
-  )
-  const pairs = square(answers, () => 0)
+  const standing = standingAnswers(settings)
+  const { groups, ...sorted } = sortBallots(ballots, settings, placesOf)
+  const pairs = square(settings.answers, () => 0)
   for (const { content, count } of groups)
-    for (const [i, place] of content.entries())
-      for (const [j, other] of content.entries()) if (place < other) pairs[i]![j]! += count
+    for (const i of standing) for (const j of standing) if (content[i]! < content[j]!) pairs[i]![j]! += count
   const chains = strongestChains(pairs)
-  return { ...sorted, pairs, chains, ...fillSeats(rankingOf(chains), settings) }
+  const isRanked = (answer: number): boolean => groups.some(({ content }) => Number.isFinite(content[answer]))
+  return { ...sorted, pairs, chains, ...fillSeats(rankingOf(standing, chains), settings, isRanked) }
 }
 
 function strongestChains(pairs: readonly (readonly number[])[]): readonly (readonly Strength[])[] {
@@ -65,9 +63,9 @@ function strongestChains(pairs: readonly (readonly number[])[]): readonly (reado
  * Ranks the answers in groups, best first. Each step forms a group from the remaining answers that are not
  * beaten by any other remaining answer.
  */
-function rankingOf(chains: readonly (readonly Strength[])[]): readonly (readonly number[])[] {
+function rankingOf(answers: readonly number[], chains: PairsOutcome['chains']): PairsOutcome['ranking'] {
   const ranking: (readonly number[])[] = []
-  let left = chains.map((_, answer) => answer)
+  let left = answers
   while (left.length > 0) {
     const best = left.filter((i) => !left.some((j) => isStronger(chains[j]![i]!, chains[i]![j]!)))
     ranking.push(best)

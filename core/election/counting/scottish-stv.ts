@@ -7,27 +7,31 @@
  * fewest votes drops out, and its votes are transferred. Transferred votes have five decimal places. A tie is
  * decided by the latest round in which the tied answers had different totals. If there is no such round, the
  * rules draw lots, and this code uses `tieOrder`.
+ *
+ * This code differs from the rules in one point: an answer that no ballot ranks takes no part in the count,
+ * so it cannot win a seat that is left over.
  */
-import { clearRanking, sortBallots } from './ballots.ts'
+import { sortBallots } from './ballots.ts'
 import { Papers, pick, type Round, type RoundsOutcome } from './papers.ts'
+import { preferencesOf, type RoundsSettings } from './preferences.ts'
 import { tieOrderOf } from './ties.ts'
-import type { Ballot, Settings, Tie } from './types.ts'
+import type { Ballot, Tie } from './types.ts'
 
 /** The weight of a whole vote. Transferred votes have five decimal places, by rule 48 (3). */
 const UNIT = 100_000n
 
-/**
- * Counts rankings by Scottish STV. If a ballot skips a rank or uses it twice, only the ranks before that one
- * count. Blank ballots do not raise the quota.
- */
-export function countScottishStv(ballots: readonly Ballot[], settings: Settings): RoundsOutcome {
-  const { answers, seats = 1 } = settings
-  const { groups, ...sorted } = sortBallots(ballots, settings, clearRanking)
+/** Counts rankings by Scottish STV. Blank ballots do not raise the quota. */
+export function countScottishStv(ballots: readonly Ballot[], settings: RoundsSettings): RoundsOutcome {
+  const { answers, seats = 1, mistakes = 'count-until', withdrawn } = settings
+  const { groups, ...sorted } = sortBallots(ballots, settings, (ballot) =>
+    preferencesOf(ballot, mistakes, withdrawn),
+  )
   const quota = Math.floor(sorted.valid / (seats + 1)) + 1
   const needed = BigInt(quota) * UNIT
   const tieOrder = tieOrderOf(settings)
   const papers = new Papers(groups, UNIT)
-  const open = new Set(tieOrder)
+  const ranked = new Set(groups.flatMap(({ content }) => content))
+  const open = new Set(tieOrder.filter((answer) => ranked.has(answer)))
   /** Elected answers whose surplus has not been transferred yet. */
   const waiting = new Set<number>()
   const rounds: Round[] = []

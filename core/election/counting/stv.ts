@@ -1,6 +1,5 @@
 /**
- * Counts rankings by single transferable vote (STV), as Belenios does. With one seat, this is instant-runoff
- * voting.
+ * Counts rankings by single transferable vote (STV), as Belenios does.
  *
  * Each ballot counts for its best-ranked answer that is neither elected nor excluded. Each round elects at
  * most one answer that has reached the Droop quota. All of that answer's ballots then move to their next
@@ -12,12 +11,13 @@
  * the quota. This code differs: it keeps the weights exact for about the first eight surplus transfers, and
  * then rounds them down to 1,024 binary places.
  */
-import { sortBallots, strictRanking } from './ballots.ts'
+import { sortBallots } from './ballots.ts'
 import { Papers, pick, type Round, type RoundsOutcome } from './papers.ts'
+import { preferencesOf, type RoundsSettings } from './preferences.ts'
 import { tieOrderOf } from './ties.ts'
-import type { Ballot, Settings, Tie } from './types.ts'
+import type { Ballot, Tie } from './types.ts'
 
-export interface StvSettings extends Settings {
+export interface StvSettings extends RoundsSettings {
   /**
    * Whether ties are first broken by the votes in earlier rounds, and only then by `tieOrder`. Belenios
    * ignores earlier rounds.
@@ -25,13 +25,12 @@ export interface StvSettings extends Settings {
   readonly looksBack?: boolean
 }
 
-/**
- * Counts rankings by Belenios' STV. A valid ballot uses the ranks 1, 2, 3 and so on, each once. Blank ballots
- * raise the quota.
- */
+/** Counts rankings by Belenios' STV. Blank ballots raise the quota. */
 export function countStv(ballots: readonly Ballot[], settings: StvSettings): RoundsOutcome {
-  const { answers, seats = 1, looksBack = false } = settings
-  const { groups, ...sorted } = sortBallots(ballots, settings, strictRanking)
+  const { answers, seats = 1, looksBack = false, mistakes = 'invalid', withdrawn } = settings
+  const { groups, ...sorted } = sortBallots(ballots, settings, (ballot) =>
+    preferencesOf(ballot, mistakes, withdrawn),
+  )
   const quota = Math.floor((sorted.valid + sorted.blank) / (seats + 1)) + 1
   const tieOrder = tieOrderOf(settings)
   const papers = new Papers(groups, 1n)

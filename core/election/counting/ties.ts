@@ -17,16 +17,18 @@ export function tieOrderOf({ answers, tieOrder }: Settings): readonly number[] {
 
 /**
  * Fills the seats from groups of equally ranked answers, best first. A tie needs breaking only if a group is
- * larger than the number of seats left.
+ * larger than the number of seats left. An answer without support takes no seat.
  */
 export function fillSeats(
   ranking: RankedOutcome['ranking'],
   settings: Settings,
+  hasSupport: (answer: number) => boolean,
 ): Pick<RankedOutcome, 'seats' | 'ranking' | 'winners' | 'ties'> {
   const { seats = 1 } = settings
   const winners: number[] = []
   const ties: Tie[] = []
-  for (const group of ranking) {
+  for (const equals of ranking) {
+    const group = equals.filter(hasSupport)
     const left = seats - winners.length
     if (left === 0) break
     const order = tieOrderOf(settings).filter((answer) => group.includes(answer))
@@ -42,10 +44,10 @@ export function fillSeats(
  * better answer.
  */
 export function groupsOf(
-  answers: number,
+  answers: readonly number[],
   compare: (one: number, other: number) => number,
 ): RankedOutcome['ranking'] {
-  const sorted = Array.from({ length: answers }, (_, answer) => answer).sort(compare)
+  const sorted = [...answers].sort(compare)
   const groups: number[][] = []
   for (const answer of sorted) {
     const last = groups.at(-1)

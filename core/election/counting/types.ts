@@ -26,6 +26,11 @@ export interface Settings {
    * answers' order in the question.
    */
   readonly tieOrder?: readonly number[]
+  /**
+   * The answers that are left out of the count, as if they were not on the ballot. The other answers keep
+   * their numbers. A ballot that marks only withdrawn answers is blank.
+   */
+  readonly withdrawn?: readonly number[]
 }
 
 /** A tie that had to be broken: `answers` were tied, and the rule in `by` picked the answers in `chosen`. */
@@ -48,13 +53,13 @@ export interface Outcome {
   readonly seats: number
   /** Number of ballots that the method can count. Every ballot is either valid, blank or invalid. */
   readonly valid: number
-  /** Number of ballots with only zeros. */
+  /** Number of ballots that mark no answer. */
   readonly blank: number
   /** The indexes of the invalid ballots in the list of all ballots. */
   readonly invalid: readonly number[]
   /**
-   * The answers that win seats, in the order in which they won. Seats stay empty if voters ranked too few
-   * answers.
+   * The answers that win seats, in the order in which they won. An answer that no valid ballot supports
+   * never wins, so seats can stay empty.
    */
   readonly winners: readonly number[]
   readonly ties: readonly Tie[]
@@ -62,6 +67,6 @@ export interface Outcome {
 
 /** The outcome of a method that puts all answers in an order. */
 export interface RankedOutcome extends Outcome {
-  /** Groups of equally ranked answers, best first. */
+  /** Groups of equally ranked answers, best first, without the withdrawn answers. */
   readonly ranking: readonly (readonly number[])[]
 }

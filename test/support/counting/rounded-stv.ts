@@ -2,7 +2,7 @@
  * Says whether a count by `belenios-tool method stv` is right apart from the rounding errors of its
  * floating-point numbers.
  */
-import { type Ballot, strictRanking } from '../../../core/election/counting/index.ts'
+import { type Ballot, preferencesOf } from '../../../core/election/counting/index.ts'
 
 /** An event as the tool writes it: `["Win",[1]]` or `["Lose",2]`. */
 export type ToolEvent = readonly [string, unknown]
@@ -21,8 +21,10 @@ export function isRightButRounded(
   events: readonly ToolEvent[],
 ): boolean {
   const papers = ballots
-    .filter((ballot) => ballot.every((place) => place === 0) || strictRanking(ballot) !== undefined)
-    .map((ballot) => ({ ranking: strictRanking(ballot) ?? [], weight: 1 }))
+    .filter(
+      (ballot) => ballot.every((place) => place === 0) || preferencesOf(ballot, 'invalid') !== undefined,
+    )
+    .map((ballot) => ({ ranking: preferencesOf(ballot, 'invalid') ?? [], weight: 1 }))
   const quota = Math.floor(papers.length / (seats + 1)) + 1
   const ranked = new Set(papers.flatMap(({ ranking }) => ranking))
   const open = new Set(Array.from({ length: answers }, (_, i) => i).filter((i) => ranked.has(i)))

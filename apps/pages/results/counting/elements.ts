@@ -49,6 +49,7 @@ function isolated(text: string): string {
 
 function partElements(part: CountPart, texts: CountTexts): readonly HTMLElement[] {
   if (part.kind === 'table') return [tableElement(part, texts)]
+  if (part.kind === 'rounds') return []
   if (part.kind === 'picture') return [pictureElement(part)]
   return part.lines.map((line) =>
     element('p', {}, part.isResult ? element('strong', { class: 'lead' }, line) : line),

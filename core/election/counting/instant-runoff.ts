@@ -1,0 +1,55 @@
+/**
+ * Counts rankings by instant runoff. Each ballot counts for its best-ranked answer that is still in the
+ * running. The answer with the fewest votes drops out, until one answer has more than half of the ballots
+ * that still count.
+ *
+ * The winner is the same as by STV with one seat. But STV goes on until an answer has more than half of all
+ * ballots, so its last round can include the votes of the runner-up.
+ */
+import { sortBallots } from './ballots.ts'
+import { Papers, pick, type Round, type RoundsOutcome } from './papers.ts'
+import { preferencesOf } from './preferences.ts'
+import type { StvSettings } from './stv.ts'
+import { tieOrderOf } from './ties.ts'
+import type { Ballot, Tie } from './types.ts'
+
+/** Counts rankings by instant runoff, for one seat. */
+export function countInstantRunoff(ballots: readonly Ballot[], settings: StvSettings): RoundsOutcome {
+  const { answers, looksBack = false, mistakes = 'invalid', withdrawn } = settings
+  const { groups, ...sorted } = sortBallots(ballots, settings, (ballot) =>
+    preferencesOf(ballot, mistakes, withdrawn),
+  )
+  const tieOrder = tieOrderOf(settings)
+  const papers = new Papers(groups, 1n)
+  const open = new Set(groups.flatMap(({ content }) => content).sort((one, other) => one - other))
+  const rounds: Round[] = []
+  const ties: Tie[] = []
+  while (open.size > 0) {
+    const totals = papers.votes(answers)
+    const votes = totals.map((total, answer) => (open.has(answer) ? papers.fraction(total) : undefined))
+    const counting = Number(totals.reduce((sum, total) => sum + total))
+    const majority = { needed: majorityOf(counting), of: counting }
+    const elected = [...open].filter((answer) => totals[answer]! >= majority.needed)
+    const round = { votes, majority, elected, remaining: [] }
+    if (elected.length > 0) {
+      rounds.push(round)
+      break
+    }
+    const { answer: excluded, tie } = pick('fewest', open, totals, tieOrder, looksBack ? rounds : [])
+    if (tie !== undefined) ties.push({ ...tie, about: 'exclusion' })
+    open.delete(excluded)
+    // The last two answers were tied. A transfer would show a majority that the winner never had.
+    if (open.size === 1) {
+      rounds.push({ ...round, excluded, remaining: [...open] })
+      break
+    }
+    const moved = papers.move(excluded, (answer) => open.has(answer), answers)
+    rounds.push({ ...round, excluded, transfer: { ...moved, value: { numerator: 1n, denominator: 1n } } })
+  }
+  const winners = rounds.flatMap(({ elected, remaining }) => [...elected, ...remaining])
+  return { seats: 1, ...sorted, quota: majorityOf(sorted.valid + sorted.blank), rounds, winners, ties }
+}
+
+function majorityOf(ballots: number): number {
+  return Math.floor(ballots / 2) + 1
+}

@@ -1,0 +1,49 @@
+/**
+ * Reads a ballot as a list of preferences, for the methods that count in rounds. A ballot can have two kinds
+ * of mistakes: an empty place before a marked one, and a place that several answers share.
+ */
+import type { Ballot, Settings } from './types.ts'
+
+/**
+ * The rules for a ballot with a mistake:
+ * - `invalid`: the ballot does not count.
+ * - `count-until`: the ballot counts up to its first mistake.
+ * - `skip-empty`: the ballot passes over empty places, and counts up to the first shared place.
+ * - `skip-all`: the ballot passes over empty places and shared places.
+ */
+export const MISTAKES = ['invalid', 'count-until', 'skip-empty', 'skip-all'] as const
+export type Mistakes = (typeof MISTAKES)[number]
+
+export interface RoundsSettings extends Settings {
+  /** The rule for a ballot with a mistake. Default: `count-until` for Scottish STV, otherwise `invalid`. */
+  readonly mistakes?: Mistakes
+}
+
+/**
+ * Returns the answers that a ballot counts for, best first, or undefined if there are none. The place of a
+ * withdrawn answer is no mistake.
+ */
+export function preferencesOf(
+  ballot: Ballot,
+  mistakes: Mistakes,
+  withdrawn: readonly number[] = [],
+): readonly number[] | undefined {
+  const places = new Map<number, number[]>()
+  for (const [answer, place] of ballot.entries()) {
+    if (place === 0) continue
+    if (!places.has(place)) places.set(place, [])
+    if (!withdrawn.includes(answer)) places.get(place)!.push(answer)
+  }
+  const skipsEmpty = mistakes === 'skip-empty' || mistakes === 'skip-all'
+  const preferences: number[] = []
+  for (const [index, [place, answers]] of [...places].sort(([one], [other]) => one - other).entries()) {
+    const isShared = answers.length > 1
+    if (answers.length === 0 || (isShared && mistakes === 'skip-all')) continue
+    if (isShared || (place !== index + 1 && !skipsEmpty)) {
+      if (mistakes === 'invalid') return undefined
+      break
+    }
+    preferences.push(answers[0]!)
+  }
+  return preferences.length === 0 ? undefined : preferences
+}

@@ -7,9 +7,10 @@
  * and values beyond the limits.
  */
 import { fromUtf8, type Refusal, type Result, refuse, toHex, utf8 } from '../base/index.ts'
+import { checkedJson, fault, list, object } from '../base/json/index.ts'
 import { sha256 } from '../crypto/index.ts'
 import { PARAMETER_NAMES } from './governance/measure.ts'
-import { checkedJson, fault, list, object, publicKey } from './json.ts'
+import { publicKey } from './json.ts'
 import * as limits from './limits.ts'
 import { NEWEST_VERSION, OLDEST_VERSION } from './protocol-version.ts'
 import type { Genesis, GenesisValidator, Parameters, Party } from './types.ts'

@@ -34,6 +34,7 @@ export {
 } from './ceremony/ceremony.ts'
 export { leastStepMs } from './ceremony/ceremony-time.ts'
 export * from './elections/board.ts'
+export { type AccompaniedDraft, companionOf } from './elections/companion.ts'
 export { checkDraft, parseDraft } from './elections/draft.ts'
 export {
   countingExchanges,

@@ -1,61 +1,7 @@
-/**
- * Reads untrusted JSON strictly. Unknown fields and wrong types are errors, and each error says where in the
- * JSON it occurs.
- */
-import { fromHex, ok, type Refusal, type Result, refuse } from '../base/index.ts'
+/** Reads public keys from untrusted JSON. */
+import { fromHex } from '../base/index.ts'
+import { fault } from '../base/json/index.ts'
 import { PUBLIC_KEY_BYTES } from '../crypto/index.ts'
-
-class JsonFault extends Error {
-  override readonly name = 'JsonFault'
-}
-
-/** Throws an error about the JSON value at `where`. {@link checkedJson} turns the error into a refusal. */
-export function fault(where: string, what: string): never {
-  throw new JsonFault(`${where}: ${what}`)
-}
-
-/**
- * Runs `read` and returns its value. If `read` finds the JSON invalid, returns a refusal with the given
- * `code` that describes the first error.
- */
-export function checkedJson<T, C extends string>(code: C, read: () => T): Result<T, Refusal<C>> {
-  try {
-    return ok(read())
-  } catch (error) {
-    if (error instanceof SyntaxError) return refuse(code, `not JSON: ${error.message}`)
-    if (error instanceof JsonFault) return refuse(code, error.message)
-    throw error
-  }
-}
-
-export function object(
-  value: unknown,
-  where: string,
-  keys: readonly string[],
-  optional: readonly string[] = [],
-): Readonly<Record<string, unknown>> {
-  if (typeof value !== 'object' || value === null || Array.isArray(value)) fault(where, 'must be an object')
-  for (const key of Object.keys(value))
-    if (!keys.includes(key) && !optional.includes(key)) fault(where, `unknown key "${key}"`)
-  for (const key of keys) if (!Object.hasOwn(value, key)) fault(where, `"${key}" is missing`)
-  return value as Readonly<Record<string, unknown>>
-}
-
-export function list<T>(
-  value: unknown,
-  where: string,
-  [min, max]: readonly [number, number],
-  read: (item: unknown, where: string) => T,
-): readonly T[] {
-  if (!Array.isArray(value)) fault(where, 'must be a list')
-  if (value.length < min || value.length > max)
-    fault(where, `has ${value.length} elements, allowed are ${min} to ${max}`)
-  return value.map((item, i) => read(item, `${where}[${i}]`))
-}
-
-export function text(value: unknown, where: string): string {
-  return typeof value === 'string' ? value : fault(where, 'must be a text')
-}
 
 export function publicKey(value: unknown, where: string): Uint8Array {
   const key = typeof value === 'string' ? fromHex(value, PUBLIC_KEY_BYTES) : undefined

@@ -204,6 +204,8 @@ export interface ElectionRecord {
   readonly tickets?: Tickets
   /** Present if the rules of protocol version 4 apply to the election. */
   readonly safeguards?: Safeguards
+  /** The text of the draft's companion, if it has one. `companionOf` decodes it. */
+  readonly companion?: string
 }
 
 /**

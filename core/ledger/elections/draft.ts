@@ -3,6 +3,7 @@
  * `new-draft.ts` checks the other rules.
  */
 import { fromUtf8, ok, type Result, refuse, toHex, utf8 } from '../../base/index.ts'
+import { checkedJson, fault, list, object, text } from '../../base/json/index.ts'
 import { PUBLIC_KEY_BYTES } from '../../crypto/index.ts'
 import {
   type AnyQuestion,
@@ -14,7 +15,7 @@ import {
   parseAnyQuestions,
 } from '../../election/index.ts'
 import { party } from '../genesis.ts'
-import { checkedJson, fault, list, object, publicKey, text } from '../json.ts'
+import { publicKey } from '../json.ts'
 import * as limits from '../limits.ts'
 import { draftCodec } from '../state/record.ts'
 import type { Checked, Rejection } from '../transactions/transaction.ts'

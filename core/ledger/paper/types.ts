@@ -6,6 +6,27 @@ export interface PaperTotals {
   readonly ballots: number
   /** The number of paper votes by question and answer, arranged like the election's result. */
   readonly counts: Counts
+  /** Further figures that a verdict needs. Registrars can state them from protocol version 4 on. */
+  readonly details?: PaperDetails
+}
+
+export interface PaperDetails {
+  /** The total weight of the paper ballots. It equals their number if voters have no weights. */
+  readonly weight: bigint
+  /** For each question, the total weight of the paper ballots that are invalid in that question. */
+  readonly invalid: readonly bigint[]
+  /**
+   * For each ranked or graded question, the paper ballots that are not among the invalid ones. Other
+   * questions have an empty row.
+   */
+  readonly numbers: readonly (readonly PaperPile[])[]
+}
+
+/** Equal paper ballots of a ranked or graded question. */
+export interface PaperPile {
+  /** The rank, grade or points of each answer; 0 for none. */
+  readonly numbers: readonly number[]
+  readonly count: number
 }
 
 export interface Paper {

@@ -7,6 +7,7 @@ import { assert, refuse } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
 import { SIGNATURE_BYTES } from '../../crypto/index.ts'
 import { type Counts, FACTOR_PROOF_BYTES } from '../../election/index.ts'
+import { MAX_COMPANION_BYTES } from '../../election/rules/index.ts'
 import { QUESTIONS } from '../elections/questions-ssz.ts'
 import * as limits from '../limits.ts'
 import type {
@@ -52,7 +53,10 @@ const COUNTS: ssz.Schema<Counts> = ssz.listOf(
   ssz.listOf(ssz.BIG_UINT64, limits.MAX_CHOICES),
   limits.MAX_QUESTIONS,
 )
-export const PAPER_TOTALS: ssz.Schema<PaperTotals> = ssz.container({ ballots: ssz.UINT32, counts: COUNTS })
+export const PAPER_TOTALS: ssz.Schema<PaperTotals> = ssz.container<Omit<PaperTotals, 'details'>>({
+  ballots: ssz.UINT32,
+  counts: COUNTS,
+})
 
 /** Each phase is encoded as its index, so never reorder this list. */
 const PHASES: readonly Phase[] = ['draft', 'frozen', 'open', 'decrypting', 'tallied', 'abandoned', 'sorting']
@@ -188,12 +192,13 @@ export const RECORD_FIELDS: ssz.Fields<ElectionRecord> = {
   mixing: ssz.optional(MIXING),
   tickets: ssz.optional(TICKETS),
   safeguards: ssz.optional(SAFEGUARDS),
+  companion: ssz.optional(ssz.textUpTo(MAX_COMPANION_BYTES)),
 }
 /**
  * Optional fields that later releases added. Absent fields at the end of this list are not encoded, so
  * records from older releases keep their bytes.
  */
-const LATER_FIELDS = ['paper', 'mixing', 'tickets', 'safeguards'] as const
+const LATER_FIELDS = ['paper', 'mixing', 'tickets', 'safeguards', 'companion'] as const
 type LaterField = (typeof LATER_FIELDS)[number]
 const FIRST_FIELDS: number = Object.keys(FIELDS).length
 

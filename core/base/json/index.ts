@@ -1,0 +1,2 @@
+/** Exports the strict readers of untrusted JSON. */
+export * from './strict.ts'

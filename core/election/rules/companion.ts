@@ -1,0 +1,103 @@
+/**
+ * Encodes and decodes a draft's *companion*: its rules, translations and time zone, for which a Belenios
+ * election has no field. The last line of the election's description names the companion's hash, so the
+ * election's hash, and with it every ballot, covers the companion.
+ *
+ * A companion is JSON with exactly one encoding. So a file cannot show one rule to a person and another one
+ * to a program, for example by having a key twice.
+ */
+import { type Refusal, type Result, sha256Hex, utf8 } from '../../base/index.ts'
+import { checkedJson, fault, list, object, text } from '../../base/json/index.ts'
+import type { AnyQuestion } from '../question-types.ts'
+import { MAX_COMPANION_BYTES, MAX_TAG_LENGTH } from './limits.ts'
+import { rulesOf } from './parse.ts'
+import type { Rules } from './types.ts'
+
+/**
+ * For each language (BCP 47), a map from original texts to translations. Texts without a translation, such as
+ * names, stay as they are.
+ */
+export type Translations = Readonly<Record<string, Readonly<Record<string, string>>>>
+
+export interface Companion {
+  readonly rules?: Rules
+  readonly translations?: Translations
+  /** The voters' time zone, such as `Europe/Athens`. A device may not know the name. */
+  readonly timeZone?: string
+}
+
+type Checked<T> = Result<T, Refusal<'draft-invalid'>>
+
+const FORMAT = 1
+const LINE = /(?:^|\n\n)Companion: ([0-9a-f]{64})$/
+
+/** Checks a companion against the election's questions, and returns its text. */
+export function encodeCompanion(companion: Companion, questions: readonly AnyQuestion[]): Checked<string> {
+  return checkedJson('draft-invalid', () => textOf(companionOf(textOf(companion), questions)))
+}
+
+/** Reads a companion's text. Refuses it unless the election's description names its hash. */
+export function decodeCompanion(
+  encoded: string,
+  election: { readonly description: string; readonly questions: readonly AnyQuestion[] },
+): Checked<Companion> {
+  return checkedJson('draft-invalid', () => {
+    if (splitDescription(election.description).hash !== sha256Hex(utf8(encoded)))
+      fault('companion', "the election's description does not name its hash")
+    const companion = companionOf(encoded, election.questions)
+    return textOf(companion) === encoded ? companion : fault('companion', 'is not in its canonical form')
+  })
+}
+
+/** Appends the line that names a companion's hash to a description. */
+export function withCompanionLine(description: string, encoded: string): string {
+  const line = `Companion: ${sha256Hex(utf8(encoded))}`
+  return description === '' ? line : `${description}\n\n${line}`
+}
+
+/** Splits a description into the text that people read and, if it names one, the companion's hash. */
+export function splitDescription(description: string): { readonly text: string; readonly hash?: string } {
+  const found = LINE.exec(description)
+  return found === null ? { text: description } : { text: description.slice(0, found.index), hash: found[1]! }
+}
+
+/** Writes the JSON. Translations are sorted pairs, because JavaScript reorders keys that look like numbers. */
+function textOf({ rules, timeZone, translations }: Companion): string {
+  const pairs = translations && sorted(translations).map(([language, texts]) => [language, sorted(texts)])
+  return JSON.stringify({ format: FORMAT, rules, timeZone, translations: pairs })
+}
+
+function sorted<T>(map: Readonly<Record<string, T>>): readonly (readonly [string, T])[] {
+  return Object.entries(map).sort(([one], [other]) => (one < other ? -1 : 1))
+}
+
+function companionOf(encoded: string, questions: readonly AnyQuestion[]): Companion {
+  const bytes = utf8(encoded).length
+  if (bytes > MAX_COMPANION_BYTES)
+    fault('rules and translations', `${bytes} bytes altogether, at most ${MAX_COMPANION_BYTES}`)
+  const keys = ['rules', 'timeZone', 'translations']
+  const { format, rules, timeZone, translations } = object(JSON.parse(encoded), 'companion', ['format'], keys)
+  if (format !== FORMAT) fault('companion', `its format must be ${FORMAT}`)
+  const textsOf = (json: unknown, where: string): Translations[string] => mapOf(json, where, text, text)
+  return {
+    ...(rules !== undefined && { rules: rulesOf(rules, questions) }),
+    ...(timeZone !== undefined && { timeZone: tagOf(timeZone, 'timeZone') }),
+    ...(translations !== undefined && { translations: mapOf(translations, 'translations', tagOf, textsOf) }),
+  }
+}
+
+type Read<T> = (json: unknown, where: string) => T
+
+function mapOf<T>(json: unknown, where: string, readKey: Read<string>, read: Read<T>): Record<string, T> {
+  const pairs = list(json, where, [0, MAX_COMPANION_BYTES], (pair, place) => {
+    const [key, value] = list(pair, place, [2, 2], (part) => part)
+    return [readKey(key, place), read(value, place)] as const
+  })
+  return Object.fromEntries(pairs)
+}
+
+function tagOf(json: unknown, where: string): string {
+  const tag = text(json, where)
+  const isTag = tag.length <= MAX_TAG_LENGTH && /^[A-Za-z+-][\w/:+-]*$/.test(tag)
+  return isTag ? tag : fault(where, 'is not the name of a time zone or language')
+}

@@ -1,0 +1,5 @@
+/** Exports the rules that decide an election, and the companion that carries them beside the draft. */
+export * from './companion.ts'
+export * from './limits.ts'
+export { parseRules } from './parse.ts'
+export * from './types.ts'

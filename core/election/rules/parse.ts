@@ -1,0 +1,187 @@
+/**
+ * Reads an election's rules from untrusted JSON, and checks that they fit its questions. The result has its
+ * keys in a fixed order, so equal rules have the same JSON.
+ */
+import type { Refusal, Result } from '../../base/index.ts'
+import { checkedJson, fault, list, object, oneOf, text, wholeNumber } from '../../base/json/index.ts'
+import { MISTAKES } from '../counting/types.ts'
+import { statedMethod } from '../numbers/stated-method.ts'
+import { type AnyQuestion, isLists, isNumbers } from '../question-types.ts'
+import type { Question } from '../types.ts'
+import { MAX_CURRENCY_LENGTH, MAX_DENOMINATOR, MAX_SEATS } from './limits.ts'
+import {
+  APPORTIONMENTS,
+  BASES,
+  type BudgetRule,
+  COMPARISONS,
+  type ListsRule,
+  type Majority,
+  type MotionRule,
+  type QuestionRule,
+  type Quorum,
+  type RankedRule,
+  type Rules,
+  type SeatsRule,
+  type Share,
+  type TieRule,
+} from './types.ts'
+
+const POSITIVE = [1, Number.MAX_SAFE_INTEGER] as const
+const SHARE_KEYS = ['comparison', 'numerator', 'denominator']
+const KINDS = ['none', 'motion', 'seats', 'lists', 'budget', 'ranked'] as const
+
+/** Reads the rules for these questions. A refusal names the first field that is wrong. */
+export function parseRules(
+  json: unknown,
+  questions: readonly AnyQuestion[],
+): Result<Rules, Refusal<'draft-invalid'>> {
+  return checkedJson('draft-invalid', () => rulesOf(json, questions))
+}
+
+/** Reads rules like {@link parseRules}. Call it only inside `checkedJson`. */
+export function rulesOf(json: unknown, questions: readonly AnyQuestion[]): Rules {
+  const fields = object(json, 'rules', ['questions'], ['quorum', 'eligible'])
+  const rules = list(fields.questions, 'rules', [questions.length, questions.length], (rule) => rule)
+  return {
+    questions: questions.map((question, i) => ruleOf(rules[i], `question ${i + 1}`, question)),
+    ...(fields.quorum !== undefined && { quorum: quorumOf(fields.quorum) }),
+    ...(fields.eligible !== undefined && { eligible: eligibleOf(fields.eligible) }),
+  }
+}
+
+function ruleOf(json: unknown, where: string, question: AnyQuestion): QuestionRule {
+  const kind = typeof json === 'object' && json !== null && 'kind' in json ? json.kind : undefined
+  switch (oneOf(kind, `${where}, kind`, KINDS)) {
+    case 'none':
+      object(json, where, ['kind'])
+      return { kind: 'none' }
+    case 'motion':
+      return motionOf(json, where, plain(question, where))
+    case 'seats':
+      return seatsOf(json, where, plain(question, where))
+    case 'lists':
+      return listsOf(json, where, isLists(question) ? question : plain(question, where))
+    case 'budget':
+      return budgetOf(json, where, plain(question, where))
+    case 'ranked':
+      return rankedOf(json, where, question)
+  }
+}
+
+function plain(question: AnyQuestion, where: string): Question {
+  if (isLists(question) || isNumbers(question)) fault(where, 'the rule does not fit this kind of question')
+  return question
+}
+
+function motionOf(json: unknown, where: string, { answers, max }: Question): MotionRule {
+  const fields = object(json, where, ['kind', 'yes', 'no', 'majorities'])
+  if (max !== 1) fault(where, 'voters can choose only one answer to a motion, so max must be 1')
+  const yes = wholeNumber(fields.yes, `${where}, yes`, [0, answers.length - 1])
+  const no = wholeNumber(fields.no, `${where}, no`, [0, answers.length - 1])
+  if (yes === no) fault(where, 'a motion needs one answer for it and another one against it')
+  const majorities = list(fields.majorities, `${where}, majorities`, [1, BASES.length], majorityOf)
+  if (new Set(majorities.map(({ base }) => base)).size < majorities.length)
+    fault(where, 'two majorities have the same base')
+  return { kind: 'motion', yes, no, majorities }
+}
+
+function seatsOf(json: unknown, where: string, question: Question): SeatsRule {
+  const fields = object(json, where, ['kind', 'seats'], ['majority', 'tieOrder'])
+  const seats = wholeNumber(fields.seats, `${where}, seats`, [1, MAX_SEATS])
+  const majority =
+    fields.majority === undefined ? undefined : majorityOf(fields.majority, `${where}, majority`)
+  if (majority?.base === 'valid' && question.min === 0 && question.max > 1)
+    fault(where, 'the count cannot tell empty ballots from valid ones; set min to 1 and allow a blank vote')
+  return { kind: 'seats', seats, ...(majority && { majority }), ...tiesOf(fields.tieOrder, where, question) }
+}
+
+function listsOf(json: unknown, where: string, question: AnyQuestion): ListsRule {
+  const keys = ['kind', 'seats', 'method', 'candidates', 'unfilled']
+  const fields = object(json, where, keys, ['threshold', 'tieOrder'])
+  return {
+    kind: 'lists',
+    seats: wholeNumber(fields.seats, `${where}, seats`, [1, MAX_SEATS]),
+    method: oneOf(fields.method, `${where}, method`, APPORTIONMENTS),
+    ...(fields.threshold !== undefined && { threshold: shareOf(fields.threshold, `${where}, threshold`) }),
+    candidates: oneOf(fields.candidates, `${where}, candidates`, ['list-order', 'personal-votes']),
+    unfilled: oneOf(fields.unfilled, `${where}, unfilled`, ['stay-empty', 'pass-on']),
+    ...tiesOf(fields.tieOrder, where, question),
+  }
+}
+
+function budgetOf(json: unknown, where: string, question: Question): BudgetRule {
+  const keys = ['kind', 'amount', 'currency', 'costs', 'tooCostly']
+  const fields = object(json, where, keys, ['minimumVotes', 'tieOrder'])
+  const amount = wholeNumber(fields.amount, `${where}, budget`, POSITIVE)
+  const projects = question.answers.length
+  const costOf = (cost: unknown, place: string): number => wholeNumber(cost, place, [0, amount])
+  return {
+    kind: 'budget',
+    amount,
+    currency: currencyOf(fields.currency, `${where}, currency`),
+    costs: list(fields.costs, `${where}, costs`, [projects, projects], costOf),
+    tooCostly: oneOf(fields.tooCostly, `${where}, tooCostly`, ['skip', 'stop']),
+    ...(fields.minimumVotes !== undefined && {
+      minimumVotes: wholeNumber(fields.minimumVotes, `${where}, minimumVotes`, POSITIVE),
+    }),
+    ...tiesOf(fields.tieOrder, where, question),
+  }
+}
+
+/**
+ * Matches the characters of a currency. It excludes digits, spaces and direction marks, which could change
+ * the amount beside it. The ranges are spelled out, because Unicode's classes differ between engines.
+ */
+const CURRENCY =
+  /^[A-Za-z$.\u00a2-\u00a5\u00c0-\u02af\u0370-\u05ff\u0620-\u064a\u0900-\u0e4f\u20a0-\u20cf\u3041-\ud7a3\uffe0-\uffe6]+$/
+
+function currencyOf(json: unknown, where: string): string {
+  const currency = text(json, where)
+  if (currency.length > MAX_CURRENCY_LENGTH || !CURRENCY.test(currency))
+    fault(where, `must be a sign or a word of at most ${MAX_CURRENCY_LENGTH} letters, such as EUR`)
+  return currency
+}
+
+function rankedOf(json: unknown, where: string, question: AnyQuestion): RankedRule {
+  const fields = object(json, where, ['kind', 'mistakes'])
+  const method = isNumbers(question) ? statedMethod(question)?.method : undefined
+  if (method !== 'instant-runoff' && method !== 'stv' && method !== 'scottish-stv')
+    fault(where, 'only instant-runoff, stv and scottish-stv have a rule for mistakes')
+  return { kind: 'ranked', mistakes: oneOf(fields.mistakes, `${where}, mistakes`, MISTAKES) }
+}
+
+function tiesOf(json: unknown, where: string, { answers: { length } }: AnyQuestion): TieRule {
+  if (json === undefined) return {}
+  const answerOf = (answer: unknown, place: string): number => wholeNumber(answer, place, [0, length - 1])
+  const tieOrder = list(json, `${where}, tieOrder`, [length, length], answerOf)
+  if (new Set(tieOrder).size < length) fault(`${where}, tieOrder`, 'must name each answer once')
+  return { tieOrder }
+}
+
+function majorityOf(json: unknown, where: string): Majority {
+  const { base, ...share } = object(json, where, [...SHARE_KEYS, 'base'])
+  return { ...shareOf(share, where), base: oneOf(base, `${where}, base`, BASES) }
+}
+
+function shareOf(json: unknown, where: string): Share {
+  const fields = object(json, where, SHARE_KEYS)
+  const comparison = oneOf(fields.comparison, `${where}, comparison`, COMPARISONS)
+  const denominator = wholeNumber(fields.denominator, `${where}, denominator`, [1, MAX_DENOMINATOR])
+  const numerator = wholeNumber(fields.numerator, `${where}, numerator`, [1, denominator])
+  if (comparison === 'more-than' && numerator === denominator) fault(where, 'more than all is impossible')
+  return { comparison, numerator, denominator }
+}
+
+function quorumOf(json: unknown): Quorum {
+  const { counts, needs } = object(json, 'quorum', ['counts', 'needs'])
+  return {
+    counts: oneOf(counts, 'quorum, counts', ['people', 'weights']),
+    needs: typeof needs === 'number' ? wholeNumber(needs, 'quorum', POSITIVE) : shareOf(needs, 'quorum'),
+  }
+}
+
+function eligibleOf(json: unknown): NonNullable<Rules['eligible']> {
+  const fields = object(json, 'eligible', ['people', 'weight'])
+  const people = wholeNumber(fields.people, 'eligible, people', POSITIVE)
+  return { people, weight: wholeNumber(fields.weight, 'eligible, weight', [people, Number.MAX_SAFE_INTEGER]) }
+}

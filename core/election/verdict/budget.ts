@@ -1,0 +1,65 @@
+/** Funds the projects of a participatory budget in the order of their votes. */
+import type { BudgetRule } from '../rules/index.ts'
+import { groupsByVotes } from './ties.ts'
+
+export interface BudgetVerdict {
+  readonly kind: 'budget'
+  /** `tied` if an open tie stopped the count, even if it funded other projects before. */
+  readonly status: 'funded' | 'tied' | 'nobody'
+  /** The funded projects, in the order of their votes. */
+  readonly funded: readonly number[]
+  readonly spent: number
+  readonly left: number
+  /** Projects with equal votes that the money did not cover together. An open tie has no `chosen`. */
+  readonly ties: readonly { readonly answers: readonly number[]; readonly chosen?: readonly number[] }[]
+  /** Projects with fewer votes than those of an open tie, which the count has not reached. */
+  readonly undecided: readonly number[]
+}
+
+/** Funds projects from the votes for each. A project without a vote is never funded. */
+export function fundProjects(rule: BudgetRule, votes: readonly bigint[]): BudgetVerdict {
+  const groups = groupsByVotes(votes, BigInt(rule.minimumVotes ?? 1))
+  const isSkipping = rule.tooCostly === 'skip'
+  const funded: number[] = []
+  const ties: BudgetVerdict['ties'][number][] = []
+  const left = (): number => rule.amount - costOf(rule, funded)
+  const fits = (project: number): boolean => rule.costs[project]! <= left()
+  const verdict = (status: BudgetVerdict['status'], undecided: readonly number[] = []): BudgetVerdict => {
+    return { kind: 'budget', status, funded, spent: rule.amount - left(), left: left(), ties, undecided }
+  }
+  for (const [i, group] of groups.entries()) {
+    const answers = isSkipping ? group.filter(fits) : group
+    const isTie = answers.some(fits) && costOf(rule, answers) > left()
+    if (isTie && rule.tieOrder === undefined) {
+      ties.push({ answers })
+      return verdict(
+        'tied',
+        isSkipping
+          ? groups
+              .slice(i + 1)
+              .flat()
+              .filter(fits)
+          : [],
+      )
+    }
+    const inOrder = rule.tieOrder?.filter((project) => answers.includes(project)) ?? answers
+    const chosen = fundInOrder(rule, inOrder, left())
+    funded.push(...chosen)
+    if (isTie) ties.push({ answers, chosen })
+    if (!isSkipping && chosen.length < answers.length) break
+  }
+  return verdict(funded.length === 0 ? 'nobody' : 'funded')
+}
+
+function fundInOrder(rule: BudgetRule, projects: readonly number[], money: number): readonly number[] {
+  const chosen: number[] = []
+  for (const project of projects) {
+    if (costOf(rule, [...chosen, project]) <= money) chosen.push(project)
+    else if (rule.tooCostly === 'stop') break
+  }
+  return chosen
+}
+
+function costOf({ costs }: BudgetRule, projects: readonly number[]): number {
+  return projects.reduce((sum, project) => sum + costs[project]!, 0)
+}

@@ -1,0 +1,7 @@
+/** Computes what an election has decided, from its rules and its votes. All arithmetic is exact. */
+export { type BudgetVerdict, fundProjects } from './budget.ts'
+export { apportionSeats, type ListSeats, type ListsVerdict, type ListVotes } from './lists.ts'
+export { decideMotion, type MotionVerdict } from './motion.ts'
+export { electAnswers, type SeatsVerdict } from './seats.ts'
+export { type Bases, type Hurdle, neededFor, sumOf } from './shares.ts'
+export { compareVotes, groupsByVotes, type SeatTie } from './ties.ts'

@@ -1,0 +1,128 @@
+/**
+ * Shares seats among lists in proportion to their votes.
+ *
+ * D'Hondt divides each list's votes by 1, 2, 3 and so on, and Sainte-Laguë by 1, 3, 5. The highest quotients
+ * take the seats. The largest remainder method (Hare-Niemeyer) gives each list the whole part of its exact
+ * share of the seats, and the other seats to the largest remainders. Lists below the threshold take no part.
+ */
+import type { ListsRule } from '../rules/index.ts'
+import { type Hurdle, hurdleOf, sumOf } from './shares.ts'
+import {
+  compareVotes,
+  groupsByVotes,
+  openSeats,
+  type Seated,
+  type SeatTie,
+  seatGroups,
+  statusOf,
+} from './ties.ts'
+
+export interface ListVotes {
+  readonly votes: bigint
+  /** The personal votes of each candidate. Missing if the ballot names no candidates. */
+  readonly candidates?: readonly bigint[]
+}
+
+/** The outcome for one list. Candidates are numbered from 0 within their list. */
+export interface ListSeats {
+  /** The seats that the list has won, including those that stay empty because it lacks candidates. */
+  readonly seats: number
+  readonly elected: readonly number[]
+  /** The other candidates, in the order in which they move up. Empty if the list has no seat. */
+  readonly substitutes: readonly number[]
+  /** A tie of personal votes for the list's last seat. The order of the list decides it. */
+  readonly tie?: SeatTie
+}
+
+export interface ListsVerdict {
+  readonly kind: 'lists'
+  readonly status: 'elected' | 'tied' | 'nobody'
+  readonly lists: readonly ListSeats[]
+  /** A tie between lists for the last seats. */
+  readonly tie?: SeatTie
+  /** The seats that no candidate takes, apart from those of an open tie. */
+  readonly emptySeats: number
+  /** The threshold, if the rule has one. */
+  readonly hurdles: readonly Hurdle[]
+}
+
+/** Shares the seats among lists, and each list's seats among its candidates. */
+export function apportionSeats(rule: ListsRule, lists: readonly ListVotes[]): ListsVerdict {
+  const total = sumOf(lists.map(({ votes }) => votes))
+  const hurdle = rule.threshold && hurdleOf({ ...rule.threshold, base: 'valid' }, total)
+  const admitted = lists.map(({ votes }) => (votes >= (hurdle?.needed ?? 1n) ? votes : 0n))
+  const sizes = lists.map(({ candidates }) => candidates?.length ?? rule.seats)
+  const outcome =
+    rule.unfilled === 'pass-on' ? apportionUpTo(rule, admitted, sizes) : apportion(rule, admitted)
+  const seats = seatsByList(outcome, lists.length)
+  const filled = seats.reduce((sum, won, list) => sum + Math.min(won, sizes[list]!), 0)
+  return {
+    kind: 'lists',
+    status: statusOf(outcome),
+    lists: lists.map(({ candidates = [] }, list) => seatCandidates(rule, candidates, seats[list]!)),
+    ...(outcome.tie && { tie: outcome.tie }),
+    emptySeats: rule.seats - filled - openSeats(outcome.tie),
+    hurdles: hurdle === undefined ? [] : [hurdle],
+  }
+}
+
+/**
+ * Apportions seats so that no list gets more than its size. A list that would get more, even if only by
+ * winning an open tie, seats all its candidates. The other lists then share the other seats anew.
+ */
+function apportionUpTo(rule: ListsRule, votes: readonly bigint[], sizes: readonly number[]): Seated {
+  const outcome = apportion(rule, votes)
+  const seats = seatsByList(outcome, votes.length)
+  const tied = outcome.tie?.chosen === undefined ? (outcome.tie?.answers ?? []) : []
+  const full = [...votes.keys()].filter((list) => seats[list]! + Number(tied.includes(list)) > sizes[list]!)
+  if (full.length === 0) return outcome
+  const taken = full.flatMap((list) => repeated(list, sizes[list]!))
+  const others = votes.map((own, list) => (full.includes(list) ? 0n : own))
+  const rest = apportionUpTo({ ...rule, seats: rule.seats - taken.length }, others, sizes)
+  return { ...rest, seated: [...taken, ...rest.seated] }
+}
+
+function apportion(rule: ListsRule, votes: readonly bigint[]): Seated {
+  const total = sumOf(votes)
+  if (total === 0n) return { seated: [] }
+  if (rule.method !== 'largest-remainder')
+    return seatGroups(highestQuotients(votes, rule.method === 'dhondt' ? 1n : 2n), rule.seats, rule)
+  const claims = votes.map((own) => own * BigInt(rule.seats))
+  const whole = claims.flatMap((claim, list) => repeated(list, Number(claim / total)))
+  const remainders = claims.map((claim) => claim % total)
+  const rest = seatGroups(groupsByVotes(remainders, 1n), rule.seats - whole.length, rule)
+  return { ...rest, seated: [...whole, ...rest.seated] }
+}
+
+/** Yields the lists with the highest quotient, then raises their divisors by `step`, and repeats forever. */
+function* highestQuotients(votes: readonly bigint[], step: bigint): Generator<readonly number[]> {
+  const lists = [...votes.keys()]
+  const divisors = votes.map(() => 1n)
+  const compare = (one: number, other: number): number =>
+    compareVotes(votes[one]! * divisors[other]!, votes[other]! * divisors[one]!)
+  while (true) {
+    const best = lists.reduce((one, other) => (compare(one, other) <= 0 ? one : other))
+    const equal = lists.filter((list) => compare(list, best) === 0)
+    yield equal
+    for (const list of equal) divisors[list]! += step
+  }
+}
+
+function seatCandidates(rule: ListsRule, votes: readonly bigint[], seats: number): ListSeats {
+  if (seats === 0) return { seats, elected: [], substitutes: [] }
+  const listOrder = [...votes.keys()]
+  const groups =
+    rule.candidates === 'personal-votes' ? groupsByVotes(votes, 0n) : listOrder.map((one) => [one])
+  const { seated, tie } = seatGroups(groups, seats, { tieOrder: listOrder })
+  return { seats, elected: seated, substitutes: groups.flat().slice(seats), ...(tie && { tie }) }
+}
+
+function seatsByList({ seated }: Seated, lists: number): readonly number[] {
+  const seats = repeated(0, lists)
+  for (const list of seated) seats[list]! += 1
+  return seats
+}
+
+function repeated(value: number, times: number): number[] {
+  return Array.from({ length: times }, () => value)
+}

@@ -1,0 +1,26 @@
+/** Decides a motion. */
+import type { MotionRule } from '../rules/index.ts'
+import { type Bases, type Hurdle, hurdleOf } from './shares.ts'
+
+export interface MotionVerdict {
+  readonly kind: 'motion'
+  readonly status: 'carried' | 'failed'
+  readonly yes: bigint
+  readonly no: bigint
+  /** The majorities that the votes for the motion had to reach. */
+  readonly hurdles: readonly Hurdle[]
+}
+
+/** Decides a motion from the votes for each answer. */
+export function decideMotion(
+  rule: MotionRule,
+  votes: readonly bigint[],
+  bases: Omit<Bases, 'valid'>,
+): MotionVerdict {
+  const yes = votes[rule.yes]!
+  const no = votes[rule.no]!
+  const all: Bases = { ...bases, valid: yes + no }
+  const hurdles = rule.majorities.map((majority) => hurdleOf(majority, all[majority.base]))
+  const isCarried = hurdles.every(({ needed }) => yes >= needed)
+  return { kind: 'motion', status: isCarried ? 'carried' : 'failed', yes, no, hurdles }
+}

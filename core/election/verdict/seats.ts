@@ -1,0 +1,32 @@
+/** Elects the answers with the most votes. */
+import type { SeatsRule } from '../rules/index.ts'
+import { type Bases, type Hurdle, hurdleOf } from './shares.ts'
+import { groupsByVotes, openSeats, type SeatTie, seatGroups, statusOf } from './ties.ts'
+
+export interface SeatsVerdict {
+  readonly kind: 'seats'
+  /** `tied` if a tie leaves a seat undecided, even if other seats are filled. */
+  readonly status: 'elected' | 'tied' | 'nobody'
+  /** The winners, in the order of their votes. */
+  readonly elected: readonly number[]
+  readonly tie?: SeatTie
+  /** The seats for which no answer has enough votes. */
+  readonly emptySeats: number
+  /** The majority that each winner had to reach, if the rule has one. */
+  readonly hurdles: readonly Hurdle[]
+}
+
+/** Fills the seats from the votes for each answer. An answer without a vote is never elected. */
+export function electAnswers(rule: SeatsRule, votes: readonly bigint[], bases: Bases): SeatsVerdict {
+  const hurdle = rule.majority && hurdleOf(rule.majority, bases[rule.majority.base])
+  const outcome = seatGroups(groupsByVotes(votes, hurdle?.needed ?? 1n), rule.seats, rule)
+  const { seated, tie } = outcome
+  return {
+    kind: 'seats',
+    status: statusOf(outcome),
+    elected: seated,
+    ...(tie && { tie }),
+    emptySeats: rule.seats - seated.length - openSeats(tie),
+    hurdles: hurdle === undefined ? [] : [hurdle],
+  }
+}

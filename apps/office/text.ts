@@ -16,9 +16,18 @@ export function toIntegers(counts: Counts): readonly (readonly number[])[] {
   return counts.map((row) => row.map(toInteger))
 }
 
-/** Replaces control characters and invisible characters with U+FFFD. Keeps line feeds and tabs. */
+/** Matches a character after which a zero-width joiner or non-joiner belongs to the spelling. */
+const JOINABLE = /[\p{Script_Extensions=Arabic}\p{Script=Syriac}\u0900-\u0dff]/u
+
+/**
+ * Replaces control characters and invisible characters with U+FFFD. Keeps line feeds and tabs, and the
+ * joiners with which Persian and the scripts of South Asia spell words.
+ */
 export function printable(text: string): string {
-  return text.replace(/[^\P{C}\n\t]/gu, '�')
+  return text.replace(/[^\P{C}\n\t]/gu, (character, at: number) => {
+    const isJoiner = character === '\u200c' || character === '\u200d'
+    return isJoiner && JOINABLE.test(text.charAt(at - 1)) ? character : '�'
+  })
 }
 
 /**

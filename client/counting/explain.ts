@@ -3,7 +3,7 @@
  * pictures, in the language that the caller supplies.
  */
 
-import type { Tie } from '../../core/election/counting/index.ts'
+import { standingAnswers, type Tie } from '../../core/election/counting/index.ts'
 import {
   type AnyQuestion,
   exchangeIn,
@@ -42,6 +42,7 @@ export function explainDetails(original: Counted, words: CountWords): readonly C
   })
   return [
     ...textPart(texts.method({ method: texts.methods[method], count: seats, seats: number(seats) }), ballots),
+    ...textPart(...settingLines(counted, words)),
     ...(valid === 0 ? [] : tableParts(counted, words)),
     ...textPart(...ties.map((tie) => tieText(tie, counted, words))),
   ]
@@ -132,16 +133,32 @@ function winnersPart({ answers, outcome: { winners, seats } }: Counted, words: C
     kind: 'text',
     lines: [
       names.length === 0 ? texts.nobodyWins : won,
-      ...(empty === 0 ? [] : [texts.emptySeats({ seats: number(empty) })]),
+      ...(empty === 0 || names.length === 0 ? [] : [texts.emptySeats({ seats: number(empty) })]),
     ],
     isResult: true,
   }
 }
 
-function tableParts({ outcome, answers, grades }: Counted, words: CountWords): readonly CountPart[] {
+/** Names the withdrawn answers and the rule for mistakes, if the count was given any. */
+function settingLines(
+  { answers, settings, outcome }: Counted,
+  { texts, all }: CountWords,
+): readonly string[] {
+  const { withdrawn = [], mistakes } = settings
+  const names = answers.filter((_, answer) => withdrawn.includes(answer))
+  return [
+    ...(names.length === 0 ? [] : [texts.withdrawn({ names: all(names) })]),
+    ...(mistakes === undefined || outcome.kind !== 'rounds' ? [] : [texts.mistakes[mistakes]]),
+  ]
+}
+
+function tableParts(
+  { outcome, answers, grades, settings }: Counted,
+  words: CountWords,
+): readonly CountPart[] {
   switch (outcome.kind) {
     case 'rounds':
-      return roundsParts(outcome, answers, words)
+      return roundsParts(outcome, answers, standingAnswers(settings), words)
     case 'pairs':
       return pairsParts(outcome, answers, words)
     case 'grades':

@@ -17,11 +17,12 @@ export function pairsParts(
 ): readonly CountPart[] {
   const { texts, number } = words
   const ranking = placesIn(outcome.ranking).map(({ place, answer }) => [number(place), answers[answer]!])
-  const rows = answers.map((name, i) => [
-    `${number(i + 1)} ${name}`,
-    ...answers.map((_, j) => (i === j ? '–' : number(outcome.pairs[i]![j]!))),
+  const order = outcome.ranking.flat()
+  const rows = order.map((one, i) => [
+    `${number(i + 1)} ${answers[one]}`,
+    ...order.map((other) => (one === other ? '–' : number(outcome.pairs[one]![other]!))),
   ])
-  const head = [texts.answer, ...answers.map((_, i) => number(i + 1))]
+  const head = [texts.answer, ...order.map((_, i) => number(i + 1))]
   return [
     ...textPart(...reasonLines(outcome, answers, words)),
     { kind: 'table', caption: texts.ranking, head: [texts.place, texts.answer], rows: ranking, texts: 2 },
@@ -37,7 +38,7 @@ function reasonLines(
   const best = ranking[0]!
   const [first] = best as [number]
   const beats = (one: number, other: number): boolean => pairs[one]![other]! > pairs[other]![one]!
-  const others = answers.map((_, answer) => answer).filter((answer) => answer !== first)
+  const others = ranking.flat().filter((answer) => answer !== first)
   if (best.length === 1 && others.every((other) => beats(first, other)))
     return [texts.beatsAll({ name: answers[first]! })]
   const votes = (won: number, lost: number): string => texts.toVotes({ won: number(won), lost: number(lost) })
@@ -65,7 +66,7 @@ function reasonLines(
  * grade, both as a table and as a chart.
  */
 export function gradesParts(
-  { ranking, grades, middles, valid }: GradesOutcome,
+  { ranking, grades, middles }: GradesOutcome,
   answers: readonly string[],
   names: readonly string[],
   { texts, number }: CountWords,
@@ -85,7 +86,7 @@ export function gradesParts(
   return [
     ...textPart(texts.grades({ grades: list.join(', ') })),
     { kind: 'table', caption: texts.gradesGiven, head, rows, texts: 3 },
-    ...(valid === 0 ? [] : [{ kind: 'picture', caption: texts.gradesPicture, rows: pictures } as const]),
+    { kind: 'picture', caption: texts.gradesPicture, rows: pictures },
   ]
 }
 

@@ -1,33 +1,42 @@
 /**
- * Explains a count that proceeds in rounds. A table shows the votes in each round, and a sentence per round
- * says what happened.
+ * Explains a count that proceeds in rounds. A chart and a table show the votes in each round, and a sentence
+ * per round says what happened.
  */
-import type { Fraction, Round, RoundsOutcome } from '../../core/election/counting/index.ts'
+import {
+  compareFractions,
+  type Fraction,
+  type Round,
+  type RoundsOutcome,
+} from '../../core/election/counting/index.ts'
 import { type CountPart, placesFor, textPart, votesText } from './parts.ts'
+import { exhaustedVotes, fateOf, roundsPicture } from './rounds-picture.ts'
 import type { CountWords } from './texts.ts'
 
+/** Explains a count with at least one round. `standing` lists the answers that are not withdrawn. */
 export function roundsParts(
-  { rounds, quota }: RoundsOutcome,
+  outcome: RoundsOutcome,
   answers: readonly string[],
+  standing: readonly number[],
   words: CountWords,
 ): readonly CountPart[] {
   const { texts, number } = words
-  if (rounds.length === 0) return []
+  const { rounds, quota } = outcome
+  const first = rounds[0]!
+  const order = finishingOrder(outcome, standing)
   const places = placesFor(rounds.flatMap(({ votes }) => votes))
   const cell = (votes: Fraction | undefined): string =>
     votes === undefined ? '' : votesText(votes, words, places)
-  const ended = rounds.map((_, round) => endedBefore(rounds, round))
-  const rows = [
-    ...answers.map((name, answer) => [
-      name,
-      resultOf(rounds, answer, words),
-      ...rounds.map(({ votes }) => cell(votes[answer])),
-    ]),
-    ...((ended.at(-1)?.numerator ?? 0n) > 0n ? [[texts.nobody, '', ...ended.map(cell)]] : []),
-  ]
+  const rows = order.map((answer) => {
+    const otherwise = first.votes[answer] === undefined ? texts.neverRanked : texts.notElected
+    const result = fateOf(rounds, answer, words)?.label ?? otherwise
+    return [answers[answer]!, result, ...rounds.map(({ votes }) => cell(votes[answer]))]
+  })
+  const exhausted = exhaustedVotes(rounds)
+  if (exhausted.at(-1)!.numerator > 0n) rows.push([texts.nobody, '', ...exhausted.map(cell)])
   const head = [texts.answer, texts.result, ...rounds.map((_, i) => number(i + 1))]
   return [
-    ...textPart(texts.quota({ count: quota, votes: number(quota) })),
+    ...textPart(first.majority ? texts.majorityRule : texts.quota({ count: quota, votes: number(quota) })),
+    roundsPicture(outcome, answers, order, words),
     { kind: 'table', caption: texts.rounds, head, rows, texts: 2 },
     ...textPart(
       ...rounds.map((round, i) =>
@@ -37,38 +46,30 @@ export function roundsParts(
   ]
 }
 
-/** The common denominator used by `endedBefore` to add up fractional votes. */
-const PARTS = 1_000_000n
-
 /**
- * Adds up the votes that were exhausted before a round. A vote is exhausted when every answer ranked on its
- * ballot has been elected or excluded.
+ * Sorts answers by how far they got: first those that reached the quota, then the others by their votes in
+ * the last round, then those that dropped out, the latest first.
  */
-function endedBefore(rounds: readonly Round[], round: number): Fraction {
-  const parts = rounds
-    .slice(0, round)
-    .map(({ transfer }) =>
-      transfer === undefined ? 0n : (transfer.ended.numerator * PARTS) / transfer.ended.denominator,
-    )
-  return { numerator: parts.reduce((sum, part) => sum + part, 0n), denominator: PARTS }
-}
-
-function resultOf(rounds: readonly Round[], answer: number, { texts, number }: CountWords): string {
-  const round = rounds.findIndex(
-    ({ elected, remaining, excluded }) =>
-      elected.includes(answer) || remaining.includes(answer) || excluded === answer,
-  )
-  if (round === -1) return rounds[0]?.votes[answer] === undefined ? texts.neverRanked : texts.notElected
-  const isOut = rounds[round]!.excluded === answer
-  return isOut ? texts.outIn({ round: number(round + 1) }) : texts.electedIn({ round: number(round + 1) })
+function finishingOrder({ rounds }: RoundsOutcome, standing: readonly number[]): readonly number[] {
+  const { votes } = rounds.at(-1)!
+  const excluded = rounds.flatMap((round) => round.excluded ?? []).reverse()
+  const lasting = standing
+    .filter((answer) => votes[answer] !== undefined && !excluded.includes(answer))
+    .sort((one, other) => compareFractions(votes[other]!, votes[one]!))
+  return [...new Set([...rounds.flatMap(({ elected }) => elected), ...lasting, ...excluded, ...standing])]
 }
 
 function roundText(
-  { elected, remaining, excluded, transfer }: Round,
+  { votes, majority, elected, remaining, excluded, transfer }: Round,
   answers: readonly string[],
   words: CountWords,
 ): string {
-  const { texts, all } = words
+  const { texts, number, all } = words
+  const [winner] = elected
+  if (majority !== undefined && winner !== undefined) {
+    const won = votesText(votes[winner]!, words)
+    return texts.reachesMajority({ name: answers[winner]!, votes: won, all: number(majority.of) })
+  }
   const namesOf = (some: readonly number[]): string => all(some.map((answer) => answers[answer]!))
   return [
     ...(elected.length === 0 ? [] : [texts.reachesQuota({ names: namesOf(elected) })]),

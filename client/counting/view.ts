@@ -10,12 +10,15 @@ import { blankIn, type Counted, countNumbers, type Numbers } from './counted.ts'
 /** Number of decimal places for fractional votes. */
 const PLACES = 5
 
-export function countView({ answers, method, outcome, grades }: Counted): object {
+export function countView({ answers, method, outcome, grades, settings }: Counted): object {
   const namesOf = (some: readonly number[]): readonly string[] => some.map((answer) => answers[answer]!)
   const { seats, valid, blank, invalid, winners, ties } = outcome
+  const { withdrawn = [], mistakes } = settings
   return {
     method,
     answers,
+    ...(withdrawn.length > 0 && { withdrawn: namesOf(withdrawn) }),
+    ...(mistakes !== undefined && outcome.kind === 'rounds' && { mistakes }),
     ballots: { all: valid + blank + invalid.length, valid, blank, invalid: invalid.length },
     seats,
     winners: namesOf(winners),
@@ -49,8 +52,9 @@ function tablesOf(
     case 'rounds':
       return {
         quota: outcome.quota,
-        rounds: outcome.rounds.map(({ votes, elected, remaining, excluded, transfer }) => ({
+        rounds: outcome.rounds.map(({ votes, majority, elected, remaining, excluded, transfer }) => ({
           votes: votes.map((one) => (one === undefined ? null : numberOf(one))),
+          ...(majority !== undefined && { majority }),
           elected: namesOf([...elected, ...remaining]),
           ...(excluded !== undefined && { excluded: namesOf([excluded])[0] }),
           ...(transfer !== undefined && {

@@ -1,4 +1,4 @@
-/** Writes exact numbers of votes as decimals. */
+/** Computes with exact numbers of votes, and writes them as decimals. */
 import type { Fraction } from './types.ts'
 
 /** Writes a non-negative fraction with `places` decimal places, rounded down. */
@@ -6,4 +6,22 @@ export function decimalText({ numerator, denominator }: Fraction, places: number
   const digits = String((numerator * 10n ** BigInt(places)) / denominator).padStart(places + 1, '0')
   const point = digits.length - places
   return places === 0 ? digits : `${digits.slice(0, point)}.${digits.slice(point)}`
+}
+
+/** Compares two fractions for sorting, so that the smaller comes first. */
+export function compareFractions(one: Fraction, other: Fraction): number {
+  return Math.sign(Number(one.numerator * other.denominator - other.numerator * one.denominator))
+}
+
+/** Adds two fractions. The sum is in lowest terms. */
+export function addFractions(one: Fraction, other: Fraction): Fraction {
+  const numerator = one.numerator * other.denominator + other.numerator * one.denominator
+  return lowestTerms(numerator, one.denominator * other.denominator)
+}
+
+/** Reduces a non-negative fraction, by Euclid's algorithm. */
+export function lowestTerms(numerator: bigint, denominator: bigint): Fraction {
+  let [divisor, rest] = [denominator, numerator]
+  while (rest !== 0n) [divisor, rest] = [rest, divisor % rest]
+  return { numerator: numerator / divisor, denominator: denominator / divisor }
 }

@@ -3,8 +3,9 @@
  * integers and fractions.
  */
 
+export { standingAnswers } from './ballots.ts'
 export { type CountSettings, countBallots, METHODS, type Method, type MethodOutcome } from './count.ts'
-export { decimalText } from './fraction.ts'
+export { addFractions, compareFractions, decimalText } from './fraction.ts'
 export { countMajorityJudgment, type GradeSettings, type GradesOutcome } from './majority-judgment.ts'
 export type { Round, RoundsOutcome, Transfer } from './papers.ts'
 export { countBorda, countScore, type PointsOutcome, type ScoreSettings } from './points.ts'

@@ -12,6 +12,7 @@
  * then rounds them down to 1,024 binary places.
  */
 import { sortBallots } from './ballots.ts'
+import { lowestTerms } from './fraction.ts'
 import { Papers, pick, type Round, type RoundsOutcome } from './papers.ts'
 import { preferencesOf, type RoundsSettings } from './preferences.ts'
 import { tieOrderOf } from './ties.ts'
@@ -78,15 +79,8 @@ function moveSurplus(
   answers: number,
 ): NonNullable<Round['transfer']> {
   const surplus = total - BigInt(quota) * papers.unit
-  const divisor = greatestCommonDivisor(total, surplus)
-  const value = { numerator: surplus / divisor, denominator: total / divisor }
+  const value = lowestTerms(surplus, total)
   papers.scale(value.denominator)
   const weigh = (weight: bigint): bigint => (weight * value.numerator) / value.denominator
   return { ...papers.move(from, (answer) => open.has(answer), answers, weigh), value }
-}
-
-function greatestCommonDivisor(one: bigint, other: bigint): bigint {
-  let [greater, smaller] = [one, other]
-  while (smaller !== 0n) [greater, smaller] = [smaller, greater % smaller]
-  return greater
 }

@@ -9,14 +9,16 @@
 import * as z from 'zod'
 import { type Refusal, type Result, refuse } from '../../../core/base/index.ts'
 import { METHODS } from '../../../core/election/counting/index.ts'
-import { type AnyQuestion, parseAnyQuestions } from '../../../core/election/index.ts'
+import { type AnyQuestion, isLists, parseAnyQuestions } from '../../../core/election/index.ts'
 import { methodExtra, type NumbersQuestion, statedMethod } from '../../../core/election/internal.ts'
+import { APPORTIONMENTS } from '../../../core/election/rules/index.ts'
+import { count } from '../text.ts'
 import { nameKey } from '../voters/names.ts'
 
 const COUNTED = z.strictObject({
   question: z.string(),
   answers: z.array(z.string()),
-  method: z.enum(METHODS, { error: `a method is one of ${METHODS.join(', ')}` }),
+  method: z.enum(METHODS, { error: `a method is one of ${[...METHODS, ...APPORTIONMENTS].join(', ')}` }),
   seats: z.int().min(1).optional(),
   grades: z.array(z.string()).min(2).optional(),
   points: z.int().min(1).max(255).optional(),
@@ -76,6 +78,10 @@ function countedForm(written: CountedQuestion): object | string {
       : `the method ${method} needs grades, best first, such as grades: [Excellent, Good, Fair, Poor]`
   if (SEATED.includes(method) && seats === undefined)
     return `the method ${method} needs seats, such as seats: 3`
+  if (seats !== undefined && seats > answers.length)
+    return `${count(seats, 'seat')}, but ${count(answers.length, 'answer')}; add answers, or lower "seats"`
+  if (method === 'instant-runoff' && (seats ?? 1) > 1)
+    return `the method ${method} fills one seat; for ${seats} seats, use stv or scottish-stv`
   const order = tieOrder?.map((name) => answers.indexOf(name))
   if (order && (order.length !== answers.length || new Set(order).size < order.length || order.includes(-1)))
     return '"tieOrder" must have each answer once, as it is written in "answers"'
@@ -88,8 +94,7 @@ function countedForm(written: CountedQuestion): object | string {
   }
   const extra = methodExtra({ method, settings, grades, isBlankAllowed: blank })
   const draft: NumbersQuestion = { type: 'NonHomomorphic', question, answers, extra }
-  const isReadable = statedMethod(draft) !== undefined && (seats ?? 1) <= answers.length
-  if (!isReadable) return `the method ${method} does not have these seats, points or rules for ties`
+  if (statedMethod(draft) === undefined) return `the method ${method} does not have these seats, points or rules for ties`
   return { type: 'NonHomomorphic', value: { answers, question }, extra: JSON.parse(extra) as unknown }
 }
 
@@ -105,20 +110,28 @@ function issueOf({ issues }: z.ZodError): string {
  * cannot be corrected afterwards.
  */
 function faultOfTexts(questions: readonly AnyQuestion[]): string | undefined {
-  for (const [i, { question, answers }] of questions.entries()) {
+  for (const [i, asked] of questions.entries()) {
     const place = `question ${i + 1}`
-    if (question.trim() === '') return `${place} has no text`
-    const seen = new Map<string, string>()
-    for (const [k, answer] of answers.flat().entries()) {
-      const earlier = seen.get(nameKey(answer))
-      if (answer.trim() === '') return `${place}: answer ${k + 1} has no text`
-      if (earlier !== undefined)
-        return (
-          `${place}: the answers "${earlier}" and "${answer}" are the same; ` +
-          'voters could not tell them apart'
-        )
-      seen.set(nameKey(answer), answer)
-    }
+    if (asked.question.trim() === '') return `${place} has no text`
+    const answers = asked.answers.flat()
+    const empty = answers.findIndex((answer) => answer.trim() === '')
+    if (empty >= 0) return `${place}: answer ${empty + 1} has no text`
+    // Candidates on different lists may have the same name, because their lists tell them apart.
+    const groups = isLists(asked) ? [asked.answers.map(([list = '']) => list), ...asked.answers] : [answers]
+    const [first, second] = groups.flatMap(sameNames)
+    if (first !== undefined)
+      return `${place}: the answers "${first}" and "${second}" are the same; voters could not tell them apart`
   }
   return undefined
+}
+
+/** Returns the first two names that read the same, or none. */
+function sameNames(names: readonly string[]): readonly string[] {
+  const seen = new Map<string, string>()
+  for (const name of names) {
+    const earlier = seen.get(nameKey(name))
+    if (earlier !== undefined) return [earlier, name]
+    seen.set(nameKey(name), name)
+  }
+  return []
 }

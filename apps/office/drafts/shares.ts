@@ -1,0 +1,129 @@
+/**
+ * Reads the majorities, thresholds and quorums of a draft file, such as "at least 2/3 of valid votes". Each
+ * must say all that a verdict depends on, because bylaws mean different things by "a majority".
+ *
+ * The functions that take `where` throw a `fault`, so call them only inside `checkedJson`.
+ */
+import { fault } from '../../../core/base/json/index.ts'
+import {
+  BASES,
+  type Base,
+  MAX_DENOMINATOR,
+  type Majority,
+  type Quorum,
+  type Share,
+} from '../../../core/election/rules/index.ts'
+
+/** The words with which a share begins. */
+export const COMPARISON_WORDS: Readonly<Record<Share['comparison'], string>> = {
+  'more-than': 'more than',
+  'at-least': 'at least',
+}
+
+/** The words with which a majority ends. */
+export const BASE_WORDS: Readonly<Record<Base, string>> = {
+  valid: 'of valid votes',
+  ballots: 'of all ballots',
+  eligible: 'of eligible voters',
+}
+
+/** The words with which a quorum ends, after a share or after a fixed number. */
+export const QUORUM_WORDS: Readonly<Record<'share' | 'fixed', Readonly<Record<Quorum['counts'], string>>>> = {
+  share: { people: 'of eligible voters', weights: 'of total weight' },
+  fixed: { people: 'voters', weights: 'weight' },
+}
+
+/** The three parts of a written share. Missing words are empty. */
+export interface Phrase {
+  readonly comparison: string
+  readonly amount: string
+  readonly ending: string
+}
+
+const ENDINGS = [BASE_WORDS, QUORUM_WORDS.share, QUORUM_WORDS.fixed].flatMap((words) => Object.values(words))
+
+/** Splits a written share into its parts, without checking the amount. */
+export function phraseOf(written: unknown): Phrase {
+  const text = typeof written === 'string' ? written.trim().replace(/\s+/g, ' ').toLowerCase() : ''
+  const comparison = Object.values(COMPARISON_WORDS).find((words) => text.startsWith(words)) ?? ''
+  const ending = ENDINGS.find((words) => text.endsWith(` ${words}`)) ?? ''
+  return { comparison, amount: text.slice(comparison.length, text.length - ending.length).trim(), ending }
+}
+
+/** Reads a whole number. Returns undefined for one with separators, because 1.000 has two meanings. */
+export function wholeIn(written: unknown): number | undefined {
+  if (typeof written !== 'string' && typeof written !== 'number') return undefined
+  const digits = plainDigits(String(written))
+  return /^\d{1,15}$/.test(digits) ? Number(digits) : undefined
+}
+
+/** Replaces the digits and signs of Japanese and Arabic keyboards. NFKC would also turn 10² into 102. */
+function plainDigits(text: string): string {
+  return text
+    .replace(/[\uff01-\uff5e]/g, (wide) => wide.normalize('NFKC'))
+    .replace(/[\u0660-\u0669\u06f0-\u06f9]/g, (digit) => String(digit.charCodeAt(0) % 16))
+    .replace('\u066a', '%')
+}
+
+/** Reads a share without a base, such as "at least 5%". */
+export function thresholdOf(written: unknown, where: string): Share {
+  const phrase = phraseOf(written)
+  if (phrase.ending !== '') fault(where, `is a share of all lists' votes; leave out "${phrase.ending}"`)
+  return shareOf(phrase, where)
+}
+
+/** Reads a share with its base, such as "more than 1/2 of valid votes". */
+export function majorityOf(written: unknown, where: string): Majority {
+  const phrase = phraseOf(written)
+  const base = BASES.find((one) => BASE_WORDS[one] === phrase.ending)
+  if (base !== undefined) return { ...shareOf(phrase, where), base }
+  return fault(
+    where,
+    'must end with "of valid votes", "of all ballots" or "of eligible voters", ' +
+      'as in "more than 1/2 of valid votes"',
+  )
+}
+
+/** Reads a quorum, such as "at least 1/4 of eligible voters" or "at least 30 voters". */
+export function quorumOf(written: unknown, where: string): Quorum {
+  const phrase = phraseOf(written)
+  const number = wholeIn(phrase.amount)
+  for (const counts of ['people', 'weights'] as const) {
+    if (phrase.ending === QUORUM_WORDS.share[counts]) return { counts, needs: shareOf(phrase, where) }
+    if (phrase.ending === QUORUM_WORDS.fixed[counts] && number !== undefined && number > 0)
+      return { counts, needs: comparisonOf(phrase, where) === 'more-than' ? number + 1 : number }
+  }
+  return fault(
+    where,
+    'write it like "at least 1/4 of eligible voters", "more than 50% of total weight", ' +
+      '"at least 30 voters" or "at least 500 weight"',
+  )
+}
+
+function comparisonOf({ comparison }: Phrase, where: string): Share['comparison'] {
+  if (comparison === '') fault(where, 'must begin with "more than" or "at least"')
+  return comparison === COMPARISON_WORDS['more-than'] ? 'more-than' : 'at-least'
+}
+
+function shareOf(phrase: Phrase, where: string): Share {
+  const comparison = comparisonOf(phrase, where)
+  const [numerator, denominator] = fractionOf(plainDigits(phrase.amount), where)
+  const most = comparison === 'more-than' ? denominator - 1 : denominator
+  if (denominator > MAX_DENOMINATOR) fault(where, `the denominator can be at most ${MAX_DENOMINATOR}`)
+  if (numerator === 0) fault(where, 'the share must be above 0')
+  if (numerator > most) fault(where, `${phrase.comparison} ${phrase.amount} can never be reached`)
+  return { comparison, numerator, denominator }
+}
+
+function fractionOf(text: string, where: string): readonly [number, number] {
+  const fraction = /^(\d+) ?\/ ?(\d+)$/.exec(text)
+  if (fraction !== null) return [Number(fraction[1]), Number(fraction[2])]
+  const [, whole, decimals = ''] = /^(\d+)(?:[.,](\d+))? ?%$/.exec(text) ?? []
+  if (whole === undefined) fault(where, `"${text}" is no fraction such as 2/3, and no percentage such as 60%`)
+  const [numerator, denominator] = [Number(whole + decimals), 100 * 10 ** decimals.length]
+  if (/^(?:33\.3|66\.[67])/.test(`${whole}.${decimals}`)) {
+    const third = whole === '33' ? '1/3' : '2/3'
+    fault(where, `${text} is not ${third}; write ${third}, or ${numerator}/${denominator} if you mean that`)
+  }
+  return [numerator, denominator]
+}

@@ -5,6 +5,13 @@
 
 export { standingAnswers } from './ballots.ts'
 export { type CountSettings, countBallots, METHODS, type Method, type MethodOutcome } from './count.ts'
+export {
+  type Approvals,
+  ballotsPreferring,
+  countEqualShares,
+  type SharesOutcome,
+  type SharesSettings,
+} from './equal-shares.ts'
 export { addFractions, compareFractions, decimalText } from './fraction.ts'
 export { countMajorityJudgment, type GradeSettings, type GradesOutcome } from './majority-judgment.ts'
 export type { Round, RoundsOutcome, Transfer } from './papers.ts'

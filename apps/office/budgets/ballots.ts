@@ -1,0 +1,101 @@
+/** Reads the ballots of a Pabulib file, and checks them against the limits that the file states. */
+import { type Cell, cellOf, centsOf, malformed, type Section, type Sections, wholeOf } from './sections.ts'
+
+export const VOTE_TYPES = ['approval', 'choose-1', 'cumulative', 'scoring', 'ordinal'] as const
+export type VoteType = (typeof VOTE_TYPES)[number]
+
+export interface BudgetBallot {
+  /** The chosen projects, numbered from 0 in the order of the file. */
+  readonly projects: readonly number[]
+  /** The points for each chosen project. An approval is one point. */
+  readonly points: readonly number[]
+}
+
+/** The parts of a file that its ballots depend on. */
+export interface BallotForm {
+  readonly type: VoteType
+  readonly meta: ReadonlyMap<string, Cell>
+  readonly ids: readonly string[]
+  readonly costs: readonly number[]
+}
+
+/** The properties of a ballot that META can limit, with the prefixes `min_` and `max_`. */
+const MEASURES: Readonly<Record<string, (ballot: BudgetBallot, form: BallotForm) => readonly number[]>> = {
+  length: ({ projects }) => [projects.length],
+  sum_cost: ({ projects }, { costs }) => [projects.reduce((sum, project) => sum + costs[project]!, 0)],
+  points: ({ points }) => points,
+  sum_points: ({ points }) => [points.reduce((sum, given) => sum + given, 0)],
+}
+
+/** The keys of META that limit a ballot. */
+export const LIMIT_KEYS: readonly string[] = Object.keys(MEASURES).flatMap((name) => [
+  `min_${name}`,
+  `max_${name}`,
+])
+
+/** Whether ballots of this type give points or places, and not only marks. */
+export function hasPoints(type: VoteType): boolean {
+  return type !== 'approval' && type !== 'choose-1'
+}
+
+/** Reads all ballots. Throws an `OfficeError` at the first one that is unclear or breaks a limit. */
+export function ballotsOf(sections: Sections, form: BallotForm): readonly BudgetBallot[] {
+  const { VOTES } = sections
+  if (VOTES.rows.length === 0) return []
+  const pointsOf = pointsReader(sections, form)
+  const numbers = new Map(form.ids.map((id, project) => [id, project]))
+  const ballots = VOTES.rows.map((row) => {
+    const projects = itemsOf(cellOf(VOTES, row, 'vote')!).map(({ text, line }) => {
+      const project = numbers.get(text)
+      if (project === undefined) throw malformed(`there is no project "${text}"; correct the ballot`, line)
+      return project
+    })
+    const ballot = { projects, points: pointsOf(projects, cellOf(VOTES, row, 'points')) }
+    const fault = faultOf(ballot, form.type)
+    if (fault !== undefined) throw malformed(`the ballot ${fault}; correct it or remove it`, row.number)
+    return ballot
+  })
+  checkLimits(ballots, VOTES, form)
+  return ballots
+}
+
+function pointsReader(
+  { PROJECTS, VOTES }: Sections,
+  { type, meta, ids }: BallotForm,
+): (projects: readonly number[], points: Cell | undefined) => readonly number[] {
+  if (VOTES.columns.includes('points')) {
+    if (!hasPoints(type)) throw malformed(`VOTES has points, but vote_type is ${type}; correct one of them`)
+    return (_, points) => itemsOf(points!).map(wholeOf)
+  }
+  if (!hasPoints(type)) return (projects) => projects.map(() => 1)
+  // Places give points such as 3, 2, 1. This is safe to assume only if the stated scores can confirm it.
+  if (type !== 'ordinal' || !PROJECTS.columns.includes('score'))
+    throw malformed('the file does not say how many points a ballot gives; add a column points to VOTES')
+  const length = meta.get('max_length')
+  const most = length === undefined ? ids.length : wholeOf(length)
+  return (projects) => projects.map((_, place) => most - place)
+}
+
+function itemsOf(cell: Cell): readonly Cell[] {
+  return cell.text === '' ? [] : cell.text.split(',').map((item) => ({ ...cell, text: item.trim() }))
+}
+
+function faultOf({ projects, points }: BudgetBallot, type: VoteType): string | undefined {
+  if (new Set(projects).size < projects.length) return 'names a project twice'
+  if (points.length !== projects.length) return 'does not have one number of points for each of its projects'
+  return type === 'choose-1' && projects.length > 1 ? 'chooses more than one project' : undefined
+}
+
+function checkLimits(ballots: readonly BudgetBallot[], { rows }: Section, form: BallotForm): void {
+  for (const [name, measure] of Object.entries(MEASURES))
+    for (const side of ['min', 'max']) {
+      const cell = form.meta.get(`${side}_${name}`)
+      if (cell === undefined) continue
+      const limit = name === 'sum_cost' ? centsOf(cell) : wholeOf(cell)
+      const isBeyond = (value: number): boolean => (side === 'min' ? value < limit : value > limit)
+      const index = ballots.findIndex((one) => one.projects.length > 0 && measure(one, form).some(isBeyond))
+      if (index === -1) continue
+      const remedy = `remove the ballot, or remove the limit on line ${cell.line}`
+      throw malformed(`the ballot breaks ${cell.name} ${cell.text}; ${remedy}`, rows[index]!.number)
+    }
+}

@@ -186,7 +186,8 @@ function tieText(
  */
 const COLUMNS_MAX = 10
 
-function givenNumbers(
+/** Returns a table of how often each answer got each rank or grade. It names no winner. */
+export function givenNumbers(
   { answers }: NumbersQuestion,
   ballots: Numbers,
   { texts, number, name }: CountWords,

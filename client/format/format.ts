@@ -4,16 +4,20 @@
  * puts into Arabic numbers are removed, because the desk's pages would show them as replacement characters.
  */
 import { calendarTime } from '../../core/base/index.ts'
+import { roundedShare, type Threshold } from './shares.ts'
 
 /** The formatting functions for one locale. Times are in milliseconds since 1970. */
 export interface Format {
   /** Writes `2,320`, with exactly `places` decimal places. */
   number(value: number | bigint, places?: number): string
   /**
-   * Writes `part / whole` as a percentage such as `61.2%`, rounded half up to one decimal place. Returns an
+   * Writes `part / whole` as a percentage such as `61.2%`, rounded half up to one decimal place. Uses more
+   * places if rounding would reach or cross none, a half, two thirds, all, or one of `thresholds`. Returns an
    * empty string if `whole` is 0.
    */
-  share(part: number | bigint, whole: number | bigint): string
+  share(part: number | bigint, whole: number | bigint, thresholds?: readonly Threshold[]): string
+  /** Writes `5%` for 5/100 and `2.5%` for 25/1000, and other fractions as `2/3`. */
+  fraction(fraction: Threshold): string
   /** Writes `12 kB` or `7.1 MB`. */
   size(bytes: number): string
   /** Writes `Sunday, 2 May 2027 at 08:00`, in this machine's time zone. */
@@ -88,10 +92,15 @@ export function createFormat(tag: string): Format {
     new Intl.ListFormat(locale, { type }).format(parts)
   return {
     number: (value, places = 0) => number(value, decimals(places)),
-    share: (part, whole) => {
+    share: (part, whole, thresholds = []) => {
       if (BigInt(whole) === 0n) return ''
-      return number(perMille(BigInt(part), BigInt(whole)) / 1000, { style: 'percent', ...decimals(1) })
+      const { value, places } = roundedShare(BigInt(part), BigInt(whole), thresholds)
+      return number(value, { style: 'percent', ...decimals(places) })
     },
+    fraction: ({ numerator, denominator }) =>
+      /^100+$/.test(String(denominator))
+        ? number(numerator / denominator, { style: 'percent', maximumFractionDigits: 6 })
+        : `${numerator}/${denominator}`,
     size: (bytes) =>
       bytes < 1e6
         ? number(Math.ceil(bytes / 1e3), { style: 'unit', unit: 'kilobyte' })
@@ -126,14 +135,6 @@ function isolated(name: string): string {
 
 function decimals(places: number): Intl.NumberFormatOptions {
   return { minimumFractionDigits: places, maximumFractionDigits: places }
-}
-
-/**
- * Returns `part / whole` in thousandths, rounded half up. Uses integers, because floating-point division can
- * give slightly less than an exact half, and the result would then be rounded down.
- */
-function perMille(part: bigint, whole: bigint): number {
-  return Number((part * 2000n + whole) / (2n * whole))
 }
 
 /**

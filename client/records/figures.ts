@@ -2,14 +2,26 @@
 
 import { type AnyQuestion, addCounts, isNumbers } from '../../core/election/index.ts'
 import type { AnyResult } from '../../core/election/internal.ts'
+import { type Companion, splitDescription } from '../../core/election/rules/index.ts'
 import {
   agreedTotals,
+  companionOf,
   type ElectionRecord,
+  type PaperDetails,
+  type PaperTotals,
+  pollIdIn,
   resultOf,
   undecidedStrikes,
   votersOnPaper,
 } from '../../core/ledger/index.ts'
-import { type Figures, hasPaperBallots, type PaperFigures } from '../result/figures.ts'
+import { readDescription } from '../questions/translations.ts'
+import {
+  type Figures,
+  type Gap,
+  lacksPaperDetails,
+  lacksPaperTotals,
+  type PaperFigures,
+} from '../result/figures.ts'
 import type { CertifiedPoll } from '../types.ts'
 
 /** Returns the figures that the validators certified. */
@@ -21,14 +33,26 @@ export function recordFigures(record: ElectionRecord): Figures {
   return {
     uuid,
     name,
-    description,
+    description: readDescription(description).text,
     questions,
     ...known,
     ballots,
     voted,
     votedWeight,
     ...(paper && { paper }),
+    ...ruleFigures(draft, record.companion === undefined ? undefined : companionOf(record)),
   }
+}
+
+/** Returns an election's rules, and any reason why they give no verdict for this election. */
+export function ruleFigures(
+  { uuid, description }: Pick<Figures, 'uuid' | 'description'>,
+  companion: Companion | undefined,
+): Pick<Figures, 'rules' | 'gap'> {
+  if (companion === undefined) return splitDescription(description).hash === undefined ? {} : { gap: 'rules' }
+  const { rules } = companion
+  if (rules === undefined) return {}
+  return pollIdIn(uuid) === undefined ? { rules } : { rules, gap: 'part-of-poll' }
 }
 
 /** Splits a result into the summed votes (`result`) and the individual rankings and grades (`numbers`). */
@@ -56,21 +80,24 @@ function paperFigures(record: ElectionRecord): PaperFigures | undefined {
 
 /**
  * Whether a result lacks the votes on paper, because the registrars have not agreed on the totals yet or
- * because a question is ranked or graded.
+ * because the totals lack the rankings and grades.
  */
 export function lacksPaperVotes(figures: Pick<Figures, 'paper' | 'questions'>): boolean {
-  return (
-    hasPaperBallots(figures) && (figures.paper?.totals === undefined || figures.questions.some(isNumbers))
-  )
+  return lacksPaperTotals(figures) || (lacksPaperDetails(figures) && figures.questions.some(isNumbers))
 }
 
-/** Adds up the figures of elections with the same questions. The first election must have a result. */
-export function addFigures([first, ...others]: readonly [Figures, ...Figures[]]): Figures {
-  const all = [first, ...others]
+/** Adds up the figures of a poll's electorates that have a result; undefined if none has. */
+export function addFigures(electorates: readonly Figures[]): Figures | undefined {
+  const all = electorates.filter(({ result }) => result !== undefined)
+  const [first, ...others] = all
+  if (first === undefined) return undefined
+  const { gap: _, ...shared } = first
+  const gap = pollGap(electorates)
   const add = (of: (figures: Figures) => number): number => all.reduce((sum, one) => sum + of(one), 0)
   const weigh = (of: (figures: Figures) => bigint): bigint => all.reduce((sum, one) => sum + of(one), 0n)
   return {
-    ...first,
+    ...shared,
+    ...(gap && { gap }),
     result: others.reduce((sum, one) => addCounts(sum, one.result ?? []), first.result ?? []),
     // Pool the rankings and grades. Most counting methods need all ballots together, because partial results
     // cannot be added up.
@@ -89,11 +116,17 @@ export function addFigures([first, ...others]: readonly [Figures, ...Figures[]])
   }
 }
 
-/** Adds up the figures of a poll's electorates that have a result; undefined if none has. */
+function pollGap(electorates: readonly Figures[]): Gap | undefined {
+  const faulty = electorates.find(({ gap }) => gap !== undefined && gap !== 'part-of-poll')
+  if (faulty !== undefined) return faulty.gap
+  if (new Set(electorates.map(({ rules }) => JSON.stringify(rules))).size > 1) return 'other-rules'
+  if (electorates.some(({ result }) => result === undefined)) return 'electorates'
+  return electorates.some(lacksPaperTotals) ? 'paper' : undefined
+}
+
+/** Adds up the figures of a certified poll, as {@link addFigures} does. */
 export function pollFigures({ electorates }: CertifiedPoll): Figures | undefined {
-  const counted = electorates.filter((one) => one.result !== undefined)
-  const [first, ...others] = counted.map(({ read }) => recordFigures(read.record))
-  return first && addFigures([first, ...others])
+  return addFigures(electorates.map(({ read }) => recordFigures(read.record)))
 }
 
 /**
@@ -103,7 +136,8 @@ export function pollFigures({ electorates }: CertifiedPoll): Figures | undefined
 export function publishedPollFigures(poll: CertifiedPoll): Figures | undefined {
   const figures = pollFigures(poll)
   if (figures === undefined || poll.paper === undefined) return figures
-  return { ...figures, paper: { struck: 0, undecided: 0, leftOut: 0, ...figures.paper, totals: poll.paper } }
+  const totals = { ...figures.paper?.totals, ...poll.paper }
+  return { ...figures, paper: { struck: 0, undecided: 0, leftOut: 0, ...figures.paper, totals } }
 }
 
 /**
@@ -114,6 +148,7 @@ function addPaper(all: readonly Figures[]): PaperFigures {
   const papers = all.flatMap(({ paper }) => (paper === undefined ? [] : [paper]))
   const totals = papers.flatMap((paper) => (paper.totals === undefined ? [] : [paper.totals]))
   const [first] = totals
+  const details = all.some(lacksPaperTotals) ? undefined : addDetails(totals)
   return {
     struck: papers.reduce((sum, { struck }) => sum + struck, 0),
     undecided: papers.reduce((sum, { undecided }) => sum + undecided, 0),
@@ -122,7 +157,20 @@ function addPaper(all: readonly Figures[]): PaperFigures {
       totals: {
         ballots: totals.reduce((sum, { ballots }) => sum + ballots, 0),
         counts: totals.slice(1).reduce((sum, { counts }) => addCounts(sum, counts), first.counts),
+        ...(details && { details }),
       },
     }),
   }
+}
+
+/** Adds up the details of paper totals. Undefined if the totals of any paper ballots have no details. */
+function addDetails(totals: readonly PaperTotals[]): PaperDetails | undefined {
+  if (totals.some(({ ballots, details }) => ballots > 0 && details === undefined)) return undefined
+  const all = totals.flatMap(({ details }) => details ?? [])
+  if (all.length === 0) return undefined
+  return all.reduce((sum, { weight, invalid, numbers }) => ({
+    weight: sum.weight + weight,
+    invalid: sum.invalid.map((before, question) => before + invalid[question]!),
+    numbers: sum.numbers.map((before, question) => [...before, ...numbers[question]!]),
+  }))
 }

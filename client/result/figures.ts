@@ -3,6 +3,7 @@
  * from an election's record or archive.
  */
 import type { AnyQuestion, Counts } from '../../core/election/index.ts'
+import type { Rules } from '../../core/election/rules/index.ts'
 import type { PaperTotals } from '../../core/ledger/index.ts'
 import type { Numbers } from '../counting/counted.ts'
 
@@ -26,7 +27,30 @@ export interface Figures {
   readonly votedWeight?: bigint
   /** Undefined if no voter was struck off and no paper ballot was counted. */
   readonly paper?: PaperFigures
+  /** The rules that decide the election, if its draft has any. */
+  readonly rules?: Rules
+  /** Set if these figures must not lead to a verdict. */
+  readonly gap?: Gap
 }
+
+/**
+ * The reason why a verdict is withheld:
+ * - `paper`: the count of the paper ballots is missing.
+ * - `paper-turnout`: paper ballots and struck-off voters differ in number, and the quorum depends on that.
+ * - `rules`: the election names a companion, but the companion is missing.
+ * - `part-of-poll`: the figures are those of one electorate of a poll.
+ * - `electorates`: an electorate of the poll has no result.
+ * - `other-rules`: the electorates of the poll have different rules.
+ * - `unverified`: the record has failed a check.
+ */
+export type Gap =
+  | 'paper'
+  | 'paper-turnout'
+  | 'rules'
+  | 'part-of-poll'
+  | 'electorates'
+  | 'other-rules'
+  | 'unverified'
 
 /** The figures of voting on paper. */
 export interface PaperFigures {
@@ -46,10 +70,7 @@ export interface PaperFigures {
   readonly totals?: PaperTotals
 }
 
-/**
- * Whether people voted on paper. If so, no winners are shown for ranked or graded questions, because the
- * count for those questions covers only the electronic ballots.
- */
+/** Whether people voted on paper. */
 export function hasPaperBallots({ paper }: Pick<Figures, 'paper'>): boolean {
   return paper !== undefined && (paper.struck > 0 || (paper.totals?.ballots ?? 0) > 0)
 }
@@ -57,4 +78,9 @@ export function hasPaperBallots({ paper }: Pick<Figures, 'paper'>): boolean {
 /** Whether people voted on paper, but the registrars have not agreed on the totals of the paper ballots. */
 export function lacksPaperTotals(figures: Pick<Figures, 'paper'>): boolean {
   return hasPaperBallots(figures) && figures.paper?.totals === undefined
+}
+
+/** Whether people voted on paper, but the agreed totals have no rankings, invalid ballots and weight. */
+export function lacksPaperDetails(figures: Pick<Figures, 'paper'>): boolean {
+  return hasPaperBallots(figures) && figures.paper?.totals?.details === undefined
 }

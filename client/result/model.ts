@@ -7,7 +7,7 @@
 import type { Question } from '../../core/election/index.ts'
 import type { ListsQuestion, NumbersQuestion } from '../../core/election/internal.ts'
 import type { Numbers } from '../counting/counted.ts'
-import { type Figures, hasPaperBallots, lacksPaperTotals } from './figures.ts'
+import { type Figures, lacksPaperDetails, lacksPaperTotals } from './figures.ts'
 import { type Amounts, amountsOf, type ResultRow, voteRows } from './rows.ts'
 
 /** The result of an election, or the summed result of a poll's electorates. */
@@ -46,11 +46,11 @@ export interface VotesResult {
 export interface NumbersResult {
   readonly kind: 'numbers'
   readonly question: NumbersQuestion
-  /** The electronic ballots. Empty until the election is tallied. */
+  /** The electronic ballots, then the paper ballots that registrars have stated. */
   readonly ballots: Numbers
   /**
-   * Whether people also voted on paper. Undefined if the figures come from an archive, which has no data on
-   * paper votes.
+   * Whether there are paper ballots that `ballots` lacks. Undefined if the figures come from an archive,
+   * which has no data on paper votes.
    */
   readonly hasPaper: boolean | undefined
 }
@@ -69,6 +69,8 @@ export interface ShareBase {
 export interface ResultTurnout {
   /** Voters on the roll; missing until the roll is accepted. */
   readonly roll?: number
+  /** The base of the turnout: the voters on the roll, or the greater number that the rules state. */
+  readonly eligible?: number
   /** Voters who voted. A struck-off voter is counted only as having voted on paper. */
   readonly voters: Amounts
   /** Ballots, including replaced ones, but not the electronic ballots of voters who are struck off. */
@@ -89,12 +91,12 @@ export interface ResultTurnout {
  * an archive does not show whether people voted on paper.
  */
 export function resultModel(figures: Figures, source: 'network' | 'archive' = 'network'): ElectionResult {
-  const { result, numbers, paper } = figures
-  const hasPaper = source === 'archive' ? undefined : hasPaperBallots(figures)
+  const { result, paper } = figures
+  const hasPaper = source === 'archive' ? undefined : lacksPaperDetails(figures)
   const paperCounts = paper?.totals?.counts
   const questions = figures.questions.map((question, i): QuestionResult => {
     if ('type' in question && question.type === 'NonHomomorphic')
-      return { kind: 'numbers', question, ballots: numbers?.[i] ?? [], hasPaper }
+      return { kind: 'numbers', question, ballots: allNumbers(figures, i), hasPaper }
     const rows = voteRows(question, result?.[i], paperCounts && (paperCounts[i] ?? []))
     return { kind: 'votes', question, rows }
   })
@@ -110,26 +112,37 @@ export function resultModel(figures: Figures, source: 'network' | 'archive' = 'n
   }
 }
 
+function allNumbers({ numbers, paper }: Figures, question: number): Numbers {
+  const piles = paper?.totals?.details?.numbers[question] ?? []
+  const onPaper = piles.flatMap((pile) => Array.from({ length: pile.count }, () => pile.numbers))
+  return [...(numbers?.[question] ?? []), ...onPaper]
+}
+
 function columnsOf({ roll, paper }: Figures): readonly VoteColumn[] {
   if (paper?.totals !== undefined) return ['electronic', 'paper', 'sum']
   return [roll?.isWeighted === true ? 'weightedVotes' : 'votes']
 }
 
 /**
- * Returns the total weight of all voters who voted. Undefined if voters have weights and there are paper
- * totals, because the paper voters' weight is unknown.
+ * Returns the total weight of all voters who voted. Undefined if voters have weights, and the paper
+ * totals do not state the weight of the paper ballots.
  */
 function baseVotes({ voted, votedWeight, roll, paper }: Figures): bigint | undefined {
   if (paper?.totals === undefined) return votedWeight
-  return roll?.isWeighted === true ? undefined : BigInt(voted + paper.totals.ballots)
+  const { ballots, details } = paper.totals
+  if (roll?.isWeighted !== true) return BigInt(voted + ballots)
+  if (ballots === 0) return votedWeight
+  return details === undefined || votedWeight === undefined ? undefined : votedWeight + details.weight
 }
 
 /** Computes the turnout, at any phase of an election. */
-export function turnoutOf({ roll, ballots, voted, votedWeight, paper }: Figures): ResultTurnout {
+export function turnoutOf({ roll, ballots, voted, votedWeight, paper, rules, gap }: Figures): ResultTurnout {
+  // The rules of a poll state the eligible voters of all its electorates together.
+  const stated = gap === 'part-of-poll' ? 0 : (rules?.eligible?.people ?? 0)
   const { struck = 0, leftOut = 0, totals } = paper ?? {}
   const hasWeights = roll?.isWeighted === true && votedWeight !== undefined
   return {
-    ...(roll && { roll: roll.voters }),
+    ...(roll && { roll: roll.voters, eligible: Math.max(roll.voters, stated) }),
     voters: amountsOf(voted, struck > 0 || totals !== undefined ? struck : undefined),
     ballots: amountsOf(ballots - leftOut, totals?.ballots),
     cast: ballots,

@@ -39,9 +39,8 @@ export function pollPage(
   const all = contents.map((content) => figuresOf(content, words))
   const [first] = all
   assert(first !== undefined && names.length === all.length, 'a poll has electorates, each with a name')
-  const [counted, ...others] = all.filter(({ result }) => result !== undefined)
   const missing = names.filter((_, i) => all[i]?.result === undefined)
-  const sum = counted && addFigures([counted, ...others])
+  const sum = addFigures(all)
   const problems = names.filter((_, i) => contents[i]?.problem !== undefined)
   const unfinished = names.filter((_, i) => all[i]?.result !== undefined && lacksPaperTotals(all[i]))
   const lacking =

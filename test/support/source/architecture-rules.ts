@@ -86,6 +86,8 @@ export const SECOND_DOORS: readonly string[] = [
   'client/custody/index.ts',
   'client/format/index.ts',
   'client/result/index.ts',
+  'client/rules/index.ts',
+  'client/verdict/index.ts',
   SITE,
   'core/base/json/index.ts',
   'core/base/ssz/index.ts',

@@ -51,7 +51,7 @@ describe('the figures of elections', () => {
   })
 
   it('add up over elections with and without paper ballots', () => {
-    const sum = addFigures([recordFigures(record), recordFigures(withPaper(record, 3n))])
+    const sum = addFigures([recordFigures(record), recordFigures(withPaper(record, 3n))])!
     assert.deepEqual(
       sumsOf(sum),
       result.map((row) => row.map((count) => 2n * count + 3n)),

@@ -165,7 +165,7 @@ describe('an election whose ballots are shuffled', () => {
 
   it('is counted together with other electorates, whose results do not add up', () => {
     const figures = recordFigures(readOf(tallied).record)
-    const both = addFigures([figures, figures])
+    const both = addFigures([figures, figures])!
     const question = both.questions[2]!
     assert.ok(isNumbers(question))
     assert.equal(countNumbers(question, both.numbers?.[2] ?? [])?.outcome.valid, 2 * VOTERS)

@@ -1,0 +1,3 @@
+/** Puts an election's rules into words, in any language. Voters' pages load this without the counting code. */
+export * from './lines.ts'
+export * from './words.ts'

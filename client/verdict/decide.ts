@@ -1,0 +1,184 @@
+/**
+ * Applies an election's rules to its figures. It withholds the verdict while any figure that could change the
+ * verdict is missing.
+ */
+import type { QuestionRule, Quorum } from '../../core/election/rules/index.ts'
+import {
+  apportionSeats,
+  type Bases,
+  decideMotion,
+  electAnswers,
+  fundProjects,
+  groupsByVotes,
+  type ListVotes,
+  neededFor,
+  sumOf,
+} from '../../core/election/verdict/index.ts'
+import { countNumbers } from '../counting/counted.ts'
+import {
+  type ElectionResult,
+  type Figures,
+  type Gap,
+  lacksPaperDetails,
+  type NumbersResult,
+  resultModel,
+  type VotesResult,
+} from '../result/index.ts'
+import { baseName, majoritiesOf } from '../rules/index.ts'
+import { answerRows, candidateRows } from './rows.ts'
+import type { DecidedNumbers, DecidedVotes, Decision, NoDecision, NoVerdict, QuorumFigures } from './types.ts'
+
+const NO_VERDICT: NoVerdict = { kind: 'none', status: 'none', equal: [] }
+
+/** The facts about a question that its own votes do not show. A number is undefined if it is unknown. */
+interface Setting {
+  readonly rule: QuestionRule
+  /** Replaces the question's verdict. */
+  readonly obstacle: NoDecision | NoVerdict | undefined
+  /** The total weight of all ballots, of the invalid ballots, and of the eligible voters. */
+  readonly ballots: bigint | undefined
+  readonly invalid: bigint | undefined
+  readonly eligible: bigint
+}
+
+/** Decides an election or a poll. Pass `archive` as `source` if the figures come from an archive. */
+export function decide(figures: Figures, source: 'network' | 'archive' = 'network'): Decision {
+  const result = resultModel(figures, source)
+  const { rules, paper } = figures
+  const quorum = rules?.quorum && quorumFigures(rules.quorum, figures, result)
+  const gap = gapOf(figures, result, quorum)
+  const obstacle = result.isTallied ? obstacleOf(gap, quorum) : NO_VERDICT
+  const hasPaperVotes = (paper?.totals?.ballots ?? 0) > 0
+  const questions = result.questions.map((question, i) => {
+    const setting: Setting = {
+      rule: rules?.questions[i] ?? { kind: 'none' },
+      obstacle,
+      ballots: result.base?.votes,
+      invalid: hasPaperVotes ? paper?.totals?.details?.invalid[i] : 0n,
+      eligible: eligibleWeight(figures),
+    }
+    return question.kind === 'votes' ? decideVotes(question, setting) : decideNumbers(question, setting)
+  })
+  return {
+    ...result,
+    questions,
+    ...(rules && { rules }),
+    ...(result.isTallied && gap === undefined && quorum && { quorum }),
+    mayLackPaper: source === 'archive',
+  }
+}
+
+function eligibleWeight({ roll, rules, gap }: Figures): bigint {
+  const onRoll = roll?.totalWeight ?? 0n
+  const stated = gap === 'part-of-poll' ? 0n : BigInt(rules?.eligible?.weight ?? 0)
+  return stated > onRoll ? stated : onRoll
+}
+
+function quorumFigures(
+  { counts, needs }: Quorum,
+  figures: Figures,
+  { turnout, base }: ElectionResult,
+): QuorumFigures {
+  const eligible = counts === 'people' ? BigInt(turnout.eligible ?? 0) : eligibleWeight(figures)
+  return {
+    counts,
+    needed: typeof needs === 'number' ? BigInt(needs) : neededFor(needs, eligible),
+    reached: counts === 'people' ? turnout.voters.sum : (base?.votes ?? 0n),
+  }
+}
+
+function gapOf(figures: Figures, result: ElectionResult, quorum: QuorumFigures | undefined): Gap | undefined {
+  if (figures.gap !== undefined) return figures.gap
+  if (result.lacksPaperTotals) return 'paper'
+  if (figures.rules === undefined) return undefined
+  if (lacksPaperDetails(figures)) return 'paper'
+  if (figures.roll === undefined || result.base === undefined) return 'unverified'
+  if (quorum?.counts !== 'people') return undefined
+  const { voters, ballots } = result.turnout
+  const isMetByVoters = quorum.reached >= quorum.needed
+  const isMetByBallots = voters.electronic + (ballots.paper ?? 0n) >= quorum.needed
+  return isMetByVoters === isMetByBallots ? undefined : 'paper-turnout'
+}
+
+function obstacleOf(gap: Gap | undefined, quorum: QuorumFigures | undefined): NoDecision | undefined {
+  if (gap !== undefined) return withheld(gap)
+  const isMissed = quorum !== undefined && quorum.reached < quorum.needed
+  return isMissed ? { kind: 'no-quorum', status: 'no-quorum' } : undefined
+}
+
+function withheld(gap: Gap): NoDecision {
+  return { kind: 'withheld', status: 'withheld', gap }
+}
+
+function decideVotes(result: VotesResult, setting: Setting): DecidedVotes {
+  const { rule, obstacle, ballots, invalid = 0n, eligible } = setting
+  const valid = validVotes(result, setting)
+  const shown = majoritiesOf(rule)[0]?.base ?? (valid === undefined ? 'ballots' : 'valid')
+  const votes = { valid, ballots, eligible }[shown]
+  return {
+    ...result,
+    rule,
+    // A rule that needs an unknown base has an obstacle, so no verdict depends on these zeros.
+    verdict: obstacle ?? verdictOn(result, rule, { valid: valid ?? 0n, ballots: ballots ?? 0n, eligible }),
+    ...(votes !== undefined && { base: { name: baseName(rule.kind, shown), votes } }),
+    invalid,
+  }
+}
+
+/** Returns the base `valid` of a question; undefined if the figures do not show it. */
+function validVotes(result: VotesResult, { rule, ballots, invalid }: Setting): bigint | undefined {
+  const { question, rows } = result
+  const votes = answerRows(result).map(({ sum }) => sum)
+  if (rule.kind === 'motion') return votes[rule.yes]! + votes[rule.no]!
+  if (rule.kind === 'lists' || 'type' in question || question.max <= 1) return sumOf(votes)
+  // If voters may choose no answer, the sums do not show how many ballots are empty.
+  if (question.min === 0 || ballots === undefined || invalid === undefined) return undefined
+  return ballots - invalid - (rows.find(({ kind }) => kind === 'blank')?.sum ?? 0n)
+}
+
+function verdictOn(result: VotesResult, rule: QuestionRule, bases: Bases): DecidedVotes['verdict'] {
+  const votes = answerRows(result).map(({ sum }) => sum)
+  switch (rule.kind) {
+    case 'motion':
+      return decideMotion(rule, votes, bases)
+    case 'seats':
+      return electAnswers(rule, votes, bases)
+    case 'lists':
+      return apportionSeats(rule, listVotes(result))
+    case 'budget':
+      return fundProjects(rule, votes)
+    case 'none':
+    case 'ranked': {
+      const groups = groupsByVotes(votes, 1n).filter(({ length }) => length > 1)
+      return { ...NO_VERDICT, equal: groups.map((answers) => ({ answers, votes: votes[answers[0]!]! })) }
+    }
+  }
+}
+
+function listVotes(result: VotesResult): readonly ListVotes[] {
+  return answerRows(result).map((row) => ({
+    votes: row.sum,
+    ...(row.kind === 'list' && { candidates: candidateRows(result, row).map(({ sum }) => sum) }),
+  }))
+}
+
+function decideNumbers(result: NumbersResult, setting: Setting): DecidedNumbers {
+  return { ...result, rule: setting.rule, verdict: setting.obstacle ?? countVerdict(result, setting) }
+}
+
+function countVerdict(
+  { question, ballots, hasPaper }: NumbersResult,
+  { rule, invalid = 0n }: Setting,
+): DecidedNumbers['verdict'] {
+  if (hasPaper === true) return withheld('paper')
+  const counted = countNumbers(question, ballots, rule.kind === 'ranked' ? { mistakes: rule.mistakes } : {})
+  if (counted === undefined) return NO_VERDICT
+  // Paper ballots that registrars stated as invalid have no content. They are numbered after all others.
+  const onPaper = Array.from({ length: Number(invalid) }, (_, i) => ballots.length + i)
+  const outcome = { ...counted.outcome, invalid: [...counted.outcome.invalid, ...onPaper] }
+  return {
+    kind: 'count',
+    status: outcome.winners.length === 0 ? 'nobody' : 'elected',
+    counted: { ...counted, outcome },
+  }
+}

@@ -1,0 +1,11 @@
+/**
+ * Says what an election has decided. `decide` applies the rules to the figures. `resultView` turns the
+ * decision into the sentences, tables and pictures that every screen draws, and `decisionJson` into data for
+ * programs.
+ */
+export { decide } from './decide.ts'
+export { type Sentences, verdictSentences } from './sentences.ts'
+export type * from './types.ts'
+export { resultView } from './view.ts'
+export type * from './view-types.ts'
+export { countWordsOf, ENGLISH_VERDICTS, type VerdictTexts, type VerdictWords } from './words.ts'

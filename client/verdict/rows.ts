@@ -1,0 +1,19 @@
+/** Finds the rows of a result by the numbers that rules and verdicts give to answers and candidates. */
+import type { ResultRow, VotesResult } from '../result/index.ts'
+import type { Answers } from '../rules/index.ts'
+
+/** Returns the row of each answer or list, in the order of the question. */
+export function answerRows({ rows }: VotesResult): readonly ResultRow[] {
+  return rows.filter(({ kind }) => kind === 'answer' || kind === 'list')
+}
+
+/** Returns the rows of a list's candidates, in the order of the list. */
+export function candidateRows({ rows }: VotesResult, list: ResultRow): readonly ResultRow[] {
+  return rows.filter((row) => row.kind === 'candidate' && row.list === list.choice)
+}
+
+/** Returns the names of a list's candidates. An answer to a plain question has none. */
+export function candidateNames({ answers }: Answers, list: number): readonly string[] {
+  const names = answers[list]!
+  return typeof names === 'string' ? [] : names.slice(1)
+}

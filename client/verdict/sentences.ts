@@ -1,0 +1,177 @@
+/** Writes the verdict on a question as sentences. */
+
+import { assert } from '../../core/base/index.ts'
+import type { BudgetRule, MotionRule, QuestionRule } from '../../core/election/rules/index.ts'
+import type {
+  BudgetVerdict,
+  ListsVerdict,
+  MotionVerdict,
+  SeatsVerdict,
+  SeatTie,
+} from '../../core/election/verdict/index.ts'
+import { type Answers, amountText, answerNames, baseName, portionText } from '../rules/index.ts'
+import { candidateNames } from './rows.ts'
+import type { DecidedVotes } from './types.ts'
+import type { QuestionView } from './view-types.ts'
+import type { VerdictWords } from './words.ts'
+
+export type Sentences = Pick<QuestionView, 'headline' | 'reasons'>
+
+/** Joins the names of answers or candidates. */
+type Names = (numbers: readonly number[]) => string
+
+/** Writes a verdict that follows from `rule`. `client/counting/` explains counts of rankings and grades. */
+export function verdictSentences(
+  question: Answers,
+  rule: QuestionRule,
+  verdict: DecidedVotes['verdict'],
+  words: VerdictWords,
+): Sentences {
+  const { verdict: t, format } = words
+  const names = namesAmong(answerNames(question), words)
+  switch (verdict.kind) {
+    case 'withheld':
+      return { headline: [t.gaps[verdict.gap]], reasons: [] }
+    case 'no-quorum':
+      return { headline: [t.noQuorum], reasons: [] }
+    case 'none':
+      return {
+        headline: [],
+        reasons: verdict.equal.map(({ answers, votes }) =>
+          t.equalVotes({ names: names(answers), votes: format.number(votes) }),
+        ),
+      }
+    case 'motion':
+      assert(rule.kind === 'motion', 'a verdict has the kind of its rule')
+      return motionSentences(rule, verdict, names, words)
+    case 'seats': {
+      const { elected } = verdict
+      const won = elected.length === 0 ? [] : [t.elected({ count: elected.length, names: names(elected) })]
+      return seatSentences(won, verdict, names, words)
+    }
+    case 'lists':
+      return listSentences(question, verdict, names, words)
+    case 'budget':
+      assert(rule.kind === 'budget', 'a verdict has the kind of its rule')
+      return budgetSentences(rule, verdict, names, words)
+  }
+}
+
+function namesAmong(all: readonly string[], { format, name }: VerdictWords): Names {
+  return (numbers) => format.all(numbers.map((number) => name(all[number]!)))
+}
+
+function motionSentences(
+  rule: MotionRule,
+  verdict: MotionVerdict,
+  names: Names,
+  words: VerdictWords,
+): Sentences {
+  const { verdict: t, format } = words
+  const { yes, no, status } = verdict
+  const reasons = [
+    t.sides({
+      yesName: names([rule.yes]),
+      yes: format.number(yes),
+      noName: names([rule.no]),
+      no: format.number(no),
+    }),
+    ...hurdleLines(verdict, words),
+  ]
+  if (yes === no && yes > 0n)
+    reasons.push(t.equalVotes({ names: names([rule.yes, rule.no]), votes: format.number(yes) }))
+  return { headline: [t[status]], reasons }
+}
+
+/** Adds ties, empty seats and majorities to the sentences that name the winners. */
+function seatSentences(
+  won: readonly string[],
+  verdict: SeatsVerdict | ListsVerdict,
+  names: Names,
+  words: VerdictWords,
+): Sentences {
+  const { verdict: t } = words
+  const { status, tie, emptySeats } = verdict
+  const headline = status === 'nobody' ? [t.nobody] : [...won]
+  const reasons = [...brokenTieLines(tie, names, words)]
+  if (status === 'tied' && tie !== undefined) {
+    headline.push(t.tied({ names: names(tie.answers), count: tie.seats }))
+    reasons.push(t.tieOpen)
+  }
+  if (emptySeats > 0) reasons.push(t.emptySeats({ count: emptySeats }))
+  return { headline, reasons: [...reasons, ...hurdleLines(verdict, words)] }
+}
+
+function listSentences(
+  question: Answers,
+  verdict: ListsVerdict,
+  names: Names,
+  words: VerdictWords,
+): Sentences {
+  const { verdict: t } = words
+  const winners = [...verdict.lists.entries()].filter(([, { seats }]) => seats > 0)
+  winners.sort(([, one], [, other]) => other.seats - one.seats)
+  const won = winners.map(([list, { seats }]) => t.listSeats({ list: names([list]), count: seats }))
+  const { headline, reasons } = seatSentences(won, verdict, names, words)
+  const people = winners.flatMap(([list, { elected, tie }]) => {
+    if (elected.length === 0) return []
+    const candidates = namesAmong(candidateNames(question, list), words)
+    return [
+      t.electedFrom({ list: names([list]), names: candidates(elected) }),
+      ...brokenTieLines(tie, candidates, words),
+    ]
+  })
+  return { headline, reasons: [...reasons, ...people] }
+}
+
+function brokenTieLines(
+  tie: SeatTie | undefined,
+  names: Names,
+  { verdict: t }: VerdictWords,
+): readonly string[] {
+  if (tie?.chosen === undefined) return []
+  return [t.tied({ names: names(tie.answers), count: tie.seats }), t.tieDecided({ names: names(tie.chosen) })]
+}
+
+function hurdleLines(
+  { kind, hurdles }: MotionVerdict | SeatsVerdict | ListsVerdict,
+  words: VerdictWords,
+): readonly string[] {
+  const { verdict: t, format } = words
+  return hurdles.map((hurdle) =>
+    t.needed({
+      needed: format.number(hurdle.needed),
+      portion: portionText(hurdle, baseName(kind, hurdle.base), words),
+      of: format.number(hurdle.of),
+    }),
+  )
+}
+
+function budgetSentences(
+  rule: BudgetRule,
+  verdict: BudgetVerdict,
+  names: Names,
+  words: VerdictWords,
+): Sentences {
+  const { verdict: t } = words
+  const { status, funded, spent, left, ties } = verdict
+  const money = (amount: number): string => amountText(amount, rule, words)
+  const headline = funded.length === 0 ? [] : [t.funded({ names: names(funded) })]
+  if (status === 'nobody') headline.push(t.noneFunded)
+  const reasons: string[] = []
+  for (const { answers, chosen } of ties) {
+    const tied = t.projectsTied({ names: names(answers) })
+    if (chosen === undefined) {
+      headline.push(tied)
+      reasons.push(t.tieOpen)
+    } else
+      reasons.push(
+        tied,
+        chosen.length === 0 ? words.rules.tooCostly.stop : t.tieDecided({ names: names(chosen) }),
+      )
+  }
+  return {
+    headline,
+    reasons: [...reasons, t.money({ amount: money(rule.amount), spent: money(spent), left: money(left) })],
+  }
+}

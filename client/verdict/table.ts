@@ -1,0 +1,184 @@
+/** Builds the table of a question's votes, with its shares, bars and marks. */
+import { compareVotes } from '../../core/election/verdict/index.ts'
+import { sideOf } from '../format/shares.ts'
+import { type Amounts, amountsOf, barPercent, type ResultRow, rowCells, rowName } from '../result/index.ts'
+import { amountText, majoritiesOf } from '../rules/index.ts'
+import { answerRows, candidateRows } from './rows.ts'
+import type { DecidedVotes, Decision } from './types.ts'
+import type { VotesRow, VotesTable } from './view-types.ts'
+import type { VerdictWords } from './words.ts'
+
+type Mark = Pick<VotesRow, 'mark' | 'isWinner'>
+
+/** A row whose numbers are not written yet. */
+interface Entry extends Omit<VotesRow, 'cells' | 'bar'> {
+  readonly votes: Amounts
+  /** Whether the row's votes are a part of the base, and so have a share. */
+  readonly isInBase: boolean
+  /** The number of the answer or list. Missing in other rows. */
+  readonly answer?: number
+}
+
+interface Column {
+  readonly heading: string
+  readonly cell: (entry: Entry) => string
+}
+
+const UNMARKED: Mark = { isWinner: false }
+
+/** Builds the table of one of a decision's questions. */
+export function votesTable(question: DecidedVotes, decision: Decision, words: VerdictWords): VotesTable {
+  const { verdict: t, format } = words
+  const columns = columnsOf(question, decision, words)
+  const whole = question.base?.votes ?? 0n
+  const needed = whole === 0n ? [] : neededVotes(question)
+  const scale = needed.reduce((most, votes) => (votes > most ? votes : most), whole)
+  const rows = entriesOf(question, words).map((entry) => {
+    const { votes, isInBase, answer: _, ...row } = entry
+    const cells = columns.map(({ cell }) => cell(entry))
+    return isInBase && whole > 0n
+      ? { ...row, cells, bar: Math.min(100, barPercent(votes.sum, scale)) }
+      : { ...row, cells }
+  })
+  return {
+    heading: t.columns.answer,
+    columns: columns.map(({ heading }) => heading),
+    rows,
+    lines: needed.map((votes) => ({
+      percent: barPercent(votes, scale),
+      label: t.line({ needed: format.number(votes) }),
+    })),
+    notes: notesOf(question, decision, words),
+  }
+}
+
+function neededVotes({ rule, verdict }: DecidedVotes): readonly bigint[] {
+  if ('hurdles' in verdict) return verdict.hurdles.map(({ needed }) => needed)
+  const minimum = rule.kind === 'budget' && verdict.kind === 'budget' ? rule.minimumVotes : undefined
+  return minimum === undefined ? [] : [BigInt(minimum)]
+}
+
+function entriesOf(question: DecidedVotes, words: VerdictWords): readonly Entry[] {
+  const { verdict: t } = words
+  const { rule, base, rows, invalid } = question
+  const isOfAll = base?.name === 'ballots' || base?.name === 'eligible'
+  const entryOf = (row: ResultRow, mark: Mark, isInBase: boolean): Entry => {
+    return { kind: row.kind, name: rowName(row, t.blank), ...mark, votes: row, isInBase }
+  }
+  const entries: Entry[] = []
+  for (const [answer, row] of byVotes(answerRows(question))) {
+    const isAbstention = rule.kind === 'motion' && answer !== rule.yes && answer !== rule.no
+    entries.push({ ...entryOf(row, answerMark(question, answer, words), isOfAll || !isAbstention), answer })
+    for (const [candidate, own] of byVotes(candidateRows(question, row)))
+      entries.push(entryOf(own, candidateMark(question, answer, candidate, words), false))
+  }
+  const blank = rows.find(({ kind }) => kind === 'blank')
+  if (blank !== undefined) entries.push(entryOf(blank, UNMARKED, isOfAll))
+  if (invalid > 0n)
+    entries.push({
+      kind: 'invalid',
+      name: t.invalid,
+      ...UNMARKED,
+      votes: amountsOf(0, invalid),
+      isInBase: isOfAll,
+    })
+  return entries
+}
+
+/** Sorts rows by their votes, each with its number before sorting. */
+function byVotes(rows: readonly ResultRow[]): readonly (readonly [number, ResultRow])[] {
+  return [...rows.entries()].sort(([, one], [, other]) => compareVotes(one.sum, other.sum))
+}
+
+function answerMark(
+  { rule, verdict }: DecidedVotes,
+  answer: number,
+  { verdict: { marks } }: VerdictWords,
+): Mark {
+  const openTie =
+    verdict.status === 'tied' ? (verdict.kind === 'budget' ? verdict.ties.at(-1) : verdict.tie) : undefined
+  const others = openTie?.answers.includes(answer) === true ? { mark: marks.tied, isWinner: false } : UNMARKED
+  switch (verdict.kind) {
+    case 'motion':
+      return { isWinner: verdict.status === 'carried' && rule.kind === 'motion' && rule.yes === answer }
+    case 'seats':
+      return verdict.elected.includes(answer) ? { mark: marks.elected, isWinner: true } : others
+    case 'lists':
+      return { ...others, isWinner: verdict.lists[answer]!.seats > 0 }
+    case 'budget':
+      if (verdict.funded.includes(answer)) return { mark: marks.funded, isWinner: true }
+      return verdict.undecided.includes(answer) ? { mark: marks.undecided, isWinner: false } : others
+    default:
+      return UNMARKED
+  }
+}
+
+function candidateMark(
+  { verdict }: DecidedVotes,
+  list: number,
+  candidate: number,
+  { verdict: { marks }, format }: VerdictWords,
+): Mark {
+  if (verdict.kind !== 'lists') return UNMARKED
+  const { elected, substitutes } = verdict.lists[list]!
+  if (elected.includes(candidate)) return { mark: marks.elected, isWinner: true }
+  const place = substitutes.indexOf(candidate)
+  return place < 0
+    ? UNMARKED
+    : { mark: marks.substitute({ number: format.number(place + 1) }), isWinner: false }
+}
+
+function columnsOf(question: DecidedVotes, decision: Decision, words: VerdictWords): readonly Column[] {
+  const { verdict: t, format } = words
+  const { rule, verdict, base } = question
+  const columns = decision.columns.map(
+    (name, i): Column => ({
+      heading: t.columns[name],
+      cell: ({ votes }) => format.number(rowCells(votes)[i]!),
+    }),
+  )
+  if (base !== undefined && base.votes > 0n)
+    columns.push({
+      heading: t.columns.share,
+      cell: ({ votes, isInBase }) => (isInBase ? shareText(votes.sum, base.votes, question, words) : ''),
+    })
+  if (rule.kind === 'budget')
+    columns.push(answerColumn(t.columns.cost, (answer) => amountText(rule.costs[answer]!, rule, words)))
+  if (verdict.kind === 'lists')
+    columns.push(answerColumn(t.columns.seats, (answer) => format.number(verdict.lists[answer]!.seats)))
+  return columns
+}
+
+function answerColumn(heading: string, cell: (answer: number) => string): Column {
+  return { heading, cell: ({ answer }) => (answer === undefined ? '' : cell(answer)) }
+}
+
+/** Writes a share. If it equals the rule's majority, it says so, because 66.7% looks like more than 2/3. */
+function shareText(
+  part: bigint,
+  whole: bigint,
+  { rule }: DecidedVotes,
+  { verdict: t, format }: VerdictWords,
+): string {
+  const [majority] = majoritiesOf(rule)
+  if (majority === undefined) return format.share(part, whole)
+  const isRounded = (1000n * part) % whole !== 0n
+  return isRounded && sideOf(part, whole, majority) === 0
+    ? t.exactly({ fraction: format.fraction(majority) })
+    : format.share(part, whole, [majority])
+}
+
+function notesOf(
+  { question, base }: DecidedVotes,
+  decision: Decision,
+  words: VerdictWords,
+): readonly string[] {
+  const { verdict: t, rules, format } = words
+  const notes = decision.mayLackPaper || decision.lacksPaperTotals ? [t.onlyElectronic] : []
+  if (base !== undefined && base.votes > 0n) {
+    notes.push(t.base({ of: rules.of[base.name], total: format.number(base.votes) }))
+    if (!('type' in question) && question.max > 1 && base.name !== 'lists') notes.push(t.several)
+  }
+  if (decision.turnout.weights !== undefined) notes.push(t.byWeight)
+  return notes
+}

@@ -1,0 +1,64 @@
+/** The types of a decision: an election's result with the verdict on each question. */
+import type { QuestionRule, Quorum, Rules } from '../../core/election/rules/index.ts'
+import type {
+  BudgetVerdict,
+  ListsVerdict,
+  MotionVerdict,
+  SeatsVerdict,
+} from '../../core/election/verdict/index.ts'
+import type { Counted } from '../counting/counted.ts'
+import type { ElectionResult, Gap, NumbersResult, VotesResult } from '../result/index.ts'
+import type { BaseName } from '../rules/index.ts'
+
+export interface Decision extends ElectionResult {
+  readonly questions: readonly DecidedQuestion[]
+  readonly rules?: Rules
+  /** Missing if the rules have no quorum, or if the verdict is withheld. */
+  readonly quorum?: QuorumFigures
+  /** Whether the figures come from an archive, which cannot show that people voted on paper. */
+  readonly mayLackPaper: boolean
+}
+
+export interface QuorumFigures {
+  readonly counts: Quorum['counts']
+  readonly needed: bigint
+  readonly reached: bigint
+}
+
+export type DecidedQuestion = DecidedVotes | DecidedNumbers
+
+export interface DecidedVotes extends VotesResult {
+  readonly rule: QuestionRule
+  readonly verdict: NoDecision | NoVerdict | MotionVerdict | SeatsVerdict | ListsVerdict | BudgetVerdict
+  /** The votes of which the answers' percentages are shares. Missing if their number is unknown. */
+  readonly base?: { readonly name: BaseName; readonly votes: bigint }
+  /** The total weight of the paper ballots that registrars have stated as invalid. */
+  readonly invalid: bigint
+}
+
+export interface DecidedNumbers extends NumbersResult {
+  readonly rule: QuestionRule
+  readonly verdict: NoDecision | NoVerdict | CountVerdict
+}
+
+export type Verdict = DecidedQuestion['verdict']
+
+/** The reason why the votes decide nothing. */
+export type NoDecision =
+  | { readonly kind: 'withheld'; readonly status: 'withheld'; readonly gap: Gap }
+  | { readonly kind: 'no-quorum'; readonly status: 'no-quorum' }
+
+/** Stands for the verdict on a question that has no rule, or whose votes are not decrypted yet. */
+export interface NoVerdict {
+  readonly kind: 'none'
+  readonly status: 'none'
+  /** The groups of answers or lists that have equal votes, apart from those without a vote. */
+  readonly equal: readonly { readonly answers: readonly number[]; readonly votes: bigint }[]
+}
+
+/** The verdict on a ranked or graded question. Its method always breaks ties. */
+export interface CountVerdict {
+  readonly kind: 'count'
+  readonly status: 'elected' | 'nobody'
+  readonly counted: Counted
+}

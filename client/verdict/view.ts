@@ -1,0 +1,117 @@
+/** Turns a decision into the sentences, tables and pictures that every screen draws. */
+import { explainCount, explainNumbers, givenNumbers } from '../counting/explain.ts'
+import { type CountPart, textPart, winnerLines } from '../counting/parts.ts'
+import { answerNames, quorumLines, ruleLines } from '../rules/index.ts'
+import { verdictSentences } from './sentences.ts'
+import { votesTable } from './table.ts'
+import type { DecidedNumbers, DecidedQuestion, DecidedVotes, Decision } from './types.ts'
+import type { QuestionView, ResultView, SeatGroup } from './view-types.ts'
+import { countWordsOf, type VerdictWords } from './words.ts'
+
+type Content = Omit<QuestionView, 'question' | 'rule'>
+
+/** Returns a tallied election's result, ready to be drawn in the language of `words`. */
+export function resultView(decision: Decision, words: VerdictWords): ResultView {
+  return {
+    questions: decision.questions.map((question) => questionView(question, decision, words)),
+    turnout: turnoutLines(decision, words),
+  }
+}
+
+function questionView(one: DecidedQuestion, decision: Decision, words: VerdictWords): QuestionView {
+  const content =
+    one.kind === 'votes' ? votesContent(one, decision, words) : numbersContent(one, decision, words)
+  const { kind } = one.verdict
+  const reasons = [...content.reasons]
+  if (kind === 'no-quorum') reasons.push(...quorumFigureLines(decision, words))
+  if (decision.mayLackPaper && kind !== 'none' && kind !== 'withheld')
+    reasons.unshift(words.counting.paperUnknown)
+  return {
+    question: one.question.question,
+    ...content,
+    reasons,
+    rule: ruleLines(one.question, one.rule, words),
+  }
+}
+
+function votesContent(one: DecidedVotes, decision: Decision, words: VerdictWords): Content {
+  return {
+    ...verdictSentences(one.question, one.rule, one.verdict, words),
+    seats: seatGroups(one, words),
+    table: votesTable(one, decision, words),
+    details: [],
+  }
+}
+
+function numbersContent(one: DecidedNumbers, { turnout }: Decision, words: VerdictWords): Content {
+  const { question, rule, verdict, ballots, hasPaper } = one
+  const { verdict: t, format } = words
+  const countWords = countWordsOf(words)
+  const { paper = 0n } = turnout.ballots
+  const withPaper = paper > 0n ? [t.withPaper({ ballots: format.number(paper) })] : []
+  const sources = hasPaper === true ? [t.onlyElectronic] : withPaper
+  if (verdict.kind === 'withheld' || verdict.kind === 'no-quorum') {
+    // The rounds or the ranking would name winners.
+    const details = [givenNumbers(question, ballots, countWords), ...textPart(...sources)]
+    return { ...verdictSentences(question, rule, verdict, words), seats: [], details }
+  }
+  const parts =
+    verdict.kind === 'count'
+      ? explainCount(verdict.counted, countWords)
+      : explainNumbers(question, ballots, countWords)
+  return { headline: winnerLines(parts), reasons: sources, seats: [], details: parts.filter(isDetail) }
+}
+
+function isDetail(part: CountPart): boolean {
+  return part.kind !== 'text' || part.isResult !== true
+}
+
+/** Returns the picture of the seats. A single seat needs none. */
+function seatGroups(
+  { question, rule, verdict }: DecidedVotes,
+  { verdict: t }: VerdictWords,
+): readonly SeatGroup[] {
+  if (!('emptySeats' in verdict) || !('seats' in rule) || rule.seats === 1) return []
+  const names = answerNames(question)
+  const won = (answer: number, seats: number): SeatGroup => ({ kind: 'won', name: names[answer]!, seats })
+  const winners =
+    verdict.kind === 'seats'
+      ? verdict.elected.map((answer) => won(answer, 1))
+      : verdict.lists.map(({ seats, elected }, list) =>
+          won(list, 'type' in question ? elected.length : seats),
+        )
+  const groups: readonly SeatGroup[] = [
+    ...winners.sort((one, other) => other.seats - one.seats),
+    { kind: 'undecided', name: t.marks.undecided, seats: verdict.status === 'tied' ? verdict.tie!.seats : 0 },
+    { kind: 'empty', name: t.marks.empty, seats: verdict.emptySeats },
+  ]
+  return groups.filter(({ seats }) => seats > 0)
+}
+
+function turnoutLines(decision: Decision, words: VerdictWords): readonly string[] {
+  const { verdict: t, format } = words
+  const { roll, eligible, voters, ballots } = decision.turnout
+  if (eligible === undefined) return []
+  const needs = decision.rules?.quorum?.needs
+  const lines = [
+    t.turnout({
+      voted: format.number(voters.sum),
+      eligible: format.number(eligible),
+      isStated: eligible !== roll,
+      share: format.share(voters.sum, eligible, typeof needs === 'object' ? [needs] : []),
+    }),
+  ]
+  const { paper = 0n } = voters
+  if (paper > 0n) lines.push(t.ofWhomOnPaper({ voters: format.number(paper) }))
+  if (ballots.paper !== undefined && ballots.paper !== paper)
+    lines.push(t.paperDiffers({ ballots: format.number(ballots.paper), voters: format.number(paper) }))
+  if (decision.mayLackPaper) lines.push(t.onlyElectronic)
+  return [...lines, ...quorumLines(decision.rules, words), ...quorumFigureLines(decision, words)]
+}
+
+function quorumFigureLines({ quorum }: Decision, { verdict: t, format }: VerdictWords): readonly string[] {
+  if (quorum === undefined) return []
+  return [
+    t.quorum[quorum.counts]({ needed: format.number(quorum.needed), reached: format.number(quorum.reached) }),
+  ]
+}

@@ -1,0 +1,29 @@
+/** The texts of verdicts. The build compiles the English ones from `apps/locales/en/verdict.json`. */
+import { TEXTS, type Texts } from '../compiled/verdict.ts'
+import { type CountTexts, type CountWords, PLAIN_ENGLISH } from '../counting/texts.ts'
+import { ENGLISH_RULES, type RuleWords } from '../rules/index.ts'
+
+export type VerdictTexts = Texts
+
+/** All texts that a result needs, in one language. */
+export interface VerdictWords extends RuleWords {
+  readonly verdict: VerdictTexts
+  readonly counting: CountTexts
+}
+
+/** English for terminals and spreadsheets: numbers are not grouped, and names get no direction marks. */
+export const ENGLISH_VERDICTS: VerdictWords = {
+  ...ENGLISH_RULES,
+  format: {
+    ...ENGLISH_RULES.format,
+    number: (value, places) => PLAIN_ENGLISH.number(Number(value), places),
+    all: PLAIN_ENGLISH.all,
+  },
+  verdict: TEXTS,
+  counting: PLAIN_ENGLISH.texts,
+}
+
+/** Returns the words that explain a count of rankings or grades. */
+export function countWordsOf({ counting, format, name }: VerdictWords): CountWords {
+  return { texts: counting, number: format.number, name, all: format.all }
+}

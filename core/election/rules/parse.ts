@@ -4,7 +4,7 @@
  */
 import type { Refusal, Result } from '../../base/index.ts'
 import { checkedJson, fault, list, object, oneOf, text, wholeNumber } from '../../base/json/index.ts'
-import { MISTAKES } from '../counting/types.ts'
+import { MISTAKES } from '../counting/preferences.ts'
 import { statedMethod } from '../numbers/stated-method.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../question-types.ts'
 import type { Question } from '../types.ts'

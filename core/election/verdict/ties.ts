@@ -23,7 +23,7 @@ export function compareVotes(one: bigint, other: bigint): number {
 
 /** Groups the answers that have at least `minimum` votes by their votes, the most first. */
 export function groupsByVotes(votes: readonly bigint[], minimum: bigint): readonly (readonly number[])[] {
-  const groups = groupsOf(votes.length, (one, other) => compareVotes(votes[one]!, votes[other]!))
+  const groups = groupsOf([...votes.keys()], (one, other) => compareVotes(votes[one]!, votes[other]!))
   return groups.filter(([answer]) => votes[answer!]! >= minimum)
 }
 

@@ -11,8 +11,10 @@ import {
   isUuid,
 } from '../core/election/index.ts'
 import { checkedExchangesAmong, exchangeIn } from '../core/election/internal.ts'
+import { type Companion, splitDescription } from '../core/election/rules/index.ts'
 import {
   agreedTotals,
+  companionOf,
   type ElectionRecord,
   networkIdOf,
   type PaperTotals,
@@ -207,7 +209,7 @@ function pollOf(uuid: string): Pick<Election, 'poll'> {
   return poll === undefined ? {} : { poll }
 }
 
-function electionOf({ record, height, time }: CertifiedElection): Election {
+function electionOf({ record, height, time }: CertifiedElection): Election & Companion {
   const { draft, phase, reason, roll, voted, ballots, result } = record
   const { uuid, name, description, questions, opensAt, closesAt } = draft
   const paper = agreedTotals(record)
@@ -215,7 +217,8 @@ function electionOf({ record, height, time }: CertifiedElection): Election {
   return {
     uuid,
     name,
-    description,
+    description: splitDescription(description).text,
+    ...companionOf(record),
     phase,
     ...(reason !== undefined && { reason }),
     questions: questions.map(shownQuestion),

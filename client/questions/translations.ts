@@ -1,16 +1,13 @@
 /**
- * Writes and reads the translations of an election's texts. The translations are in a separate file, which is
- * served beside the web pages as `translations/HASH.json`. The last line of the election's certified
- * description contains the file's hash, so the pages can refuse any other file. The pages always show the
- * original text too, because only the original is binding.
+ * Writes and reads the translations that are not in an election's companion: those of networks before
+ * protocol version 4, and very large ones. They are in a file that is served beside the web pages as
+ * `translations/HASH.json`. A line at the end of the election's certified description contains the file's
+ * hash, so the pages can refuse any other file.
  */
 import { fromUtf8, sha256Hex, utf8 } from '../../core/base/index.ts'
+import { splitDescription, type Translations } from '../../core/election/rules/index.ts'
 
-/**
- * For each language (BCP 47), a map from original texts to translations. Texts without a translation, such as
- * names, stay as they are.
- */
-export type Translations = Readonly<Record<string, Readonly<Record<string, string>>>>
+export type { Translations }
 
 /** Maximum size of a translation file in bytes. It is enough for a long ballot in thirty languages. */
 export const TRANSLATIONS_BYTES_MAX: number = 256 * 1024
@@ -29,8 +26,13 @@ export function certifyTranslations(
 
 /**
  * Splits a description into its human-readable text and, if there is one, the name of its translation file.
+ * The text has neither the line that names this file nor the line that names a companion.
  */
 export function readDescription(description: string): { readonly text: string; readonly file?: string } {
+  // Remove repeated lines, too. Otherwise a caller that has removed one already could find a translation file
+  // that the registrars were not told about.
+  const { text, hash } = splitDescription(description)
+  if (hash !== undefined) return readDescription(text)
   const found = LINE.exec(description)
   if (found === null) return { text: description }
   // Trim trailing line breaks in a loop, because a regular expression for them would take quadratic time.

@@ -34,7 +34,7 @@ export {
 } from './ceremony/ceremony.ts'
 export { leastStepMs } from './ceremony/ceremony-time.ts'
 export * from './elections/board.ts'
-export { type AccompaniedDraft, companionOf } from './elections/companion.ts'
+export { type AccompaniedDraft, companionOf, draftBody, lacksCompanion } from './elections/companion.ts'
 export { checkDraft, parseDraft } from './elections/draft.ts'
 export {
   countingExchanges,
@@ -113,8 +113,18 @@ export {
 export { type MixJob, mix } from './mixing/mix.ts'
 export { mixingTurnMs } from './mixing/mixing.ts'
 export * from './mixing/mixing-work.ts'
+export { unbalancedQuestion } from './paper/details.ts'
+export { MAX_PAPER_PILE_BYTES } from './paper/limits.ts'
 export { splitStrikes } from './paper/paper.ts'
-export { agreedTotals, excessOverRoll, unspentStatements } from './paper/paper-totals.ts'
+export {
+  agreedTotals,
+  areSameTotals,
+  excessOverRoll,
+  faultOfTotals,
+  needsDetails,
+  unspentStatements,
+} from './paper/paper-totals.ts'
+export { maxPaperPiles, pilesOf } from './paper/piles.ts'
 export { proveNoElection, verifyNoElections } from './proofs/absence.ts'
 export * from './proofs/answers.ts'
 export * from './proofs/answers-ssz.ts'

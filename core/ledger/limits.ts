@@ -331,7 +331,7 @@ export const MAX_BLOCK_TRANSACTIONS = 4096
  * takes only half a second, which is less than the first round's timeout.
  */
 export const MAX_BLOCK_POINTS = 1024
-/** Maximum size of an election's record: the draft, the decryptions of all trustees, the tally. */
+/** Maximum size of an election's record: draft, companion, tally, all decryptions and paper totals. */
 export const MAX_RECORD_BYTES: number = 1 << 25
 /**
  * Maximum size of the proof of an election's record: the record, its ceremony, a Merkle branch and SSZ
@@ -386,11 +386,14 @@ assert(MAX_BATCH_TICKETS <= MAX_STRIKES, 'the credentials of every batch can be 
 assert(
   MAX_OPEN_BATCHES *
     (MAX_BATCH_TICKETS * (128 + 32 * MAX_REGISTRARS) + MAX_TRUSTEES * (32 * MAX_BATCH_TICKETS + 64)) +
-    2 * MAX_TRANSACTION_BYTES <=
+    (MAX_REGISTRARS + 4) * MAX_TRANSACTION_BYTES <=
     MAX_RECORD_BYTES,
   'every record with open batches fits its limit',
 )
 assert(
-  MAX_TRUSTEES * (MAX_DECRYPTION_BYTES + 8) + MAX_VOTES_BYTES + 2 * MAX_TRANSACTION_BYTES <= MAX_RECORD_BYTES,
+  MAX_TRUSTEES * (MAX_DECRYPTION_BYTES + 8) +
+    MAX_VOTES_BYTES +
+    (MAX_REGISTRARS + 4) * MAX_TRANSACTION_BYTES <=
+    MAX_RECORD_BYTES,
   'every record fits its limit',
 )

@@ -6,7 +6,8 @@
 import type { CertifiedElection } from '../../../client/index.ts'
 import { equalBytes, toHex } from '../../../core/base/index.ts'
 import {
-  type ElectionDraft,
+  type AccompaniedDraft,
+  draftBody,
   type ElectionRecord,
   signTransaction,
   type TransactionOf,
@@ -21,11 +22,10 @@ type SignedDraft = TransactionOf<'draft'>
 
 export function signDraft(
   { trust }: Pick<Connection, 'trust'>,
-  draft: ElectionDraft,
+  draft: AccompaniedDraft,
   { publicKey, privateKey }: SigningKey,
 ): SignedDraft {
-  const body = { kind: 'draft', draft, administrator: publicKey } as const
-  return signTransaction(trust.networkId, body, privateKey) as SignedDraft
+  return signTransaction(trust.networkId, draftBody(draft, publicKey), privateKey) as SignedDraft
 }
 
 /** Returns the uuids of all elections on the network. */
@@ -39,7 +39,7 @@ export async function knownUuids({ client }: Pick<Connection, 'client'>): Promis
  */
 export async function sendDrafts(
   connection: Connection,
-  drafts: readonly ElectionDraft[],
+  drafts: readonly AccompaniedDraft[],
   signingKey: SigningKey,
   timeoutS: number,
 ): Promise<readonly CertifiedElection[]> {

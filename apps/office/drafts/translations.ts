@@ -1,15 +1,24 @@
 /**
- * Handles the translations in a draft file. For each language, the file maps original texts to translated
- * ones. A hash of the translations is added to the draft's description (see
- * `client/questions/translations.ts`).
+ * Attaches rules, translations and the time zone to a draft. From protocol version 4 on, they form the
+ * draft's companion. Translations that no companion can carry go into a file
+ * (`client/questions/translations.ts`).
  */
 
 import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import * as z from 'zod'
 import { certifyTranslations, TRANSLATIONS_BYTES_MAX, type Translations } from '../../../client/index.ts'
-import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
+import { ok, present, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
 import type { AnyQuestion } from '../../../core/election/index.ts'
+import { encodeCompanion, type Rules, withCompanionLine } from '../../../core/election/rules/index.ts'
+import {
+  type AccompaniedDraft,
+  checkDraft,
+  type ElectionDraft,
+  lacksCompanion,
+  RELEASE,
+  rulesOf,
+} from '../../../core/ledger/index.ts'
 import { replaceFile } from '../../../node/file-system.ts'
 
 /** The schema of the field `translations`. */
@@ -22,6 +31,55 @@ export interface Texts {
   readonly name: string
   readonly description: string
   readonly questions: readonly AnyQuestion[]
+}
+
+/** The parts of a draft file for which a Belenios election has no field. */
+export interface Attachments {
+  readonly rules?: Rules | undefined
+  readonly translations?: Translations | undefined
+  readonly timeZone?: string | undefined
+}
+
+type Accompanied = Result<AccompaniedDraft, Refusal<'draft-invalid'>>
+
+/**
+ * Returns the draft as a network with this protocol version takes it, checked against the ledger's limits.
+ * Before version 4, it refuses rules and leaves out the time zone.
+ */
+export function accompanied(draft: ElectionDraft, attachments: Attachments, version: number): Accompanied {
+  if (lacksCompanion({ draft }))
+    return refuse('draft-invalid', '"description": remove its last line; psephos adds "Companion:" itself')
+  const { rules, translations, timeZone } = attachments
+  const description = certifiedDescription(draft, translations)
+  if (!description.ok) return description
+  const withFile = { ...draft, description: description.value }
+  if (rulesOf(RELEASE, version)?.hasSafeguards !== true)
+    return rules === undefined ? checked(withFile) : refuse('draft-invalid', rulesNeedUpgrade(version))
+  const whole = withCompanion(draft, attachments)
+  return whole.ok ? whole : withCompanion(withFile, { rules, timeZone })
+}
+
+function rulesNeedUpgrade(version: number): string {
+  return (
+    'rules such as seats, a majority or a quorum need protocol version 4, but this network has ' +
+    `version ${version}. Ask its validators to upgrade (psephos governance --help), or leave the rules out`
+  )
+}
+
+function withCompanion(draft: ElectionDraft, { rules, translations, timeZone }: Attachments): Accompanied {
+  const companion = present({ rules, translations, timeZone })
+  if (Object.keys(companion).length === 0) return checked(draft)
+  const text = encodeCompanion(companion, draft.questions)
+  if (!text.ok) return text
+  const description = withCompanionLine(draft.description, text.value)
+  const whole = checked({ ...draft, description, companion: text.value })
+  // A time zone alone must not make a draft too long that earlier releases accept.
+  return !whole.ok && rules === undefined && translations === undefined ? checked(draft) : whole
+}
+
+function checked(draft: AccompaniedDraft): Accompanied {
+  const form = checkDraft(draft)
+  return form.ok ? ok(draft) : refuse('draft-invalid', form.error.detail)
 }
 
 /**

@@ -1,5 +1,7 @@
-/** Loads the translations of an election's texts from the server that serves the pages. */
-import { readDescription, readTranslations } from '../../../client/index.ts'
+/**
+ * Loads the translations of an election's texts from its companion, or from the server that serves the pages.
+ */
+import { readDescription, readTranslations, type Translations } from '../../../client/index.ts'
 import { setTranslations } from './original.ts'
 
 /**
@@ -9,18 +11,23 @@ import { setTranslations } from './original.ts'
 let reads = 0
 
 /**
- * Loads the file that holds an election's translations, and returns `description` without the line that gives
- * the file's hash. If the file is missing or invalid, the page shows only the original texts.
+ * Makes the page use an election's translations, and returns the text of its description. `carried` are the
+ * translations in the election's companion. Without them, the description may name a file. If that file is
+ * missing or invalid, the page shows only the original texts.
  */
-export async function loadTranslations(description: string): Promise<string> {
+export async function loadTranslations(description: string, carried?: Translations): Promise<string> {
   const { text, file } = readDescription(description)
   const read = ++reads
-  const found =
-    file === undefined
-      ? undefined
-      : await fetch(`translations/${file}`)
-          .then(async (response) => (response.ok ? new Uint8Array(await response.arrayBuffer()) : undefined))
-          .catch(() => undefined)
-  if (read === reads) setTranslations((found && file && readTranslations(found, file)) || {})
+  const translations = carried ?? (file === undefined ? undefined : await fetchTranslations(file))
+  if (read === reads) setTranslations(translations ?? {})
   return text
+}
+
+async function fetchTranslations(file: string): Promise<Translations | undefined> {
+  try {
+    const response = await fetch(`translations/${file}`)
+    return response.ok ? readTranslations(new Uint8Array(await response.arrayBuffer()), file) : undefined
+  } catch {
+    return undefined
+  }
 }

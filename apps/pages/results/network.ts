@@ -14,7 +14,7 @@ import {
 } from '../../../client/index.ts'
 import type { Site } from '../../../client/site.ts'
 import { type Result, toHex } from '../../../core/base/index.ts'
-import { networkIdOf, parseGenesis } from '../../../core/ledger/index.ts'
+import { companionOf, type ElectionRecord, networkIdOf, parseGenesis } from '../../../core/ledger/index.ts'
 import { createPageTransport } from '../../../network/browser.ts'
 import { openIndexedDatabase } from '../../../storage/browser.ts'
 import { clientOptions } from '../parts/opening.ts'
@@ -51,13 +51,13 @@ export async function openNetwork(site: Site): Promise<Network> {
   const client = clientOf(reader)
   const election: Client['election'] = async (uuid) => {
     const read = await client.election(uuid)
-    if (read.ok) await loadTranslations(read.value.record.draft.description)
+    if (read.ok) await translate(read.value.record)
     return read
   }
   const poll: Client['poll'] = async (id) => {
     const read = await client.poll(id)
     const [first] = read.ok ? read.value.electorates : []
-    if (first !== undefined) await loadTranslations(first.read.record.draft.description)
+    if (first !== undefined) await translate(first.read.record)
     return read
   }
   return { client: { ...client, election, poll }, trust }
@@ -68,4 +68,8 @@ export async function answered<T>(answer: Promise<Result<T, ClientError>>): Prom
   const result = await answer
   if (result.ok) return result.value
   throw new PsephosError(result.error.code as PsephosError['code'], result.error.detail)
+}
+
+async function translate(record: ElectionRecord): Promise<void> {
+  await loadTranslations(record.draft.description, companionOf(record).translations)
 }

@@ -1,19 +1,18 @@
 /** Lists an election's translations, so that registrars can read all of them before they sign the roll. */
 import { readDescription } from '../../../client/index.ts'
-import type { ElectionRecord } from '../../../core/ledger/index.ts'
+import { companionOf, type ElectionRecord } from '../../../core/ledger/index.ts'
 import { element, inOrder } from '../parts/element.ts'
 import { allTranslations } from '../parts/original.ts'
 import { section, type Words } from './words.ts'
 
 /**
- * Lists each original text with its translation, grouped by language. Returns undefined if the election's
- * description does not refer to a translations file.
+ * Lists each original text with its translation, grouped by language. Returns undefined if the election has
+ * no translations.
  */
-export function translationsSection(
-  { texts }: Words,
-  { draft, roll }: ElectionRecord,
-): HTMLElement | undefined {
-  if (readDescription(draft.description).file === undefined) return undefined
+export function translationsSection({ texts }: Words, record: ElectionRecord): HTMLElement | undefined {
+  const { draft, roll } = record
+  const hasFile = readDescription(draft.description).file !== undefined
+  if (!hasFile && companionOf(record).translations === undefined) return undefined
   const languages = Object.entries(allTranslations()).map(([language, pairs]) =>
     element('details', {}, element('summary', {}, language), pairsList(pairs)),
   )

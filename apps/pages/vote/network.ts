@@ -3,10 +3,11 @@
  */
 
 import { doubtsIn, methodOf, parseLetterLink } from '../../../client/index.ts'
-import { type LogInVoter, type OpenOptions, Voter } from '../../../client/pages.ts'
+import { type Election, type LogInVoter, type OpenOptions, Voter } from '../../../client/pages.ts'
 import { toHex, utf8 } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
 import { createPaperCode, paperCodeText } from '../../../core/election/index.ts'
+import type { Companion } from '../../../core/election/rules/index.ts'
 import { codeOf } from '../parts/problem.ts'
 import { loadTranslations } from '../parts/translations.ts'
 import { plainCode } from './typing.ts'
@@ -53,11 +54,11 @@ export async function openVoter(options: OpenOptions): Promise<NetworkClient> {
       return paperCodeText(createPaperCode(election, station, credential, random))
     },
     election: async (uuid) => {
-      const election = await voter.election(uuid)
+      const election: Election & Companion = await voter.election(uuid)
       // Skip an exchange's translations. Its texts are never shown, and they would replace the main
       // election's translations.
       if (election.exchangeFor !== undefined) return election
-      return { ...election, description: await loadTranslations(election.description) }
+      return { ...election, description: await loadTranslations(election.description, election.translations) }
     },
   }
 }

@@ -3,7 +3,17 @@
  * transactions run in order. One invalid transaction makes the whole block invalid, so each validator checks
  * for itself that everything on the chain is valid (T09).
  */
-import { assert, changed, equalBytes, ok, type Result, refuse, toHex } from '../../base/index.ts'
+import {
+  assert,
+  changed,
+  equalBytes,
+  ok,
+  present,
+  type Result,
+  refuse,
+  toHex,
+  utf8,
+} from '../../base/index.ts'
 import { type AnyBallot, addBallots, ballotId, type WeightedBallot } from '../../election/index.ts'
 import { withGrace } from '../ceremony/ceremony-grace.ts'
 import { encodeCeremony } from '../ceremony/ceremony-ssz.ts'
@@ -29,7 +39,15 @@ import {
   type TallyChanges,
   withRecord,
 } from '../state/election-state.ts'
-import { type ChangeLog, ceremonyKey, changeLog, headCodec, headKey, recordKey } from '../state/image.ts'
+import {
+  type ChangeLog,
+  ceremonyKey,
+  changeLog,
+  companionKey,
+  headCodec,
+  headKey,
+  recordKey,
+} from '../state/image.ts'
 import { encodeRecord } from '../state/record.ts'
 import { findElection, type State, stateRoot, withElection, withKeysAt } from '../state/state.ts'
 import { elementAt } from '../state/vector.ts'
@@ -165,11 +183,11 @@ function apply(
   }
   if (kind === 'draft') {
     const index = state.inside.elections.length
-    const { draft, administrator } = transaction
+    const { draft, administrator, companion } = transaction
     const drafted = newElection(index, draft, administrator, moment)
-    const election = sealed(
-      hasSafeguards ? withRecord(drafted, { safeguards: newSafeguards(draft, moment.time) }) : drafted,
-    )
+    const safeguards = hasSafeguards ? newSafeguards(draft, moment.time) : undefined
+    const election = sealed(withRecord(drafted, present({ safeguards, companion })))
+    if (companion !== undefined) log.put(companionKey(index), utf8(companion))
     workspace.touched.set(index, election)
     log.put(ceremonyKey(index), encodeCeremony(election.ceremony))
     return become(withElection(state, election))
@@ -256,7 +274,8 @@ export function closeWorkspace(workspace: Workspace): State {
     const done = sealed(tallied(voted, workspace.counted.get(index) ?? []))
     const before = elementAt(state.inside.elections, index).ceremony
     state = withElection(state, done)
-    workspace.log.put(recordKey(index), encodeRecord(done.record))
+    const { companion: _, ...stored } = done.record
+    workspace.log.put(recordKey(index), encodeRecord(stored))
     if (done.ceremony !== before) workspace.log.put(ceremonyKey(index), encodeCeremony(done.ceremony))
   }
   return state

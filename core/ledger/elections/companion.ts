@@ -1,14 +1,79 @@
-/** Reads the companion that travels with a draft from protocol version 4 on. */
-import { type Companion, decodeCompanion } from '../../election/rules/index.ts'
+/**
+ * Checks and reads a draft's companion. From protocol version 4 on, the companion travels in the draft's
+ * transaction and stays in the record, so an election never exists without the companion that it names.
+ */
+import { assert, present, remembered } from '../../base/index.ts'
+import {
+  type Companion,
+  decodeCompanion,
+  MAX_COMPANION_BYTES,
+  splitDescription,
+} from '../../election/rules/index.ts'
+import { MAX_DRAFT_BYTES, MAX_TRANSACTION_BYTES } from '../limits.ts'
+import type { TransactionOf } from '../transactions/transaction.ts'
 import type { ElectionDraft, ElectionRecord } from '../types.ts'
+
+assert(
+  MAX_DRAFT_BYTES + MAX_COMPANION_BYTES + 256 < MAX_TRANSACTION_BYTES,
+  'every draft fits a transaction together with its companion',
+)
+
+/** Maximum length of the reason why a companion is refused. The reason can quote the companion. */
+const MAX_FAULT_LENGTH = 256
 
 /** A draft that is about to be sent, with the text of the companion that its description names. */
 export interface AccompaniedDraft extends ElectionDraft {
   readonly companion?: string
 }
 
+/** The fields that a draft's transaction and its election's record have in common. */
+export type WithCompanion = Pick<ElectionRecord, 'draft' | 'companion'>
+
+/** Returns the unsigned transaction that drafts an election. */
+export function draftBody(
+  { companion, ...draft }: AccompaniedDraft,
+  administrator: Uint8Array,
+): Omit<TransactionOf<'draft'>, 'signature'> {
+  return { kind: 'draft', draft, administrator, ...present({ companion }) }
+}
+
+/**
+ * Caches a function of a draft and its companion. The draft is the key, because all versions of an election's
+ * record share the same draft object.
+ */
+export function rememberedByDraft<V>(compute: (of: WithCompanion) => V): (of: WithCompanion) => V {
+  const valuesOf = remembered((_: ElectionDraft) => new Map<string | undefined, V>())
+  return (of) => {
+    const values = valuesOf(of.draft)
+    if (!values.has(of.companion)) values.set(of.companion, compute(of))
+    return values.get(of.companion) as V
+  }
+}
+
 /** Returns an election's rules, translations and time zone. Without a valid companion, all are missing. */
-export function companionOf({ draft, companion }: Pick<ElectionRecord, 'draft' | 'companion'>): Companion {
-  const decoded = companion === undefined ? undefined : decodeCompanion(companion, draft)
-  return decoded?.ok === true ? decoded.value : {}
+export const companionOf: (election: WithCompanion) => Companion = rememberedByDraft(
+  ({ draft, companion }) => {
+    const decoded = companion === undefined ? undefined : decodeCompanion(companion, draft)
+    return decoded?.ok === true ? decoded.value : {}
+  },
+)
+
+/** Describes why a companion, or the lack of one, does not fit a draft; undefined if it fits. */
+export const faultOfCompanion: (election: WithCompanion) => string | undefined = rememberedByDraft(
+  ({ draft, companion }) => {
+    if (companion === undefined) {
+      const isNamed = splitDescription(draft.description).hash !== undefined
+      return isNamed ? "the description's last line names a companion, but the draft has none" : undefined
+    }
+    const decoded = decodeCompanion(companion, draft)
+    return decoded.ok ? undefined : decoded.error.detail.slice(0, MAX_FAULT_LENGTH)
+  },
+)
+
+/**
+ * Whether an election's rules are unknown, because its record lacks the companion that its description names.
+ * Blocks before protocol version 4 can hold such a draft.
+ */
+export function lacksCompanion(election: WithCompanion): boolean {
+  return faultOfCompanion(election) !== undefined
 }

@@ -9,7 +9,7 @@ import { equalBytes, toHex } from '../../base/index.ts'
 import * as limits from '../limits.ts'
 import type { State } from '../state/state.ts'
 import { elementAt } from '../state/vector.ts'
-import type { ElectionDraft } from '../types.ts'
+import type { WithCompanion } from './companion.ts'
 import { placesOf } from './used-places.ts'
 
 const DAY_MS = 86_400_000
@@ -21,10 +21,10 @@ const DAY_MS = 86_400_000
 export function faultOfPlaces(
   state: State,
   administrator: Uint8Array,
-  draft: ElectionDraft,
+  drafted: WithCompanion,
   time: number,
 ): string | undefined {
-  const needed = placesOf(draft)
+  const needed = placesOf(drafted)
   if ((state.inside.usedPlaces.get(toHex(administrator)) ?? 0) + needed > limits.MAX_PLACES_EVER)
     return 'this administrator has drafted as much as one key ever may; ask the validators to admit a new key'
   const { own, all } = livePlaces(state, administrator)
@@ -40,8 +40,8 @@ function livePlaces({ inside }: State, administrator: Uint8Array): { own: number
   const places = { own: 0, all: 0 }
   for (const index of inside.live) {
     const { record } = elementAt(inside.elections, index)
-    places.all += placesOf(record.draft)
-    if (equalBytes(record.administrator, administrator)) places.own += placesOf(record.draft)
+    places.all += placesOf(record)
+    if (equalBytes(record.administrator, administrator)) places.own += placesOf(record)
   }
   return places
 }
@@ -51,7 +51,7 @@ function placesSince({ inside }: State, administrator: Uint8Array, since: number
   for (let index = inside.elections.length - 1; index >= 0; index--) {
     const { record } = elementAt(inside.elections, index)
     if ((record.safeguards?.draftedAt ?? -1) < since) break
-    if (equalBytes(record.administrator, administrator)) places += placesOf(record.draft)
+    if (equalBytes(record.administrator, administrator)) places += placesOf(record)
   }
   return places
 }

@@ -1,4 +1,5 @@
 /** Checks the rules for a new draft that depend on the ledger state. `draft.ts` checks the other rules. */
+
 import { equalBytes, ok, refuse, remembered, toHex } from '../../base/index.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../../election/index.ts'
 import { exchangeIn, exchangeUuidsWhile } from '../../election/internal.ts'
@@ -10,6 +11,7 @@ import type { Find } from '../state/election-state.ts'
 import { isRegistered, type State } from '../state/state.ts'
 import type { Checked, TransactionOf } from '../transactions/transaction.ts'
 import type { ElectionDraft, Genesis, Party } from '../types.ts'
+import { faultOfCompanion, type WithCompanion } from './companion.ts'
 import { checkDraft, checkDraftForm, checkExtraDepth } from './draft.ts'
 import { faultOfPlaces } from './draft-places.ts'
 import { electorateUuid, isPollId } from './poll.ts'
@@ -30,10 +32,11 @@ const questionsFaultOf = remembered(faultOfQuestions)
 export function checkNewDraft(
   state: State,
   find: Find,
-  { draft, administrator }: TransactionOf<'draft'>,
+  transaction: TransactionOf<'draft'>,
   time: number,
   hasLimits: boolean,
 ): Checked {
+  const { draft, administrator } = transaction
   const { inside } = state
   const rules = nextRules(state)
   const genesis = genesisAt(state, state.head.height + 1)
@@ -56,7 +59,9 @@ export function checkNewDraft(
     faultOfClosing(draft) ??
     questionsFaultOf(draft) ??
     faultOfNames(draft, genesis) ??
-    faultOfPlaces(state, administrator, draft, time) ??
+    faultOfPlaces(state, administrator, transaction, time) ??
+    faultOfAccompaniedExchange(transaction) ??
+    faultOfCompanion(transaction) ??
     faultOfExchanges(draft, administrator, find) ??
     faultOfPollId(draft, find)
   return fault === undefined ? ok(undefined) : refuse('draft-invalid', fault)
@@ -68,6 +73,12 @@ function isTyped(question: AnyQuestion): boolean {
 
 function faultOfClosing({ closesAt }: ElectionDraft): string | undefined {
   return closesAt > limits.MAX_CLOSING_MS ? 'closesAt must be before the year 10000' : undefined
+}
+
+/** Refuses a companion of an exchange, because no page or command would show it. */
+function faultOfAccompaniedExchange({ draft, companion }: WithCompanion): string | undefined {
+  const isAccompanied = companion !== undefined && exchangeOf(draft.questions) !== undefined
+  return isAccompanied ? 'an exchange cannot have a companion' : undefined
 }
 
 /**

@@ -4,10 +4,11 @@
  *
  * Each electorate is an ordinary election with its own roll, key and result. That election's uuid begins with
  * the poll's id and ends with the electorate's number. The poll's id is a hash of all the electorates' names
- * and of everything that they have in common (network, administrator, questions, times). So anyone with a
- * poll's certified records, or its archives, can verify that the electorates belong together and that no
- * electorate is missing.
+ * and of everything that they have in common (network, administrator, questions, times, companion). So anyone
+ * with a poll's certified records, or its archives, can verify that the electorates belong together and that
+ * no electorate is missing.
  */
+
 import {
   assert,
   bigEndian,
@@ -22,8 +23,10 @@ import {
 } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'
 import { anyQuestionsJson, base58Digits, isUuid } from '../../election/index.ts'
+import { splitDescription } from '../../election/rules/index.ts'
 import { MAX_ELECTORATES } from '../limits.ts'
 import type { ElectionDraft, ElectionRecord } from '../types.ts'
+import type { AccompaniedDraft } from './companion.ts'
 
 /**
  * Length of a poll's id in base58 characters. This gives 164 bits, enough that no attacker can find two polls
@@ -40,28 +43,28 @@ export interface PollNames {
   readonly electorates: readonly string[]
 }
 
-type Common = Pick<ElectionDraft, 'questions' | 'opensAt' | 'closesAt'>
+type Common = Pick<ElectionDraft, 'description' | 'questions' | 'opensAt' | 'closesAt'>
 
 export interface IdentifiedPoll {
   readonly id: string
-  readonly drafts: readonly ElectionDraft[]
+  readonly drafts: readonly AccompaniedDraft[]
 }
 
 /**
- * Sets the uuids and names that link these drafts to one poll. All drafts must have the same questions and
- * times, and all `names` must be different.
+ * Sets the uuids and names that link these drafts to one poll. All drafts must have the same questions,
+ * times and companion, and all `names` must be different.
  */
 export function pollDrafts(
   networkId: Uint8Array,
   administrator: Uint8Array,
   names: PollNames,
-  drafts: readonly ElectionDraft[],
+  drafts: readonly AccompaniedDraft[],
 ): IdentifiedPoll {
   const [first] = drafts
   assert(first !== undefined && drafts.length === names.electorates.length, 'each electorate has a draft')
   assert(
     drafts.every((draft) => isCommon(draft, first)),
-    'the elections of a poll have the same questions and times',
+    'the elections of a poll have the same questions, times and companion',
   )
   const full = names.electorates.map((name) => names.poll + SEPARATOR + name)
   const id = pollId(networkId, administrator, first, full)
@@ -151,16 +154,21 @@ export function verifyPoll(
 }
 
 /**
- * Whether two elections have the same administrator, questions and times, as all elections of one poll must.
+ * Whether two elections have the same administrator, questions, times and companion, as those of a poll must.
  */
 export function canSharePoll(record: ElectionRecord, other: ElectionRecord): boolean {
-  return equalBytes(record.administrator, other.administrator) && isCommon(record.draft, other.draft)
+  return (
+    equalBytes(record.administrator, other.administrator) &&
+    record.companion === other.companion &&
+    isCommon(record.draft, other.draft)
+  )
 }
 
 function isCommon(draft: Common, other: Common): boolean {
   return (
     draft.opensAt === other.opensAt &&
     draft.closesAt === other.closesAt &&
+    splitDescription(draft.description).hash === splitDescription(other.description).hash &&
     anyQuestionsJson(draft.questions) === anyQuestionsJson(other.questions)
   )
 }
@@ -172,12 +180,13 @@ function isCommon(draft: Common, other: Common): boolean {
 function pollId(
   networkId: Uint8Array,
   administrator: Uint8Array,
-  { questions, opensAt, closesAt }: Common,
+  { description, questions, opensAt, closesAt }: Common,
   names: readonly string[],
 ): string {
   const facts = JSON.stringify([toHex(administrator), opensAt, closesAt, names])
+  const companion = splitDescription(description).hash ?? ''
   const hash = sha256(
-    concat(utf8('psephos/poll/1'), networkId, utf8(`${facts}${anyQuestionsJson(questions)}`)),
+    concat(utf8('psephos/poll/1'), networkId, utf8(`${facts}${anyQuestionsJson(questions)}${companion}`)),
   )
   return base58Digits(bigEndian(hash), ID_LENGTH)
 }

@@ -2,15 +2,17 @@
  * Measures the size of an election in a unit called *places*, and counts the places that each administrator
  * has used. `draft-places.ts` enforces the limits.
  */
-import { remembered, toHex } from '../../base/index.ts'
+
+import { toHex, utf8 } from '../../base/index.ts'
 import { choiceCount } from '../../election/index.ts'
 import { draftCodec } from '../state/record.ts'
-import type { ElectionDraft, ElectionRecord } from '../types.ts'
+import type { ElectionRecord } from '../types.ts'
+import { rememberedByDraft, type WithCompanion } from './companion.ts'
 import { allTrustees } from './trustees.ts'
 
-/** Measures an election's size in places: usually one, and more for a large draft, tally or key ceremony. */
-export const placesOf: (draft: ElectionDraft) => number = remembered((draft) => {
-  const bytes = draftCodec.encode(draft).length
+/** Measures an election's size in places: one, and more for a large draft, companion, tally or ceremony. */
+export const placesOf: (election: WithCompanion) => number = rememberedByDraft(({ draft, companion }) => {
+  const bytes = draftCodec.encode(draft).length + utf8(companion ?? '').length
   const choices = draft.questions.reduce((sum, question) => sum + choiceCount(question), 0)
   const coefficients = draft.trustees.length * draft.trusteeThreshold
   const parts = [bytes / 4096, choices / 16, allTrustees(draft).length / 8, coefficients / 256]
@@ -24,7 +26,7 @@ export const placesOf: (draft: ElectionDraft) => number = remembered((draft) => 
 export type UsedPlaces = ReadonlyMap<string, number>
 
 /** Adds the size of a new election to its administrator's total. */
-export function withPlacesOf(used: UsedPlaces, { administrator, draft }: ElectionRecord): UsedPlaces {
-  const key = toHex(administrator)
-  return new Map(used).set(key, (used.get(key) ?? 0) + placesOf(draft))
+export function withPlacesOf(used: UsedPlaces, record: ElectionRecord): UsedPlaces {
+  const key = toHex(record.administrator)
+  return new Map(used).set(key, (used.get(key) ?? 0) + placesOf(record))
 }

@@ -7,12 +7,15 @@
  * totals. Only statements made since the last agreement count towards a new agreement. Otherwise one
  * registrar could change the result by repeating another registrar's old mistake.
  */
+
 import { ok, refuse } from '../../base/index.ts'
 import { type AnyQuestion, choiceCount, isLists, isNumbers } from '../../election/index.ts'
+import { companionOf, type WithCompanion } from '../elections/companion.ts'
 import { MAX_PAPER_STATEMENTS, MAX_TOTAL_WEIGHT } from '../limits.ts'
 import { type ElectionState, withRecord } from '../state/election-state.ts'
 import type { Checked, TransactionOf } from '../transactions/transaction.ts'
 import type { ElectionRecord, Paper, PaperAgreement, PaperTotals } from '../types.ts'
+import { areSameDetails, faultOfDetails } from './details.ts'
 import { numberOf, paperOf } from './paper.ts'
 
 /**
@@ -31,8 +34,20 @@ export function checkPaperTotals(
     return refuse('stale-totals', `this registrar has stated totals number ${last?.number ?? 0} since`)
   if (hasLimits && number > MAX_PAPER_STATEMENTS)
     return refuse('totals-invalid', `a registrar can state totals at most ${MAX_PAPER_STATEMENTS} times`)
-  const fault = formFault(record, totals) ?? (hasLimits ? excessOverRoll(record, totals) : undefined)
+  const fault = hasLimits ? faultOfTotals(record, totals) : formFault(record, totals)
   return fault === undefined ? ok(undefined) : refuse('totals-invalid', fault)
+}
+
+/** Whether an election's paper totals must have details, because its rules need them for a verdict. */
+export function needsDetails(election: WithCompanion): boolean {
+  return companionOf(election).rules !== undefined
+}
+
+/** Describes why the ledger would refuse these figures; undefined if it would accept them. */
+export function faultOfTotals(record: ElectionRecord, totals: PaperTotals): string | undefined {
+  if (totals.details === undefined && needsDetails(record))
+    return 'the election has rules, so the totals must also state the invalid ballots of each question'
+  return formFault(record, totals) ?? excessOverRoll(record, totals) ?? faultOfDetails(record, totals)
 }
 
 /** Returns how many votes one ballot can give in a question whose votes are added up. */
@@ -68,7 +83,7 @@ function formFault({ draft, roll }: ElectionRecord, { ballots, counts }: PaperTo
  */
 export function excessOverRoll(
   { draft, roll, tickets }: ElectionRecord,
-  { ballots, counts }: PaperTotals,
+  { ballots, counts, details }: PaperTotals,
 ): string | undefined {
   const byTicket = tickets === undefined ? 0 : tickets.absent + tickets.opened + tickets.waiting
   const voters = (roll?.voters ?? 0) + byTicket
@@ -76,6 +91,8 @@ export function excessOverRoll(
   // Skip the check of weights if any tickets were struck off. Their voters may have no credential on the
   // roll, and then the election's record does not know their weights.
   if (roll?.isWeighted !== true || byTicket > 0) return undefined
+  if (details !== undefined && details.weight > roll.totalWeight)
+    return `paper ballots with a weight of ${details.weight}, but the whole roll has ${roll.totalWeight}`
   const at = draft.questions.findIndex((question, i) => exceeds(counts[i] ?? [], question, roll.totalWeight))
   return at < 0
     ? undefined
@@ -93,8 +110,8 @@ export function applyPaperTotals(
   const stated = [...others, { registrar: own, number, totals }].sort((a, b) => a.registrar - b.registrar)
   const next = withRecord(election, { paper: { ...before, totals: stated } })
   if (safeguards === undefined) return next
-  const isStanding = safeguards.agreement !== undefined && isSame(safeguards.agreement.totals, totals)
-  const agreeing = unspentStatements(next.record).filter((one) => isSame(one.totals, totals))
+  const isStanding = safeguards.agreement !== undefined && areSameTotals(safeguards.agreement.totals, totals)
+  const agreeing = unspentStatements(next.record).filter((one) => areSameTotals(one.totals, totals))
   if (isStanding || agreeing.length < draft.registrarThreshold) return next
   return withRecord(next, { safeguards: { ...safeguards, agreement: agreementOn(next.record, totals) } })
 }
@@ -123,10 +140,10 @@ export function agreedTotals(record: ElectionRecord): PaperTotals | undefined {
 export function agreementOf(record: ElectionRecord): PaperAgreement | undefined {
   const all = (record.paper?.totals ?? []).map(({ totals }) => totals)
   const agreed = all.filter(
-    (totals) => all.filter((other) => isSame(other, totals)).length >= record.draft.registrarThreshold,
+    (totals) => all.filter((other) => areSameTotals(other, totals)).length >= record.draft.registrarThreshold,
   )
   const [first] = agreed
-  if (first === undefined || !agreed.every((totals) => isSame(totals, first))) return undefined
+  if (first === undefined || !agreed.every((totals) => areSameTotals(totals, first))) return undefined
   return excessOverRoll(record, first) === undefined ? agreementOn(record, first) : undefined
 }
 
@@ -137,6 +154,11 @@ function agreementOn({ draft, paper }: ElectionRecord, totals: PaperTotals): Pap
   return { totals, numbers }
 }
 
-function isSame(one: PaperTotals, other: PaperTotals): boolean {
-  return one.ballots === other.ballots && one.counts.join('|') === other.counts.join('|')
+/** Whether two statements agree. Totals with details never agree with totals without them. */
+export function areSameTotals(one: PaperTotals, other: PaperTotals): boolean {
+  return (
+    one.ballots === other.ballots &&
+    one.counts.join('|') === other.counts.join('|') &&
+    areSameDetails(one.details, other.details)
+  )
 }

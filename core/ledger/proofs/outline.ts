@@ -5,10 +5,12 @@
  * branch leads from there to the state root. The verifiers are safe to call with hostile input, and return
  * only proved values.
  */
+
 import { hashInto } from '@chainsafe/persistent-merkle-tree'
 import { assert, equalBytes, ok, refuse, remembered } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
 import { MAX_DRAFT_BYTES, MAX_RECORD_BYTES } from '../limits.ts'
+import { type AnnexedRecord, annexed } from '../state/annex.ts'
 import { DRAFT_FIELDS, fieldCount, RECORD_FIELDS } from '../state/record.ts'
 import { findElection, isRecordIn, RECORD_BRANCH_LENGTH, recordBranch, type State } from '../state/state.ts'
 import type { ElectionDraft, ElectionRecord } from '../types.ts'
@@ -16,9 +18,9 @@ import { isBranch, isZero, ROOT_BYTES, type Verified } from './merkle.ts'
 
 /**
  * Every field that an outline can prove: the fields of the record and of its draft. No two fields have the
- * same name.
+ * same name. An outline has neither the companion nor the details of paper totals (annex.ts).
  */
-export type OutlineValues = ElectionRecord & ElectionDraft
+export type OutlineValues = Omit<ElectionRecord, 'companion'> & ElectionDraft
 export type OutlineField = keyof OutlineValues & string
 /** The proved fields. Optional fields that the record lacks are absent here too. */
 export type Outline<F extends OutlineField> = Pick<OutlineValues, F>
@@ -63,7 +65,7 @@ function codecsOf<T>(fields: ssz.Fields<T>, maxBytes: number): FieldCodecs<T> {
   return new Map(all.map(([name, field]) => [name, ssz.codecOf(field, maxBytes)]))
 }
 
-const OF_RECORD: FieldCodecs<ElectionRecord> = codecsOf(RECORD_FIELDS, MAX_RECORD_BYTES)
+const OF_RECORD: FieldCodecs<AnnexedRecord> = codecsOf(RECORD_FIELDS, MAX_RECORD_BYTES)
 const OF_DRAFT: FieldCodecs<ElectionDraft> = codecsOf(DRAFT_FIELDS, MAX_DRAFT_BYTES)
 const DRAFT_PLACE: number = [...OF_RECORD.keys()].indexOf('draft')
 assert(
@@ -71,6 +73,7 @@ assert(
   'no field of a draft has the name of a field of a record',
 )
 
+const annexedOf = remembered(annexed)
 const rootsOfRecord = rootsBy(OF_RECORD, fieldCount)
 const rootsOfDraft = rootsBy(OF_DRAFT, () => OF_DRAFT.size)
 /**
@@ -93,7 +96,8 @@ export function proveOutline(
 ): OutlineProof | undefined {
   const election = findElection(state, uuid)
   if (election === undefined) return undefined
-  const { index, record } = election
+  const { index } = election
+  const record = annexedOf(election.record)
   const ofDraft = chosen(OF_DRAFT, fields)
   const roots = rootsOfRecord(record)
   return {

@@ -2,7 +2,9 @@
  * Groups the entries of a stored state (image.ts) by kind while the state is loaded. Each board is kept in
  * flat byte arrays, because one object per ballot would use many times more memory than the board's data.
  */
-import { type Refusal, type Result, toHex } from '../../base/index.ts'
+
+import { fromUtf8, type Refusal, type Result, toHex } from '../../base/index.ts'
+import { MAX_COMPANION_BYTES } from '../../election/rules/index.ts'
 import { BOARD_ENTRY_BYTES, type Head, headCodec } from './image.ts'
 
 /** The error for a stored state that is invalid. It is thrown and caught only inside the ledger. */
@@ -20,6 +22,7 @@ export function sound<T>(what: string, decoded: Result<T, Refusal>): T {
 
 export interface ElectionParts {
   record?: Uint8Array
+  companion?: string
   ceremony?: Uint8Array
   /** The chunks of rolls, by the registrar's key in hexadecimal, then by the chunk's index. */
   readonly chunks: Map<string, Map<number, Uint8Array>>
@@ -100,6 +103,8 @@ export class ImageParts {
     else if (kind === 'a' && key.length === 1) this.amendments = value
     else if (kind === 'v' && key.length === 5) this.convicted.set(index, value)
     else if (kind === 'r' && key.length === 5) this.#election(index).record = value
+    else if (kind === 'o' && key.length === 5 && value.length <= MAX_COMPANION_BYTES)
+      this.#election(index).companion = fromUtf8(value) ?? damaged('a companion is not UTF-8')
     else if (kind === 'k' && key.length === 5) this.#election(index).ceremony = value
     else if (kind === 'b' && key.length === 9) this.#election(index).board.put(view.getUint32(5), value)
     else if (kind === 's' && key.length === 9 && value.length === 4)

@@ -9,7 +9,8 @@
  *                                               file
  *   h                                           the last block's height, id, time and state root, and the
  *                                               number of elections
- *   r <election: 4>                             the election's record, SSZ
+ *   r <election: 4>                             the election's record without its companion, SSZ
+ *   o <election: 4>                             the election's companion, if it has one; written once
  *   k <election: 4>                             the election's key ceremony, SSZ
  *   c <election: 4> <registrar: 32> <chunk: 4>  the packed entries of a roll chunk; stored when the chunk is
  *                                               published, and kept if the roll is accepted
@@ -68,6 +69,7 @@ export const governanceKey = (): Uint8Array => keyOf('g')
  */
 export const amendmentsKey = (): Uint8Array => keyOf('a')
 export const recordKey = (election: number): Uint8Array => keyOf('r', election)
+export const companionKey = (election: number): Uint8Array => keyOf('o', election)
 export const ceremonyKey = (election: number): Uint8Array => keyOf('k', election)
 export const chunkKey = (election: number, registrar: Uint8Array, chunk: number): Uint8Array =>
   keyOf('c', election, registrar, chunk)

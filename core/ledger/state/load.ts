@@ -128,7 +128,9 @@ function loadConvictions(state: State, convicted: ReadonlyMap<number, Uint8Array
 }
 
 function loadElection(index: number, parts: ElectionParts): ElectionState {
-  const record = sound('record', decodeRecord(parts.record ?? damaged('no record')))
+  const stored = sound('record', decodeRecord(parts.record ?? damaged('no record')))
+  // The companion is not checked again, because the state root covers it.
+  const record = parts.companion === undefined ? stored : { ...stored, companion: parts.companion }
   const { draft, administrator } = record
   sound('the draft', checkDraftForm(draft))
   const rolls = loadRolls(record, parts)

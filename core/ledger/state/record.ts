@@ -7,7 +7,6 @@ import { assert, refuse } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
 import { SIGNATURE_BYTES } from '../../crypto/index.ts'
 import { type Counts, FACTOR_PROOF_BYTES } from '../../election/index.ts'
-import { MAX_COMPANION_BYTES } from '../../election/rules/index.ts'
 import { QUESTIONS } from '../elections/questions-ssz.ts'
 import * as limits from '../limits.ts'
 import type {
@@ -23,6 +22,7 @@ import type {
   TicketBatch,
   Tickets,
 } from '../types.ts'
+import { ANNEX, type AnnexedRecord, annexed, unannexed } from './annex.ts'
 
 const TEXT = ssz.textUpTo(limits.MAX_TEXT_BYTES)
 const PARTIES: ssz.Schema<readonly Party[]> = ssz.listOf(
@@ -49,10 +49,11 @@ export const DRAFT_FIELDS: ssz.Fields<ElectionDraft> = {
 export const DRAFT: ssz.Schema<ElectionDraft> = ssz.constant(DRAFT_FIELDS)
 export const draftCodec: ssz.Codec<ElectionDraft> = ssz.codecOf(DRAFT, limits.MAX_DRAFT_BYTES)
 
-const COUNTS: ssz.Schema<Counts> = ssz.listOf(
+export const COUNTS: ssz.Schema<Counts> = ssz.listOf(
   ssz.listOf(ssz.BIG_UINT64, limits.MAX_CHOICES),
   limits.MAX_QUESTIONS,
 )
+/** Paper totals without their details. A record has the details in its annex. */
 export const PAPER_TOTALS: ssz.Schema<PaperTotals> = ssz.container<Omit<PaperTotals, 'details'>>({
   ballots: ssz.UINT32,
   counts: COUNTS,
@@ -62,7 +63,7 @@ export const PAPER_TOTALS: ssz.Schema<PaperTotals> = ssz.container<Omit<PaperTot
 const PHASES: readonly Phase[] = ['draft', 'frozen', 'open', 'decrypting', 'tallied', 'abandoned', 'sorting']
 const SIGNERS = ssz.listOf(ssz.BYTES32, limits.MAX_REGISTRARS)
 
-const FIELDS: ssz.Fields<Omit<ElectionRecord, LaterField>> = {
+const FIELDS: ssz.Fields<Omit<AnnexedRecord, LaterField>> = {
   draft: DRAFT,
   administrator: ssz.BYTES32,
   phase: ssz.oneOf('phase', PHASES),
@@ -186,29 +187,29 @@ const SAFEGUARDS: ssz.Schema<Safeguards> = ssz.container({
   agreement: ssz.optional(ssz.container({ totals: PAPER_TOTALS, numbers: BY_REGISTRAR })),
 })
 
-export const RECORD_FIELDS: ssz.Fields<ElectionRecord> = {
+export const RECORD_FIELDS: ssz.Fields<AnnexedRecord> = {
   ...FIELDS,
   paper: ssz.optional(PAPER),
   mixing: ssz.optional(MIXING),
   tickets: ssz.optional(TICKETS),
   safeguards: ssz.optional(SAFEGUARDS),
-  companion: ssz.optional(ssz.textUpTo(MAX_COMPANION_BYTES)),
+  annex: ssz.optional(ANNEX),
 }
 /**
  * Optional fields that later releases added. Absent fields at the end of this list are not encoded, so
  * records from older releases keep their bytes.
  */
-const LATER_FIELDS = ['paper', 'mixing', 'tickets', 'safeguards', 'companion'] as const
+const LATER_FIELDS = ['paper', 'mixing', 'tickets', 'safeguards', 'annex'] as const
 type LaterField = (typeof LATER_FIELDS)[number]
 const FIRST_FIELDS: number = Object.keys(FIELDS).length
 
 /** Counts the fields in a record's encoding. */
-export function fieldCount(record: Pick<ElectionRecord, LaterField>): number {
+export function fieldCount(record: Pick<AnnexedRecord, LaterField>): number {
   return FIRST_FIELDS + 1 + LATER_FIELDS.findLastIndex((name) => record[name] !== undefined)
 }
 
 interface Form {
-  readonly codec: ssz.Codec<ElectionRecord>
+  readonly codec: ssz.Codec<AnnexedRecord>
   /**
    * The first byte of every record in this form. It identifies the form, because the SSZ encoding begins with
    * the draft's offset, and that offset equals the size of the form's fixed-size part.
@@ -219,28 +220,33 @@ interface Form {
 /** The possible encodings ("forms") of a record. Form n includes the first n of `LATER_FIELDS`. */
 const FORMS: readonly Form[] = [0, ...LATER_FIELDS.keys()].map((_, later) => {
   const fields = Object.entries(RECORD_FIELDS).slice(0, FIRST_FIELDS + later)
-  const schema: ssz.Schema<ElectionRecord> = ssz.container(
-    Object.fromEntries(fields) as ssz.Fields<ElectionRecord>,
+  const schema: ssz.Schema<AnnexedRecord> = ssz.container(
+    Object.fromEntries(fields) as ssz.Fields<AnnexedRecord>,
   )
   const { fixedEnd } = schema.type as ContainerType<ssz.Fields<never>>
   assert(fixedEnd < 256, 'one byte tells the forms apart')
-  const codec: ssz.Codec<ElectionRecord> = ssz.codecOf(schema, limits.MAX_RECORD_BYTES)
+  const codec: ssz.Codec<AnnexedRecord> = ssz.codecOf(schema, limits.MAX_RECORD_BYTES)
   return { codec, firstByte: fixedEnd }
 })
 
-const codecFor = (record: ElectionRecord): ssz.Codec<ElectionRecord> =>
+const codecFor = (record: AnnexedRecord): ssz.Codec<AnnexedRecord> =>
   FORMS[fieldCount(record) - FIRST_FIELDS]!.codec
 
-export const encodeRecord: ssz.Encode<ElectionRecord> = (record) => codecFor(record).encode(record)
+export const encodeRecord: ssz.Encode<ElectionRecord> = (record) => {
+  const whole = annexed(record)
+  return codecFor(whole).encode(whole)
+}
 
 export const decodeRecord: ssz.Decode<ElectionRecord> = (bytes) => {
   const { codec } = FORMS.find(({ firstByte }) => firstByte === bytes[0]) ?? FORMS[0]!
   const record = codec.decode(bytes)
-  return !record.ok || codecFor(record.value) === codec
-    ? record
+  if (!record.ok) return record
+  return codecFor(record.value) === codec
+    ? unannexed(record.value)
     : refuse('malformed', 'a last field that is there and empty')
 }
 
 export function recordRoot(record: ElectionRecord): Uint8Array {
-  return codecFor(record).root(record)
+  const whole = annexed(record)
+  return codecFor(whole).root(whole)
 }

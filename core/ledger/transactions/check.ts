@@ -63,7 +63,10 @@ export function checkIn(
   if (rules?.takes(kind) !== true)
     return refuse('wrong-version', `the next block's protocol version knows no transaction of kind ${kind}`)
   if (kind !== 'ballot' && rules.hasSafeguards !== true && isInLongerForm(transaction))
-    return refuse('wrong-version', 'steps and proofs of factors need protocol version 4')
+    return refuse(
+      'wrong-version',
+      'companions, details of paper totals, steps and proofs of factors need protocol version 4',
+    )
   if (kind === 'draft') return checkNewDraft(state, find, transaction, time, hasLimits)
   if (kind === 'evidence') return checkEvidence(state, transaction)
   if (kind === 'motion') return checkMotion(state, transaction)

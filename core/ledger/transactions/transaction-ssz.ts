@@ -9,9 +9,10 @@
  * The bytes that the author signs have a different layout: domain tag, network id, kind, SSZ encoding of the
  * body (T15). docs/protocol.md describes both layouts, and test vectors pin them.
  *
- * Protocol version 4 adds fields to five kinds. A transaction that has such a field is in its *longer form*,
+ * Protocol version 4 adds fields to seven kinds. A transaction that has such a field is in its *longer form*,
  * and begins with a different byte. A transaction without such a field is encoded as in older versions.
  */
+
 import { assert, concat, ok, refuse, utf8 } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
 import { SIGNATURE_BYTES, sha256 } from '../../crypto/index.ts'
@@ -19,7 +20,10 @@ import { ballotId, decodeAnyBallot, encodeAnyBallot, type RollEntry } from '../.
 import { decodeEquivocation, encodeEquivocation } from '../governance/evidence-ssz.ts'
 import { MEASURE } from '../governance/measure.ts'
 import * as limits from '../limits.ts'
-import { DRAFT, FACTOR_PROOF, PAPER_TOTALS } from '../state/record.ts'
+import { PAPER_DETAILS } from '../paper/details.ts'
+import { COMPANION } from '../state/annex.ts'
+import { COUNTS, DRAFT, FACTOR_PROOF, PAPER_TOTALS } from '../state/record.ts'
+import type { PaperTotals } from '../types.ts'
 import type { Transaction, TransactionKind, TransactionOf } from './transaction.ts'
 
 export type Unsigned<T> = T extends { signature: Uint8Array } ? Omit<T, 'signature'> : never
@@ -64,7 +68,15 @@ const KINDS: readonly TransactionKind[] = [
  * The kinds of transaction to which protocol version 4 adds fields. A transaction that has such a field
  * begins with a different byte. The values of these bytes continue the numbering of KINDS.
  */
-const LONGER_KINDS = ['rollChunk', 'rollSignature', 'motion', 'mixingPart', 'partialDecryption'] as const
+const LONGER_KINDS = [
+  'rollChunk',
+  'rollSignature',
+  'motion',
+  'mixingPart',
+  'partialDecryption',
+  'draft',
+  'paperTotals',
+] as const
 type LongerKind = (typeof LONGER_KINDS)[number]
 /** Kinds are numbered from 1, so that a buffer of zeros is not a valid transaction. */
 const FIRST_KIND = 1
@@ -115,19 +127,31 @@ const STEP: ssz.Schema<number | undefined> = ssz.converted<number | undefined, n
   (step) => (step === 0 ? undefined : step),
 )
 
+/** Declares an optional property that a longer form always has. */
+function required<V>(schema: ssz.Schema<V>): ssz.Schema<V | undefined> {
+  return schema as ssz.Schema<V | undefined>
+}
+
 const LONGER_BODIES: { readonly [K in LongerKind]: ssz.Codec<Body<K>> } = {
   rollChunk: bodyOf({ ...ROLL_CHUNK, step: STEP }),
   rollSignature: bodyOf({ ...ROLL_SIGNATURE, step: STEP }),
   motion: bodyOf({ ...MOTION, step: STEP }),
   mixingPart: bodyOf({ ...MIXING_PART, step: STEP, factorProof: ssz.optional(FACTOR_PROOF) }),
-  partialDecryption: bodyOf({
-    ...PARTIAL_DECRYPTION,
-    factorProof: FACTOR_PROOF as ssz.Schema<Uint8Array | undefined>,
+  partialDecryption: bodyOf({ ...PARTIAL_DECRYPTION, factorProof: required(FACTOR_PROOF) }),
+  draft: bodyOf({ draft: DRAFT, administrator: ssz.BYTES32, companion: required(COMPANION) }),
+  paperTotals: bodyOf({
+    ...OFFICE,
+    number: ssz.UINT32,
+    totals: ssz.container<PaperTotals>({
+      ballots: ssz.UINT32,
+      counts: COUNTS,
+      details: required(PAPER_DETAILS),
+    }),
   }),
 }
 
 type ShortBody<K extends TransactionKind> = K extends LongerKind
-  ? Omit<Body<K>, 'step' | 'factorProof'>
+  ? Omit<Body<K>, 'step' | 'factorProof' | 'companion'>
   : Body<K>
 
 const BODIES: { readonly [K in AuthoredTransaction['kind']]: ssz.Codec<ShortBody<K>> } = {
@@ -176,6 +200,8 @@ function hasLongerForm(kind: TransactionKind): kind is LongerKind {
 
 /** Whether a transaction has a field that protocol version 4 added. */
 export function isInLongerForm(body: Transaction | UnsignedTransaction): boolean {
+  if (body.kind === 'draft') return body.companion !== undefined
+  if (body.kind === 'paperTotals') return body.totals.details !== undefined
   if (!hasLongerForm(body.kind)) return false
   const { step = 0, factorProof } = body as { readonly step?: number; readonly factorProof?: Uint8Array }
   return step > 0 || factorProof !== undefined

@@ -13,6 +13,8 @@ export type Transaction =
       readonly kind: 'draft'
       readonly draft: ElectionDraft
       readonly administrator: Uint8Array
+      /** The text of the companion that the draft's description names, from protocol version 4 on. */
+      readonly companion?: string
       readonly signature: Uint8Array
     }
   /**

@@ -47,7 +47,8 @@ export function randomGrades(seed: string, grades: number): readonly Ballot[] {
   })
 }
 
-function shuffled(length: number, draw: (below: number) => number): number[] {
+/** Returns the numbers below `length` in a random order. */
+export function shuffled(length: number, draw: (below: number) => number): number[] {
   const order = Array.from({ length }, (_, i) => i)
   for (let i = length - 1; i > 0; i--) {
     const j = draw(i + 1)

@@ -1,0 +1,164 @@
+import { strict as assert } from 'node:assert'
+import { budgetText, budgetView } from '../../../../apps/office/budgets/budget-text.ts'
+import {
+  type BudgetCount,
+  type BudgetOptions,
+  countBudget,
+} from '../../../../apps/office/budgets/count-budget.ts'
+import { NUMBER_MAX, PROJECTS_MAX } from '../../../../apps/office/budgets/limits.ts'
+import { type Budget, readPabulib } from '../../../../apps/office/budgets/read.ts'
+import {
+  countedPabulib,
+  type ElectionBudget,
+  electionPabulib,
+} from '../../../../apps/office/budgets/write.ts'
+import { orFail } from '../../../../apps/office/error.ts'
+import { fundProjects } from '../../../../core/election/verdict/index.ts'
+
+const TOWN = `META
+key;value
+unit;Harbour
+budget;100.50
+currency;EUR
+vote_type;approval
+rule;greedy
+num_votes;4
+max_length;2
+PROJECTS
+project_id;cost;votes;name;selected;longitude
+c;20.5;1;Bench;1;-7.1
+a;80;3;"Park; large";1
+b;30;2;Library;0
+VOTES
+voter_id;vote;age
+1;a,b;30
+2;a,b
+3;a
+4;c
+`
+
+/** Builds a file with a budget of 100. Blanks separate the rows of `projects` and `votes`. */
+function aFile(projects: string, votes: string, type = 'approval'): string {
+  const meta = `META key;value budget;100 rule;greedy vote_type;${type}`
+  return `${meta} PROJECTS project_id;${projects} VOTES voter_id;${votes}`.replaceAll(' ', '\n')
+}
+
+const read = (text: string): Budget => orFail(readPabulib(text))
+const count = (text: string, options: BudgetOptions = {}): BudgetCount => countBudget(read(text), options)
+const fundedIn = ({ budget, verdict }: BudgetCount): string =>
+  verdict.funded.map((one) => budget.ids[one]).join('')
+
+describe('reading a Pabulib file', () => {
+  it('names every key and column that the count does not use', () => {
+    assert.deepEqual(read(TOWN).leftOut, ['META: unit', 'PROJECTS: longitude', 'VOTES: age'])
+  })
+
+  it('gives the same after a spreadsheet has saved it', () => {
+    const saved = TOWN.replace('100.50', '100,50').replaceAll('\n', ';;\r\n')
+    assert.deepEqual(budgetView(count(saved)), budgetView(count(TOWN)))
+  })
+
+  const faults: readonly (readonly [string, string, string, RegExp])[] = [
+    ['a line outside the sections', 'META', 'Title\nMETA', /line 1: .* in this order/],
+    ['a second section of votes', '4;c', 'VOTES\n4;c', /line 20: .* in this order/],
+    ['a missing column', ';cost', ';price', /line 11: .* project_id;cost/],
+    ['a heading twice', ';age', ';vote', /line 16: give each column/],
+    ['a cell without a heading', '4;c', '4;c;1;a', /line 20: there are more cells/],
+    ['a voter twice', '4;c', '3;c', /line 20: voter_id "3" is also on line 19/],
+    ['a key twice', 'unit;Harbour', 'budget;5', /line 4: key "budget" is also on line 3/],
+    ['an unknown project', '4;c', '4;d', /line 20: there is no project "d"/],
+    ['a project twice on a ballot', '4;c', '4;c,c', /line 20: .* twice/],
+    ['a missing ballot', '4;c', '', /line 8: num_votes is 4, but .* 3/],
+    ['a wrong total', '30;2', '30;5', /line 14: votes is 5, but .* 2/],
+    ['an unclear amount', '100.50', '100.500', /line 4: budget is "100.500"/],
+    ['too many choices', '3;a', '3;a,b,c', /line 19: the ballot breaks max_length 2/],
+    ['a ballot that costs too much', 'max_length;2', 'max_sum_cost;109', /line 17: .* max_sum_cost/],
+    ['two choices instead of one', 'approval', 'choose-1', /line 17: .* more than one/],
+    ['points on approval ballots', ';age', ';points', /vote_type is approval/],
+    ['places whose points are unknown', 'approval', 'ordinal', /add a column points/],
+  ]
+  for (const [fault, right, wrong, message] of faults)
+    it(`refuses ${fault}`, () => assert.throws(() => read(TOWN.replace(right, wrong)), message))
+
+  it('adds up points, and places whose scores the file confirms', () => {
+    assert.deepEqual(read(aFile('cost a;1 b;1', 'vote;points 1;b,a;7,1 2;a;2', 'cumulative')).totals, [3, 7])
+    assert.deepEqual(read(aFile('cost;score a;1;1 b;1;2', 'vote 1;b,a', 'ordinal')).totals, [1, 2])
+    assert.throws(() => read(aFile('cost;score a;1;1 b;1;5', 'vote 1;b,a', 'ordinal')), /score is 5/)
+  })
+
+  it('takes projects and amounts up to their limits', () => {
+    const withProjects = (length: number): string =>
+      aFile(`cost ${Array.from({ length }, (_, i) => `${i};1`).join(' ')}`, 'vote')
+    assert.equal(read(withProjects(PROJECTS_MAX)).ids.length, PROJECTS_MAX)
+    assert.throws(() => read(withProjects(PROJECTS_MAX + 1)), /1001 projects/)
+    assert.deepEqual(read(aFile(`cost a;${NUMBER_MAX}`, 'vote')).costs, [NUMBER_MAX * 100])
+    assert.throws(() => read(aFile(`cost a;${NUMBER_MAX}.01`, 'vote')), /write an amount/)
+  })
+})
+
+describe('counting a Pabulib file', () => {
+  it('begins with the verdict, and lists the projects by their votes', () => {
+    const text = budgetText(count(TOWN))
+    assert.match(text, /^Funded: 2 of 3 projects, for 100.50 EUR. Left: 0 of 100.50 EUR./)
+    assert.match(text, /Park; large +funded +3 +80\n.*Library +not funded.*\n.*Bench +funded/)
+  })
+
+  it('lets options replace the rule, and says where the result differs from the file', () => {
+    assert.equal(fundedIn(count(TOWN, { funding: 'greedy-no-skip' })), 'a')
+    assert.equal(fundedIn(count(TOWN, { withdraw: ['a'] })), 'bc')
+    assert.equal(fundedIn(count(TOWN, { funding: 'equalshares' })), 'bc')
+    assert.match(budgetText(count(TOWN, { minimumVotes: 2 })), /differs for these projects: c\./)
+  })
+
+  it('refuses a rule that it cannot apply, and names the option that settles it', () => {
+    assert.throws(() => count(TOWN.replace('greedy', 'greedy-custom')), /"greedy-custom".*--funding/)
+    assert.throws(() => count(TOWN.replace('greedy', 'greedy-threshold')), /--minimum-votes/)
+    assert.throws(() => count(TOWN.replace('unit', 'budget_per_category')), /--funding/)
+    assert.throws(() => count(TOWN, { withdraw: ['x'] }), /no project_id "x"/)
+    assert.throws(() => count(TOWN, { tieOrder: ['a'] }), /also c, b/)
+  })
+
+  it('leaves a tie open until an order decides it', () => {
+    const tied = aFile('cost;selected a;60;1 b;70;0', 'vote 1;a,b')
+    assert.match(budgetText(count(tied)), /Tie between the projects a, b: .*--tie-order/)
+    assert.equal(read(countedPabulib(count(tied))).selected, undefined)
+    assert.equal(fundedIn(count(tied, { tieOrder: ['b', 'a'] })), 'b')
+  })
+
+  it('funds by votes after a comparison only if more ballots gain by it', () => {
+    const funding = 'equalshares-comparison'
+    const lost = count(TOWN, { funding })
+    assert.deepEqual([fundedIn(lost), lost.comparison], ['ac', { forShares: 0, forVotes: 1 }])
+    assert.equal(fundedIn(count(aFile('cost a;100 b;30', 'vote 1;a,b 2;a 3;a,b 4;b'), { funding })), 'b')
+  })
+
+  it('funds nothing without ballots', () => {
+    assert.match(budgetText(count(aFile('cost a;0', 'vote'))), /^No project is funded/)
+  })
+})
+
+describe('writing a Pabulib file', () => {
+  it('keeps the ballots and columns of a counted file, with the new rule and result', () => {
+    const written = countedPabulib(count(TOWN, { minimumVotes: 2 }))
+    assert.match(written, /\nrule;greedy-threshold\n.*\nc;20.5;1;Bench;0;-7.1\n/s)
+    assert.deepEqual(read(written).ballots, read(TOWN).ballots)
+    assert.match(budgetText(count(written)), /^Funded: 1 of 3.*names the same projects/s)
+  })
+
+  it("writes an election's totals, invents no ballots, and keeps names as text", () => {
+    const election: ElectionBudget = {
+      title: 'Parks',
+      election: '6YzjZASFWFYx8h',
+      answers: ['=1+1', 'A "park";\nVOTES'],
+      rule: { kind: 'budget', amount: 100, currency: 'EUR', costs: [60, 70], tooCostly: 'stop' },
+      votes: [2n, 5n],
+      ballots: 6,
+    }
+    const written = electionPabulib({ ...election, verdict: fundProjects(election.rule, election.votes) })
+    assert.match(written, /#1: The section VOTES is empty.*;'=1\+1;0\nVOTES\nvoter_id;vote\n$/s)
+    assert.deepEqual(read(written).names, ['A "park"; VOTES', '=1+1'])
+    assert.match(budgetText(count(written)), /for 70 EUR.*no single ballots.*names the same projects/s)
+    assert.throws(() => count(written, { funding: 'equalshares' }), /only totals/)
+    assert.equal(read(electionPabulib(election)).selected, undefined)
+  })
+})

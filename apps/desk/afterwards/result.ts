@@ -74,7 +74,7 @@ async function screenOf(visit: Visit, election: ElectionVisit): Promise<Screen> 
       isPaperMissing && panel(html`${whyMissing} ${totalsLink}`),
       agreed !== undefined &&
         agreed.ballots !== struck &&
-        panel(texts.afterwards.totals.otherNumber({ ballots: agreed.ballots, struck })),
+        panel(texts.paperTotals.otherNumber({ ballots: agreed.ballots, struck })),
       await resultHtml(texts, figures),
       paragraph(linkButton(linkTo('kept', { election: uuid, file: 'table' }), t.saveTable, 'secondary')),
       heading(t.recount),

@@ -15,8 +15,6 @@ import {
   type VotesResult,
   voteRows,
 } from '../../../client/index.ts'
-import { isNumbers } from '../../../core/election/index.ts'
-import type { ElectionRecord, PaperTotals } from '../../../core/ledger/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
 import { foreign, type Html, html } from '../../office/html.ts'
 import { partsHtml } from '../../office/report/count.ts'
@@ -67,7 +65,7 @@ function votesTable(texts: Texts, { question, rows }: VotesResult, { columns, ba
   const lines = rows.map((row): TableRow => {
     const numbers = rowCells(row).map((votes) => format.number(votes))
     const share = base === undefined ? [] : [format.share(row.sum, base.votes)]
-    return [labelHtml(row, texts.afterwards.totals.blank), ...numbers, ...share]
+    return [labelHtml(row, texts.paperTotals.blank), ...numbers, ...share]
   })
   return table(foreign(question.question), t.answer, headings, lines)
 }
@@ -103,20 +101,6 @@ function turnoutShare(texts: Texts, { voters, roll = 0 }: ResultTurnout): string
   return formatOf(texts).share(voters.sum, roll)
 }
 
-/** Draws only the totals of the paper ballots, in the order in which clerks type them in. */
-export function totalsHtml(texts: Texts, { draft }: ElectionRecord, { ballots, counts }: PaperTotals): Html {
-  const t = texts.afterwards
-  const { number } = formatOf(texts)
-  const tables = draft.questions.map((question, i) => {
-    // The paper totals do not include rankings and grades.
-    if (isNumbers(question)) return undefined
-    const rows = inChoiceOrder(voteRows(question, [], counts[i]))
-    const lines = rows.map((row): TableRow => [labelHtml(row, t.totals.blank), number(row.sum)])
-    return table(foreign(question.question), t.result.answer, [t.result.paper], lines)
-  })
-  return html`<p>${t.totals.ballots}: <strong>${number(ballots)}</strong></p>${tables}`
-}
-
 /** Returns a warning if the result does not include the paper ballots. */
 function paperNotes(texts: Texts, figures: Figures): readonly string[] {
   return lacksPaperTotals(figures) ? [texts.afterwards.result.noticeWithoutPaper] : []
@@ -144,7 +128,7 @@ export async function resultTable(
       return winnerLines(explainResult(one, words)).map((line) => [question, line, '', '', ''])
     return inChoiceOrder(one.rows).map((row) => [
       question,
-      rowName(row, texts.afterwards.totals.blank),
+      rowName(row, texts.paperTotals.blank),
       ...cells(row),
     ])
   })
@@ -203,6 +187,6 @@ function noticeLines(texts: Texts, words: CountWords, one: QuestionResult, whole
   return one.rows.map((row) => {
     const margin = row.kind === 'candidate' ? '  ' : ''
     const share = whole === 0n ? '' : ` (${format.share(row.sum, whole)})`
-    return `${margin}${rowName(row, texts.afterwards.totals.blank)}: ${format.number(row.sum)}${share}`
+    return `${margin}${rowName(row, texts.paperTotals.blank)}: ${format.number(row.sum)}${share}`
   })
 }

@@ -21,7 +21,7 @@ import { actions, largePanel, linkButton, list, panel, paragraph, stack } from '
 import { button, electionForm, hidden, passphraseField } from '../frame/fields.ts'
 import { linkTo, type Mistakes, type Visit } from '../page.ts'
 import { tasksOf } from '../tasks/index.ts'
-import { totalsHtml } from './tables.ts'
+import { totalsHtml } from './totals-tables.ts'
 import { type Row, rowsOf, type Step, type Typed, totalsOf } from './typed.ts'
 
 /** This registrar's progress in typing and signing the paper totals. */
@@ -53,7 +53,7 @@ export function signing(
   { record, registrar, typed }: Counting,
   mistakes: Mistakes,
 ): Html {
-  const t = texts.afterwards.totals
+  const t = texts.paperTotals
   const totals = totalsOf(record.draft.questions, typed.settled)!
   const doubts = doubtsAbout(record, totals).map((doubt) => doubtText(texts, record, totals, doubt))
   const warning = largePanel([paragraph(t.doubtful), list(doubts)])
@@ -80,16 +80,16 @@ function othersAgreedHtml(
 ): Html | undefined {
   const agreed = agreedTotals(record)
   if (agreed === undefined || areSameTotals(agreed, totals)) return undefined
-  return stack([paragraph(texts.afterwards.totals.othersAgreed), totalsHtml(texts, record, agreed)])
+  return stack([paragraph(texts.paperTotals.othersAgreed), totalsHtml(texts, record, agreed)])
 }
 
 function doubtText(
-  { afterwards }: Visit['texts'],
+  { paperTotals }: Visit['texts'],
   record: ElectionRecord,
   totals: PaperTotals,
   doubt: Doubt,
 ): Html {
-  const t = afterwards.totals
+  const t = paperTotals
   if (doubt.kind === 'over-roll') return html`${t.overRoll}`
   if (doubt.kind === 'other-number')
     return html`${t.otherNumber({ ballots: totals.ballots, struck: doubt.struck })}`
@@ -102,7 +102,7 @@ function doubtText(
  */
 export function standing(visit: Visit, election: ElectionVisit, { record, registrar }: Counting): Html {
   const { texts } = visit
-  const t = texts.afterwards.totals
+  const t = texts.paperTotals
   const { situation, uuid } = election
   const own = lastTotals(record, registrar)!
   const { totals } = own

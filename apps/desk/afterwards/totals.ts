@@ -62,7 +62,7 @@ async function screenOf(
 ): Promise<Screen> {
   const { texts } = visit
   const { uuid, situation } = election
-  const t = texts.afterwards.totals
+  const t = texts.paperTotals
   const counting = await countingOf(election)
   if (counting === undefined) {
     const task = tasksOf(situation).find(({ id }) => id === 'totals')
@@ -98,7 +98,7 @@ function typing(
   mistakes: Mistakes,
   sent?: Form,
 ): Html {
-  const t = texts.afterwards.totals
+  const t = texts.paperTotals
   const { questions } = record.draft
   const rows = rowsLeft(rowsOf(questions), typed)
   const differs = Object.keys(typed.settled).length > 0
@@ -176,7 +176,7 @@ function numbersFrom(
   { record, typed }: Counting,
   sent: Form,
 ): { readonly numbers: Numbers; readonly mistakes: Mistakes } {
-  const t = texts.afterwards.totals
+  const t = texts.paperTotals
   const rows = rowsLeft(rowsOf(record.draft.questions), typed)
   const read = rows.map(({ key }) => [key, numberIn(sent.text(key))] as const)
   const numbers = Object.fromEntries(

@@ -152,7 +152,7 @@ export function awaitedHtml(
     exchanged: t.signText({ election: name, until: time }),
     exchange: t.keyText({ election: name, until: time }),
     key: t.keyText({ election: name, until: time }),
-    totals: texts.afterwards.totals.message({ election: name }),
+    totals: texts.paperTotals.message({ election: name }),
   }
   // Include the id, because another administrator can draft an election with the same name.
   const text = `${messages[id] ?? t.resultText({ election: name })}\n\n${t.id}: ${uuid}`

@@ -141,15 +141,20 @@ function totalsOf(
     if (scores[project]! > NUMBER_MAX)
       throw malformed(`a project can get at most ${NUMBER_MAX} points`, row.number)
     checkStated(cellOf(section, row, 'votes'), votes[project]!, 'VOTES')
-    checkStated(cellOf(section, row, 'score'), scores[project]!, 'VOTES')
+    checkStated(cellOf(section, row, 'score'), scores[project]!, 'VOTES', 'add or correct its column points')
   }
   return scores
 }
 
-function checkStated(stated: Cell | undefined, found: number, section: string): void {
+function checkStated(
+  stated: Cell | undefined,
+  found: number,
+  section: string,
+  remedy = 'get the complete file, or correct the number',
+): void {
   if (stated === undefined || wholeOf(stated) === found) return
   const fault = `${stated.name} is ${stated.text}, but the section ${section} gives ${found}`
-  throw malformed(`${fault}; get the complete file, or correct the number`, stated.line)
+  throw malformed(`${fault}; ${remedy}`, stated.line)
 }
 
 function required(meta: BallotForm['meta'], key: string): Cell {

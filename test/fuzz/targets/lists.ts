@@ -1,6 +1,7 @@
 /** Lists of voters as people bring them: texts in any encoding, and workbooks. */
 
 import { readCandidates, readChoice, readGrade, readRanking } from '../../../apps/cli/voting/typed-answers.ts'
+import { readPabulib } from '../../../apps/office/budgets/read.ts'
 import { readRankings } from '../../../apps/office/counting/read.ts'
 import { readStructured } from '../../../apps/office/reading/structured.ts'
 import { readTime } from '../../../apps/office/reading/times.ts'
@@ -79,6 +80,18 @@ export function peoplesLists(): readonly Target[] {
       samples: [aRankedArchive({ question: 'Who?', answers: ['Ann', 'Bob'], rows: [[1, 2]] })],
       take: (input) => said(readRankings(input)),
     },
+    ofText(
+      {
+        name: 'budget of Pabulib',
+        covers: 'apps/office/budgets/read.ts readPabulib',
+        form: 'text',
+        samples: [
+          'META\nkey;value\nbudget;9.5\nvote_type;cumulative\nmax_length;2\n' +
+            'PROJECTS\nproject_id;cost;score\na;4;3\nb;7;1\nVOTES\nvoter_id;vote;points\n1;a,b;3,1\n',
+        ],
+      },
+      (text) => said(readPabulib(text)),
+    ),
     ofText(
       {
         name: 'answer that a voter types',

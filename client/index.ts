@@ -5,6 +5,7 @@
  */
 export type { CastBallot, CastProgress, Standing } from './api.ts'
 export { archivedBallots } from './archive/ballots.ts'
+export * from './archive/companion.ts'
 export type { CheckShuffle } from './archive/count.ts'
 export type { ArchiveSink, CertifiedExport } from './archive/export.ts'
 export { factorProofsOf, proofsFileOf } from './archive/proofs.ts'

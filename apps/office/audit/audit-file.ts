@@ -2,12 +2,14 @@
  * Recounts the election in an archive and checks every proof, without using the network. To save time, the
  * audit's code is loaded in parallel with starting the threads and reading the file.
  */
+
 import { statSync } from 'node:fs'
 import type { Language } from '../../locales/index.ts'
 import { readInput, requireFree } from '../files.ts'
 import { ARCHIVE_BYTES_MAX } from '../limits.ts'
 import type { Prompter } from '../prompter.ts'
 import { sharedBytes, startAuditThreads } from './audit-threads.ts'
+import { readCompanion } from './companion.ts'
 import { compileLate } from './compile-late.ts'
 import { openShared, sourceOfShared } from './file-source.ts'
 import { readProofs } from './proofs.ts'
@@ -46,9 +48,10 @@ export async function auditFile(
   const size = about?.size ?? 0
   const threads = startAuditThreads(size, options.threads, true)
   const allocate = threads.count > 0 ? sharedBytes : undefined
-  const [archive, proofs, { timedAudit }] = await Promise.all([
+  const [archive, proofs, companion, { timedAudit }] = await Promise.all([
     isLarge ? openShared(file) : readInput(file, ARCHIVE_BYTES_MAX, allocate),
     readProofs(file, options.proofs),
+    readCompanion(file),
     import('./timed-audit.ts'),
   ]).catch((error: unknown) => {
     threads.stop()
@@ -59,7 +62,7 @@ export async function auditFile(
   // If no worker threads are running, decide again whether to start some. The size of a piped archive is
   // known only now that it has been read.
   const late = threads.count === 0 ? startAuditThreads(archive.length, options.threads) : threads
-  const audit = await timedAudit(archive, prompter, late, undefined, { hints: helping, proofs })
+  const audit = await timedAudit(archive, prompter, late, undefined, { hints: helping, proofs, companion })
   if (html !== undefined) {
     const { writeReport } = await import('../report/page.ts')
     await writeReport(html, sourceOfShared(archive), audit.report, options.language)

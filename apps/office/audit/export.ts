@@ -11,6 +11,7 @@ import { type NetworkOptions, withNetwork } from '../network.ts'
 import { type Prompter, slowProgress } from '../prompter.ts'
 import { pollOf } from '../records/poll-text.ts'
 import { oneLine } from '../text.ts'
+import { writeCompanion } from './companion.ts'
 import { withFile } from './file-source.ts'
 import { writeProofs } from './proofs.ts'
 
@@ -27,6 +28,8 @@ export interface Exported {
    * Undefined if the election has no such proofs.
    */
   readonly proofs: string | undefined
+  /** The path of the companion's file beside the archive. Undefined if the election has no companion. */
+  readonly companion: string | undefined
   readonly bytes: number
   readonly record: ElectionRecord
   /** Whether the file already held an archive of this election, which the new archive extends. */
@@ -60,8 +63,8 @@ export function exportArchives(
 }
 
 /**
- * Writes an archive and its factor proofs. If `out` already holds an archive, the new archive must extend it
- * (T25).
+ * Writes an archive, its factor proofs and its companion. If `out` already holds an archive, the new archive
+ * must extend it (T25).
  */
 async function exportTo(client: Client, uuid: string, out: string, prompter: Prompter): Promise<Exported> {
   const isUpdate = await stat(out).then(
@@ -73,7 +76,8 @@ async function exportTo(client: Client, uuid: string, out: string, prompter: Pro
     if (isUpdate) checkExtends(out, draft.path, exported.record.paper?.leftOut ?? 0)
     return exported
   })
-  return { archive: out, proofs: await writeProofs(out, proofsFileOf(record)), bytes, record, isUpdate }
+  const proofs = await writeProofs(out, proofsFileOf(record))
+  return { archive: out, proofs, companion: await writeCompanion(out, record), bytes, record, isUpdate }
 }
 
 /**

@@ -4,6 +4,7 @@
  */
 import {
   blankIn,
+  type Counted,
   countNumbers,
   explainResult,
   type Numbers,
@@ -39,14 +40,22 @@ export function numbersText(question: NumbersQuestion, ballots: Numbers, hasPape
 
 export function numbersJson(question: NumbersQuestion, votes: Numbers, hasPaper = false): NumbersResult {
   if (exchangeIn([question]) !== undefined) return { exchanged: votes.length }
-  const ballots = { all: votes.length, blank: blankIn(votes) }
   const counted = countNumbers(question, votes)
+  return { ...countedJson(question, votes, counted), ...(counted && hasPaper && { lacksPaperBallots: true }) }
+}
+
+/** Returns the numbers of ballots and, if they were counted, the method and the winners. */
+export function countedJson(
+  question: NumbersQuestion,
+  votes: Numbers,
+  counted: Counted | undefined,
+): NumbersResult {
+  const ballots = { all: votes.length, blank: blankIn(votes) }
   if (counted === undefined) return { ballots }
   const { valid, invalid, winners } = counted.outcome
   return {
     ballots: { ...ballots, valid, invalid: invalid.length },
     method: counted.method,
     winners: winners.map((answer) => question.answers[answer]!),
-    ...(hasPaper && { lacksPaperBallots: true }),
   }
 }

@@ -18,7 +18,7 @@ import { type SharedArchive, type SharedFile, sourceOfShared } from './file-sour
 import { examinerOf } from './task-examiner.ts'
 
 /** The optional files that are published beside an archive. */
-export interface CompanionFiles {
+export interface FilesBeside {
   readonly hints?: SharedFile | undefined
   /** The content of the file of factor proofs. */
   readonly proofs?: Uint8Array | undefined
@@ -33,7 +33,7 @@ export async function auditWith(
   archive: SharedArchive,
   onProgress: Progress,
   signal?: AbortSignal,
-  { hints, proofs }: CompanionFiles = {},
+  { hints, proofs }: FilesBeside = {},
 ): Promise<AuditReport> {
   const all = threads.count > 0 ? shared(archive) : archive
   const source = sourceOfShared(all)

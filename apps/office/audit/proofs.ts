@@ -3,8 +3,8 @@
  * archive.
  */
 import { existsSync } from 'node:fs'
-import { rm } from 'node:fs/promises'
-import { readInput, replaceFile, unwritable } from '../files.ts'
+import { readInput } from '../files.ts'
+import { pathBeside, writeBeside } from './beside.ts'
 
 /**
  * Maximum size of a file of factor proofs. The audit has a stricter limit of its own, but the audit's code is
@@ -14,21 +14,12 @@ const PROOFS_BYTES_MAX: number = 1024 * 1024
 
 /** Returns the path for the proofs of an archive: `election.proofs` beside `election.bel`. */
 export function proofsPath(archive: string): string {
-  return `${archive.replace(/\.bel$/, '')}.proofs`
+  return pathBeside(archive, 'proofs')
 }
 
-/**
- * Writes the proofs into a file beside the archive, and returns the file's path. If there are no proofs,
- * removes any older proofs file, because an audit would use it.
- */
-export async function writeProofs(
-  archive: string,
-  proofs: Uint8Array | undefined,
-): Promise<string | undefined> {
-  const path = proofsPath(archive)
-  if (proofs === undefined) await rm(path, { force: true }).catch(unwritable(path))
-  else await replaceFile(path, proofs)
-  return proofs && path
+/** Writes the proofs beside the archive. Returns the file's path; undefined if there are no proofs. */
+export function writeProofs(archive: string, proofs: Uint8Array | undefined): Promise<string | undefined> {
+  return writeBeside(proofsPath(archive), proofs)
 }
 
 /**

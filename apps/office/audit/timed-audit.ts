@@ -1,4 +1,5 @@
 /** Runs an audit on all cores, times it, and formats the findings for people and for scripts. */
+import type { CheckedCompanion } from '../../../client/index.ts'
 import {
   type AuditCheck,
   type AuditReport,
@@ -7,13 +8,16 @@ import {
   isPending,
   type Progress,
 } from '../../../core/election/audit/index.ts'
+import { splitDescription } from '../../../core/election/rules/index.ts'
 import { OfficeError } from '../error.ts'
 import { type Prompter, slowProgress } from '../prompter.ts'
 import { count, oneLine, table } from '../text.ts'
 import { type AuditThreads, startAuditThreads } from './audit-threads.ts'
+import { companionNote } from './companion.ts'
 import { type SharedArchive, sourceOfShared } from './file-source.ts'
-import { auditWith, type CompanionFiles } from './parallel-audit.ts'
+import { auditWith, type FilesBeside } from './parallel-audit.ts'
 import { type QuestionResult, resultsJson, resultsText } from './results.ts'
+import type { Ruled } from './ruled-results.ts'
 
 /** The output of `psephos audit --json`. */
 export interface AuditSummary {
@@ -28,13 +32,23 @@ export interface AuditSummary {
    * decryption lacks a factor proof.
    */
   readonly irregular?: number
+  /** Whether the companion is `found`, `missing` or `wrong`. Absent if the election names none. */
+  readonly companion?: CheckedCompanion['status']
   /** The result, if every check passed. */
   readonly results?: readonly QuestionResult[]
   readonly seconds: number
   readonly ballotsPerSecond: number
 }
 
-export interface TimedAudit {
+/** The files and facts about an election that its archive lacks. */
+export interface BesideArchive extends FilesBeside {
+  /** The content of the companion's file. */
+  readonly companion?: Uint8Array | undefined
+  /** Whether people also voted on paper, if that is known. */
+  readonly hasPaper?: boolean
+}
+
+export interface TimedAudit extends Ruled {
   readonly report: AuditReport
   readonly summary: AuditSummary
 }
@@ -45,7 +59,7 @@ export async function timedAudit(
   prompter: Pick<Prompter, 'progress'>,
   threads: AuditThreads = startAuditThreads(archive.length),
   signal?: AbortSignal,
-  beside: CompanionFiles = {},
+  beside: BesideArchive = {},
 ): Promise<TimedAudit> {
   const start = performance.now()
   const tell = slowProgress(prompter)
@@ -64,6 +78,8 @@ export async function timedAudit(
     return { name: `${id} ${name}`, ok, ...(detail === undefined ? {} : { detail }) }
   })
   const ballotsPerSecond = seconds > 0 ? Math.round((10 * ballots) / seconds) / 10 : 0
+  const ruled = await ruledOf(report, beside)
+  const { status } = ruled.companion
   const summary = {
     ok,
     election,
@@ -71,11 +87,35 @@ export async function timedAudit(
     checks,
     ...(unproven && { unproven }),
     ...(irregular !== undefined && { irregular }),
-    ...(ok && report.result !== undefined && { results: await resultsJson(report.outcomes) }),
+    ...(status !== 'none' && { companion: status }),
+    ...(ok && report.result !== undefined && { results: await jsonOf(report, ruled, beside.hasPaper) }),
     seconds: Math.round(seconds * 1000) / 1000,
     ballotsPerSecond,
   }
-  return { report, summary }
+  return { report, summary, ...ruled }
+}
+
+async function ruledOf(report: AuditReport, { companion, hasPaper }: BesideArchive): Promise<Ruled> {
+  if (splitDescription(report.description ?? '').hash === undefined) return { companion: { status: 'none' } }
+  const { ruledBy } = await import('./ruled-results.ts')
+  return ruledBy(report, companion, hasPaper)
+}
+
+async function jsonOf(
+  report: AuditReport,
+  { decision }: Ruled,
+  hasPaper?: boolean,
+): Promise<readonly QuestionResult[]> {
+  if (decision === undefined) return resultsJson(report.outcomes, hasPaper)
+  const { ruledJson } = await import('./ruled-results.ts')
+  return ruledJson(report, decision)
+}
+
+/** Formats the result. With paper ballots, it shows only the electronic votes, and no verdict. */
+async function textOf(report: AuditReport, { decision }: Ruled, hasPaper?: boolean): Promise<string> {
+  if (decision === undefined || hasPaper === true) return resultsText(report.outcomes, hasPaper)
+  const { ruledText } = await import('./ruled-results.ts')
+  return ruledText(decision)
 }
 
 const UNPROVEN = 'Not every decryption is fully proven: read the note on A16.'
@@ -85,18 +125,20 @@ const UNPROVEN = 'Not every decryption is fully proven: read the note on A16.'
  * archive itself does not record this. `counted` replaces the archive's number of ballots that count.
  */
 export async function auditText(
-  { report, summary }: TimedAudit,
+  { report, summary, ...ruled }: TimedAudit,
   hasPaper?: boolean,
   counted: number = report.counted,
 ): Promise<string> {
   const { ok, result } = report
+  const note = companionNote(ruled.companion.status)
   const verdict = ok ? 'All checks passed' : 'NOT SOUND'
   const pending = result === undefined ? ', no result yet' : ''
   return [
     `${oneLine(report.name)} (${report.election})`,
     checksTable(report.checks),
     ...notesOf(report.checks),
-    ...(result !== undefined && ok ? [await resultsText(report.outcomes, hasPaper)] : []),
+    ...(result !== undefined && ok ? [await textOf(report, ruled, hasPaper)] : []),
+    ...(note === undefined ? [] : [note]),
     `${verdict}: ${count(report.ballots, 'ballot')}, ${counted} counted${pending}; ` +
       `${summary.seconds} s, ${summary.ballotsPerSecond} ballots/s`,
     ...(ok && report.unproven !== undefined ? [UNPROVEN] : []),

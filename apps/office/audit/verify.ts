@@ -3,7 +3,15 @@
  * first compared with the event that a quorum of the validators signed.
  */
 
-import { type CertifiedExport, differenceOf, proofsFileOf, type Urn } from '../../../client/index.ts'
+import {
+  type CertifiedExport,
+  companionFileOf,
+  differenceOf,
+  hasPaperBallots,
+  proofsFileOf,
+  recordFigures,
+  type Urn,
+} from '../../../client/index.ts'
 import type { Genesis } from '../../../core/ledger/index.ts'
 import { OfficeError, orFail } from '../error.ts'
 import { type NetworkOptions, withNetwork } from '../network.ts'
@@ -50,6 +58,8 @@ export function verifyElection(
     const threads = startAuditThreads(bytes, options.threads)
     const audit = await timedAudit(file.shared(), prompter, threads, prompter.signal(), {
       proofs: proofsFileOf(record),
+      companion: companionFileOf(record),
+      hasPaper: hasPaperBallots(recordFigures(record)),
     })
     return { certified, genesis: genesis.at(height), urn, audit, problem: problemOf(certified, audit) }
   })
@@ -70,7 +80,7 @@ export function auditFailure(problem: string): OfficeError {
  */
 export function problemOf(
   { record }: Pick<CertifiedExport, 'record'>,
-  { report }: TimedAudit,
+  { report }: Pick<TimedAudit, 'report'>,
 ): string | undefined {
   const failed = report.checks.find(({ ok }) => !ok)
   if (failed !== undefined) return `${failed.id} ${failed.name}: ${oneLine(failed.detail ?? '')}`

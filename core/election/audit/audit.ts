@@ -134,6 +134,15 @@ export function openAudit(
         name,
         ballots: ballotCount(ballots.work),
         counted: counted?.count ?? 0,
+        ...(counted && { countedWeight: counted.totalWeight }),
+        ...(setup.election && { description: setup.election.description }),
+        ...(roll && {
+          roll: {
+            voters: roll.voters,
+            totalWeight: roll.totalWeight,
+            isWeighted: roll.weights !== undefined,
+          },
+        }),
         ...outcomesOf(questions, result),
         ...outcome,
       })

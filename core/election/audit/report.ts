@@ -61,8 +61,16 @@ export interface AuditReport {
   /** The election's uuid; empty if the archive is too damaged to read it. */
   readonly election: string
   readonly name: string
+  /**
+   * The description as it is in the archive. Like `roll` and `countedWeight`, it is absent if it is
+   * unreadable.
+   */
+  readonly description?: string
+  readonly roll?: { readonly voters: number; readonly totalWeight: bigint; readonly isWeighted: boolean }
   readonly ballots: number
   readonly counted: number
+  /** The total weight of the ballots that count. */
+  readonly countedWeight?: bigint
   /** The vote counts that the archive claims for `questions`. Absent if the archive has no result. */
   readonly result?: Counts
   /** Only the homomorphic questions. `outcomes` has the questions of all types. */

@@ -1,0 +1,57 @@
+/**
+ * Writes and checks the file that carries an election's companion beside its archive. The archive's
+ * description names the file's hash, so the file needs no signature and may come from anyone.
+ */
+import { fromUtf8, utf8 } from '../../core/base/index.ts'
+import type { AuditReport } from '../../core/election/audit/index.ts'
+import { type Companion, decodeCompanion, splitDescription } from '../../core/election/rules/index.ts'
+import type { ElectionDraft, ElectionRecord } from '../../core/ledger/index.ts'
+import { readDescription } from '../questions/translations.ts'
+import { claimedResult } from '../records/audited.ts'
+import { ruleFigures, splitVotes } from '../records/figures.ts'
+import type { Figures } from '../result/index.ts'
+
+export interface CheckedCompanion {
+  /** `none` if the election names no companion. A file is ignored then. */
+  readonly status: 'none' | 'found' | 'missing' | 'wrong'
+  /** Present if the status is `found`. */
+  readonly companion?: Companion
+}
+
+/** Returns the content of the companion's file; undefined if the election has no companion. */
+export function companionFileOf({ companion }: ElectionRecord): Uint8Array | undefined {
+  return companion === undefined ? undefined : utf8(companion)
+}
+
+/** Checks whether `file` is the companion that an election's description names. */
+export function checkCompanion(
+  election: Pick<ElectionDraft, 'description' | 'questions'>,
+  file: Uint8Array | undefined,
+): CheckedCompanion {
+  if (splitDescription(election.description).hash === undefined) return { status: 'none' }
+  if (file === undefined) return { status: 'missing' }
+  const decoded = decodeCompanion(fromUtf8(file) ?? '', election)
+  return decoded.ok ? { status: 'found', companion: decoded.value } : { status: 'wrong' }
+}
+
+/**
+ * Returns the figures of an audited archive. `companion` must come from {@link checkCompanion}. The figures
+ * give no verdict if a check has failed, or if the companion is named but not given.
+ */
+export function auditFigures(report: AuditReport, companion: Companion | undefined): Figures {
+  const { election: uuid, name, description = '', roll, ballots, counted, countedWeight } = report
+  const questions = report.outcomes.map(({ question }) => question)
+  return {
+    uuid,
+    name,
+    description: readDescription(description).text,
+    questions,
+    ...splitVotes(questions, claimedResult(report)),
+    ...(roll && { roll }),
+    ballots,
+    voted: counted,
+    ...(countedWeight !== undefined && { votedWeight: countedWeight }),
+    ...ruleFigures({ uuid, description }, companion),
+    ...(!report.ok && { gap: 'unverified' }),
+  }
+}

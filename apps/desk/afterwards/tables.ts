@@ -13,7 +13,6 @@ import {
   rowCells,
   rowName,
   type VotesResult,
-  voteRows,
 } from '../../../client/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
 import { foreign, type Html, html } from '../../office/html.ts'

@@ -10,6 +10,8 @@ import type { Ballot, Settings } from './types.ts'
  * - `count-until`: the ballot counts up to its first mistake.
  * - `skip-empty`: the ballot passes over empty places, and counts up to the first shared place.
  * - `skip-all`: the ballot passes over empty places and shared places.
+ *
+ * Validators accept only these names in an election's rules, so a new one needs a new protocol version.
  */
 export const MISTAKES = ['invalid', 'count-until', 'skip-empty', 'skip-all'] as const
 export type Mistakes = (typeof MISTAKES)[number]

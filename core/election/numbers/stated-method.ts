@@ -20,6 +20,9 @@
  * - `points`: the most points that a voter may give to one answer.
  * - `ties`: whether earlier rounds break ties.
  * - `tieOrder`: all answers, numbered from 0, in the order in which they win ties.
+ *
+ * Validators use {@link statedMethod} to check an election's rules. So a change in what it accepts, such as a
+ * new method, needs a new protocol version.
  */
 import type { CountSettings, Method } from '../counting/index.ts'
 import { parseJson } from '../formats/json.ts'

@@ -1,4 +1,5 @@
 /** Shows the count of a budget file, as text for a terminal and as JSON. */
+import { ENGLISH_VERDICTS } from '../../../client/verdict/index.ts'
 import { decimalText } from '../../../core/election/counting/index.ts'
 import { figuresTable } from '../counting/figures.ts'
 import { shortNames } from '../short-names.ts'
@@ -63,12 +64,18 @@ export function budgetView(counted: BudgetCount): object {
   }
 }
 
+/** Says how many projects are funded. A city funds too many to name them in one sentence. */
 function verdictLine({ rule, verdict: { status, funded, spent, left } }: BudgetCount): string {
-  const rest = `Left: ${moneyText(left)} of ${moneyText(rule.amount, rule.currency)}.`
-  if (status === 'nobody') return `No project is funded. ${rest}`
-  const lead = status === 'tied' ? 'Funded before the tie' : 'Funded'
+  const { verdict: texts } = ENGLISH_VERDICTS
+  const money = (cents: number): string => moneyText(cents, rule.currency)
   const projects = `${funded.length} of ${count(rule.costs.length, 'project')}`
-  return `${lead}: ${projects}, for ${moneyText(spent, rule.currency)}. ${rest}`
+  const headlines = {
+    funded: texts.funded({ names: projects }),
+    tied: `Funded before the tie: ${projects}.`,
+    nobody: texts.noneFunded,
+  }
+  const amounts = texts.money({ amount: money(rule.amount), spent: money(spent), left: money(left) })
+  return `${headlines[status]} ${amounts}`
 }
 
 function tieLines(counted: BudgetCount): readonly string[] {
@@ -149,6 +156,5 @@ function idsText({ budget }: BudgetCount, projects: readonly number[]): string {
 }
 
 function moneyText(cents: number, currency = ''): string {
-  const minimumFractionDigits = cents % CENTS === 0 ? 0 : 2
-  return `${(cents / CENTS).toLocaleString('en', { minimumFractionDigits })} ${currency}`.trimEnd()
+  return `${(cents / CENTS).toFixed(cents % CENTS === 0 ? 0 : 2)} ${currency}`.trimEnd()
 }

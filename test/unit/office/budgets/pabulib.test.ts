@@ -99,7 +99,7 @@ describe('reading a Pabulib file', () => {
 describe('counting a Pabulib file', () => {
   it('begins with the verdict, and lists the projects by their votes', () => {
     const text = budgetText(count(TOWN))
-    assert.match(text, /^Funded: 2 of 3 projects, for 100.50 EUR. Left: 0 of 100.50 EUR./)
+    assert.match(text, /^Funded: 2 of 3 projects. Budget: 100.50 EUR. Allocated: 100.50 EUR. Left: 0 EUR./)
     assert.match(text, /Park; large +funded +3 +80\n.*Library +not funded.*\n.*Bench +funded/)
   })
 
@@ -157,7 +157,7 @@ describe('writing a Pabulib file', () => {
     const written = electionPabulib({ ...election, verdict: fundProjects(election.rule, election.votes) })
     assert.match(written, /#1: The section VOTES is empty.*;'=1\+1;0\nVOTES\nvoter_id;vote\n$/s)
     assert.deepEqual(read(written).names, ['A "park"; VOTES', '=1+1'])
-    assert.match(budgetText(count(written)), /for 70 EUR.*no single ballots.*names the same projects/s)
+    assert.match(budgetText(count(written)), /Allocated: 70 EUR.*no single ballots.*names the same projects/s)
     assert.throws(() => count(written, { funding: 'equalshares' }), /only totals/)
     assert.equal(read(electionPabulib(election)).selected, undefined)
   })

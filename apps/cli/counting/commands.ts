@@ -1,17 +1,24 @@
 /** Defines the commands `count` and `print`. */
 import { InvalidArgumentError, Option } from 'commander'
-import { METHODS } from '../../../core/election/counting/index.ts'
+import { METHODS, MISTAKES } from '../../../core/election/counting/index.ts'
+import { FUNDINGS } from '../../office/budgets/fundings.ts'
 import type { Command } from '../command.ts'
 
 const SEATS_MAX = 256
 const POINTS_MAX = 1_000_000
+const VOTES_MAX = 999_999_999
 
 export function defineCounting(program: Command): void {
+  defineCount(program)
+  definePrint(program)
+}
+
+function defineCount(program: Command): void {
   program
     .command('count')
     .summary('count rankings, grades or points by the method that you choose')
     .description('count ballots that rank or grade answers, and explain the result')
-    .argument('<file>', 'a spreadsheet, CSV, BLT or PrefLib file, ballots in JSON, or a .bel archive')
+    .argument('<file...>', 'spreadsheets, CSV, BLT, PrefLib, JSON or .bel archives; or one Pabulib .pb file')
     .choice('--method <name>', 'how to count; an archive can name its method itself', METHODS)
     .number('--seats <n>', 'how many answers win (default: 1, or what the file says)', {
       min: 1,
@@ -38,6 +45,19 @@ export function defineCounting(program: Command): void {
         'all answers in the order in which they win ties, such as one drawn by lot',
       ).argParser(namesOf),
     )
+    .option('--withdraw <names>', 'answers that are left out of the count', moreNames)
+    .choice('--mistakes <rule>', 'in methods with rounds, what an empty or shared place does', MISTAKES)
+    .number('--skip-at-most <n>', 'a ballot ends at more than n empty places in a row', {
+      min: 0,
+      max: SEATS_MAX,
+    })
+    .option('--marks <grades>', 'approval: the grades that count as a mark', moreNames)
+    .choice('--funding <rule>', 'budget: how projects are funded (default: what the file says)', FUNDINGS)
+    .number('--minimum-votes <n>', 'budget: the votes that a project needs', { min: 0, max: VOTES_MAX })
+    .option('--out <file>', 'also write the ballots to a new .blt, .csv or .pb file, for a recount')
+    .option('--answers <names>', 'all answers; any other name is refused', moreNames)
+    .option('--places <columns>', 'the columns that name answers, from first to last place', moreNames)
+    .option('--leave-out <columns>', 'columns that are no part of a ballot', moreNames)
     .number('--question <n>', 'the question of an archive, if several are ranked or graded', {
       min: 1,
       max: 64,
@@ -50,10 +70,14 @@ export function defineCounting(program: Command): void {
       'psephos count board.csv --method instant-runoff',
       'psephos count board.xlsx --method stv --seats 3',
       'psephos count grades.csv --method majority-judgment --grades "Good, Fair, Poor"',
+      'psephos count scans.xlsx --method instant-runoff --mistakes skip-empty --withdraw Bob',
+      'psephos count election.bel paper.csv --out all.blt',
       'psephos count election.bel --json',
     )
     .runs(async () => (await import('./count.ts')).runCount)
+}
 
+function definePrint(program: Command): void {
   program
     .command('print')
     .summary('print ranked or graded ballots, to count them by hand')
@@ -92,8 +116,17 @@ or the places, with an answer in each:
   Ann,Bob,Cy
   Cy,Ann,
 
+Several files are counted together; their answers are matched by name. An unclear file is refused, with the
+option that settles it. If a name has a comma, end each name with a semicolon: --withdraw "Lund, Ann;"
+
+Mistakes (a scanner's "undervote" is an empty place, its "overvote" a shared one):
+  invalid              the ballot does not count (default, except for scottish-stv)
+  count-until          it counts up to its first empty or shared place
+  skip-empty           it passes over empty places, and counts up to a shared one
+  skip-all             it passes over both
+
 Methods:
-  instant-runoff       one winner: the last answer drops out until one has half of the votes
+  instant-runoff       one winner: the last answer drops out until one has a majority
   stv                  several seats in proportion to the votes, as Belenios counts
   scottish-stv         the same by the rules of Scotland's local elections
   schulze              one winner, who beats each other answer (Condorcet)
@@ -102,10 +135,18 @@ Methods:
   borda, score, approval       points: the greatest sum wins`
 
 function namesOf(text: string): readonly string[] {
-  const names = text.split(text.includes(';') ? ';' : ',').map((name) => name.trim())
+  const names = text
+    .replace(/;\s*$/, '')
+    .split(text.includes(';') ? ';' : ',')
+    .map((name) => name.trim())
   if (names.includes(''))
     throw new InvalidArgumentError('Write names with commas or semicolons between them.')
   return names
+}
+
+/** Parses an option that can be repeated, so that no earlier value is lost. */
+function moreNames(text: string, earlier: readonly string[] = []): readonly string[] {
+  return [...earlier, ...namesOf(text)]
 }
 
 /** Parses `--grades`: a list of names, or a number N for the grades 1 to N. */

@@ -1,12 +1,73 @@
-/** Implements `psephos count FILE --method NAME`. */
-import { countView } from '../../../client/counting/index.ts'
-import { type CountOptions, countFile } from '../../office/counting/count-file.ts'
-import { countText } from '../../office/counting/count-text.ts'
+/** Implements `psephos count FILE... --method NAME`. */
+import { extname } from 'node:path'
+import { budgetText, budgetView } from '../../office/budgets/budget-text.ts'
+import { type BudgetOptions, countBudgetFile, isBudgetFile } from '../../office/budgets/count-budget.ts'
+import { countedPabulib } from '../../office/budgets/write.ts'
+import { countFiles, type FileCount } from '../../office/counting/count-file.ts'
+import { countText, fileCountView } from '../../office/counting/count-text.ts'
+import type { CountOptions } from '../../office/counting/settings.ts'
+import { ballotsBlt, ballotsCsv } from '../../office/counting/write.ts'
+import { usageError } from '../../office/error.ts'
+import { requireFree, writeNewFile } from '../../office/files.ts'
+import { count } from '../../office/text.ts'
 import type { Context } from '../context.ts'
 
-export async function runCount(file: string, options: CountOptions, context: Context): Promise<void> {
-  const counted = await countFile(file, options, context)
-  const { title } = counted.rankings
-  context.say(countText(counted))
-  context.end({ ok: true, ...(title !== undefined && { title }), ...countView(counted) })
+interface Options extends CountOptions, BudgetOptions {
+  /** A new file for the ballots. Its ending chooses the format. */
+  readonly out?: string
+}
+
+const BUDGET_OPTIONS: readonly string[] = ['funding', 'minimumVotes']
+const SHARED_OPTIONS: readonly string[] = ['tieOrder', 'withdraw', 'encoding', 'out', 'yes', 'json']
+
+export async function runCount(files: readonly string[], options: Options, context: Context): Promise<void> {
+  const { out } = options
+  const isBudget = files.some(isBudgetFile)
+  await checkOptions(files, isBudget, options)
+  const written = out === undefined ? {} : { out }
+  if (isBudget) {
+    const counted = await countBudgetFile(files[0]!, options, context)
+    if (out !== undefined) await writeNewFile(out, countedPabulib(counted), 0o644)
+    context.say(budgetText(counted), ...(out === undefined ? [] : ['', `Wrote ${out}.`]))
+    context.end({ ok: true, ...budgetView(counted), ...written })
+    return
+  }
+  const counted = await countFiles(files, options, context)
+  const note = out === undefined ? [] : ['', await writeBallots(out, counted)]
+  context.say(countText(counted), ...note)
+  context.end({ ok: true, ...fileCountView(counted), ...written })
+}
+
+async function checkOptions(files: readonly string[], isBudget: boolean, options: Options): Promise<void> {
+  if (isBudget && files.length > 1) throw usageError('a budget is counted from one .pb file; give only that')
+  const unused = Object.keys(options).find(
+    (name) => !SHARED_OPTIONS.includes(name) && BUDGET_OPTIONS.includes(name) !== isBudget,
+  )
+  if (unused !== undefined) {
+    const flag = unused.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)
+    throw usageError(`--${flag} is ${isBudget ? 'not' : 'only'} for a budget in a .pb file; leave it out`)
+  }
+  if (options.out === undefined) return
+  const endings = isBudget ? ['.pb'] : ['.blt', '.csv']
+  if (!endings.includes(extname(options.out).toLowerCase()))
+    throw usageError(`--out: the name must end in ${endings.join(' or ')}`)
+  await requireFree(options.out)
+}
+
+/** Writes the ballots, and returns sentences that say what the file has and what it lacks. */
+async function writeBallots(out: string, counted: FileCount): Promise<string> {
+  const isBlt = extname(out).toLowerCase() === '.blt'
+  const text = isBlt ? ballotsBlt(counted) : ballotsCsv(counted)
+  if (text === undefined) throw usageError('--out: a BLT file has only rankings; write a .csv file')
+  await writeNewFile(out, text, 0o644)
+  const { valid, blank, invalid } = counted.outcome
+  const written = isBlt ? valid + blank : counted.ballots.length
+  const lacking = valid + blank + invalid.length - written
+  return [
+    `Wrote ${count(written, 'ballot')} to ${out}.`,
+    ...(lacking === 0 ? [] : [`It leaves out ${count(lacking, 'invalid ballot')}.`]),
+    isBlt
+      ? 'A recount needs the same method and rule for ties.'
+      : 'A recount needs the same method, seats, withdrawals and rules for mistakes and ties.',
+  ].join(' ')
 }

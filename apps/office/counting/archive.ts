@@ -4,9 +4,9 @@
  */
 
 import { fromUtf8, ok, type Result, refuse, toHex } from '../../../core/base/index.ts'
-import type { Method } from '../../../core/election/counting/index.ts'
 import { archiveDirectory, isNamedByItsHash, parseEvent, parseSetup } from '../../../core/election/index.ts'
 import {
+  type AnyElection,
   exchangeIn,
   isNumbers,
   type NumbersQuestion,
@@ -14,13 +14,9 @@ import {
   statedMethod,
 } from '../../../core/election/internal.ts'
 import { oneLine } from '../text.ts'
-import { rowsOf } from './plain-lists.ts'
+import { KINDS } from './kinds.ts'
+import { jsonOf, rowsOf } from './plain-lists.ts'
 import type { Rankings, RankingsRefusal } from './rankings.ts'
-
-export interface ArchivedRankings extends Rankings {
-  /** The counting method that the question states. */
-  readonly method?: Method
-}
 
 /** Whether these bytes begin like a Belenios archive. */
 export function isArchive(bytes: Uint8Array): boolean {
@@ -31,6 +27,7 @@ interface Ranked {
   readonly number: number
   readonly question: NumbersQuestion
   readonly rows: unknown
+  readonly election: AnyElection
 }
 
 /**
@@ -40,7 +37,7 @@ interface Ranked {
 export function readArchivedRankings(
   bytes: Uint8Array,
   number: number | undefined,
-): Result<ArchivedRankings, RankingsRefusal> {
+): Result<Rankings, RankingsRefusal> {
   const questions = questionsIn(bytes)
   if (!questions.ok) return questions
   const [question, ...others] = questions.value.filter((one) => number === undefined || one.number === number)
@@ -66,9 +63,13 @@ export function readArchivedRankings(
     ballots,
     ...(stated?.settings.seats !== undefined && { seats: stated.settings.seats }),
     ...(grades !== undefined && { grades }),
-    ...(stated !== undefined && { method: stated.method, settings: stated.settings }),
-    account: ['the result that the archive states; psephos audit proves it'],
-    isDoubtful: false,
+    ...(stated !== undefined && {
+      method: stated.method,
+      settings: stated.settings,
+      kind: KINDS[stated.method],
+    }),
+    archived: { ...question.election, index: question.number - 1 },
+    account: ['the electronic ballots that the archive states; psephos audit proves them'],
   })
 }
 
@@ -111,15 +112,7 @@ function questionsIn(bytes: Uint8Array): Result<readonly Ranked[], RankingsRefus
     return refuse('rankings-invalid', 'this is an exchange of credentials, in which nobody ranked anything')
   return ok(
     election.value.questions.flatMap((question, i) =>
-      isNumbers(question) ? [{ number: i + 1, question, rows: rows[i] }] : [],
+      isNumbers(question) ? [{ number: i + 1, question, rows: rows[i], election: election.value }] : [],
     ),
   )
-}
-
-function jsonOf(text: string): unknown {
-  try {
-    return JSON.parse(text)
-  } catch {
-    return undefined
-  }
 }

@@ -1,7 +1,8 @@
 /**
  * Reads the BLT file format, which programs for the single transferable vote use (I. Hill, B. Wichmann and D.
  * Woodall, "Algorithm 123", 1987). Also supports the extensions of OpenSTV, OpaVote and Scotland's councils:
- * equal ranks (`2=3`), skipped ranks (`-`), comments, and names without quotation marks.
+ * equal ranks (`2=3`), skipped ranks (`-`), ids of ballots, comments, and names without quotation marks. The
+ * separators that a spreadsheet program adds are ignored.
  *
  *     4 2              4 answers, 2 seats
  *     -3               answer 3 has withdrawn
@@ -9,118 +10,141 @@
  *     0                the end of the ballots
  *     "Ann"            the names of the answers, then the title
  */
-import { ok, refuse } from '../../../core/base/index.ts'
-import { COLUMNS_MAX, ROWS_MAX } from '../limits.ts'
-import { ballotsOf, type CountedRanking, numbered, type ReadRankings } from './rankings.ts'
+import { count } from '../text.ts'
+import { listText } from './figures.ts'
+import {
+  ballotsOf,
+  checkSize,
+  type Entry,
+  fault,
+  type Line,
+  linesOf,
+  lineText,
+  numbered,
+  quote,
+  type Rankings,
+  someOf,
+} from './rankings.ts'
 
-/**
- * Whether a text looks like a BLT file: it begins with a line of two numbers, and has a line with only a
- * zero.
- */
+/** Whether a text begins with two numbers. If a separator divides them, a line must also have only a zero. */
 export function isBlt(text: string): boolean {
   const [first = ''] = /^(?![^\S\n]*(?:#|$)).+$/m.exec(text) ?? []
-  return /^\s*\d+\s+\d+\s*(?:#|$)/.test(first) && /^[ \t]*0[ \t]*(?:#|$)/m.test(text)
+  if (!/^\d+ \d+$/.test(wordsOf(first).join(' '))) return false
+  return /\d[^\S\t]+\d/.test(first) || /^[ \t]*0[ \t,;]*(?:#|$)/m.test(text)
 }
 
-/** Reads a BLT file. An error names the line. */
-export function readBlt(text: string): ReadRankings {
-  const lines = text.split('\n')
-  const parsed = lines.map((line, i) => ({ number: i + 1, words: wordsOf(line) }))
-  const used = parsed.filter(({ words }) => words.length > 0)
-  const [answers = 0, seats = 0] = used[0]!.words.map(Number)
-  if (answers < 1 || answers > COLUMNS_MAX || seats < 1 || seats > answers)
-    return invalid(
-      used[0]!.number,
-      `${answers} answers and ${seats} seats; from 1 to ${COLUMNS_MAX} answers are possible, and no more seats`,
-    )
-  const end = used.findIndex(({ words }) => words.length === 1 && words[0] === '0')
-  const withdrawn = new Set<number>()
-  const rankings: CountedRanking[] = []
-  let count = 0
-  for (const { number, words } of used.slice(1, end)) {
-    if (words.every((word) => /^-\d+$/.test(word))) {
-      for (const word of words) withdrawn.add(-Number(word) - 1)
-      continue
-    }
-    const ranking = rankingOf(words, answers)
-    if (typeof ranking === 'string') return invalid(number, ranking)
-    count += ranking.count
-    if (count > ROWS_MAX) return invalid(number, `there are more than ${ROWS_MAX} ballots`)
-    rankings.push(ranking)
-  }
-  const { names, title } = namesOf(lines.slice(used[end]!.number), answers)
-  const staying = names.map((_, answer) => answer).filter((answer) => !withdrawn.has(answer))
-  const places = new Map(staying.map((answer, place) => [answer, place]))
-  const left = rankings.map((ranking) => (withdrawn.size === 0 ? ranking : without(ranking, places)))
-  return ok({
-    ...(title !== undefined && { title }),
-    answers: staying.map((answer) => names[answer]!),
-    ballots: ballotsOf(left, staying.length),
-    seats,
-    account: [
-      'a BLT file',
-      ...(withdrawn.size === 0
-        ? []
-        : [`withdrawn: ${[...withdrawn].map((answer) => names[answer]).join(', ')}`]),
-    ],
-    isDoubtful: false,
-  })
-}
-
-function invalid(line: number, detail: string): ReadRankings {
-  return refuse('rankings-invalid', `line ${line}: ${detail}`)
-}
-
-function wordsOf(line: string): readonly string[] {
-  return line
-    .replace(/#.*/, '')
-    .trim()
-    .split(/\s+/)
-    .filter((word) => word !== '')
-}
-
-/** Parses the words of a ballot line. Returns an error message if they are invalid. */
-function rankingOf([count = '', ...words]: readonly string[], answers: number): CountedRanking | string {
-  if (!/^\d{1,9}$/.test(count)) return `"${count}" is not a number of ballots`
-  const places: (readonly number[])[] = []
-  for (const word of words.at(-1) === '0' ? words.slice(0, -1) : words) {
-    const equal =
-      word === '-' ? [] : word.split('=').map((one) => (/^\d{1,9}$/.test(one) ? Number(one) - 1 : -1))
-    if (equal.some((answer) => answer < 0 || answer >= answers))
-      return `"${word}" is not the number of an answer; there are ${answers}`
-    places.push(equal)
-  }
-  return { count: Number(count), places }
-}
-
-/** Removes withdrawn answers from a ranking. If a place becomes empty, the later places move up. */
-function without({ count, places }: CountedRanking, staying: ReadonlyMap<number, number>): CountedRanking {
-  return {
-    count,
-    places: places.flatMap((equal) => {
-      const left = equal.flatMap((answer) => staying.get(answer) ?? [])
-      return equal.length > 0 && left.length === 0 ? [] : [left]
-    }),
-  }
-}
-
-/** Reads the names of the answers, and then the title. Each name is on its own line or in quotation marks. */
-function namesOf(
-  lines: readonly string[],
-  answers: number,
-): { names: readonly string[]; title: string | undefined } {
-  const written = lines
-    .map((line) => line.replace(/^# ALTERNATIVE NAME \d+:/, '').trim())
-    .filter((line) => line !== '' && !line.startsWith('#'))
-  const quoted = written.flatMap((line) =>
-    [...line.matchAll(/"([^"]*)"/g)].map(([, name = '']) => name.trim()),
+/** Reads a BLT file. A fault names the line. */
+export function bltRankings(text: string): Rankings {
+  const [head, ...lines] = linesOf(text.replace(/^# ALTERNATIVE NAME \d+:/gm, '')).filter(
+    (one) => !/^#|^[\s,;]*$/.test(one.text),
   )
-  const found =
-    written.length >= answers
-      ? written.map((line) => line.replace(/"\s+"/g, ', ').replaceAll('"', ''))
-      : quoted
+  const [size = 0, seats = 0] = wordsOf(head?.text ?? '').map(Number)
+  checkSize(size)
+  if (seats < 1 || seats > size) fault(`line ${head!.line}: ${size} answers cannot fill ${seats} seats`)
+  const end = lines.map((one) => wordsOf(one.text).join()).lastIndexOf('0')
+  if (end === -1) fault('the line with only a 0, which ends the ballots, is missing; is the file complete?')
+  const start = lines.findIndex((one) => !/^-\d/.test(one.text))
+  const { entries, joined } = entriesOf(lines.slice(start, end), size)
+  const names = namesOf(lines.slice(end + 1), size)
+  const answers = numbered(size).map((number, i) => names[i]?.text || number)
+  const title = names[size]?.text
+  const withdrawn = lines
+    .slice(0, start)
+    .flatMap(({ line, text }) => wordsOf(text).map((word) => answerOf(negated(word), size, line)))
   return {
-    names: numbered(answers).map((number, i) => found[i] || number),
-    title: found[answers],
+    ...ballotsOf(entries, answers),
+    ...(title !== undefined && { title }),
+    kind: 'places',
+    isUnnamed: names.length === 0,
+    seats,
+    withdrawn: withdrawn.map((answer) => answers[answer]!),
+    account: [`a BLT file with the answers ${listText(answers)}`],
+    leftOut: names.slice(size + 1).map(lineText),
+    warnings: [
+      ...(joined.length === 0
+        ? []
+        : [`no 0 ends line ${someOf(joined)}, so its ballot goes on in the next line`]),
+      ...(names.length === size ? [`it has no title, so ${quote(answers.at(-1)!)} counts as an answer`] : []),
+    ],
   }
+}
+
+/** Returns the words of a line of numbers, without a ballot's id and a comment. */
+function wordsOf(text: string): readonly string[] {
+  const bare = text.replace(/^\([^)]*\)|#.*/g, '').replace(/ ?= ?/g, '=')
+  // Between blanks, a comma inside a word belongs to a number such as 1,5.
+  const words = /[^\s,;] +\d/.test(bare) ? bare.split(/\s|[,;"](?!\d)|^"/) : bare.split(/[\s,;"]/)
+  return words.filter((word) => word !== '')
+}
+
+function negated(word: string): string {
+  return word.startsWith('-') ? word.slice(1) : `-${word}`
+}
+
+function answerOf(word: string, size: number, line: number): number {
+  if (/^\d+$/.test(word) && Number(word) >= 1 && Number(word) <= size) return Number(word) - 1
+  return fault(`line ${line}: ${quote(word)} is not the number of an answer; there are ${size}`)
+}
+
+/** Reads the ballots. Each ends at its 0, or with its line if the file has no such zeros at all. */
+function entriesOf(
+  lines: readonly Line[],
+  size: number,
+): { readonly entries: readonly Entry[]; readonly joined: readonly number[] } {
+  const hasZeros = lines.some(({ text }) => wordsOf(text).at(-1) === '0')
+  const entries: Entry[] = []
+  const joined = new Set<number>()
+  let open: { line: number; count: number; places: (readonly number[])[] } | undefined
+  for (const { line, text } of lines) {
+    const words = wordsOf(text)
+    if (!hasZeros) open = undefined
+    if (open === undefined && words.join() === '0') fault(`line ${line} ends the ballots, but more follow`)
+    for (const word of words) {
+      if (open === undefined) {
+        if (!/^\d{1,9}(?:\.00?)?$/.test(word))
+          fault(`line ${line}: ${quote(word)} is not a number of ballots`)
+        open = { line, count: Number(word), places: [] }
+        entries.push(open)
+      } else if (word === '0') open = undefined
+      else {
+        const place = word === '-' ? [] : word.split('=').map((one) => answerOf(one, size, line))
+        if (open.line !== line) {
+          joined.add(open.line)
+          if (place.some((answer) => open!.places.some((earlier) => earlier.includes(answer))))
+            fault(`line ${open.line}: the 0 at the end of the ballot is missing`)
+        }
+        open.places.push(place)
+      }
+    }
+    if (hasZeros && open?.line === line && words.includes('0'))
+      fault(`line ${line}: there are numbers after the 0 that ends the ballot`)
+  }
+  return { entries, joined: [...joined] }
+}
+
+const QUOTED = /"(?:[^"]|"")*"/g
+
+/**
+ * Returns the names of the answers, the title and any further texts. Names in quotation marks can share a
+ * line. But Scotland's councils write a line for each answer, with its name and party in quotation marks.
+ */
+function namesOf(lines: readonly Line[], size: number): readonly Line[] {
+  const parted = lines.map(({ line, text }) => partsOf(text).map((part) => ({ line, text: part })))
+  const parts = parted.flat()
+  if (parts.length > 0 && parts.length < size)
+    fault(`it has ${size} answers, but only ${count(parts.length, 'name')}; write each name on a line`)
+  if (parts.length <= size + 1 || parts.length === lines.length) return parts
+  if (lines.length < size || parted[0]!.length >= size + Number(parted[1]?.length === size))
+    fault(`it has ${size} answers, but ${parts.length} names; write each name on a line, and then the title`)
+  return parted.map((some) => ({ ...some[0]!, text: some.flatMap(({ text }) => text || []).join(', ') }))
+}
+
+/** Returns the quoted texts of a line, or else the whole line, without a comment. */
+function partsOf(line: string): readonly string[] {
+  const straight = line.includes('"') ? line : line.replace(/[“”„]/g, '"')
+  const masked = straight.replace(QUOTED, (name) => '"'.repeat(name.length))
+  const comment = masked.search(/(?<="\s*)#|\s#(?!\d)/)
+  const text = straight.slice(0, comment === -1 ? undefined : comment).replace(/(?<![\s,;])[\s,;]+$/, '')
+  const isQuoted = /^[\s,;]*$/.test(text.replace(QUOTED, ''))
+  return ((isQuoted && text.match(QUOTED)) || [text]).map((part) => part.replaceAll('"', '').trim())
 }

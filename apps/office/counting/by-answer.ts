@@ -1,51 +1,154 @@
 /**
- * Reads spreadsheets that have one column for each answer. Each cell holds the answer's rank, grade or
- * points.
+ * Reads spreadsheets that have one column for each answer. Each cell holds the answer's place, grade or
+ * points. If a column can be an answer or something else, the list is refused.
  */
-import { ok, refuse } from '../../../core/base/index.ts'
+import type { Ballot } from '../../../core/election/counting/index.ts'
+import { kindOf } from '../reading/headings.ts'
+import { isAmong, isMark, isStamp } from './cells.ts'
 import { listText } from './figures.ts'
-import { type Column, isRunning, isWritten, leftOutText, type Table } from './layout.ts'
-import { numbered, type ReadRankings } from './rankings.ts'
+import { subjectOf } from './headings.ts'
+import { isStrictRanking, KINDS } from './kinds.ts'
+import { type Column, columnText, leaveOutText, rowText, type Table } from './layout.ts'
+import { ballotsOf, fault, numbered, quote, type RankingOptions, type Rankings } from './rankings.ts'
 
-/**
- * Reads a sheet in which each column in `answers` holds the rank, grade or points of one answer. The optional
- * column `copies` says how many ballots each row stands for.
- */
+/** Reads the columns of answers, and returns them in `used`. Row `i` stands for `counts[i]` ballots. */
 export function byAnswer(
-  { heading, rows, columns, reader }: Table,
-  answers: readonly Column[],
-  copies: Column | undefined,
-): ReadRankings {
-  // An empty column is ignored, unless it has a heading: then it is an answer that nobody ranked.
-  const used = answers.filter((column) => column.heading !== '' || isWritten(column))
-  const ballots = rows.map(({ cells }) => used.map(({ at }) => reader.number(cells[at] ?? '')))
-  const names = heading === undefined ? numbered(used.length) : namesIn(used.map((column) => column.heading))
-  for (const [i, ballot] of ballots.entries()) {
-    const at = ballot.indexOf(undefined)
-    if (at === -1) continue
-    const { number, cells } = rows[i]!
-    return refuse(
-      'rankings-invalid',
-      `line ${number}: "${cells[used[at]!.at]}" for ${names[at]} is neither a number nor a mark; correct the cell, or name the words for grades, best first: --grades "Good, Fair, Poor"`,
+  table: Table,
+  counts: readonly number[],
+  options: RankingOptions,
+): Rankings & { readonly used: readonly Column[] } {
+  const { hasHeading, rows, columns, number } = table
+  if (!hasHeading && options.answers === undefined)
+    fault(
+      'it has no heading, so its numbers can be places or the numbers of answers; name the answers of the ' +
+        'columns with --answers "Ann, Bob", or the columns of the places with --places "1, 2"',
     )
+  const used = columns.filter((column) => canBeAnswer(column, table, options))
+  const answers = hasHeading ? namesOf(used, options) : numbered(used.length)
+  const twice = answers.find((name, i) => isAmong(name, answers.slice(0, i)))
+  if (twice !== undefined) fault(`two columns are headed ${quote(twice)}; rename one`)
+  const ballots = rows.map(({ cells, number: line }) =>
+    used.map(
+      (column, i) =>
+        number(cells[column.at] ?? '') ??
+        fault(
+          `line ${line}: ${quote(cells[column.at]!)} for ${answers[i]} is neither a whole number nor a mark; ` +
+            `correct the cell, give ${leaveOutText(column)}, or name the words for grades, best first: ` +
+            '--grades "Good, Fair, Poor"',
+        ),
+    ),
+  )
+  if (options.answers === undefined) refuseUnclear(table, used, ballots, options)
+  const unmarked = answers.filter((_, i) => ballots.every((ballot) => ballot[i] === 0))
+  const isWord = (text: string): boolean => isAmong(text, options.grades) && !/^\d+$/.test(text)
+  const entries = ballots.map((ballot, i) => ({ ballot, line: rows[i]!.number, count: counts[i]! }))
+  return {
+    ...ballotsOf(entries, answers),
+    ...(used.some(({ texts }) => texts.some(isWord)) && { kind: 'grades', grades: options.grades ?? [] }),
+    used,
+    isUnnamed: !hasHeading,
+    account: [`a row for each ballot, a column for each answer: ${listText(answers)}`],
+    warnings:
+      unmarked.length === 0 || options.answers !== undefined
+        ? []
+        : [`no ballot marks ${listText(unmarked)}. If a column is no answer, name it with --leave-out`],
   }
-  const twice = names.find((name, i) => names.findIndex((one) => reader.key(one) === reader.key(name)) !== i)
-  if (twice !== undefined) return refuse('rankings-invalid', `two columns are headed "${twice}"; rename one`)
-  const leftOut = leftOutText(columns, [copies, ...used])
-  return ok({
-    answers: names,
-    ballots: ballots as number[][],
-    lines: rows.map(({ number }) => number),
-    account: [`a row for each ballot, a column for each answer: ${listText(names)}`, ...leftOut],
-    isDoubtful: heading === undefined || leftOut.length > 0 || used.some(isRunning),
-  })
 }
 
-/**
- * Extracts the answers' names from headings such as "Rank the candidates [Ann]". Online forms produce
- * headings like this.
- */
-function namesIn(headings: readonly string[]): readonly string[] {
-  const inner = headings.map((heading) => /\[([^\]]+)\]\s*$/.exec(heading)?.[1]?.trim())
-  return inner.every((name) => name !== undefined) ? inner : headings
+/** Whether a column can be an answer. Only the columns for which this is false are left out unasked. */
+export function canBeAnswer(column: Column, table: Table, options: RankingOptions): boolean {
+  const { heading, texts } = column
+  if (isAmong(heading, options.answers) || innerName(heading) !== undefined) return true
+  const subject = subjectIn(column, table)
+  const numbers = texts.map(table.number)
+  if (subject !== undefined && options.answers !== undefined) return false
+  if (numbers.every((number) => number === 0)) return subject === undefined
+  if (numbers.every((number) => number !== undefined)) return !isSerial(column, table, options)
+  // The column has texts. Short ones, or ones beside numbers, can be mistyped places, points or grades.
+  const isMostlyNumbers = column.cells.filter((cell) => table.number(cell)).length * 2 > column.cells.length
+  if (subject !== undefined || kindOf(heading) !== undefined) return isMostlyNumbers && subject !== 'id'
+  if (texts.every(isStamp)) return false
+  return options.grades !== undefined || texts.some((text) => table.number(text) || SHORT.test(text))
+}
+
+/** Matches a cell that can be a mark or a number in a form that the reader does not know. */
+const SHORT = /^(?:.|[IVX]+|[-+−(]?\p{N}[\p{N}.,/ ]*\S{0,7})$/u
+
+/** Returns the subject of a column's heading. Beside "Yes", "No" is an answer and not a number. */
+function subjectIn({ heading }: Column, { columns }: Table): ReturnType<typeof subjectOf> {
+  return /^no$/i.test(heading) && columns.some((one) => isMark(one.heading)) ? undefined : subjectOf(heading)
+}
+
+/** Whether a column of numbers identifies ballots or districts. */
+function isSerial(column: Column, table: Table, options: RankingOptions): boolean {
+  const subject = subjectIn(column, table)
+  const numbers = column.texts.map((text) => table.number(text)!).sort((one, other) => one - other)
+  const isDistinct = numbers.length === table.rows.length
+  const isRunning = isDistinct && numbers.at(-1)! - numbers[0]! === numbers.length - 1
+  if (subject === 'id' && isDistinct) return true
+  if (table.hasHeading && column.heading === '' && column.at === 0) return isRunning
+  const median = numbers[numbers.length >> 1]!
+  const isNoPlace = isRunning ? numbers.length > table.columns.length : median > table.columns.length
+  return hasPlaces(options) && isNoPlace && (isRunning || subject !== undefined)
+}
+
+function hasPlaces({ method, grades }: RankingOptions): boolean {
+  return grades === undefined && (method === undefined || KINDS[method] === 'places')
+}
+
+/** Refuses a list in which a column may be no answer, or a row no ballot. */
+function refuseUnclear(
+  table: Table,
+  used: readonly Column[],
+  ballots: readonly Ballot[],
+  options: RankingOptions,
+): void {
+  const strictShare = (some: readonly Ballot[]): number => some.filter(isStrictRanking).length / some.length
+  const share = strictShare(ballots)
+  const numbersOf = (i: number): Ballot => ballots.map((ballot) => ballot[i]!)
+  if (share < 0.5 && ballots.length > 2 && used.every((_, i) => isStrictRanking(numbersOf(i)))) fault(TURNED)
+  for (const [i, column] of used.entries()) {
+    const without = (): number => strictShare(ballots.map((ballot) => ballot.filter((_, at) => at !== i)))
+    // A candidate can be called Ward. Then the places of the other answers have gaps without the column.
+    const isNeeded = (): boolean => hasPlaces(options) && without() < share
+    const isBeyond = (): boolean =>
+      numbersOf(i).filter((one) => one > used.length).length * 2 > ballots.length
+    const isInTheWay = share <= 0.5 && hasPlaces(options) && (without() > 0.8 || isBeyond())
+    const isLikeItsCells = column.texts.includes(column.heading) && !isMark(column.heading)
+    if (isInTheWay || isLikeItsCells || (subjectIn(column, table) !== undefined && !isNeeded()))
+      fault(
+        `${columnText(column)} can be an answer or something else; give ${leaveOutText(column)}, ` +
+          'or name all answers with --answers',
+      )
+  }
+  const last = ballots.at(-1)!
+  const isSum = last.every((sum, i) => numbersOf(i).reduce((all, one) => all + one) === 2 * sum)
+  const most = ballots.slice(0, -1).reduce((found, ballot) => Math.max(found, ...ballot), 0)
+  if (isSum && Math.max(...last) > most && !(hasPlaces(options) && isStrictRanking(last)))
+    fault(
+      `${rowText(table.rows.at(-1)!)} adds up the other rows; delete it, or name all answers with --answers`,
+    )
+}
+
+export const TURNED: string =
+  'it seems to have a column for each ballot; transpose the list so that each ballot is a row, ' +
+  'or name all answers with --answers'
+
+/** Returns the answers' names. Online forms write headings such as "Rank the candidates [Ann]". */
+function namesOf(columns: readonly Column[], { answers }: RankingOptions): readonly string[] {
+  const unnamed = columns.find(({ heading }) => heading === '')
+  if (unnamed !== undefined)
+    fault(`${columnText(unnamed)} has no heading; write one, or give ${leaveOutText(unnamed)}`)
+  const headings = columns.map(({ heading }) => heading)
+  const questions = headings.map((heading) => (innerName(heading) ? heading.split('[')[0]! : undefined))
+  const asked = questions.find((one, i) => one !== undefined && questions.indexOf(one) !== i)
+  if (asked === undefined || headings.every((heading) => isAmong(heading, answers))) return headings
+  const other = columns.find((_, i) => questions[i] !== asked)
+  if (other !== undefined)
+    fault(`${columnText(other)} does not belong to ${quote(asked.trim())}; give ${leaveOutText(other)}`)
+  return headings.map((heading) => innerName(heading)!)
+}
+
+function innerName(heading: string): string | undefined {
+  return /\[([^[\]]+)\]$/.exec(heading)?.[1]?.trim()
 }

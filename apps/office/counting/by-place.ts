@@ -1,93 +1,167 @@
-/**
- * Reads spreadsheets that have one column for each place in the ranking. Each cell holds the name of an
- * answer.
- */
-import { ok, refuse } from '../../../core/base/index.ts'
-import type { Row } from '../reading/table.ts'
-import { listText } from './figures.ts'
-import { type Column, leftOutText, type Table } from './layout.ts'
-import type { CellReader } from './places.ts'
-import type { ReadRankings } from './rankings.ts'
+/** Reads spreadsheets whose cells name answers: a column for each place, or one column for the whole ballot. */
+import { kindOf } from '../reading/headings.ts'
+import { canBeAnswer, TURNED } from './by-answer.ts'
+import { isAmong, isEmptyPlace, isStamp, placeIn, remembering, wordKey } from './cells.ts'
+import { isRankingHeading, subjectOf } from './headings.ts'
+import { type Column, columnNamed, columnText, leaveOutText, type Table } from './layout.ts'
+import { namedBallots } from './names.ts'
+import { fault, LISTED_MAX, quote, type RankingOptions, type Rankings, someOf } from './rankings.ts'
 
-/**
- * Reads the columns in `places` as each ballot's first preference, second preference, and so on. The optional
- * column `copies` says how many ballots each row stands for.
- */
+const NAME_THEM = 'name the columns of the places, from the first to the last, with --places'
+
+/** Returns the columns that name answers, best place first; undefined if the columns are answers. */
+export function placeColumns(table: Table, options: RankingOptions): readonly Column[] | undefined {
+  const { columns, number } = table
+  if (options.places !== undefined) return options.places.map((name) => columnNamed(table, name))
+  if (columns.some(({ heading }) => isAmong(heading, options.answers) && !/^\d+$/.test(heading)))
+    return undefined
+  const headed = columns.filter(({ heading }) => placeIn(heading) !== undefined)
+  const lists = columns.filter(({ texts }) => texts.some((text) => /\S ?> ?\S/.test(text)))
+  const hasNames = ({ cells }: Column): boolean => {
+    const written = cells.filter(remembering((cell) => !isEmptyPlace(cell)))
+    const isName = remembering((cell: string) => number(cell) === undefined && /\p{L}/u.test(cell))
+    return written.filter(isName).length * 2 >= Math.max(1, written.length)
+  }
+  const named = columns.filter((column) => hasNames(column) && !column.texts.every(isStamp))
+  if (headed.length > 0) return headedPlaces(headed, named, columns)
+  const numbers = columns.filter((one) => !named.includes(one) && one.texts.some((text) => !isStamp(text)))
+  if (isTurned(named, numbers)) fault(TURNED)
+  const open = columns.length === 1 ? named : named.filter((one) => lists.includes(one) || !isAboutVoter(one))
+  const answers = numbers.filter((column) => canBeAnswer(column, table, options))
+  if (open.length === 0 || (answers.length > 1 && answers.length >= open.length)) return undefined
+  refuseGrades(open, table)
+  if (answers.length > 0)
+    fault(
+      `${columnText(answers[0]!)} has numbers, but ${columnText(open[0]!)} has words; correct the cells, ` +
+        `or ${NAME_THEM}. A column that says how many ballots a row stands for needs the heading "ballots"`,
+    )
+  if (open.length === 1) return open
+  if (lists.length === 1 && table.hasHeading) return lists
+  return unheadedPlaces(open, table, options)
+}
+
+function isAboutVoter({ heading }: Column): boolean {
+  return subjectOf(heading) !== undefined || (kindOf(heading) ?? 'weight') !== 'weight'
+}
+
+/** Whether the headings say that the rows are answers, or the columns ballots. */
+function isTurned(named: readonly Column[], numbers: readonly Column[]): boolean {
+  const isBallot = ({ heading }: Column): boolean => subjectOf(heading) === 'id' && /\d/.test(heading)
+  const isAnswers = ({ heading }: Column): boolean =>
+    /^(?:[ck]andidat|option|answer|project)\w*$/i.test(heading)
+  return [...named, ...numbers].filter(isBallot).length > 1 || (numbers.length > 1 && named.some(isAnswers))
+}
+
+/** Sorts columns with headings such as "2nd choice". No other column may look like one more place. */
+function headedPlaces(
+  headed: readonly Column[],
+  named: readonly Column[],
+  all: readonly Column[],
+): readonly Column[] {
+  const isSuspect = (one: Column): boolean => !headed.includes(one) && !isAboutVoter(one)
+  const stray = named.find((one) => isSuspect(one) && sharesName(one, headed))
+  if (stray !== undefined)
+    fault(`${columnText(stray)} names answers, but no place; give ${leaveOutText(stray)}, or ${NAME_THEM}`)
+  const counting = all.find((one) => isSuspect(one) && one.at + one.heading.length > 0 && isCounts(one))
+  if (counting !== undefined)
+    fault(
+      `${columnText(counting)} has numbers. If they say how many ballots a row stands for, head it ` +
+        `"ballots"; otherwise give ${leaveOutText(counting)}`,
+    )
+  return inOrder(headed, placeIn)
+}
+
+function isCounts({ texts }: Column): boolean {
+  return texts.length > 0 && texts.every((text) => /^\d+$/.test(text))
+}
+
+/** Sorts columns that have no headings, or headings that differ only by a number. */
+function unheadedPlaces(open: readonly Column[], table: Table, options: RankingOptions): readonly Column[] {
+  // Places have answers in common. Districts, or the candidates for another office, have none.
+  const apart = open.find((column) => !sharesName(column, open))
+  if (apart !== undefined && options.answers === undefined)
+    fault(
+      `${columnText(apart)} has no name in common with the other columns; give ${leaveOutText(apart)}, ` +
+        `or ${NAME_THEM}`,
+    )
+  // The only heading can stand for the whole ballot, whose names go on in the next cells.
+  if (open.slice(1).every(({ heading }) => heading === ''))
+    return table.columns.filter((column) => open.includes(column) || column.texts.every(isEmptyPlace))
+  return inOrder(open, (heading) => {
+    const [, before, digits, after] = /^(.*?)(\d{1,3})(\D*)$/.exec(wordKey(heading)) ?? []
+    return digits === undefined ? undefined : { place: Number(digits), rest: `${before} ${after}` }
+  })
+}
+
+function inOrder(columns: readonly Column[], read: typeof placeIn): readonly Column[] {
+  const sorted = columns
+    .map((column) => ({ column, place: 0, rest: '', ...read(column.heading) }))
+    .sort((one, other) => one.place - other.place)
+  if (sorted.some(({ place, rest }, i) => place !== i + 1 || rest !== sorted[0]!.rest)) {
+    const headings = someOf(columns.map(({ heading }) => quote(heading)))
+    fault(`the headings ${headings} are not the places 1, 2 and so on of one ranking; ${NAME_THEM}`)
+  }
+  return sorted.map(({ column }) => column)
+}
+
+function sharesName(column: Column, columns: readonly Column[]): boolean {
+  const keysOf = ({ texts }: Column): readonly string[] =>
+    texts.flatMap((text) => (isEmptyPlace(text) ? [] : text.split('=').map(wordKey)))
+  const keys = new Set(keysOf(column))
+  return columns.some((other) => other !== column && keysOf(other).some((key) => keys.has(key)))
+}
+
+/** Refuses words that many rows repeat. A ranking names each answer only once, so they can be grades. */
+function refuseGrades(columns: readonly Column[], { rows }: Table): void {
+  const isWord = remembering((cell: string) => !isEmptyPlace(cell))
+  const words = rows.map(({ cells }) => columns.map(({ at }) => cells[at] ?? '').filter(isWord))
+  if (words.filter((row) => new Set(row).size < row.length).length <= rows.length / 4) return
+  const grades = [...new Set(words.flat())].slice(0, LISTED_MAX).join(', ')
+  fault(`its cells seem to have grades; name them, best first: --grades "${grades}". Otherwise ${NAME_THEM}`)
+}
+
+/** Reads the columns in `used` as the places of each ballot. Row `i` stands for `counts[i]` ballots. */
 export function byPlace(
-  { rows, columns, reader: { key, names: namesIn } }: Table,
-  places: readonly Column[],
-  copies: Column | undefined,
-): ReadRankings {
-  const grades = gradesIn(rows, places, key)
-  if (grades !== undefined)
-    return refuse(
-      'rankings-invalid',
-      `its cells seem to have grades; name them, best first: --grades "${grades.join(', ')}"`,
-    )
-  const written = places.flatMap(({ cells }) => cells.flatMap(namesIn))
-  const names = new Map<string, string>()
-  for (const name of new Set(written)) if (!names.has(key(name))) names.set(key(name), name)
-  const keys = [...names.keys()].sort()
-  if (keys.length > NAMES_MAX)
-    return refuse(
-      'rankings-invalid',
-      `its columns have ${keys.length} different texts, which cannot all be answers; keep only the columns with rankings`,
-    )
-  if (rows.length > FEW_ROWS && written.length < MENTIONS_MIN * keys.length)
-    return refuse(
-      'rankings-invalid',
-      'nearly every row has other texts, so these are no rankings; psephos count --help shows how a list looks',
-    )
-  const numbers = new Map(keys.map((one, answer) => [one, answer]))
-  const ballots = rows.map(({ cells }) => {
-    const ballot = keys.map(() => 0)
-    for (const [place, { at }] of places.entries())
-      for (const name of namesIn(cells[at] ?? '')) {
-        const answer = numbers.get(key(name))!
-        if (ballot[answer] === 0) ballot[answer] = place + 1
-      }
-    return ballot
-  })
-  return ok({
-    answers: keys.map((key) => names.get(key)!),
-    ballots,
-    lines: rows.map(({ number }) => number),
-    account: [
-      `a row for each ballot, with the answers from the first to the last place`,
-      `${keys.length} different answers: ${listText(keys.map((one) => names.get(one)!))}`,
-      ...leftOutText(columns, [copies, ...places]),
-    ],
-    // Always ask the user to check, because a misspelled name would count as a separate answer.
-    isDoubtful: true,
-  })
+  { rows }: Table,
+  used: readonly Column[],
+  counts: readonly number[],
+  options: RankingOptions,
+): Rankings & { readonly used: readonly Column[] } {
+  const first = used[0]!
+  const isHeaded = placeIn(first.heading) !== undefined
+  const separator = used.length === 1 && !isHeaded ? separatorIn(first, options) : undefined
+  const divided = remembering((cell: string) =>
+    separator === undefined || isAmong(cell, options.answers) ? [cell] : cell.split(separator),
+  )
+  const entries = rows.map(({ number, cells }, i) => ({
+    line: number,
+    count: counts[i]!,
+    cells: used.flatMap(({ at }) => divided(cells[at] ?? '')),
+  }))
+  const read = namedBallots(entries, options.answers)
+  const isRanked = isHeaded || separator === '>' || isRankingHeading(first.heading)
+  // A form's ranking has all answers in each cell. Its check boxes have only some, in no order of preference.
+  const isPartial = read.ballots.some((ballot) => ballot.includes(0) && ballot.includes(1))
+  const isTicked = separator !== undefined && first.heading !== '' && isPartial
+  const kind = isRanked ? 'places' : isTicked ? 'marks' : 'names'
+  return {
+    ...read,
+    used,
+    kind: options.places === undefined ? kind : 'names',
+    account: [`a row for each ballot, with its answers in ${someOf(used.map(columnText))}`, ...read.account],
+  }
 }
 
-/**
- * Returns the words in the cells if they look like grades rather than answers. A ranking names each answer
- * only once. So the words are taken to be grades if more than a quarter of the rows repeat a word.
- */
-function gradesIn(
-  rows: readonly Row[],
-  places: readonly Column[],
-  key: CellReader['key'],
-): readonly string[] | undefined {
-  const words = rows.map(({ cells }) => places.map(({ at }) => cells[at] ?? '').filter((cell) => cell !== ''))
-  const repeating = words.filter((row) => new Set(row.map(key)).size < row.length).length
-  return repeating > rows.length / 4 ? [...new Set(words.flat())].slice(0, GRADES_MAX) : undefined
+/** Returns the sign between the names in the cells of a column, if there is one. */
+function separatorIn(column: Column, { answers }: RankingOptions): string | undefined {
+  const separator = ['>', ';', ','].find((sign) => column.texts.some((text) => text.includes(sign)))
+  if (separator !== ',' || answers !== undefined) return separator
+  // Names such as "Weiß, Jörg" give pairs of parts, whose second part never begins a cell.
+  const rows = column.texts.map((text) => text.split(',').map(wordKey))
+  if (rows.every((row) => row.length % 2 === 0)) {
+    const firsts = new Set(rows.map((row) => row[0]))
+    if (!rows.some((row) => firsts.has(row[1])))
+      fault(`${quote(column.texts[0]!)} can be one name or several; name all answers with --answers`)
+  }
+  return separator
 }
-
-/** Maximum number of grades listed in an error message. */
-const GRADES_MAX = 10
-
-/**
- * If a sheet has more than `FEW_ROWS` rows, each answer must occur at least this many times on average.
- * Otherwise we assume that the sheet does not contain rankings.
- */
-const MENTIONS_MIN = 1.5
-const FEW_ROWS = 4
-
-/**
- * Maximum number of distinct answers. If a sheet has more distinct cell values than this, we assume that it
- * does not contain rankings.
- */
-const NAMES_MAX = 100

@@ -1,38 +1,53 @@
-/** Explains in plain text how the ballots of a file were counted. */
+/** Explains how the ballots of files were counted, in plain text and for programs. */
 
-import { explainCount, PLAIN_ENGLISH } from '../../../client/counting/index.ts'
-import { oneLine } from '../text.ts'
-import type { FileCount } from './count-file.ts'
+import { countView, explainCount, PLAIN_ENGLISH } from '../../../client/counting/index.ts'
+import { count, oneLine } from '../text.ts'
+import { remembering } from './cells.ts'
+import { type FileCount, sizeOf } from './count-file.ts'
 import { faultOf } from './faults.ts'
+import { mistakesOf } from './kinds.ts'
 import { partsText } from './parts-text.ts'
-
-/** Maximum number of invalid ballots that are listed with their line numbers. */
-const INVALID_MAX = 10
+import { LISTED_MAX } from './rankings.ts'
 
 /**
  * Returns a text that explains the result: who wins and why, how ties were broken, and which ballots are
  * invalid.
  */
 export function countText(counted: FileCount): string {
-  const { outcome, rankings } = counted
   return [
-    ...(rankings.title === undefined ? [] : [oneLine(rankings.title)]),
+    ...(counted.title === undefined ? [] : [oneLine(counted.title)]),
     partsText(explainCount(counted, PLAIN_ENGLISH)),
-    ...(outcome.invalid.length === 0 || rankings.lines === undefined ? [] : [invalidText(counted)]),
+    ...invalidText(counted),
   ].join('\n\n')
 }
 
-function invalidText({ rankings, method, settings, outcome: { invalid } }: FileCount): string {
-  const { ballots, lines = [], answers } = rankings
-  const more = invalid.length - INVALID_MAX
-  return [
-    'Invalid ballots:',
-    ...invalid
-      .slice(0, INVALID_MAX)
-      .map(
-        (ballot) =>
-          `  line ${lines[ballot]}: ${oneLine(faultOf(ballots[ballot]!, method, settings, answers))}`,
-      ),
-    ...(more > 0 ? [`  and ${more} more`] : []),
-  ].join('\n')
+/** Returns the count as JSON. `files` says how each file was read, and names all that was left out. */
+export function fileCountView(counted: FileCount): object {
+  const { title } = counted
+  const files = counted.files.map((one) => {
+    const { file, account, leftOut, warnings } = one
+    return { file, ballots: sizeOf(one), understood: account, leftOut, warnings }
+  })
+  return { ...(title !== undefined && { title }), ...countView(counted), files }
+}
+
+/** Lists the first lines with invalid ballots. An archive has no lines, so its ballots are never shown. */
+function invalidText({ files, answers, method, settings, outcome }: FileCount): readonly string[] {
+  const invalid = new Set(outcome.invalid)
+  const reason = remembering((ballot: readonly number[]) => faultOf(ballot, method, settings, answers))
+  let index = 0
+  const faults = files.flatMap(({ file, ballots, lines, spoiled }) => {
+    const reasons = new Map(spoiled.map((line) => [line, 'an overvote, or too many empty places']))
+    for (const [i, ballot] of ballots.entries())
+      if (invalid.has(index++) && lines !== undefined) reasons.set(lines[i]!, reason(ballot))
+    if (lines === undefined) return []
+    const where = files.length === 1 ? 'line' : `${file}, line`
+    return [...reasons].sort(([one], [other]) => one - other).map(([line, why]) => `${where} ${line}: ${why}`)
+  })
+  if (faults.length === 0) return []
+  const text = ['Invalid ballots:', ...faults.slice(0, LISTED_MAX).map((fault) => `  ${oneLine(fault)}`)]
+  if (faults.length > LISTED_MAX) text.push(`  and ${count(faults.length - LISTED_MAX, 'more line')}`)
+  if (settings.mistakes === undefined && mistakesOf(method) === 'invalid')
+    text.push('If your rules count a part of such ballots, say so with --mistakes.')
+  return [text.join('\n')]
 }

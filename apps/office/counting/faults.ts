@@ -5,21 +5,24 @@ import type { Ballot, CountSettings, Method } from '../../../core/election/count
 export function faultOf(
   ballot: Ballot,
   method: Method,
-  { grades = 0, most }: CountSettings,
+  { grades = 0, most, withdrawn = [] }: CountSettings,
   answers: readonly string[],
 ): string {
+  const stands = (answer: number): boolean => !withdrawn.includes(answer)
   if (method.startsWith('majority-judgment')) {
-    const at = ballot.findIndex((grade) => grade < 1 || grade > grades)
+    const at = ballot.findIndex((grade, answer) => stands(answer) && (grade < 1 || grade > grades))
     return ballot[at] === 0
       ? `${answers[at]} has no grade`
       : `${answers[at]} has the grade ${ballot[at]}, the last one is ${grades}`
   }
   if (method === 'score' || method === 'approval') {
     const limit = method === 'approval' ? 1 : (most ?? 0)
-    const at = ballot.findIndex((points) => points > limit)
+    const at = ballot.findIndex((points, answer) => stands(answer) && points > limit)
     return `${answers[at]} has ${ballot[at]} points, more than ${limit}`
   }
-  const place = ballot.findIndex((_, i) => ballot.filter((one) => one === i + 1).length !== 1) + 1
-  const equal = answers.filter((_, answer) => ballot[answer] === place)
-  return equal.length === 0 ? `place ${place} is missing` : `${equal.join(' and ')} share place ${place}`
+  for (let place = 1; ; place++) {
+    if (!ballot.includes(place)) return `place ${place} is missing`
+    const equal = answers.filter((_, answer) => stands(answer) && ballot[answer] === place)
+    if (equal.length > 1) return `${equal.join(' and ')} share place ${place}`
+  }
 }

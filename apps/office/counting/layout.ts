@@ -1,134 +1,141 @@
 /** Finds the title, the heading row and the columns of a spreadsheet of ballots. */
-import type { Row, Sheet } from '../reading/table.ts'
-import { count } from '../text.ts'
-import type { CellReader } from './places.ts'
+import type { Row } from '../reading/table.ts'
+import { isAmong, isEmptyPlace, isStamp, numberIn, placeIn, remembering, wordKey } from './cells.ts'
+import { isBallotHeading } from './headings.ts'
+import { fault, lineText, quote, type RankingOptions, someOf } from './rankings.ts'
+import { OWN_HEADING } from './write.ts'
 
-/** A column of the sheet. `cells` does not include the heading. */
 export interface Column {
   readonly at: number
   readonly heading: string
+  /** The cell of each ballot. */
   readonly cells: readonly string[]
+  /** The different texts in `cells`, without the empty one. */
+  readonly texts: readonly string[]
 }
 
 export interface Table {
-  readonly heading: Row | undefined
+  readonly hasHeading: boolean
+  /** The rows with ballots. */
   readonly rows: readonly Row[]
+  /** The columns that have a heading or a text. */
   readonly columns: readonly Column[]
-  readonly account: readonly string[]
-  readonly reader: CellReader
+  /** The lines that are neither the heading nor ballots. */
+  readonly leftOut: readonly string[]
+  /** Returns the number in a cell, like {@link numberIn}. */
+  readonly number: (cell: string) => number | undefined
 }
 
-/**
- * Splits rankings that are written in a single cell into one cell for each place. The forms are "Ann > Bob =
- * Cy", "Ann;Bob;", and, if the sheet has only one column, "Ann, Bob".
- */
-export function withDividedCells({ rows }: Sheet): readonly Row[] {
-  const counted = withCounts(rows)
-  if (counted !== undefined) return counted
-  const width = rows.reduce((most, { cells }) => Math.max(most, cells.length), 0)
-  for (const separator of width === 1 ? ['>', ';', ','] : ['>', ';'])
-    for (let at = 0; at < width; at++) {
-      const divided = rows.filter(({ cells }) => cells[at]?.includes(separator)).length
-      if (divided * 2 <= rows.length - 1) continue
-      return rows.map(({ cells, ...row }) => {
-        const ranking = (cells[at] ?? '').split(separator).map((cell) => cell.trim())
-        const others = Array.from({ length: width }, (_, i) => (i === at ? '' : (cells[i] ?? '')))
-        return { ...row, cells: [...others, ...ranking] }
-      })
-    }
-  return rows
-}
+/** Maximum number of rows of a title. */
+const TITLE_ROWS_MAX = 20
 
-/** Splits rankings that begin with the number of ballots that have this ranking: "12: Ann > Bob". */
-function withCounts(rows: readonly Row[]): readonly Row[] | undefined {
-  if (!rows.some(({ cells }) => cells[0]!.includes('>'))) return undefined
-  const divided: Row[] = []
-  let places = 0
-  for (const row of rows) {
-    const [, count, ranking = ''] = /^(\d+)\s*:(.*)$/.exec(row.cells[0]!) ?? []
-    if (count === undefined || row.cells.length > 1) return undefined
-    const cells = ranking.split('>').map((cell) => cell.trim())
-    divided.push({ ...row, cells: [count, ...cells] })
-    places = Math.max(places, cells.length)
-  }
-  const heading = ['ballots', ...Array.from({ length: places }, (_, place) => `place ${place + 1}`)]
-  return [{ number: 0, cells: heading }, ...divided]
-}
-
-/** Finds the heading and the columns, and skips a title above them. */
-export function tableOf(rows: readonly Row[], reader: CellReader): Table {
-  const width = rows.reduce((most, { cells }) => Math.max(most, cells.length), 0)
-  // In a sheet with three or more columns, leading rows with at most one non-empty cell are the title.
-  const top = width < 3 ? 0 : rows.findIndex(({ cells }) => cells.filter((cell) => cell !== '').length > 1)
-  const [first, ...below] = rows.slice(top)
-  const isHeading = first !== undefined && hasNoData(first, below, reader)
-  const data = isHeading ? below : rows.slice(top)
-  const hidden = data.filter(({ isHidden }) => isHidden).length
+/** Divides rows into title, heading and ballots. Only a list with a heading can have a title. */
+export function tableOf(all: readonly Row[], options: RankingOptions): Table {
+  const number = remembering((cell: string) => numberIn(cell, options.grades))
+  const top = headingIndex(all, number, options)
+  const heading = all[top]?.cells ?? []
+  const isRepeated = ({ cells }: Row): boolean =>
+    cells.length === heading.length &&
+    cells.every((cell, at) => cell === heading[at]) &&
+    cells.some((cell) => number(cell) === undefined || placeIn(cell) !== undefined)
+  const below = all.slice(top + 1)
+  const rows = below.filter((row) => !isRepeated(row))
+  if (rows.length === 0) fault('there is a heading, but no ballot below it')
+  const width = rows.reduce((most, { cells }) => Math.max(most, cells.length), heading.length)
+  const columns = Array.from({ length: width }, (_, at) => {
+    const cells = rows.map((row) => row.cells[at] ?? '')
+    return { at, heading: heading[at] ?? '', cells, texts: filled([...new Set(cells)]) }
+  })
   return {
-    reader,
-    heading: isHeading ? first : undefined,
-    rows: data,
-    columns: Array.from({ length: width }, (_, at) => {
-      return {
-        at,
-        heading: isHeading ? (first.cells[at] ?? '') : '',
-        cells: data.map(({ cells }) => cells[at] ?? ''),
-      }
-    }),
-    account: [
-      ...(top > 0
-        ? [
-            `left out above the list: ${rows
-              .slice(0, top)
-              .map(({ cells }) => cells.join(' '))
-              .join(', ')}`,
-          ]
-        : []),
-      ...(hidden > 0 ? [`also counted: ${count(hidden, 'hidden row')}`] : []),
-    ],
+    hasHeading: top !== -1,
+    rows,
+    columns: columns.filter((column) => column.heading !== '' || column.texts.length > 0),
+    leftOut: [...all.slice(0, Math.max(top, 0)), ...below.filter(isRepeated)].map(rowText),
+    number,
   }
 }
 
-/**
- * Whether a row is a heading. The row 1, 2, 3... is a heading if no row below it contains a number.
- * Otherwise, a row is a heading if none of its texts occurs in the rows below, and at least one is not a
- * place or a grade.
- */
-function hasNoData({ cells }: Row, below: readonly Row[], { key, number }: CellReader): boolean {
-  const written = cells.filter((cell) => cell !== '')
-  const isOrdinal = written.every((cell, i) => number(cell) === i + 1)
-  const hasNumbers = below.some((row) => row.cells.some((cell) => cell !== '' && number(cell) !== undefined))
-  if (isOrdinal && !hasNumbers) return true
-  const keys = new Set(written.map(key))
-  return (
-    !below.some((row) => row.cells.some((cell) => cell !== '' && keys.has(key(cell)))) &&
-    !written.every((cell) => number(cell) !== undefined)
+/** Returns the index of the heading row, or -1 if the list begins with a ballot. */
+function headingIndex(rows: readonly Row[], number: Table['number'], options: RankingOptions): number {
+  const start = rows.slice(0, TITLE_ROWS_MAX + 1)
+  const wide = start.findIndex(({ cells }) => filled(cells).length > 1)
+  if (wide !== -1 && isHeading(rows[wide]!, rows.slice(wide + 1), number, options)) return wide
+  const [first, ...below] = rows as readonly [Row, ...Row[]]
+  if (wide === 0) return -1
+  const text = filled(first.cells)[0]!
+  if (isAmong(text, options.places) || placeIn(text) !== undefined) return 0
+  if (number(text) !== undefined || text.includes('>') || namesAgain(first, below)) return -1
+  if (below.every(({ cells }) => cells.every((cell) => number(cell) !== undefined))) return 0
+  if (isAmong(text, options.answers)) return -1
+  if (isBallotHeading(text)) return 0
+  return fault(
+    `${rowText(first)} can be a title or a ballot; delete the line, or name all answers with --answers`,
   )
 }
 
-/** Whether a column numbers the rows: 1, 2, 3 and so on. */
-export function isRunning({ cells }: Column): boolean {
-  return cells.length > 1 && cells.every((cell, i) => i === 0 || Number(cell) === Number(cells[i - 1]) + 1)
+/** Whether a row of several cells is a heading, rather than a ballot. */
+function isHeading(
+  row: Row,
+  below: readonly Row[],
+  number: Table['number'],
+  options: RankingOptions,
+): boolean {
+  const cells = filled(row.cells)
+  if (cells.some((cell) => cell === OWN_HEADING || placeIn(cell) !== undefined)) return true
+  // Whether some column has a word above its numbers, or a number above its words.
+  const isNumber = (cell: string): boolean => number(cell) !== undefined
+  const contrasts = row.cells.some((cell, at) => {
+    const under = filled(below.map((one) => one.cells[at] ?? ''))
+    const isMost = (test: (one: string) => boolean): boolean =>
+      under.filter(remembering(test)).length * 2 > under.length
+    if (isEmptyPlace(cell)) return false
+    if (/^\d+\.?$/.test(cell)) return isMost((one) => !isNumber(one) && /\p{L}/u.test(one))
+    return isMost((one) => isNumber(one) && !isEmptyPlace(one) && (!isNumber(cell) || isDigits(one, cell)))
+  })
+  const hasNumbers = below.every((one) => one.cells.every(isNumber))
+  const isNamed = cells.every((cell) => isAmong(cell, options.answers))
+  if (isNamed) return hasNumbers && below.length > 0 ? true : contrasts
+  if (hasNumbers && below.length > 0) return contrasts || !cells.every(isNumber)
+  return (contrasts || !namesAgain(row, below)) && !cells.some((cell) => isStamp(cell) && cell.includes('@'))
 }
 
-/** Whether a column has a cell with text. */
-export function isWritten({ cells }: Column): boolean {
-  return cells.some((cell) => cell !== '')
+/** Whether a cell has digits, although the cell above its column is a word such as "Yes". */
+function isDigits(cell: string, above: string): boolean {
+  return /\p{Nd}/u.test(cell) && !/\p{Nd}/u.test(above)
 }
 
-/** Maximum number of unused columns that are listed by name. */
-const NAMED_MAX = 5
+/** Whether a name in a row occurs again in the rows below. */
+function namesAgain({ cells }: Row, below: readonly Row[]): boolean {
+  const namesIn = (cell: string): readonly string[] => filled(cell.split(/[>=;]/).map(wordKey))
+  const names = new Set(cells.flatMap(namesIn))
+  const isAgain = remembering((cell: string) => namesIn(cell).some((name) => names.has(name)))
+  return below.some((row) => row.cells.some(isAgain))
+}
 
-/** Returns a line for the user that names the non-empty columns that were not used. */
-export function leftOutText(
-  all: readonly Column[],
-  used: readonly (Column | undefined)[],
-): readonly string[] {
-  const columns = all.filter((column) => !used.includes(column) && isWritten(column))
-  if (columns.length === 0) return []
-  const named = columns
-    .slice(0, NAMED_MAX)
-    .map(({ heading, at }) => (heading === '' ? `column ${at + 1}` : `"${heading}"`))
-  const more = columns.length > NAMED_MAX ? [`${columns.length - NAMED_MAX} more`] : []
-  return [`left out: ${[...named, ...more].join(', ')}`]
+function filled(cells: readonly string[]): readonly string[] {
+  return cells.filter((cell) => cell !== '')
+}
+
+/** Names a row and quotes it. */
+export function rowText({ number, cells }: Row): string {
+  return lineText({ line: number, text: filled(cells).join(', ') })
+}
+
+/** Names a column in a message. */
+export function columnText({ heading, at }: Column): string {
+  return heading === '' ? `column ${at + 1}` : `column ${quote(heading)}`
+}
+
+/** Returns the option that leaves a column out. */
+export function leaveOutText({ heading, at }: Column): string {
+  return /^[^,;"]+$/.test(heading) ? `--leave-out "${heading}"` : `--leave-out ${at + 1}`
+}
+
+/** Finds a column by its heading, or else by its number. */
+export function columnNamed({ columns }: Table, name: string): Column {
+  return (
+    columns.find(({ heading }) => wordKey(heading) === wordKey(name)) ??
+    columns.find(({ at }) => String(at + 1) === name) ??
+    fault(`it has no column ${quote(name)}, only ${someOf(columns.map(columnText))}`)
+  )
 }

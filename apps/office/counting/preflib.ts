@@ -8,15 +8,14 @@
  * Files from before 2022 have another layout: the number of answers, a line such as `1,Ann` for each answer,
  * a line with three sums, and then rankings such as `12,1,{2,3}`.
  */
-import { ok, refuse } from '../../../core/base/index.ts'
-import { COLUMNS_MAX, ROWS_MAX } from '../limits.ts'
-import { ballotsOf, type CountedRanking, type ReadRankings } from './rankings.ts'
+import { ballotsOf, fault, type Line, linesOf, lineText, type Rankings } from './rankings.ts'
 
 /** Whether a text is in one of PrefLib's formats. */
 export function isPrefLib(text: string): boolean {
   return (
-    /^# (?:FILE NAME|TITLE|DATA TYPE|NUMBER ALTERNATIVES|ALTERNATIVE NAME \d+):/m.test(text.slice(0, 4096)) ||
-    isOld(text)
+    /^[ \t]*#\s(?:FILE NAME|TITLE|DATA TYPE|NUMBER ALTERNATIVES|ALTERNATIVE NAME \d+):/m.test(
+      text.slice(0, 4096),
+    ) || isOld(text)
   )
 }
 
@@ -24,70 +23,90 @@ function isOld(text: string): boolean {
   return /^\s*\d+\s*\n1,[^\n]*\n(?:\d+,[^\n]*\n)+/.test(text.slice(0, 4096))
 }
 
-/** Reads a PrefLib file. An error message says which line is at fault. */
-export function readPrefLib(text: string): ReadRankings {
-  const lines = text.split('\n').map((line, i) => ({ number: i + 1, line: line.trim() }))
-  const { names, title, grades, data } = isOld(text) ? oldHeader(lines) : newHeader(lines)
-  const answers = names.length
-  if (answers < 1 || answers > COLUMNS_MAX)
-    return refuse('rankings-invalid', `it has ${answers} answers; from 1 to ${COLUMNS_MAX} are possible`)
-  const rankings: CountedRanking[] = []
-  let sum = 0
-  for (const { number, line } of data) {
-    const [, count, ranking = ''] = /^(\d{1,9})\s*[:,](.*)$/.exec(line) ?? []
-    const places = [...ranking.matchAll(/\{([^}]*)\}|(\d+)/g)].map(([, equal, one]) =>
-      [...(equal ?? one ?? '').matchAll(/\d+/g)].map(([answer]) => Number(answer) - 1),
+/** Reads a PrefLib file, and compares its ballots with the number that it states. A fault names the line. */
+export function prefLibRankings(text: string): Rankings {
+  const lines = linesOf(text.replace(/[^\S\n]+/g, ' '))
+  const { names, title, grades, type, voters, data } = isOld(text) ? oldHeader(lines) : newHeader(lines)
+  if (type !== undefined && !/^(?:[st]o[ci]|cat)$/.test(type))
+    fault(`PrefLib's files of the type "${type}" have no ballots`)
+  const numbers = new Map(names.map(([id], answer) => [id, answer]))
+  const entries = data.map((line) => {
+    const wrong = (): never =>
+      fault(`${lineText(line)} is no ranking of ${names.length} answers; it should look like 12: 1,{2,3}`)
+    const [, count, ranking = ''] = /^(\d{1,9}) ?[:,](.*)$/.exec(line.text) ?? wrong()
+    if (/[^ ,]/.test(ranking.replace(PLACE, ''))) wrong()
+    const places = (ranking.match(PLACE) ?? []).map((place) =>
+      (place.match(/\d+/g) ?? []).map((id) => numbers.get(Number(id)) ?? wrong()),
     )
-    if (count === undefined || places.flat().some((answer) => answer < 0 || answer >= answers))
-      return refuse(
-        'rankings-invalid',
-        `line ${number}: "${line.slice(0, 60)}" is no ranking of ${answers} answers; it should look like 12: 1,{2,3}`,
-      )
-    sum += Number(count)
-    if (sum > ROWS_MAX)
-      return refuse('rankings-invalid', `line ${number}: there are more than ${ROWS_MAX} ballots`)
-    rankings.push({ count: Number(count), places })
-  }
-  return ok({
-    ...(title !== undefined && { title }),
-    answers: names,
-    ballots: ballotsOf(rankings, answers),
-    ...(grades.length > 0 && { grades }),
-    account: ['a file of PrefLib'],
-    isDoubtful: false,
+    return { line: line.line, count: Number(count), places }
   })
+  const sum = entries.reduce((all, { count }) => all + count, 0)
+  if (voters !== undefined && Number(voters) !== sum)
+    fault(`it states ${voters} voters, but has ${sum} ballots; is the file complete?`)
+  const isGraded = type === 'cat' || grades.length > 0
+  const isComplete = entries.every(({ places }) => places.flat().length === names.length)
+  // PrefLib completes a ranking by giving all unranked answers one last place.
+  const isToc = type === 'toc' || (type === undefined && !isGraded && isComplete)
+  const completed = isToc ? entries.filter(({ places }) => (places.at(-1)?.length ?? 0) > 1) : []
+  for (const { places } of completed) places.pop()
+  return {
+    ...ballotsOf(
+      entries,
+      names.map(([, name]) => name),
+    ),
+    ...(title !== undefined && { title }),
+    ...(grades.length > 0 && { grades }),
+    kind: isGraded ? 'grades' : 'places',
+    account: [
+      'a file of PrefLib',
+      ...(completed.length > 0 ? ['answers that share the last place count as not ranked'] : []),
+    ],
+  }
 }
 
-interface Line {
-  readonly number: number
-  readonly line: string
-}
+const PLACE = /\{[\d ,]*\}|\d+/g
+
+type Numbered = readonly [number: number, name: string]
 
 interface Header {
-  readonly names: readonly string[]
+  readonly names: readonly Numbered[]
   readonly grades: readonly string[]
-  readonly title: string | undefined
+  readonly title?: string | undefined
+  readonly type?: string | undefined
+  readonly voters: string | undefined
   readonly data: readonly Line[]
 }
 
 function newHeader(lines: readonly Line[]): Header {
-  const valuesOf = (field: string): readonly string[] =>
-    lines.flatMap(({ line }) => new RegExp(`^# ${field}:(.*)$`).exec(line)?.[1]?.trim() ?? [])
+  const comments = lines.filter(({ text }) => text.startsWith('#'))
+  const fields = (name: string): readonly Numbered[] =>
+    numberedIn(comments, new RegExp(`^# ?${name} ?(\\d*) ?:(.*)$`, 'i'))
   return {
-    names: valuesOf('ALTERNATIVE NAME \\d+'),
-    grades: valuesOf('CATEGORY NAME \\d+'),
-    title: valuesOf('TITLE')[0],
-    data: lines.filter(({ line }) => line !== '' && !line.startsWith('#')),
+    names: fields('ALTERNATIVE NAME'),
+    grades: fields('CATEGORY NAME').map(([, name]) => name),
+    title: fields('TITLE')[0]?.[1],
+    type: fields('DATA TYPE')[0]?.[1].toLowerCase(),
+    voters: fields('NUMBER VOTERS')[0]?.[1],
+    data: lines.filter(({ text }) => !text.startsWith('#')),
   }
 }
 
 function oldHeader(lines: readonly Line[]): Header {
-  const written = lines.filter(({ line }) => line !== '')
-  const answers = Number(written[0]!.line)
+  const answers = Number(lines[0]!.text)
   return {
-    names: written.slice(1, answers + 1).map(({ line }) => line.replace(/^\d+,/, '').trim()),
+    names: numberedIn(lines.slice(1, answers + 1), /^(\d+),(.*)$/),
     grades: [],
-    title: undefined,
-    data: written.slice(answers + 2),
+    voters: lines[answers + 1]?.text.split(',')[1] ?? 'no',
+    data: lines.slice(answers + 2),
   }
+}
+
+/** Returns the number and the text of each line that matches, sorted by number. */
+function numberedIn(lines: readonly Line[], pattern: RegExp): readonly Numbered[] {
+  return lines
+    .flatMap(({ text }): readonly Numbered[] => {
+      const [, number, name] = pattern.exec(text) ?? []
+      return name === undefined ? [] : [[Number(number), name.trim()]]
+    })
+    .sort(([one], [other]) => one - other)
 }

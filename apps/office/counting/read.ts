@@ -1,42 +1,71 @@
 /**
- * Reads rankings in any supported format: spreadsheets, BLT, PrefLib, JSON, Debian's tally sheets and
- * Belenios archives.
+ * Reads ballots in any supported format: spreadsheets, BLT, PrefLib, JSON, lines of rankings, Debian's tally
+ * sheets and Belenios archives. Every reader either uses a part of its file, names it as left out, or refuses
+ * the file.
  */
 import type { Result } from '../../../core/base/index.ts'
+import { readDelimited } from '../reading/delimited.ts'
 import { readList } from '../reading/read.ts'
 import { readTextBytes } from '../reading/text.ts'
 import { isZip } from '../reading/workbook.ts'
-import { type ArchivedRankings, isArchive, readArchivedRankings } from './archive.ts'
-import { isBlt, readBlt } from './blt.ts'
-import { isTallySheet, readRows, readTallySheet } from './plain-lists.ts'
-import { isPrefLib, readPrefLib } from './preflib.ts'
-import type { RankingOptions, RankingsRefusal } from './rankings.ts'
-import { readTable } from './table.ts'
+import { isArchive, readArchivedRankings } from './archive.ts'
+import { bltRankings, isBlt } from './blt.ts'
+import { countedLinesRankings, isCountedLines } from './counted-lines.ts'
+import { isTallySheet, jsonRankings, tallyRankings } from './plain-lists.ts'
+import { isPrefLib, prefLibRankings } from './preflib.ts'
+import { type RankingOptions, type Rankings, type RankingsRefusal, refusing } from './rankings.ts'
+import { tableRankings } from './table.ts'
+import { OWN_HEADING } from './write.ts'
 
 export interface ReadRankingsOptions extends RankingOptions {
   /** Selects a question in an archive by its number, counting from 1. */
   readonly question?: number
 }
 
-/** Reads the rankings of a file. The format is detected from the content. */
+/** Reads the ballots of a file. The format is detected from the content. */
 export function readRankings(
   bytes: Uint8Array,
   options: ReadRankingsOptions = {},
-): Result<ArchivedRankings, RankingsRefusal> {
+): Result<Rankings, RankingsRefusal> {
   if (isArchive(bytes)) return readArchivedRankings(bytes, options.question)
-  if (!isZip(bytes)) {
-    const text = readTextBytes(bytes, options.encoding)
-    if (!text.ok) return text
-    const format = FORMATS.find(({ is }) => is(text.value.text))
-    if (format !== undefined) return format.read(text.value.text)
+  if (isZip(bytes)) {
+    const list = readList(bytes)
+    return list.ok ? refusing(() => tableRankings(list.value, options)) : list
   }
-  const list = readList(bytes, options)
-  return list.ok ? readTable(list.value, options) : list
+  const decoded = readTextBytes(bytes, options.encoding)
+  if (!decoded.ok) return decoded
+  const { text, encoding } = decoded.value
+  const format = text.startsWith(`"${OWN_HEADING}"`) ? undefined : FORMATS.find(({ is }) => is(text))
+  if (format !== undefined) return refusing(() => format.read(text, options))
+  const rows = readDelimited(/^sep=/i.test(text) ? text : `sep=${separatorOf(text)}\n${text}`)
+  if (!rows.ok) return rows
+  const added = Number(!/^sep=/i.test(text))
+  const sheets =
+    rows.value.length === 0
+      ? []
+      : [{ rows: rows.value.map((row) => ({ ...row, number: row.number - added })) }]
+  return refusing(() => tableRankings({ sheets, ...(encoding !== 'utf-8' && { encoding }) }, options))
 }
 
 const FORMATS = [
-  { is: (text: string): boolean => /^\s*\[/.test(text), read: readRows },
-  { is: isPrefLib, read: readPrefLib },
-  { is: isTallySheet, read: readTallySheet },
-  { is: isBlt, read: readBlt },
+  { is: (text: string): boolean => /^\s*[[{]/.test(text), read: jsonRankings },
+  { is: isBlt, read: bltRankings },
+  { is: isPrefLib, read: prefLibRankings },
+  { is: isTallySheet, read: tallyRankings },
+  { is: isCountedLines, read: countedLinesRankings },
 ]
+
+/** Maximum number of characters that are read to find the separator. */
+const SAMPLE_LENGTH_MAX = 1 << 16
+
+/** Returns the separator that most lines have outside quotation marks. Cells can contain the other ones. */
+function separatorOf(text: string): '\t' | ';' | ',' | '|' {
+  const lines = text
+    .slice(0, SAMPLE_LENGTH_MAX)
+    .replace(/"[^"]*"/g, '')
+    .split('\n')
+  const linesWith = (sign: string): number => lines.filter((line) => line.includes(sign)).length
+  return (['\t', ';', ',', '|'] as const).reduce((best, sign) =>
+    linesWith(sign) > linesWith(best) ? sign : best,
+  )
+}

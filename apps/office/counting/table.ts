@@ -1,109 +1,128 @@
 /**
- * Reads rankings from a spreadsheet or CSV file with a row for each ballot. There are two layouts:
- * - Each column is an answer, and its cells contain places, grades or points.
- * - Each column is a place, and its cells contain answers.
+ * Reads ballots from a spreadsheet or CSV file with a row for each ballot. There are two layouts:
+ * - Each column is an answer, and its cells contain places, grades or points (`by-answer.ts`).
+ * - Each column is a place, or the whole ballot, and its cells contain answers (`by-place.ts`).
  *
- * Other columns, such as timestamps, are ignored and reported to the user.
+ * All other columns and lines are named as left out.
  */
-import { ok, refuse } from '../../../core/base/index.ts'
-import { ROWS_MAX } from '../limits.ts'
 import { kindOf } from '../reading/headings.ts'
 import type { List } from '../reading/read.ts'
+import type { Row } from '../reading/table.ts'
+import { count } from '../text.ts'
 import { byAnswer } from './by-answer.ts'
-import { byPlace } from './by-place.ts'
-import { type Column, isRunning, isWritten, tableOf, withDividedCells } from './layout.ts'
-import { type CellReader, createCellReader } from './places.ts'
-import type { RankingOptions, Rankings, ReadRankings } from './rankings.ts'
+import { byPlace, placeColumns } from './by-place.ts'
+import { isAmong, wordKey } from './cells.ts'
+import { isCopiesHeading, subjectOf } from './headings.ts'
+import { type Column, columnNamed, columnText, leaveOutText, rowText, type Table, tableOf } from './layout.ts'
+import { fault, quote, type RankingOptions, type Rankings, someOf } from './rankings.ts'
+import { OWN_HEADING } from './write.ts'
 
-/**
- * Reads the rankings in a sheet. An error message names the faulty line, or the command-line option that
- * solves the problem.
- */
-export function readTable(list: List, options: RankingOptions): ReadRankings {
-  const sheets = list.sheets.filter(
-    ({ name }) => options.sheet === undefined || name?.trim() === options.sheet.trim(),
-  )
-  const [sheet, ...others] = sheets
-  if (sheet === undefined || others.length > 0) {
-    const names = list.sheets.map(({ name = '' }) => `"${name}"`).join(', ')
-    return refuse(
-      'rankings-invalid',
-      list.sheets.length === 0
-        ? 'there is no ballot in it'
-        : `it has the sheets ${names}; name one with --sheet`,
-    )
-  }
-  const table = tableOf(withDividedCells(sheet), createCellReader(options.grades))
-  if (table.rows.length === 0) return refuse('rankings-invalid', 'there is a heading, but no ballot below it')
-  const encoding = list.encoding === undefined ? [] : [`encoding ${list.encoding}`]
-  const copies = table.columns.find(isNumberOfBallots)
-  const read = table.columns.filter(
-    (column) => column !== copies && !isAboutVoters(column, table.rows.length, table.columns.length),
-  )
-  const counted = read.filter((column) => shareOfNumbers(column, table.reader) > 0.5)
-  const places = read.filter((column) => !counted.includes(column) && isWritten(column))
-  const result =
-    counted.length >= places.length
-      ? byAnswer(
-          table,
-          read.filter((column) => !places.includes(column)),
-          copies,
-        )
-      : byPlace(table, places, copies)
-  if (!result.ok) return result
-  const ballots = copies?.cells.reduce((sum, cell) => sum + Number(cell), 0) ?? 0
-  if (ballots > ROWS_MAX)
-    return refuse('rankings-invalid', `there are ${ballots} ballots; at most ${ROWS_MAX} can be counted`)
-  const repeated = repeat(result.value, copies)
-  return ok({
-    ...repeated,
-    account: [...encoding, ...table.account, ...repeated.account],
-    isDoubtful: repeated.isDoubtful || encoding.length > 0 || table.account.length > 0,
-  })
-}
-
-/** Whether a column gives the number of identical ballots that each row stands for. */
-function isNumberOfBallots({ heading, cells }: Column): boolean {
-  return (
-    (kindOf(heading) === 'weight' || /^(?:count|(?:number of )?(?:ballots|papers|copies))$/i.test(heading)) &&
-    cells.every((cell) => /^\d{1,7}$/.test(cell))
-  )
-}
-
-/** Repeats each ballot by the count in its row of the `copies` column. */
-function repeat(rankings: Rankings, copies: Column | undefined): Rankings {
-  if (copies === undefined) return rankings
-  const counts = copies.cells.map(Number)
-  const all = <T>(items: readonly T[]): readonly T[] =>
-    items.flatMap((item, i) => Array.from({ length: counts[i]! }, () => item))
+/** Reads the ballots in a sheet. A fault names the line, or the option that settles it. */
+export function tableRankings(list: List, options: RankingOptions): Rankings {
+  const all = sheetRows(list, options.sheet)
+  const whole = tableOf(all, options)
+  const isOwn = whole.columns[0]?.heading === OWN_HEADING
+  const unwanted = (options.leaveOut ?? []).map((name) => columnNamed(whole, name))
+  const wanted = whole.columns.slice(isOwn ? 1 : 0).filter((column) => !unwanted.includes(column))
+  const given = isOwn ? { ...options, answers: wanted.map(({ heading }) => heading) } : options
+  const copies = copiesColumn(wanted, given)
+  const counts = whole.rows.map((row) => (copies === undefined ? 1 : copiesIn(row, copies, whole)))
+  const table = { ...whole, columns: wanted.filter((column) => column !== copies) }
+  refuseSums(table, given)
+  const places = isOwn ? undefined : placeColumns(table, given)
+  const { used, ...read } =
+    places === undefined ? byAnswer(table, counts, given) : byPlace(table, places, counts, given)
+  const others = whole.columns.slice(isOwn ? 1 : 0).filter((one) => one !== copies && !used.includes(one))
+  const hidden = table.rows.filter(({ isHidden }) => isHidden).length
+  const remarks = [
+    ...(list.encoding === undefined ? [] : [`encoding ${list.encoding}`]),
+    ...(hidden === 0 ? [] : [`also counted: ${count(hidden, 'hidden row')}`]),
+    ...(copies === undefined ? [] : [`each row counts as often as "${copies.heading}" says`]),
+  ]
   return {
-    ...rankings,
-    ballots: all(rankings.ballots),
-    lines: all(rankings.lines ?? []),
-    account: [...rankings.account, `each row counts as often as "${copies.heading}" says`],
-    isDoubtful: true,
+    ...read,
+    isTable: true,
+    account: [...read.account, ...remarks],
+    leftOut: [...table.leftOut, ...others.map(columnText)],
+    warnings: [
+      ...(read.warnings ?? []),
+      ...emptyRows(all.slice(all.indexOf(table.rows[0]!) - Number(table.hasHeading))),
+      ...others.flatMap((column) => repeatedVoters(column, table.rows)),
+    ],
+    isDoubtful: read.isDoubtful === true || remarks.length > 0,
   }
 }
 
-/**
- * Whether a column holds data about the voters, such as e-mail addresses, names, serial numbers or times,
- * rather than their choices.
- */
-function isAboutVoters(column: Column, rows: number, columns: number): boolean {
-  const { heading, cells } = column
-  const written = cells.filter((cell) => cell !== '')
-  if (written.length === 0) return false
-  if (written.every((cell) => /@|\d[:.]\d\d|\d{4}-\d\d|\d\/\d/.test(cell))) return true
-  const kind = heading === '' ? undefined : kindOf(heading)
-  if (isRunning(column) && (/^(?:ballot|paper|row|line|response|entry|#)/i.test(heading) || rows > columns))
-    return true
-  const different = new Set(written).size
-  // A column of names has a different text in each row, or the same text in every row if an online form
-  // filled in "anonymous".
-  return kind !== undefined && kind !== 'weight' && rows > 1 && (different === rows || different === 1)
+function sheetRows({ sheets }: List, wanted: string | undefined): readonly Row[] {
+  if (sheets.length === 0) fault('there is no ballot in it')
+  const [sheet, ...others] = sheets.filter(
+    ({ name }) => wanted === undefined || name === undefined || name.trim() === wanted.trim(),
+  )
+  if (sheet !== undefined && others.length === 0) return sheet.rows
+  const names = sheets.map(({ name = '' }) => quote(name))
+  return fault(`it has the sheets ${names.join(', ')}; name one with --sheet`)
 }
 
-function shareOfNumbers({ cells }: Column, { number }: CellReader): number {
-  const written = cells.filter((cell) => cell !== '')
-  return written.filter((cell) => number(cell) !== undefined).length / Math.max(1, written.length)
+/** Finds the column that says how many equal ballots each row stands for. */
+function copiesColumn(columns: readonly Column[], { answers }: RankingOptions): Column | undefined {
+  const [copies, other] = columns.filter(
+    ({ heading, texts }) =>
+      isCopiesHeading(heading) && !isAmong(heading, answers) && texts.some((text) => /^\p{Nd}/u.test(text)),
+  )
+  if (other !== undefined)
+    fault(`"${copies!.heading}" and "${other.heading}" both count ballots; name one with --leave-out`)
+  return copies
+}
+
+function copiesIn({ number: line, cells }: Row, column: Column, { number }: Table): number {
+  const cell = cells[column.at] ?? ''
+  return (
+    (/^\p{Nd}/u.test(cell) ? number(cell) : undefined) ??
+    fault(
+      `line ${line}: ${quote(cell)} in ${columnText(column)} is no number of ballots; correct it, ` +
+        `give ${leaveOutText(column)}, or name all answers with --answers`,
+    )
+  )
+}
+
+const SUM = /^(?:(?:grand |sub)?totals?|sum|average|summe|gesamt|suma|totale|итого|всего|合計|المجموع):?$/i
+
+/** Refuses a row that adds up other rows, because it would count as a ballot. */
+function refuseSums({ rows }: Table, { answers }: RankingOptions): void {
+  const row = rows.find(({ cells }) => cells.some((cell) => SUM.test(cell) && !isAmong(cell, answers)))
+  if (row !== undefined) fault(`${rowText(row)} seems to add up other rows; delete it`)
+}
+
+/** Warns of empty rows between ballots. They can be blank ballots, which change the quota. */
+function emptyRows(rows: readonly Row[]): readonly string[] {
+  const gaps = rows.slice(1).flatMap((next, i) => {
+    const { number, cells } = rows[i]!
+    if (next.number === number + 1) return []
+    const from = number + cells.join().split('\n').length
+    return from < next.number ? { from, size: next.number - from } : []
+  })
+  const empty = gaps.reduce((sum, { size }) => sum + size, 0)
+  const lines = gaps.map(({ from, size }) => (size === 1 ? from : `${from} to ${from + size - 1}`))
+  if (empty === 0) return []
+  return [
+    `not counted: ${count(empty, 'empty row')} between the ballots (line ${someOf(lines)}). ` +
+      'To count a row as a blank ballot, write - in it',
+  ]
+}
+
+/** Warns if a column of addresses, names or ids has the same voter in several rows. */
+function repeatedVoters(column: Column, rows: readonly Row[]): readonly string[] {
+  const { heading, cells, texts } = column
+  const hasNames = (subjectOf(heading) === 'id' || kindOf(heading) === 'name') && texts.length > 1
+  if (!hasNames && !texts.some((text) => text.includes('@'))) return []
+  const lines = new Map<string, number[]>()
+  for (const [i, key] of cells.map(wordKey).entries()) {
+    if (!lines.has(key)) lines.set(key, [])
+    lines.get(key)!.push(rows[i]!.number)
+  }
+  const repeated = [...lines]
+    .filter(([key, some]) => key !== '' && some.length > 1)
+    .map(([key, some]) => `${quote(key)} (lines ${someOf(some)})`)
+  if (repeated.length === 0) return []
+  return [`${columnText(column)} has several rows for ${someOf(repeated)}. Each of these rows is counted`]
 }

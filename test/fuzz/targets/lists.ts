@@ -2,6 +2,7 @@
 
 import { readCandidates, readChoice, readGrade, readRanking } from '../../../apps/cli/voting/typed-answers.ts'
 import { readPabulib } from '../../../apps/office/budgets/read.ts'
+import { readKnownBallots } from '../../../apps/office/counting/known.ts'
 import { readRankings } from '../../../apps/office/counting/read.ts'
 import { readStructured } from '../../../apps/office/reading/structured.ts'
 import { readTime } from '../../../apps/office/reading/times.ts'
@@ -54,14 +55,7 @@ export function peoplesLists(): readonly Target[] {
     },
     {
       name: 'list of ballots',
-      covers: [
-        'apps/office/counting/read.ts readRankings',
-        'apps/office/counting/table.ts readTable',
-        'apps/office/counting/blt.ts readBlt',
-        'apps/office/counting/preflib.ts readPrefLib',
-        'apps/office/counting/plain-lists.ts readRows',
-        'apps/office/counting/plain-lists.ts readTallySheet',
-      ],
+      covers: ['apps/office/counting/read.ts readRankings', 'apps/office/counting/known.ts readKnownBallots'],
       form: 'text',
       samples: [
         'Ann,Bob\n1,2\n2,\n',
@@ -70,8 +64,13 @@ export function peoplesLists(): readonly Target[] {
         '# ALTERNATIVE NAME 1: Ann\n2: 1\n',
         '[[1,2],[2,1]]',
         'V: 21 a0\n',
+        '#/Candidates: Ann; Bob\nAnn > Bob * 2\n',
+        'Id,Votes,1st,2nd\n1,2,overvote,Bob\n2,1,Ann,Ann\n',
       ].map((text) => new TextEncoder().encode(text)),
-      take: (input) => said(readRankings(input)),
+      take: (input) => {
+        readKnownBallots(input, { answers: ['Ann', 'Bob'], method: 'stv', mistakes: 'skip-empty' })
+        return said(readRankings(input))
+      },
     },
     {
       name: 'ranked question of an archive',

@@ -69,7 +69,7 @@ describe('psephos count', () => {
       const args = ['count', file, '--method', 'borda']
       const no = await runCommand(args, '', aPerson('no'))
       assert.deepEqual([no.exitCode, no.stdout], [1, ''])
-      assert.match(no.stderr, /left out: "Comment"\nerror: not-confirmed: nothing was counted/)
+      assert.match(no.stderr, /left out: column "Comment"\nerror: not-confirmed: nothing was counted/)
       assert.match((await runCommand(args, '', aPerson('yes'))).stdout, /Winner: Ann/)
     }))
 

@@ -26,7 +26,7 @@ describe('lists of ballots from spreadsheet programs', () => {
   })
 
   it('can be what a form collected: the time, an address, and the question before each answer', () => {
-    const { answers, ballots, account, isDoubtful } = read(
+    const { answers, ballots, leftOut } = read(
       [
         'Timestamp,Email,Rank them [Yes],Rank them [No],Rank them [Later]',
         '2026/12/01 10:00:12,a@example.org,1,2,3',
@@ -35,8 +35,7 @@ describe('lists of ballots from spreadsheet programs', () => {
     )
     assert.deepEqual(answers, ['Yes', 'No', 'Later'])
     assert.deepEqual(ballots[1], [3, 1, 2])
-    assert.equal(account.at(-1), 'left out: "Timestamp", "Email"')
-    assert.equal(isDoubtful, true)
+    assert.deepEqual(leftOut, ['column "Timestamp"', 'column "Email"'])
   })
 
   it('can have a column for each place, also for two answers only and without a heading', () => {
@@ -60,7 +59,7 @@ describe('lists of ballots from spreadsheet programs', () => {
   })
 
   it('can have the whole ranking in one cell of each row', () => {
-    const { answers, ballots, account } = read(
+    const { answers, ballots, leftOut } = read(
       [
         'ID,Start time,Name,Rank the candidates',
         '1,2026-12-01 10:00,anonymous,Bob;Ann;Cy;',
@@ -74,7 +73,7 @@ describe('lists of ballots from spreadsheet programs', () => {
       [3, 2, 1],
       [0, 0, 0],
     ])
-    assert.equal(account.at(-1), 'left out: "ID", "Start time", "Name"')
+    assert.deepEqual(leftOut, ['column "ID"', 'column "Start time"', 'column "Name"'])
   })
 
   it('can have grades in words, which must be named', () => {
@@ -89,11 +88,10 @@ describe('lists of ballots from spreadsheet programs', () => {
 
   it('can number the ballots, which is no answer', () => {
     const numbered = read('Ballot,Ann,Bob\n1,1,2\n2,2,1\n3,1,2\n')
-    assert.deepEqual([numbered.answers, numbered.isDoubtful], [['Ann', 'Bob'], true])
+    assert.deepEqual([numbered.answers, numbered.leftOut], [['Ann', 'Bob'], ['column "Ballot"']])
     assert.deepEqual(read('X,Ann,Bob\n7,1,2\n8,2,1\n9,1,2\n10,1,\n').answers, ['Ann', 'Bob'])
     // Three ballots can also give an answer the places 1, 2 and 3.
-    const unclear = read('Cy,Ann,Bob\n1,2,3\n2,3,1\n3,2,1\n')
-    assert.deepEqual([unclear.answers.length, unclear.isDoubtful], [3, true])
+    assert.equal(read('Cy,Ann,Bob\n1,2,3\n2,3,1\n3,2,1\n').answers.length, 3)
   })
 
   it('can say how many ballots a row stands for', () => {
@@ -113,7 +111,8 @@ describe('lists of ballots from spreadsheet programs', () => {
     const rows = [['Board 2027'], ['Ann', 'Bob', 'Cy'], ['1', '2', ''], ['2', '1', '3']]
     const book = unwrap(readRankings(anXlsx([{ name: 'A', rows, hiddenRows: [4] }])))
     assert.equal(book.ballots.length, 2)
-    assert.match(book.account.join(), /left out above the list: Board 2027.*also counted: 1 hidden row/)
+    assert.match(book.account.join(), /also counted: 1 hidden row/)
+    assert.deepEqual(book.leftOut, ['line 1: "Board 2027"'])
     assert.deepEqual(unwrap(readRankings(anOds(rows))).answers, ['Ann', 'Bob', 'Cy'])
     const two = anXlsx([
       { name: 'A', rows },
@@ -127,31 +126,31 @@ describe('lists of ballots from spreadsheet programs', () => {
   it('are refused with the line or the way out', () => {
     assert.match(
       faultOf('Ann,Bob\n1,2\n1,2.5\n2,1\n'),
-      /line 3: "2\.5" for Bob is neither a number nor a mark/,
+      /line 3: "2\.5" for Bob is neither a whole number nor a mark/,
     )
     assert.match(faultOf('Ann,ann\n1,2\n2,1\n'), /two columns are headed "ann"/i)
     assert.match(faultOf('Ann,Bob\n'), /no ballot/)
     assert.match(faultOf(''), /no ballot/)
-    assert.match(faultOf('a b\nc d\ne f\ng h\ni j\nk l\n'), /these are no rankings/)
+    assert.match(faultOf('Ranking\na b\nc d\ne f\ng h\ni j\nk l\n'), /these are no rankings/)
   })
 })
 
 describe('files of counting programs', () => {
   it('BLT: equal places, places left out, answers that have withdrawn, comments', () => {
-    const { answers, ballots, seats, title, account } = read(
+    const { answers, ballots, seats, title, withdrawn } = read(
       '# made by a program\n4 2\n-2\n3 1 3 4 0\n2 4 1=3 0 # two\n1 2 0\n1 2 - 3\n0\n"Adam" "Basil"\n"Charlotte" "Donald" "Title"\n',
     )
-    assert.deepEqual([answers, seats, title], [['Adam', 'Charlotte', 'Donald'], 2, 'Title'])
+    assert.deepEqual([answers, seats, title], [['Adam', 'Basil', 'Charlotte', 'Donald'], 2, 'Title'])
     assert.deepEqual(
       [0, 3, 5, 6].map((i) => ballots[i]),
       [
-        [1, 2, 3],
-        [2, 2, 1],
-        [0, 0, 0],
-        [0, 2, 0],
+        [1, 0, 2, 3],
+        [2, 0, 2, 1],
+        [0, 1, 0, 0],
+        [0, 1, 3, 0],
       ],
     )
-    assert.match(account.join(), /withdrawn: Basil/)
+    assert.deepEqual(withdrawn, ['Basil'])
     assert.deepEqual(read('2 1\n1 2 0\n0\nAnn (Party)\nBob\nWard 3').answers, ['Ann (Party)', 'Bob'])
     assert.match(faultOf('2 1\n1 2 0\n1 3 0\n0\n'), /line 3: "3" is not the number of an answer; there are 2/)
   })

@@ -1,0 +1,45 @@
+/**
+ * Reads texts with a ranking and its number of ballots on each line: `12: Ann > Bob = Cy`, or
+ * `Ann > Bob = Cy * 12` as in the Condorcet Election Format. That format's weights are refused.
+ */
+import { type NamedEntry, namedBallots } from './names.ts'
+import { fault, linesOf, lineText, type RankingOptions, type Rankings } from './rankings.ts'
+
+/** Whether a text has a parameter of the Condorcet Election Format, or a ranking with a number of ballots. */
+export function isCountedLines(text: string): boolean {
+  return /^[ \t]*(?:#\/|\d+[ \t]*:(?!\d\d).*>|[^>\n]*>.*\*[ \t]*\d+[ \t]*$)/m.test(text)
+}
+
+/** Reads such a text. A fault names the line. */
+export function countedLinesRankings(text: string, options: RankingOptions): Rankings {
+  const entries: NamedEntry[] = []
+  const leftOut: string[] = []
+  let { answers } = options
+  let seats: number | undefined
+  for (const line of linesOf(text.replace(/[^\S\n]+/g, ' '))) {
+    const [, parameter = '', value = ''] =
+      /^#\/([^:]*):([^#]*)/.exec(line.text)?.map((one) => one.trim()) ?? []
+    if (/^candidates$/i.test(parameter)) answers = value.split(';').flatMap((name) => name.trim() || [])
+    else if (/^number of seats$/i.test(parameter))
+      seats = /^[1-9]\d?\d?$/.test(value) ? Number(value) : fault(`${lineText(line)} is no number of seats`)
+    else if (/^implicit ranking$/i.test(parameter) && !/^true$/i.test(value))
+      fault(`${lineText(line)} cannot be counted, because psephos puts unranked answers last`)
+    else if (line.text.startsWith('#')) leftOut.push(lineText(line))
+    else {
+      const [, tags = '', ballot = '', comment = ''] = /^([^#]*\|\|)?([^#]*)(.*)$/s.exec(line.text)!
+      if (tags + comment !== '') leftOut.push(lineText({ ...line, text: tags + comment }))
+      if (ballot.includes('^')) fault(`${lineText(line)} has a weight; write a number of ballots, as in * 3`)
+      const [count = '', before, after] = /^(\d{1,9}) ?:|\* ?(\d{1,9}) ?$/.exec(ballot) ?? []
+      const cells = ballot.replace(count, '').replace('/EMPTY_RANKING/', '').split('>')
+      entries.push({ line: line.line, count: Number(before ?? after ?? 1), cells })
+    }
+  }
+  const read = namedBallots(entries, answers)
+  return {
+    ...read,
+    ...(seats !== undefined && { seats }),
+    kind: 'places',
+    account: ['a line for each ranking, with its number of ballots', ...read.account],
+    leftOut,
+  }
+}

@@ -1,0 +1,74 @@
+/** Reads the files of one count, such as an archive and a list of paper ballots. */
+import { realpath } from 'node:fs/promises'
+import { checkCompanion } from '../../../client/index.ts'
+import type { Mistakes } from '../../../core/election/counting/index.ts'
+import { companionNote, readCompanion } from '../audit/companion.ts'
+import { OfficeError, ofFile, usageError } from '../error.ts'
+import { readInput } from '../files.ts'
+import { ARCHIVE_BYTES_MAX } from '../limits.ts'
+import { isArchive } from './archive.ts'
+import { mistakesOf } from './kinds.ts'
+import type { Rankings } from './rankings.ts'
+import { type ReadRankingsOptions, readRankings } from './read.ts'
+
+type Options = ReadRankingsOptions & { readonly mistakes?: Mistakes }
+
+export interface ReadFile extends Rankings {
+  readonly file: string
+}
+
+/** Reads files, archives first. The first one tells the readers of the others the answers, grades and method. */
+export async function readFiles(files: readonly string[], options: Options): Promise<readonly ReadFile[]> {
+  const inputs: { file: string; path: string; bytes: Uint8Array }[] = []
+  for (const file of files) {
+    const bytes = await readInput(file, ARCHIVE_BYTES_MAX)
+    const path = await realpath(file).catch(() => file)
+    if (inputs.some((input) => input.path === path))
+      throw usageError(`${file} is given twice, so its ballots would count twice; give it once`)
+    inputs.push({ file, path, bytes })
+  }
+  inputs.sort((one, other) => Number(isArchive(other.bytes)) - Number(isArchive(one.bytes)))
+  const all: ReadFile[] = []
+  let known = options
+  for (const { file, bytes } of inputs) {
+    const read = await withRules(file, ofFile(file, readRankings(bytes, known)), options)
+    const { method, grades, isUnnamed, archived, warnings = [] } = read
+    const twin = all.find(
+      (one, i) =>
+        Buffer.compare(inputs[i]!.bytes, bytes) === 0 || (archived && one.archived?.uuid === archived.uuid),
+    )
+    if (twin !== undefined && archived !== undefined)
+      throw usageError(`${twin.file} and ${file} are archives of the same election; give only one`)
+    const answers = isUnnamed ? (options.answers ?? read.answers) : read.answers
+    if (answers.length !== read.answers.length || (isUnnamed && files.length > 1 && !options.answers))
+      throw usageError(`${file} has ${read.answers.length} answers without names; name them with --answers`)
+    all.push({
+      ...read,
+      file,
+      answers,
+      withdrawn: (read.withdrawn ?? []).map((name) => answers[read.answers.indexOf(name)]!),
+      warnings: twin === undefined ? warnings : [...warnings, `it equals ${twin.file}. Both are counted`],
+    })
+    known = { answers, ...(method && { method }), ...(grades && { grades }), ...known }
+  }
+  if ((options.leaveOut ?? options.places) !== undefined && !all.some(({ isTable }) => isTable))
+    throw usageError('--leave-out and --places name columns of a spreadsheet; for an answer, use --withdraw')
+  return all
+}
+
+/** Adds an archive's rule for mistakes, which is in the companion beside it. */
+async function withRules(file: string, read: Rankings, options: Options): Promise<Rankings> {
+  const { archived, method, settings } = read
+  if (archived === undefined || method === undefined || settings === undefined) return read
+  const { status, companion } = checkCompanion(archived, await readCompanion(file))
+  const note = companionNote(status)
+  if (note !== undefined && mistakesOf(options.method ?? method) && options.mistakes === undefined)
+    throw new OfficeError('rankings-invalid', `${file}: ${note} Or give the rule with --mistakes.`)
+  const rule = companion?.rules?.questions[archived.index]
+  const mayHaveQuorum = note !== undefined || companion?.rules?.quorum !== undefined
+  return {
+    ...read,
+    ...(rule?.kind === 'ranked' && { settings: { ...settings, mistakes: rule.mistakes } }),
+    warnings: mayHaveQuorum ? ['this count checks no quorum; psephos election result does'] : [],
+  }
+}

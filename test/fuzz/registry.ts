@@ -3,9 +3,11 @@
  * functions whose names say that they decode, and fails for one that is neither here nor among the
  * exceptions.
  */
+
 import { accelerators } from './targets/accelerators.ts'
 import { archives } from './targets/boards.ts'
 import { ceremonyMessages } from './targets/ceremony.ts'
+import { companions } from './targets/companions.ts'
 import { boardFiles, compactForms } from './targets/election.ts'
 import { enrolmentDesks } from './targets/enrolment.ts'
 import { openedHomes } from './targets/homes.ts'
@@ -45,6 +47,7 @@ export const EXCEPTIONS: Readonly<Record<string, string>> = {
  */
 export const READERS: Readonly<Record<string, string>> = {
   'core/election/ceremony/share.ts openShare': 'shareWithin',
+  'apps/office/audit/companion.ts readCompanion': 'decodeCompanion',
   'apps/office/audit/proofs.ts readProofs': 'decodeProofsFile',
   'client/blocks.ts readBlocks': 'decodeCertifiedBlock, decodeBlock',
   'client/blocks.ts readOldBlocks': 'decodeCertifiedBlock, decodeBlock',
@@ -174,6 +177,7 @@ async function make(): Promise<readonly Target[]> {
     ...chainDecoders(),
     ...stateDecoders(),
     ...paperDecoders(),
+    ...companions(),
     ...consensusPieces(),
     ...gossip(),
     ...answers(),

@@ -1,4 +1,5 @@
 /** Elections that the ledger ran, before the official tool: at every height, and as they grow. */
+
 import { strict as assert } from 'node:assert'
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
@@ -14,6 +15,7 @@ import { archiveTimestamp, boardEntries } from '../../core/ledger/index.ts'
 import { refusedByTool } from '../support/election/oracle.ts'
 import { aCeremonyRun } from '../support/ledger/ceremony-builders.ts'
 import { passDeadline } from '../support/ledger/ceremony-stage.ts'
+import { aRuledElection } from '../support/ledger/companions.ts'
 import {
   aBallot,
   aChain,
@@ -296,3 +298,11 @@ describe('an election whose key came out of a ceremony on the ledger', () => {
 function asNumbers(_key: string, value: unknown): unknown {
   return typeof value === 'bigint' ? Number(value) : value
 }
+
+describe('an election with a companion', () => {
+  it('has an archive that the official tool accepts @long', async function () {
+    requireBeleniosTool(this)
+    const { chain, uuid } = aRuledElection(true)
+    assert.deepEqual(refusedByTool(await archiveOf(chain, uuid)), [])
+  })
+})

@@ -1,4 +1,5 @@
 /** The plain verifier gets only bytes that the product made. It shares no code with the product. */
+
 import { strict as assert } from 'node:assert'
 import { concat, toHex, unwrap, utf8 } from '../../core/base/index.ts'
 import { GENERATOR, hashToScalar, modOrder, pointToHex, sha256 } from '../../core/crypto/index.ts'
@@ -23,11 +24,13 @@ import { aCertifiedBlock, certify, flipped, sent } from '../support/client/certi
 import { rehashed, unpack } from '../support/election/archive-files.ts'
 import { aFalseDecryption } from '../support/election/false-factors.ts'
 import { shareOf } from '../support/ledger/ceremony-builders.ts'
+import { aRuledElection, DETAILED_TOTALS } from '../support/ledger/companions.ts'
 import { anyBeleniosOf, recordOf, secretOf, seededRandom, signed } from '../support/ledger/ledger-builders.ts'
 import { answersOf } from '../support/ledger/mixing-builders.ts'
 import {
   anEmptyElection,
   aRankedElection,
+  askPeer,
   aWeightedElection,
   type Held,
   withBoard,
@@ -284,6 +287,21 @@ describe('the plain verifier', () => {
       specifiers.filter((specifier) => !/^(@noble\/[\w/-]+\.js|\.\/[\w-]+\.ts)$/.test(specifier)),
       [],
     )
+  })
+
+  it('reads a companion and the details of paper totals, and notices other ones @long', async () => {
+    const { chain, uuid } = aRuledElection(true)
+    const held = await askPeer(chain, uuid)
+    const piles = ['03', '000102', '02000000', '010000', '01000000'].join('')
+    assert.deepEqual(verify(held.evidence).paper?.details, {
+      weight: 4,
+      invalid: [1, 0, 1],
+      numbers: ['', '', piles],
+    })
+    assert.throws(() => verify(withRecord(held, { companion: '{"format":1}' })), /another companion/)
+    const totals = { ...DETAILED_TOTALS, details: { ...DETAILED_TOTALS.details, weight: 5n } }
+    const safeguards = { ...recordIn(held).safeguards!, agreement: { totals, numbers: [1, 1, 0] } }
+    assert.throws(() => verify(withRecord(held, { safeguards })), /did not agree/)
   })
 
   describe('with a weighted election, paper and a change of validators', () => {

@@ -2,7 +2,7 @@
  * What the signed transactions of an election add up to ("Steps", "A roll", "Paper beside electronic
  * ballots").
  */
-import { demand, demandSame, type Hex } from './basics.ts'
+import { demand, demandSame, type Hex, hash as hashOf } from './basics.ts'
 import { DRAFT, type ElectionRecord, type PaperTotals } from './record.ts'
 import type { Election } from './setup.ts'
 import type { Act } from './transactions.ts'
@@ -18,6 +18,9 @@ const ofKind = (acts: readonly Act[], kind: number): Act[] => acts.filter((act) 
 export function checkDraftAndRoll(record: ElectionRecord, acts: readonly Act[]): void {
   const drafts = ofKind(acts, 1).map(({ draft }) => DRAFT.root(draft!))
   demandSame(drafts, [DRAFT.root(record.draft)], 'the administrator did not sign the draft')
+  const companion = record.annex?.[0]?.companion[0]?.text
+  const named = /(?:^|\n\n)Companion: ([0-9a-f]{64})$/.exec(record.draft.description)?.[1]
+  demand(named === (companion && hashOf(companion)), 'the description names another companion')
   const { registrars, registrarThreshold } = record.draft
   const [rollSteps, signatureSteps] = [registrars.map(() => 0), registrars.map(() => 0)]
   const rolls = new Map<number, { hash: Hex; missing: number; signers: Set<number> }>()
@@ -101,8 +104,10 @@ export function agreedTotals(record: ElectionRecord, acts: readonly Act[]): Pape
     agreed = act.totals
     used = new Map(last)
   }
+  const kept = record.safeguards[0]!.agreement[0]?.totals
+  const details = record.annex?.[0]?.details.at(-1)?.[0]
   demand(
-    isSame(agreed, record.safeguards[0]!.agreement[0]?.totals),
+    isSame(agreed, kept && { ...kept, ...(details && { details }) }),
     'the registrars did not agree on the paper totals',
   )
   return agreed

@@ -19,7 +19,8 @@ import {
 type List<T> = readonly T[]
 
 export type Party = Readonly<{ publicKey: Hex }>
-export type PaperTotals = Readonly<{ ballots: number; counts: List<List<number>> }>
+type PaperDetails = Readonly<{ weight: number; invalid: List<number>; numbers: List<Hex> }>
+export type PaperTotals = Readonly<{ ballots: number; counts: List<List<number>>; details?: PaperDetails }>
 export type RollEntry = Readonly<{ credential: Hex; weight: number }>
 
 export interface Draft {
@@ -67,6 +68,7 @@ export interface ElectionRecord {
     factorProofs: List<{ owner: number; proof: Hex }>
     agreement: List<{ totals: PaperTotals }>
   }>
+  readonly annex?: List<{ companion: List<{ text: string }>; details: List<List<PaperDetails>> }>
 }
 
 export interface Ceremony {
@@ -90,6 +92,8 @@ const signers = list(b32, 32)
 
 export const ROLL_ENTRY: Type<RollEntry> = container({ credential: b32, weight: u64 })
 export const PAPER_TOTALS: Type<PaperTotals> = container({ ballots: u32, counts })
+const details = container({ weight: u64, invalid: list(u64, 64), numbers: list(hexList(245761), 64) })
+export const DETAILED_TOTALS: Type<PaperTotals> = container({ ballots: u32, counts, details })
 
 export const DRAFT: Type<Draft> = container({
   uuid: text(64),
@@ -190,13 +194,20 @@ const recordFields = {
   safeguards: optional(safeguards),
 }
 
+const annex = container({
+  companion: optional(container({ text: text(122880) })),
+  details: list(optional(details), 33),
+})
+const annexedFields = { ...recordFields, annex: optional(annex) }
+
 /** The record of an election with `safeguards` and without tickets. */
 export const RECORD: Type<ElectionRecord> = {
-  root: container(recordFields).root,
+  root: (record) => container(record.annex ? annexedFields : recordFields).root(record as never),
   decode(encoded) {
-    const hasAllFields = u32.decode(encoded.subarray(0, 4)) === fixedLength(Object.values(recordFields))
-    demand(hasAllFields, 'the election is older than protocol version 4')
-    const record = container(recordFields).decode(encoded)
+    const offset = u32.decode(encoded.subarray(0, 4))
+    const fields = [recordFields, annexedFields].find((form) => fixedLength(Object.values(form)) === offset)
+    demand(fields, 'the election is older than protocol version 4')
+    const record = container(fields).decode(encoded)
     demand(record.tickets.length === 0, 'the election has tickets')
     return record
   },

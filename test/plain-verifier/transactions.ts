@@ -3,6 +3,7 @@ import { bytesToHex } from '@noble/hashes/utils.js'
 import { base64, demand, type Hex, hash, hexOf, textOf } from './basics.ts'
 import { isSigned } from './chain.ts'
 import {
+  DETAILED_TOTALS,
   DRAFT,
   type Draft,
   type ElectionRecord,
@@ -23,6 +24,7 @@ export interface Act {
   readonly step: number
   readonly uuid?: string
   readonly draft?: Draft
+  readonly companion?: string
   readonly rollHash?: Hex
   readonly hash?: Hex
   readonly index?: number
@@ -65,8 +67,10 @@ const BODIES: Readonly<Record<number, Type<Partial<Act> & { author: Hex }>>> = {
   23: container({ ...signature, step: u32 }),
   25: container({ ...part, step: u32, factorProof: list(b64, 1) }),
   26: container({ ...decryption, factorProof: b64 }),
+  27: container({ draft: DRAFT, author: b32, companion: text(122880) }),
+  28: container({ ...common, number: u32, totals: DETAILED_TOTALS }),
 }
-const OLDER_KINDS: Readonly<Record<number, number>> = { 22: 3, 23: 4, 25: 18, 26: 6 }
+const OLDER_KINDS: Readonly<Record<number, number>> = { 22: 3, 23: 4, 25: 18, 26: 6, 27: 1, 28: 17 }
 
 function authorsOf(kind: number, { administrator, draft }: ElectionRecord): readonly Hex[] {
   if (kind === 1) return [administrator]
@@ -91,7 +95,10 @@ export function signedActs(
       kind: OLDER_KINDS[form] ?? form,
       signature: bytesToHex(encoded.subarray(1, 65)),
     }
-    demand(form === act.kind || act.step > 0 || act.factorProof?.length, 'a longer form has nothing more')
+    demand(
+      form === act.kind || form >= 27 || act.step > 0 || act.factorProof?.length,
+      'a longer form has nothing more',
+    )
     demand(
       authorsOf(act.kind, record).includes(act.author),
       "a transaction's author has no office in the election",

@@ -3,7 +3,8 @@
  *
  * It was written from docs/protocol.md and the text of the Belenios specification 3.1, without the product's
  * source, and imports only `@noble/*`. It shows that the page is enough for another implementation. Change it
- * only after the page, and from the page. It is slow, and has no limits on the size of its input.
+ * only after the page, and from the page. It is slow, and has no limits on the size of its input. Its lines
+ * about the record's annex are less independent: their author knew the product's source.
  *
  * It refuses elections that were drafted before protocol version 4, and those with tickets. It does not
  * check:
@@ -16,7 +17,7 @@
  *   messages;
  * - the proofs of ballots that were left out, the record's counters, and its roots of ids, strikes and
  *   rankings;
- * - that paper totals fit the questions and the roll;
+ * - that paper totals fit the questions and the roll, and the content of the companion;
  * - exchanges of credentials, polls, receipts, the file of factor proofs, and counting methods for rankings.
  */
 import { agreedTotals, checkDraftAndRoll, checkTrusteesActs, struckOff } from './acts.ts'

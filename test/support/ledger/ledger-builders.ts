@@ -29,6 +29,7 @@ import {
   buildBlock,
   type Change,
   commitmentTo,
+  draftBody,
   type ElectionDraft,
   type ElectionRecord,
   type Execution,
@@ -353,11 +354,7 @@ export function aPreparation(
   assert.ok(first?.kind === 'rollChunk')
   const { rollHash } = first
   return {
-    draft: signed(
-      networkId,
-      { kind: 'draft', draft, administrator: keyOf('administrator 1') },
-      'administrator 1',
-    ),
+    draft: signed(networkId, draftBody(draft, keyOf('administrator 1')), 'administrator 1'),
     // Computed only if used, because daemons run their ceremony themselves with their own keys.
     get keys() {
       return keysOf(networkId, draft)

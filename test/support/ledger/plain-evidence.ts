@@ -52,7 +52,7 @@ export interface Held {
   readonly evidence: Evidence
 }
 
-async function askPeer(chain: TestChain, uuid: string): Promise<Held> {
+export async function askPeer(chain: TestChain, uuid: string): Promise<Held> {
   const { hub, transport } = await aHub()
   const view = viewOf(chain)
   const peer = await aPeer(hub, 'peer', () => view)

@@ -1,4 +1,5 @@
 /** No party passes its limits. The numbers are those of docs/protocol.md, written down again. */
+import { createHash } from 'node:crypto'
 import type { Transaction } from '../../../../core/ledger/index.ts'
 import type { CreateChecker, Final, Truth } from '../types.ts'
 import { VERSION } from '../world/cast.ts'
@@ -44,13 +45,19 @@ export const limits: CreateChecker = ({ truth, fail }) => {
 
 function valueFault(transaction: Transaction, final: Final, { institutions }: Truth): string | undefined {
   if (transaction.kind === 'paperTotals') {
-    const { ballots } = transaction.totals
+    const { ballots, details } = transaction.totals
+    if (details !== undefined && details.weight !== BigInt(ballots))
+      return `${ballots} paper ballots of equal voters weigh ${details.weight}`
     const voters = electionIn(final, transaction.uuid)?.record.roll?.voters ?? 0
     return ballots > voters ? `${ballots} paper ballots are stated for ${voters} voters` : undefined
   }
   if (transaction.kind !== 'draft') return undefined
   const { uuid, closesAt, mandatoryTrustees, trustees } = transaction.draft
   if (closesAt >= LAST_TIME) return `election ${uuid} closes at ${closesAt}, after the year 9999`
+  const { companion, draft } = transaction
+  const named = /(?:^|\n\n)Companion: ([0-9a-f]{64})$/.exec(draft.description)?.[1]
+  if (named !== (companion && createHash('sha256').update(companion).digest('hex')))
+    return `election ${uuid} names another companion than it has`
   const impostor = [...mandatoryTrustees, ...trustees].find(
     ({ name, publicKey }) => (institutions.get(name) ?? hex(publicKey)) !== hex(publicKey),
   )

@@ -2,13 +2,18 @@
  * The administrator drafts the elections of a run. A faulty one also drafts others, on which its tricks work.
  */
 import { base58Digits } from '../../../../core/election/index.ts'
-import type { ElectionDraft, Transaction } from '../../../../core/ledger/index.ts'
+import {
+  type AccompaniedDraft,
+  draftBody,
+  type ElectionDraft,
+  type Transaction,
+} from '../../../../core/ledger/index.ts'
 import { aDraft, keyOf } from '../../../support/ledger/ledger-builders.ts'
 import { heldBy } from '../../../support/trustees/material.ts'
 import type { Dice } from '../../types.ts'
 import type { Step } from '../types.ts'
 import { ADMINISTRATOR, TRUSTEES } from '../world/cast.ts'
-import { exchangesIn } from '../world/contests.ts'
+import { exchangesIn, withRules } from '../world/contests.ts'
 import type { World } from '../world/world.ts'
 
 const MAX_SIDE_DRAFTS = 3
@@ -22,7 +27,7 @@ export function startAdministrator(world: World, dice: Dice): Step {
   return async () => {
     if (!world.isFaulty(ADMINISTRATOR) || !world.isUnderAttack) return
     if (sent < MAX_SIDE_DRAFTS && dice.chance(0.3))
-      await world.send(ADMINISTRATOR, signedDraft(world, aSideDraft(world, sent++)))
+      await world.send(ADMINISTRATOR, signedDraft(world, withRules(aSideDraft(world, sent++))))
   }
 }
 
@@ -46,6 +51,6 @@ export function sideUuid(number: number): string {
   return base58Digits(BigInt(number), 14)
 }
 
-export function signedDraft(world: World, draft: ElectionDraft): Transaction {
-  return world.sign(ADMINISTRATOR, { kind: 'draft', draft, administrator: keyOf(ADMINISTRATOR) })
+export function signedDraft(world: World, draft: AccompaniedDraft): Transaction {
+  return world.sign(ADMINISTRATOR, draftBody(draft, keyOf(ADMINISTRATOR)))
 }

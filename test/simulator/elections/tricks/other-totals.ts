@@ -14,7 +14,8 @@ export const otherTotals: Trick = {
         const record = world.record(draft.uuid)
         if (record?.phase !== 'tallied' || agreedTotals(record) === undefined || number > 3) return
         const ballots = dice.pick([paper!.ballots + 1, 1_000_000])
-        const totals = { ballots, counts: [[BigInt(ballots), 0n]] }
+        const details = paper!.details && { ...paper!.details, weight: BigInt(ballots) }
+        const totals = { ballots, counts: [[BigInt(ballots), 0n]], ...(details && { details }) }
         number += 1
         const body = {
           kind: 'paperTotals',

@@ -10,7 +10,13 @@ import {
   publicCredential,
 } from '../../../../core/election/index.ts'
 import { exchangeUuid, groupOf } from '../../../../core/election/internal.ts'
-import { type ElectionDraft, type PaperTotals, pollDrafts } from '../../../../core/ledger/index.ts'
+import {
+  type AccompaniedDraft,
+  type ElectionDraft,
+  type PaperTotals,
+  pollDrafts,
+} from '../../../../core/ledger/index.ts'
+import { aDraftWith } from '../../../support/ledger/companions.ts'
 import { aDraft, GENESIS_TIME, keyOf, seededRandom } from '../../../support/ledger/ledger-builders.ts'
 import { heldBy } from '../../../support/trustees/material.ts'
 import type { Dice } from '../../types.ts'
@@ -54,13 +60,16 @@ export function contestsOf(
   const { threshold, members, mandatory } = TRUSTEE_SETS[plan.trustees]
   const first = { opensAt: GENESIS_TIME + CEREMONY_MS, closesAt: GENESIS_TIME + CEREMONY_MS + OPEN_MS }
   const opensAt = kind === 'exchanged' ? first.closesAt + EXCHANGE_MS : first.opensAt
-  const draft = aDraft({
+  const bare = aDraft({
     ...heldBy(threshold, members, mandatory),
     questions: [QUESTIONS[kind] ?? YES_OR_NO],
     opensAt,
     closesAt: opensAt + OPEN_MS,
     ...changes,
   })
+  // A network that upgrades drafts its elections under version 3, which has no companions.
+  const hasRules = !plan.upgrades && plan.seed % 2 === 0
+  const draft = hasRules ? withRules(bare) : bare
   const people = VOTERS.map((_, number) => personOf(number, plan, draft, dice))
   if (kind === 'poll') {
     const names = { poll: 'The bridge', electorates: ['Athens', 'Piraeus'] }
@@ -77,8 +86,16 @@ export function contestsOf(
   const rounds = plan.hasGroups
     ? { sizes: [{ weight: 1n, groups: GROUPS }], first, reserve }
     : { sizes: [{ weight: 1n, groups: 1 }], first }
-  const [exchange, ...otherExchanges] = kind === 'exchanged' ? exchangeDrafts(draft, rounds) : []
-  return [{ draft, exchange, otherExchanges, people, paper: plan.hasPaper ? paperOf(people) : undefined }]
+  const [exchange, ...otherExchanges] = kind === 'exchanged' ? exchangeDrafts(bare, rounds) : []
+  return [
+    { draft, exchange, otherExchanges, people, paper: plan.hasPaper ? paperOf(people, hasRules) : undefined },
+  ]
+}
+
+/** Adds a companion with a quorum and a time zone to a draft. */
+export function withRules(draft: ElectionDraft): AccompaniedDraft {
+  const questions = draft.questions.map(() => ({ kind: 'none' }) as const)
+  return aDraftWith({ rules: { questions, quorum: { counts: 'people', needs: 2 } }, timeZone: 'UTC' }, draft)
 }
 
 /** Returns the exchanges of a contest, in the order of their numbers. */
@@ -134,8 +151,9 @@ export function answersTo({ questions }: ElectionDraft, dice: Dice): Answers {
   })
 }
 
-function paperOf(people: readonly Person[]): PaperTotals {
+function paperOf(people: readonly Person[], hasDetails: boolean): PaperTotals {
   const rows = people.flatMap(({ onPaper }) => onPaper ?? [])
   const counts = rows[0]!.map((_, i) => BigInt(rows.filter((row) => row[i] === 1).length))
-  return { ballots: rows.length, counts: [counts] }
+  const details = { weight: BigInt(rows.length), invalid: [0n], numbers: [[]] }
+  return { ballots: rows.length, counts: [counts], ...(hasDetails && { details }) }
 }

@@ -1,27 +1,32 @@
 /** Translations of an election's texts: from the draft file to the page that shows them. */
+
 import assert from 'node:assert/strict'
 import { readFile, writeFile } from 'node:fs/promises'
 import { basename, join } from 'node:path'
-import { certifiedDescription, saveTranslations } from '../../../../apps/office/drafts/translations.ts'
+import { accompanied, saveTranslations } from '../../../../apps/office/drafts/translations.ts'
 import { readDescription, readTranslations } from '../../../../client/index.ts'
 import { unwrap } from '../../../../core/base/index.ts'
+import {
+  MAX_COMPANION_BYTES,
+  splitDescription,
+  withCompanionLine,
+} from '../../../../core/election/rules/index.ts'
+import { companionOf, draftBody } from '../../../../core/ledger/index.ts'
 import { translationsAt } from '../../../../node/web/translations.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
+import { COMPANION, RULED_QUESTIONS } from '../../../support/ledger/companions.ts'
+import { aDraft, keyOf } from '../../../support/ledger/ledger-builders.ts'
 
-const TEXTS = {
-  name: 'The bridge',
-  description: 'About the old bridge.',
-  questions: [{ question: 'Shall it be built?', answers: ['Yes', 'No'], blank: false, min: 1, max: 1 }],
-}
+const DRAFT = aDraft({ questions: RULED_QUESTIONS })
 const TRANSLATIONS = { de: { 'The bridge': 'Die Brücke', Yes: 'Ja' }, 'pt-BR': { No: 'Não' } }
 
 describe('translations of an election', () => {
   it('are certified by the description, saved in the home, and served from there', () =>
     inTemporaryDirectory(async (home) => {
-      const description = unwrap(certifiedDescription(TEXTS, TRANSLATIONS))
+      const { description } = unwrap(accompanied(DRAFT, { translations: TRANSLATIONS }, 3))
       const { text, file = '' } = readDescription(description)
-      assert.equal(text, TEXTS.description)
-      const path = (await saveTranslations({ ...TEXTS, translations: TRANSLATIONS }, home)) ?? ''
+      assert.equal(text, DRAFT.description)
+      const path = (await saveTranslations({ ...DRAFT, translations: TRANSLATIONS }, home)) ?? ''
       assert.equal(basename(path), file)
       const served = await translationsAt(home, `translations/${file}`, {})
       assert.deepEqual(served && readTranslations(served.content, file), TRANSLATIONS)
@@ -50,7 +55,7 @@ describe('translations of an election', () => {
 
   it('are refused if the election has no such text, or a language does not exist', () => {
     const refusal = (translations: Readonly<Record<string, Readonly<Record<string, string>>>>): string => {
-      const result = certifiedDescription(TEXTS, translations)
+      const result = accompanied(DRAFT, { translations }, 4)
       return result.ok ? '' : result.error.detail
     }
     assert.match(refusal({ de: { yes: 'Ja' } }), /no text "yes"/)
@@ -59,7 +64,52 @@ describe('translations of an election', () => {
   })
 
   it('leave a description without any as it is', () => {
-    assert.equal(unwrap(certifiedDescription(TEXTS, undefined)), TEXTS.description)
+    assert.deepEqual(unwrap(accompanied(DRAFT, {}, 4)), DRAFT)
     assert.deepEqual(readDescription('Translations: none'), { text: 'Translations: none' })
+  })
+})
+
+describe('the attachments of a draft', () => {
+  const administrator = keyOf('administrator 1')
+
+  it('form one companion in version 4, which no description shows', () => {
+    const draft = unwrap(accompanied(DRAFT, COMPANION, 4))
+    assert.deepEqual(companionOf(draftBody(draft, administrator)), COMPANION)
+    assert.deepEqual(readDescription(draft.description), { text: DRAFT.description })
+  })
+
+  it('have no rules and no time zone before version 4', () => {
+    const refused = accompanied(DRAFT, COMPANION, 3)
+    assert.match(refused.ok ? '' : refused.error.detail, /need protocol version 4.*psephos governance/)
+    assert.deepEqual(unwrap(accompanied(DRAFT, { timeZone: 'UTC' }, 3)), DRAFT)
+  })
+
+  it('keep translations in a file if they are a byte too large for the companion', () => {
+    const { rules } = COMPANION
+    const sized = (length: number) =>
+      unwrap(accompanied(DRAFT, { rules, translations: { de: { Yes: 'a'.repeat(length) } } }, 4))
+    const room = 1 + MAX_COMPANION_BYTES - sized(1).companion!.length
+    assert.equal(readDescription(sized(room).description).file, undefined)
+    const large = sized(room + 1)
+    assert.deepEqual(companionOf(draftBody(large, administrator)), { rules })
+    const { text, file = '' } = readDescription(large.description)
+    assert.equal(text, DRAFT.description)
+    assert.match(file, /^[0-9a-f]{64}\.json$/)
+  })
+
+  it('drop a time zone, but never rules, if the description has no room for their line', () => {
+    const full = { ...DRAFT, description: 'a'.repeat(8192) }
+    assert.deepEqual(unwrap(accompanied(full, { timeZone: 'UTC' }, 4)), full)
+    assert.ok(!accompanied(full, { rules: COMPANION.rules }, 4).ok)
+  })
+
+  it('cannot be named by hand', () => {
+    assert.ok(!accompanied({ ...DRAFT, description: withCompanionLine('Text', '') }, {}, 4).ok)
+  })
+
+  it('cannot hide a translation file from registrars behind a repeated line', () => {
+    const { description } = unwrap(accompanied(DRAFT, { translations: TRANSLATIONS }, 3))
+    const twice = withCompanionLine(withCompanionLine(description, 'one'), 'other')
+    assert.deepEqual(readDescription(twice), readDescription(splitDescription(twice).text))
   })
 })

@@ -1,0 +1,70 @@
+/** Decoders of rules, companions, and the transactions and records that carry them or paper details. */
+import { readFileSync } from 'node:fs'
+import { fromHex, unwrap } from '../../../core/base/index.ts'
+import {
+  decodeCompanion,
+  encodeCompanion,
+  parseRules,
+  type Rules,
+  withCompanionLine,
+} from '../../../core/election/rules/index.ts'
+import * as ledger from '../../../core/ledger/index.ts'
+import { COMPANION, RULED_QUESTIONS } from '../../support/ledger/companions.ts'
+import { QUESTIONS } from '../../support/ledger/ledger-builders.ts'
+import { ofBytes, ofJson, ofText } from '../target.ts'
+import type { Target } from '../types.ts'
+
+const HALF = { comparison: 'more-than', numerator: 1, denominator: 2 } as const
+const RULES: Rules = {
+  questions: [
+    ...COMPANION.rules.questions,
+    { kind: 'seats', seats: 1, majority: { ...HALF, base: 'ballots' }, tieOrder: [1, 0] },
+    { kind: 'budget', amount: 90, currency: 'zł', costs: [60, 50], tooCostly: 'skip', minimumVotes: 2 },
+  ],
+  quorum: { counts: 'weights', needs: HALF },
+  eligible: { people: 20, weight: 30 },
+}
+
+export function companions(): readonly Target[] {
+  const questions = [...RULED_QUESTIONS, ...QUESTIONS, ...QUESTIONS]
+  const vectors = JSON.parse(
+    readFileSync(new URL('../../vectors/ledger/annex.json', import.meta.url), 'utf8'),
+  )
+  const pinned = (...names: readonly string[]): readonly Uint8Array[] =>
+    names.map((name) => fromHex(vectors[name])!)
+  const record = unwrap(ledger.decodeRecord(pinned('record with an annex')[0]!))
+  return [
+    ofJson({ name: 'rules', covers: 'core/election/rules/parse.ts parseRules', samples: [RULES] }, (json) =>
+      parseRules(json, questions),
+    ),
+    ofText(
+      {
+        name: 'companion',
+        covers: 'core/election/rules/companion.ts decodeCompanion',
+        samples: [unwrap(encodeCompanion({ ...COMPANION, rules: RULES }, questions))],
+      },
+      // The description names every input, so that the hash does not stop it.
+      (text) => decodeCompanion(text, { description: withCompanionLine('', text), questions }),
+      (companion) => unwrap(encodeCompanion(companion, questions)),
+    ),
+    ofBytes(
+      {
+        name: 'transaction with a companion or details',
+        covers: [],
+        samples: pinned('draft with a companion', 'paperTotals with details'),
+      },
+      (bytes) => {
+        const decoded = ledger.decodeTransaction(bytes)
+        if (decoded.ok && decoded.value.kind === 'paperTotals')
+          ledger.faultOfTotals(record, decoded.value.totals)
+        return decoded
+      },
+      ledger.encodeTransaction,
+    ),
+    ofBytes(
+      { name: 'record with an annex', covers: [], samples: pinned('record with an annex') },
+      ledger.decodeRecord,
+      ledger.encodeRecord,
+    ),
+  ]
+}

@@ -1,0 +1,81 @@
+/** `export`, `audit` and `verify` of an election with rules, against peers whose chain is the test's. */
+import { strict as assert } from 'node:assert'
+import { readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { MAX_COMPANION_BYTES } from '../../../../core/election/rules/index.ts'
+import { genesisFile } from '../../../../core/ledger/index.ts'
+import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
+import { viewOf } from '../../../support/client/certified-peers.ts'
+import { peersOfCommands } from '../../../support/client/web-peers.ts'
+import { aRuledElection } from '../../../support/ledger/companions.ts'
+import { runCommand } from '../../cli/command-line.ts'
+
+interface Exported {
+  readonly archive: string
+  readonly companion: string
+  /** The election's uuid, and the options that name its network. */
+  readonly online: readonly string[]
+}
+
+async function outputOf(...args: readonly string[]): Promise<string> {
+  const { exitCode, stdout, stderr } = await runCommand(args)
+  assert.equal(exitCode, 0, stderr)
+  return stdout
+}
+
+function withExported(hasPaper: boolean, use: (exported: Exported) => Promise<void>): Promise<void> {
+  return inTemporaryDirectory(async (directory) => {
+    const { chain, uuid } = aRuledElection(hasPaper)
+    const [genesis, archive] = [join(directory, 'genesis.json'), join(directory, 'election.bel')]
+    writeFileSync(genesis, genesisFile(chain.genesis))
+    const view = viewOf(chain)
+    const peers = await peersOfCommands(chain.networkId, () => view)
+    const online = [uuid, '--genesis', genesis, ...peers.options]
+    try {
+      await outputOf('export', ...online, '--out', archive)
+      await use({ archive, companion: join(directory, 'election.companion'), online })
+    } finally {
+      await peers.stop()
+    }
+  })
+}
+
+const VERDICT = /Winner|Elected|has failed/
+
+describe('the companion beside an archive', () => {
+  it('gives audit and verify the verdict by the rules of the draft', () =>
+    withExported(false, async ({ archive, online }) => {
+      for (const command of [
+        ['audit', archive],
+        ['verify', ...online],
+      ]) {
+        const text = await outputOf(...command)
+        assert.match(text, /has failed.*Ada.*Winner: Blue/s)
+        assert.equal(/paper/.test(text), command[0] === 'audit', 'only the network knows of paper ballots')
+        const { companion, results } = JSON.parse(await outputOf(...command, '--json'))
+        assert.deepEqual([companion, results[2].winners], ['found', ['Blue']])
+      }
+    }))
+
+  it('leaves the audit without a winner if it is changed, too large or missing', () =>
+    withExported(false, async ({ archive, companion }) => {
+      const changed = readFileSync(companion, 'utf8').replace('"invalid"', '"count-until"')
+      for (const content of [changed, ' '.repeat(MAX_COMPANION_BYTES + 1), undefined]) {
+        if (content === undefined) rmSync(companion)
+        else writeFileSync(companion, content)
+        const text = await outputOf('audit', archive)
+        assert.match(text, /No winner is named.*NAME\.companion/)
+        assert.doesNotMatch(text, VERDICT)
+        const json = JSON.parse(await outputOf('audit', archive, '--json'))
+        assert.deepEqual(
+          [json.companion, json.results[2].winners],
+          [content ? 'wrong' : 'missing', undefined],
+        )
+      }
+    }))
+
+  it('gives verify no verdict if people voted on paper @long', () =>
+    withExported(true, async ({ online }) => {
+      assert.doesNotMatch(await outputOf('verify', ...online), VERDICT)
+    }))
+})

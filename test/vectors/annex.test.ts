@@ -1,0 +1,55 @@
+/**
+ * The bytes of companions and of the details of paper totals, pinned like those of `ledger.test.ts`. After an
+ * intended change, run this file with `PSEPHOS_WRITE_VECTORS=1` and read the diff.
+ */
+import { strict as assert } from 'node:assert'
+import { readFileSync, writeFileSync } from 'node:fs'
+import { toHex } from '../../core/base/index.ts'
+import { encodeTransaction, pollDrafts } from '../../core/ledger/index.ts'
+import { encodeRecord, recordRoot } from '../../core/ledger/state/record.ts'
+import {
+  aDraftWith,
+  COMPANION,
+  DETAILED_TOTALS,
+  draftBy,
+  RULED_QUESTIONS,
+} from '../support/ledger/companions.ts'
+import {
+  anOpenElection,
+  aPaperCount,
+  closeElection,
+  extend,
+  keyOf,
+  recordOf,
+} from '../support/ledger/ledger-builders.ts'
+import { aNewestChain } from '../support/ledger/newest-chain.ts'
+
+const FILE = new URL('./ledger/annex.json', import.meta.url)
+
+function computed(): Readonly<Record<string, string>> {
+  const chain = aNewestChain()
+  const draft = aDraftWith(COMPANION, { questions: RULED_QUESTIONS })
+  const uuid = anOpenElection(chain, { draft, voters: 4 })
+  closeElection(chain, uuid)
+  const stated = ['registrar 1', 'registrar 3'].map((name) => aPaperCount(chain, uuid, name, DETAILED_TOTALS))
+  extend(chain, stated)
+  const names = { poll: 'The bridge', electorates: ['North', 'South'] }
+  return {
+    companion: draft.companion,
+    description: draft.description,
+    'id of a poll': pollDrafts(chain.networkId, keyOf('administrator 1'), names, [draft, draft]).id,
+    'draft with a companion': toHex(encodeTransaction(draftBy(chain, draft))),
+    'paperTotals with details': toHex(encodeTransaction(stated[0]!)),
+    'record with an annex': toHex(encodeRecord(recordOf(chain, uuid))),
+    'record root with an annex': toHex(recordRoot(recordOf(chain, uuid))),
+  }
+}
+
+describe('the bytes of companions and details', () => {
+  it('are those pinned', () => {
+    const vectors = computed()
+    if (process.env.PSEPHOS_WRITE_VECTORS === '1')
+      writeFileSync(FILE, `${JSON.stringify(vectors, null, 2)}\n`)
+    assert.deepEqual(vectors, JSON.parse(readFileSync(FILE, 'utf8')))
+  })
+})

@@ -26,11 +26,14 @@ import {
   someOf,
 } from './rankings.ts'
 
+/** Matches the line that ends the ballots. */
+const END = /^[ \t]*0[ \t,;]*(?:#|$)/m
+
 /** Whether a text begins with two numbers. If a separator divides them, a line must also have only a zero. */
 export function isBlt(text: string): boolean {
   const [first = ''] = /^(?![^\S\n]*(?:#|$)).+$/m.exec(text) ?? []
   if (!/^\d+ \d+$/.test(wordsOf(first).join(' '))) return false
-  return /\d[^\S\t]+\d/.test(first) || /^[ \t]*0[ \t,;]*(?:#|$)/m.test(text)
+  return /\d[^\S\t]+\d/.test(first) || END.test(text)
 }
 
 /** Reads a BLT file. A fault names the line. */
@@ -41,7 +44,7 @@ export function bltRankings(text: string): Rankings {
   const [size = 0, seats = 0] = wordsOf(head?.text ?? '').map(Number)
   checkSize(size)
   if (seats < 1 || seats > size) fault(`line ${head!.line}: ${size} answers cannot fill ${seats} seats`)
-  const end = lines.map((one) => wordsOf(one.text).join()).lastIndexOf('0')
+  const end = lines.map((one) => END.test(one.text)).lastIndexOf(true)
   if (end === -1) fault('the line with only a 0, which ends the ballots, is missing; is the file complete?')
   const start = lines.findIndex((one) => !/^-\d/.test(one.text))
   const { entries, joined } = entriesOf(lines.slice(start, end), size)

@@ -24,6 +24,7 @@ export function byAnswer(
         'columns with --answers "Ann, Bob", or the columns of the places with --places "1, 2"',
     )
   const used = columns.filter((column) => canBeAnswer(column, table, options))
+  if (used.length === 0) fault('no column has places, grades or points; psephos count --help shows a list')
   const answers = hasHeading ? namesOf(used, options) : numbered(used.length)
   const twice = answers.find((name, i) => isAmong(name, answers.slice(0, i)))
   if (twice !== undefined) fault(`two columns are headed ${quote(twice)}; rename one`)
@@ -38,7 +39,10 @@ export function byAnswer(
         ),
     ),
   )
-  if (options.answers === undefined) refuseUnclear(table, used, ballots, options)
+  if (options.answers === undefined) {
+    refuseUnclear(table, used, ballots, options)
+    refuseSum(table, ballots, options)
+  }
   const unmarked = answers.filter((_, i) => ballots.every((ballot) => ballot[i] === 0))
   const isWord = (text: string): boolean => isAmong(text, options.grades) && !/^\d+$/.test(text)
   const entries = ballots.map((ballot, i) => ({ ballot, line: rows[i]!.number, count: counts[i]! }))
@@ -64,11 +68,13 @@ export function canBeAnswer(column: Column, table: Table, options: RankingOption
   if (subject !== undefined && options.answers !== undefined) return false
   if (numbers.every((number) => number === 0)) return subject === undefined
   if (numbers.every((number) => number !== undefined)) return !isSerial(column, table, options)
-  // The column has texts. Short ones, or ones beside numbers, can be mistyped places, points or grades.
-  const isMostlyNumbers = column.cells.filter((cell) => table.number(cell)).length * 2 > column.cells.length
-  if (subject !== undefined || kindOf(heading) !== undefined) return isMostlyNumbers && subject !== 'id'
   if (texts.every(isStamp)) return false
-  return options.grades !== undefined || texts.some((text) => table.number(text) || SHORT.test(text))
+  // The other texts can be places, points or grades that are mistyped, or written in words.
+  const numeric = texts.filter((text) => table.number(text) || SHORT.test(text)).length
+  if (subject !== undefined || kindOf(heading) !== undefined)
+    return subject !== 'id' && numeric * 2 >= texts.length
+  const hasWords = options.grades !== undefined || texts.every((text) => /^\p{L}+$/u.test(text))
+  return numeric > 0 || (hasWords && options.answers === undefined)
 }
 
 /** Matches a cell that can be a mark or a number in a form that the reader does not know. */
@@ -79,13 +85,16 @@ function subjectIn({ heading }: Column, { columns }: Table): ReturnType<typeof s
   return /^no$/i.test(heading) && columns.some((one) => isMark(one.heading)) ? undefined : subjectOf(heading)
 }
 
+/** Maximum points on the usual scales. Ids up to this number can be points, unless they count the rows. */
+const USUAL_POINTS_MAX = 100
+
 /** Whether a column of numbers identifies ballots or districts. */
 function isSerial(column: Column, table: Table, options: RankingOptions): boolean {
   const subject = subjectIn(column, table)
   const numbers = column.texts.map((text) => table.number(text)!).sort((one, other) => one - other)
   const isDistinct = numbers.length === table.rows.length
   const isRunning = isDistinct && numbers.at(-1)! - numbers[0]! === numbers.length - 1
-  if (subject === 'id' && isDistinct) return true
+  if (subject === 'id' && isDistinct && (isRunning || numbers.at(-1)! > USUAL_POINTS_MAX)) return true
   if (table.hasHeading && column.heading === '' && column.at === 0) return isRunning
   const median = numbers[numbers.length >> 1]!
   const isNoPlace = isRunning ? numbers.length > table.columns.length : median > table.columns.length
@@ -96,7 +105,7 @@ function hasPlaces({ method, grades }: RankingOptions): boolean {
   return grades === undefined && (method === undefined || KINDS[method] === 'places')
 }
 
-/** Refuses a list in which a column may be no answer, or a row no ballot. */
+/** Refuses a list in which a column may be no answer, or a column that is left out may be one. */
 function refuseUnclear(
   table: Table,
   used: readonly Column[],
@@ -113,7 +122,7 @@ function refuseUnclear(
     const isNeeded = (): boolean => hasPlaces(options) && without() < share
     const isBeyond = (): boolean =>
       numbersOf(i).filter((one) => one > used.length).length * 2 > ballots.length
-    const isInTheWay = share <= 0.5 && hasPlaces(options) && (without() > 0.8 || isBeyond())
+    const isInTheWay = share <= 0.5 && hasPlaces(options) && (without() > NEARLY_ALL || isBeyond())
     const isLikeItsCells = column.texts.includes(column.heading) && !isMark(column.heading)
     if (isInTheWay || isLikeItsCells || (subjectIn(column, table) !== undefined && !isNeeded()))
       fault(
@@ -121,8 +130,31 @@ function refuseUnclear(
           'or name all answers with --answers',
       )
   }
+  if (used.length === 1)
+    fault(
+      `${columnText(used[0]!)} is its only answer; confirm that with --answers, or give --places if its cells are answers`,
+    )
+  if (share === 1 || !hasPlaces(options)) return
+  for (const at of table.rows[0]!.cells.keys()) {
+    if (used.some((column) => column.at === at)) continue
+    const completed = ballots.map((ballot, i) => [
+      ...ballot,
+      table.number(table.rows[i]!.cells[at] ?? '') ?? 0,
+    ])
+    if (strictShare(completed) > Math.max(share, NEARLY_ALL))
+      fault(
+        `column ${at + 1} has the places that the other columns lack; name all answers with --answers, and one that does not count also with --withdraw`,
+      )
+  }
+}
+
+/** The share of the rows that must be rankings, with or without a column, to cast doubt on that column. */
+const NEARLY_ALL = 0.8
+
+/** Refuses a last row that has the sums of the other rows. */
+function refuseSum(table: Table, ballots: readonly Ballot[], options: RankingOptions): void {
   const last = ballots.at(-1)!
-  const isSum = last.every((sum, i) => numbersOf(i).reduce((all, one) => all + one) === 2 * sum)
+  const isSum = last.every((sum, i) => ballots.reduce((all, one) => all + one[i]!, 0) === 2 * sum)
   const most = ballots.slice(0, -1).reduce((found, ballot) => Math.max(found, ...ballot), 0)
   if (isSum && Math.max(...last) > most && !(hasPlaces(options) && isStrictRanking(last)))
     fault(

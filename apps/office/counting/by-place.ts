@@ -23,7 +23,11 @@ export function placeColumns(table: Table, options: RankingOptions): readonly Co
     return written.filter(isName).length * 2 >= Math.max(1, written.length)
   }
   const named = columns.filter((column) => hasNames(column) && !column.texts.every(isStamp))
-  if (headed.length > 0) return headedPlaces(headed, named, columns)
+  if (headed.length > 0) {
+    if (options.grades !== undefined)
+      fault(`its headings are places, not answers with grades; name all answers with --answers`)
+    return headedPlaces(headed, named, columns)
+  }
   const numbers = columns.filter((one) => !named.includes(one) && one.texts.some((text) => !isStamp(text)))
   if (isTurned(named, numbers)) fault(TURNED)
   const open = columns.length === 1 ? named : named.filter((one) => lists.includes(one) || !isAboutVoter(one))
@@ -35,6 +39,9 @@ export function placeColumns(table: Table, options: RankingOptions): readonly Co
       `${columnText(answers[0]!)} has numbers, but ${columnText(open[0]!)} has words; correct the cells, ` +
         `or ${NAME_THEM}. A column that says how many ballots a row stands for needs the heading "ballots"`,
     )
+  const empty = columns.find((column) => column.texts.length === 0 && !isAboutVoter(column))
+  if (open.length === 1 && empty !== undefined)
+    fault(`${columnText(empty)} is empty, so the headings can be answers; write marks as x, or ${NAME_THEM}`)
   if (open.length === 1) return open
   if (lists.length === 1 && table.hasHeading) return lists
   return unheadedPlaces(open, table, options)
@@ -62,7 +69,7 @@ function headedPlaces(
   const stray = named.find((one) => isSuspect(one) && sharesName(one, headed))
   if (stray !== undefined)
     fault(`${columnText(stray)} names answers, but no place; give ${leaveOutText(stray)}, or ${NAME_THEM}`)
-  const counting = all.find((one) => isSuspect(one) && one.at + one.heading.length > 0 && isCounts(one))
+  const counting = all.find((one) => isSuspect(one) && isCounts(one))
   if (counting !== undefined)
     fault(
       `${columnText(counting)} has numbers. If they say how many ballots a row stands for, head it ` +
@@ -71,8 +78,10 @@ function headedPlaces(
   return inOrder(headed, placeIn)
 }
 
-function isCounts({ texts }: Column): boolean {
-  return texts.length > 0 && texts.every((text) => /^\d+$/.test(text))
+/** Whether a column has numbers, other than the numbers of the rows. */
+function isCounts({ cells, texts }: Column): boolean {
+  const isRunning = cells.every((cell, i) => Number(cell) === Number(cells[0]) + i) && Number(cells[0]) <= 1
+  return !isRunning && texts.length > 0 && texts.every((text) => /^\d+$/.test(text))
 }
 
 /** Sorts columns that have no headings, or headings that differ only by a number. */
@@ -86,7 +95,9 @@ function unheadedPlaces(open: readonly Column[], table: Table, options: RankingO
     )
   // The only heading can stand for the whole ballot, whose names go on in the next cells.
   if (open.slice(1).every(({ heading }) => heading === ''))
-    return table.columns.filter((column) => open.includes(column) || column.texts.every(isEmptyPlace))
+    return table.columns.filter(
+      (column) => open.includes(column) || (column.heading === '' && column.texts.every(isEmptyPlace)),
+    )
   return inOrder(open, (heading) => {
     const [, before, digits, after] = /^(.*?)(\d{1,3})(\D*)$/.exec(wordKey(heading)) ?? []
     return digits === undefined ? undefined : { place: Number(digits), rest: `${before} ${after}` }
@@ -128,7 +139,7 @@ export function byPlace(
   options: RankingOptions,
 ): Rankings & { readonly used: readonly Column[] } {
   const first = used[0]!
-  const isHeaded = placeIn(first.heading) !== undefined
+  const isHeaded = options.places === undefined && placeIn(first.heading) !== undefined
   const separator = used.length === 1 && !isHeaded ? separatorIn(first, options) : undefined
   const divided = remembering((cell: string) =>
     separator === undefined || isAmong(cell, options.answers) ? [cell] : cell.split(separator),
@@ -142,7 +153,7 @@ export function byPlace(
   const isRanked = isHeaded || separator === '>' || isRankingHeading(first.heading)
   // A form's ranking has all answers in each cell. Its check boxes have only some, in no order of preference.
   const isPartial = read.ballots.some((ballot) => ballot.includes(0) && ballot.includes(1))
-  const isTicked = separator !== undefined && first.heading !== '' && isPartial
+  const isTicked = isPartial && (separator === undefined ? first.heading.endsWith('?') : first.heading !== '')
   const kind = isRanked ? 'places' : isTicked ? 'marks' : 'names'
   return {
     ...read,

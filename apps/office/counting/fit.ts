@@ -22,7 +22,7 @@ export function fitted(read: Rankings, options: FitOptions): Rankings {
   const needed = KINDS[method]
   const wrong = (has: Kind | 'names', advice = ''): never => {
     const fitting = Object.entries(KINDS).filter(([, one]) => one === (has === 'names' ? 'places' : has))
-    const methods = fitting.map(([name]) => name).join(', ')
+    const methods = fitting.map(([name]) => name).join(' or ')
     return fault(`it has ${has}, but ${method} counts ${needed}; use --method ${methods}${advice}`)
   }
   if (kind === undefined) {
@@ -33,7 +33,9 @@ export function fitted(read: Rankings, options: FitOptions): Rankings {
       wrong('places', '. If the numbers are points, give the most that a voter may give with --points')
     if (needed === 'marks' && isMost((ballot) => ballot.some((number) => number > 1)))
       wrong(isMost(isRanking) ? 'places' : 'points')
-    return read
+    if (needed !== 'places' || !isMost((ballot) => !isStrictRanking(ballot))) return read
+    const doubt = `most ballots share or skip places. For ${method}, 1 is best; points need --method score`
+    return { ...read, warnings: [...(read.warnings ?? []), doubt] }
   }
   if (kind === 'grades') {
     if (needed === 'points') wrong(kind)

@@ -39,10 +39,9 @@ export function readKnownBallots(
 /** Fits ballots to the method and the rule for mistakes, and matches their answers by name. */
 export function prepared(read: Rankings, options: KnownOptions): KnownBallots {
   const { answers } = options
-  const { leftOut = [], warnings = [] } = read
   const sources = sourcesOf(read.answers, answers)
   const missing = answers.filter((_, answer) => sources[answer] === -1)
-  const { ballots, account, ...rest } = settled(fitted(read, options), options)
+  const { ballots, account, leftOut = [], warnings = [], ...rest } = settled(fitted(read, options), options)
   const reordered = remembering((ballot: Ballot): Ballot => sources.map((at) => ballot[at] ?? 0))
   return {
     ...rest,

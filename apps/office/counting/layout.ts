@@ -59,8 +59,8 @@ export function tableOf(all: readonly Row[], options: RankingOptions): Table {
 function headingIndex(rows: readonly Row[], number: Table['number'], options: RankingOptions): number {
   const start = rows.slice(0, TITLE_ROWS_MAX + 1)
   const wide = start.findIndex(({ cells }) => filled(cells).length > 1)
-  if (wide !== -1 && isHeading(rows[wide]!, rows.slice(wide + 1), number, options)) return wide
   const [first, ...below] = rows as readonly [Row, ...Row[]]
+  if (wide !== -1 && isHeading(rows[wide]!, rows.slice(wide + 1), number, options)) return wide
   if (wide === 0) return -1
   const text = filled(first.cells)[0]!
   if (isAmong(text, options.places) || placeIn(text) !== undefined) return 0
@@ -82,26 +82,23 @@ function isHeading(
 ): boolean {
   const cells = filled(row.cells)
   if (cells.some((cell) => cell === OWN_HEADING || placeIn(cell) !== undefined)) return true
-  // Whether some column has a word above its numbers, or a number above its words.
   const isNumber = (cell: string): boolean => number(cell) !== undefined
-  const contrasts = row.cells.some((cell, at) => {
-    const under = filled(below.map((one) => one.cells[at] ?? ''))
-    const isMost = (test: (one: string) => boolean): boolean =>
-      under.filter(remembering(test)).length * 2 > under.length
-    if (isEmptyPlace(cell)) return false
-    if (/^\d+\.?$/.test(cell)) return isMost((one) => !isNumber(one) && /\p{L}/u.test(one))
-    return isMost((one) => isNumber(one) && !isEmptyPlace(one) && (!isNumber(cell) || isDigits(one, cell)))
+  const formOf = remembering((cell: string) => {
+    if (isStamp(cell) || /^\P{L}*\p{Nd}\P{L}*$/u.test(cell.slice(0, 20))) return 'digits'
+    return isNumber(cell) ? 'mark' : 'word'
   })
-  const hasNumbers = below.every((one) => one.cells.every(isNumber))
+  const isWritten = remembering((cell: string) => !isEmptyPlace(cell))
+  // A heading has another form than most cells below it, such as a word above digits.
+  const standsOut = row.cells.some((cell, at) => {
+    const under = below.map((one) => one.cells[at] ?? '').filter(isWritten)
+    const alike = under.filter((one) => formOf(one) === formOf(cell))
+    return isWritten(cell) && alike.length * 2 < under.length
+  })
   const isNamed = cells.every((cell) => isAmong(cell, options.answers))
-  if (isNamed) return hasNumbers && below.length > 0 ? true : contrasts
-  if (hasNumbers && below.length > 0) return contrasts || !cells.every(isNumber)
-  return (contrasts || !namesAgain(row, below)) && !cells.some((cell) => isStamp(cell) && cell.includes('@'))
-}
-
-/** Whether a cell has digits, although the cell above its column is a word such as "Yes". */
-function isDigits(cell: string, above: string): boolean {
-  return /\p{Nd}/u.test(cell) && !/\p{Nd}/u.test(above)
+  if (cells.every((cell) => formOf(cell) === 'digits') && !isNamed && namesAgain(row, below)) return false
+  if (below.length > 0 && below.every((one) => one.cells.every(isNumber)))
+    return standsOut || !cells.every(isNumber) || (isNamed && options.places === undefined)
+  return standsOut || (!isNamed && !namesAgain(row, below))
 }
 
 /** Whether a name in a row occurs again in the rows below. */

@@ -13,7 +13,7 @@ export interface NamedEntry {
 const NAME_THEM = 'correct it, or name all answers with --answers'
 
 /** Matches a name that has a part of another notation in it: a comment, a separator, a count or a weight. */
-const NOTATION = /^#|^\/\/|[>;\t]|[*^] ?\d|^\d+ ?[:*×]/
+const NOTATION = /^[#`]|^\/\/|[>;]|(?!\n)\p{Cc}|[*^] ?\d|^\d+ ?[:*×]/u
 
 /** Reads the ballots. Without `known` answers, each name is an answer, in the order of the alphabet. */
 export function namedBallots(entries: readonly NamedEntry[], known?: readonly string[]): Rankings {
@@ -86,5 +86,5 @@ function refuseUnclear(found: readonly Found[], rows: number): void {
 function lettersOf(name: string): string {
   return wordKey(name)
     .normalize('NFD')
-    .replace(/[\u0300-\u036f]|[\s.,'-]/g, '')
+    .replace(/[\u0300-\u036f]|[\s.,'*_-]/g, '')
 }

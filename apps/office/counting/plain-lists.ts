@@ -53,9 +53,9 @@ export function tallyRankings(text: string): Rankings {
   const leftOut: string[] = []
   let size: number | undefined
   for (const line of linesOf(text)) {
-    const [, places] = /^V:\s*(\S*)/i.exec(line.text) ?? []
+    const [, places] = /(?:^[Vv]:|(?<![A-Z])V:\s)\s*(\S*)/.exec(line.text) ?? []
     const [, option, name = ''] = /Option\s+(\w)-*>:(.+)$/i.exec(line.text) ?? []
-    if (places !== undefined) {
+    if (places !== undefined && option === undefined) {
       size ??= names.size || places.length
       if (places.length !== size || /[^-0-9A-Z]/.test(places))
         fault(`${lineText(line)} does not have a place or a dash for each of the ${size} answers`)

@@ -47,6 +47,7 @@ export function tableRankings(list: List, options: RankingOptions): Rankings {
     warnings: [
       ...(read.warnings ?? []),
       ...emptyRows(all.slice(all.indexOf(table.rows[0]!) - Number(table.hasHeading))),
+      ...possibleNotes(table.rows, used),
       ...others.flatMap((column) => repeatedVoters(column, table.rows)),
     ],
     isDoubtful: read.isDoubtful === true || remarks.length > 0,
@@ -108,6 +109,16 @@ function emptyRows(rows: readonly Row[]): readonly string[] {
     `not counted: ${count(empty, 'empty row')} between the ballots (line ${someOf(lines)}). ` +
       'To count a row as a blank ballot, write - in it',
   ]
+}
+
+/** Warns of rows that have a text only outside the ballot's columns. They can be notes. */
+function possibleNotes(rows: readonly Row[], used: readonly Column[]): readonly string[] {
+  const isNote = ({ cells }: Row): boolean =>
+    used.every(({ at }) => !cells[at]) && cells.some((cell) => /[^\d\s/.:-]/.test(cell))
+  const notes = rows.filter(isNote).map(rowText)
+  return notes.length === 0
+    ? []
+    : [`counted as blank ballots: ${someOf(notes)}. Delete a line that is a note`]
 }
 
 /** Warns if a column of addresses, names or ids has the same voter in several rows. */

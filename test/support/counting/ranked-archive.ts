@@ -13,6 +13,11 @@ export interface RankedQuestion {
 
 /** Writes the archive. Its first question is a homomorphic one. */
 export function aRankedArchive(...ranked: readonly RankedQuestion[]): Uint8Array {
+  return aDescribedArchive('', ...ranked)
+}
+
+/** Like {@link aRankedArchive}, with a description, which can name a companion. */
+export function aDescribedArchive(description: string, ...ranked: readonly RankedQuestion[]): Uint8Array {
   const questions = ranked.map(({ question, answers, extra }) => {
     return {
       type: 'NonHomomorphic',
@@ -25,7 +30,7 @@ export function aRankedArchive(...ranked: readonly RankedQuestion[]): Uint8Array
   const { json: election } = createAnyElection({
     uuid: 'aaaaaaaaaaaaaa',
     name: 'Board',
-    description: '',
+    description,
     publicKey: GENERATOR,
     questions: [simple, ...questions],
   })

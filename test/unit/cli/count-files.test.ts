@@ -1,0 +1,95 @@
+import { strict as assert } from 'node:assert'
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { withCompanionLine } from '../../../core/election/rules/index.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { aDescribedArchive, aRankedArchive } from '../../support/counting/ranked-archive.ts'
+import { runCommand } from './command-line.ts'
+
+/** Runs `psephos count` among these files. Returns its JSON, with the text of the file that it wrote. */
+function count(files: Readonly<Record<string, string | Uint8Array>>, line: string) {
+  return inTemporaryDirectory(async (directory) => {
+    for (const [name, content] of Object.entries(files)) writeFileSync(join(directory, name), content)
+    const args = line.split(' ').map((word) => (word.includes('.') ? join(directory, word) : word))
+    const json = JSON.parse((await runCommand(['count', ...args, '--json', '--yes'])).stdout)
+    return { ...json, written: json.out && readFileSync(json.out, 'utf8') }
+  })
+}
+
+const CHAIR = {
+  question: 'Chair',
+  answers: ['Cy', 'Ann', 'Bob'],
+  extra: { type: 'PreferentialVoting', method: 'InstantRunoff' },
+  rows: [
+    [0, 1, 2],
+    [1, 3, 0],
+    [1, 3, 0],
+  ],
+}
+const FILES = {
+  'a.bel': aRankedArchive(CHAIR),
+  'copy.bel': aRankedArchive(CHAIR),
+  'paper.csv': 'Ward,1st,2nd\nHill,bob,Ann\nHill,Bob,\nHill,overvote,Ann\n',
+  'typo.csv': '1st\nBop\n',
+  'ward.csv': 'Ward,Ann,Bob\n1,1,2\n1,2,1\n',
+  'rows.json': '[[1,0,0],[1,0,0]]',
+  'town.pb':
+    'META\nkey;value\nbudget;10\nvote_type;approval\nrule;greedy\n' +
+    'PROJECTS\nproject_id;cost\n1;8\n2;7\nVOTES\nvoter_id;vote\n1;2\n2;1,2\n',
+}
+
+describe('psephos count with several files and options', () => {
+  it('adds paper ballots to an archive by name, and tells programs what it left out', async () => {
+    const { answers, winners, ballots, files } = await count(FILES, 'paper.csv a.bel')
+    assert.deepEqual([answers, winners], [CHAIR.answers, ['Bob']])
+    assert.deepEqual(ballots, { all: 6, valid: 3, blank: 0, invalid: 3 })
+    assert.deepEqual([files[1].ballots, files[1].leftOut], [3, ['column "Ward"']])
+    assert.deepEqual((await count(FILES, 'a.bel rows.json --answers Bob,Ann,Cy')).winners, ['Bob'])
+  })
+
+  it('withdraws answers, and counts a ballot up to its mistake', async () => {
+    assert.deepEqual((await count(FILES, 'a.bel --withdraw ann --tie-order Cy,Bob --withdraw Cy')).winners, [
+      'Bob',
+    ])
+    assert.deepEqual((await count(FILES, 'a.bel --mistakes count-until')).winners, ['Cy'])
+  })
+
+  it("takes the rule for mistakes from an archive's companion, and does not count without it", async () => {
+    const questions = [{ kind: 'none' }, { kind: 'ranked', mistakes: 'count-until' }]
+    const companion = JSON.stringify({ format: 1, rules: { questions } })
+    const files = { 'a.bel': aDescribedArchive(withCompanionLine('', companion), CHAIR) }
+    assert.deepEqual((await count({ ...files, 'a.companion': companion }, 'a.bel')).winners, ['Cy'])
+    assert.match((await count(files, 'a.bel')).error.detail, /is missing.*--mistakes/)
+    assert.deepEqual((await count(files, 'a.bel --mistakes invalid')).winners, ['Ann'])
+  })
+
+  it('writes the ballots for a recount', async () => {
+    const blt = await count(FILES, 'a.bel --mistakes skip-empty --withdraw Bob --out all.blt')
+    assert.equal(blt.written, '3 1\n-3\n2 1 2 0\n1 2 0\n0\n"Cy"\n"Ann"\n"Bob"\n"Chair"\n')
+    const csv = await count(FILES, 'a.bel --out all.csv')
+    assert.equal(csv.written, '"psephos ballot",Cy,Ann,Bob\r\n1,,1,2\r\n2,1,3,\r\n3,1,3,\r\n')
+    assert.match((await count(FILES, 'town.pb --out all.pb')).written, /^META.*selected/s)
+  })
+
+  for (const [line, cause] of [
+    ['a.bel typo.csv', /typo.csv: line 2: "Bop" is none of the answers Cy, Ann and Bob/],
+    ['a.bel paper.csv paper.csv', /given twice/],
+    ['a.bel copy.bel', /the same election/],
+    ['a.bel rows.json', /without names; name them with --answers/],
+    ['ward.csv --method schulze', /--leave-out "Ward"/],
+    ['a.bel --method score', /it has places/],
+    ['a.bel --seats 2', /fills one seat/],
+    ['a.bel --withdraw Di', /there is no answer "Di"/],
+    ['a.bel --leave-out Ann', /use --withdraw/],
+    ['a.bel --method borda --mistakes skip-all', /only for instant-runoff/],
+    ['a.bel --skip-at-most 1', /needs --mistakes/],
+    ['a.bel --out paper.csv', /exists/],
+    ['a.bel --out all.txt', /must end in .blt or .csv/],
+    ['rows.json --method approval --out all.blt', /only rankings/],
+    ['a.bel --minimum-votes 1', /--minimum-votes is only for a budget/],
+    ['town.pb --seats 2', /--seats is not for a budget/],
+  ] as const)
+    it(`refuses ${line}, also for a program`, async () => {
+      assert.match((await count(FILES, line)).error.detail, cause)
+    })
+})

@@ -1,0 +1,239 @@
+/** Files that can be misread so that another answer wins. Each is read as its author meant it, or refused. */
+import { strict as assert } from 'node:assert'
+import { type KnownOptions, prepared, readKnownBallots } from '../../../../apps/office/counting/known.ts'
+import { refusing } from '../../../../apps/office/counting/rankings.ts'
+import { type ReadRankingsOptions, readRankings } from '../../../../apps/office/counting/read.ts'
+import { unwrap, utf8 } from '../../../../core/base/index.ts'
+
+type Options = Partial<KnownOptions> & ReadRankingsOptions
+
+/** Returns the answers and ballots in one line, and then all remarks; or the refusal. ` / ` divides lines. */
+function reading(text: string, given: Options = {}): string {
+  const options = { method: 'stv', ...given } as const
+  const read = readRankings(utf8(text.replaceAll(' / ', '\n')), options)
+  const known = read.ok
+    ? refusing(() => prepared(read.value, { answers: read.value.answers, ...options }))
+    : read
+  if (!known.ok) return `refused: ${known.error.detail}`
+  const { answers, ballots, spoiled, account, warnings } = known.value
+  const all = [...ballots.map((ballot) => ballot.join('')), ...spoiled.map(() => 'spoiled')]
+  return [`${answers.join('|')}: ${all.join(' ')}`, ...account, ...warnings].join('\n')
+}
+
+function reads(text: string, expected: string, options?: Options): void {
+  assert.equal(reading(text, options).split('\n')[0], expected)
+}
+
+function refuses(text: string, cause: RegExp, options?: Options): void {
+  assert.match(reading(text, options), new RegExp(`^refused: .*${cause.source}`))
+}
+
+const SCORE = { method: 'score' } as const
+const APPROVAL = { method: 'approval' } as const
+
+describe('a list with a column for each answer', () => {
+  it('is refused if a column of numbers may be no answer, until an option settles it', () => {
+    for (const heading of ['Ward', 'Polling station', 'Tisch', '区']) {
+      const text = `${heading},Ann,Bob / 1,1,2 / 1,2,1 / 2,1,2 / 1,1,`
+      refuses(text, new RegExp(`--leave-out "${heading}"`))
+      reads(text, 'Ann|Bob: 12 21 12 10', { leaveOut: [heading] })
+      reads(text, `${heading}|Ann|Bob: 112 121 212 110`, { answers: [heading, 'Ann', 'Bob'] })
+    }
+    refuses('Age,Ann,Bob / 40,5,2 / 31,0,4', /--leave-out "Age"/, SCORE)
+    refuses('Ann,Bob / 1,2,3 / 2,1,', /column 3 has no heading/)
+    refuses('Ann,Bob / 1,2', /no column "Wrad"/, { leaveOut: ['Wrad'] })
+  })
+
+  it('keeps a candidate whose name is also a heading, or refuses', () => {
+    for (const name of ['Mel', 'Ward', 'Line', 'Nimi', 'No'])
+      reads(`Ann,${name},Cy / 2,1,3 / 3,1,2 / 2,1,3`, `Ann|${name}|Cy: 213 312 213`)
+    reads('Yes,No / 1,2 / 2,1', 'Yes|No: 12 21')
+    reads('Yes,No,Later / x,, / ,x,', 'Yes|No|Later: 100 010', APPROVAL)
+    for (const name of ['Mea', 'Line']) refuses(`Ann,${name},Cy / 2,1,3 / 3,2,1`, /--answers/)
+  })
+
+  it('never drops a candidate for cells that it cannot read', () => {
+    for (const name of ['Bob', 'Mel'])
+      for (const cell of ['8.5', '8,50', '8½', '-1', '1.000', '8/10', 'II'])
+        refuses(`Ann;${name};Cy / 7;${cell};3 / 6;${cell};4`, /line 2: .* is neither a whole number/, SCORE)
+    refuses('Ann,Bob,Cy / 7,eight,3 / 6,nine,4', /"eight" for Bob/, SCORE)
+    refuses('Ann,Bob / o, / o,', /write marks as x/, APPROVAL)
+  })
+
+  it('reads whole numbers in other forms', () => {
+    reads(';Ann;Bob / 0;1.0;2,00 / 1;٢;１ / 2;۱;n/a', 'Ann|Bob: 12 21 10')
+    reads('Rank [Ann],Rank [Bob] / First choice,2nd choice / 2nd choice,1st choice', 'Ann|Bob: 12 21')
+  })
+
+  it('is refused if it is turned, has sums, has two questions, or has no heading', () => {
+    for (const heading of ['Candidate,Ballot 1,Ballot 2', ',Voter 1,Voter 2', 'Name,Pia,Quin'])
+      refuses(`${heading} / Ann,1,1 / Bob,2,3 / Cy,3,2`, /a column for each ballot/)
+    refuses('Name,Ann,Bob / Pia,5,3 / Total,5,3', /add up other rows/, SCORE)
+    refuses('Ann,Bob / 5,3 / 4,4 / 9,7', /adds up the other rows/, SCORE)
+    refuses('Chair [Ann],Chair [Bob],Clerk [Cy] / 1,2,1', /does not belong to "Chair"/)
+    refuses('Motion / yes / no / yes', /its only answer/, APPROVAL)
+    refuses('3,1,2 / 1,2,3', /it has no heading/)
+    reads('3,1,2 / 1,2,3', '1|2|3: 231 123', { places: ['1', '2', '3'] })
+  })
+
+  it('names empty columns and rows, notes, repeated headings and repeated voters', () => {
+    const text =
+      'E-mail,precinct,Ann,Bob,Cy / a@x.org,,1,2 / ,, / ,, / A@x.org,,2,1 / E-mail,precinct,Ann,Bob,Cy / The end'
+    reads(text, 'Ann|Bob|Cy: 120 210 000')
+    for (const remark of [
+      /left out: line 6: .*column "E-mail", column "precinct"/,
+      /no ballot marks Cy/,
+      /2 empty rows between the ballots \(line 3 to 4\)/,
+      /counted as blank ballots: line 7: "The end"/,
+      /several rows for "a@x.org" \(lines 2, 5\)/,
+    ])
+      assert.match(reading(text), remark)
+  })
+})
+
+describe('a list whose cells name answers', () => {
+  it('takes the places and their order from the headings', () => {
+    for (const places of [
+      'Second choice,First choice',
+      'rank_2,rank_1',
+      '2ND CHOICE MAYOR,1ST CHOICE MAYOR',
+      'Chair [2nd],Chair [1st]',
+      'Zweitwunsch,Erstwunsch',
+      '2e choix,1er choix',
+      '第2希望,第1希望',
+      'Valinta 2,Valinta 1',
+      '2,1',
+    ])
+      reads(`Precinct,${places} / Hill,Bob,Ann / Hill,Ann,Cy`, 'Ann|Bob|Cy: 120 201')
+    reads('1st,2nd / 3,1.0 / 1,0', '1|3: 21 10')
+  })
+
+  it('is refused if it does not say which columns are the places', () => {
+    for (const text of [
+      'Hill,Ann,Bob / Hill,Bob,Ann',
+      'Chair,Clerk / Ann,Bob / Bob,Ann',
+      'Q1,Q2 / Ann,Cy / Bob,Di',
+      'Mayor choice 1,Mayor choice 2,Council choice 1 / Ann,Bob,Cy',
+      '1st,2nd,Last / Ann,Bob,Cy / Cy,Bob,Ann',
+      '7,Ann,Bob / 2,Bob,Ann',
+    ])
+      refuses(text, /--places/)
+    refuses('n,1st,2nd / 7,Ann,Bob / 2,Bob,Ann', /head it "ballots"/)
+    reads('Next,Best / Ann,Bob / ,Ann', 'Ann|Bob: 21 10', { places: ['Best', 'Next'] })
+  })
+
+  it('never loses a short first ballot', () => {
+    reads('Bob / Bob,Ann,Cy / Ann,Cy,Bob', 'Ann|Bob|Cy: 010 213 132')
+    refuses('Di / Bob,Ann / Ann,Bob', /"Di" can be a title or a ballot/)
+    reads('Di / Bob,Ann / Ann,Bob', 'Ann|Bob|Di: 001 210 120', { answers: ['Ann', 'Bob', 'Di'] })
+  })
+
+  it('is refused if two names may be one answer', () => {
+    refuses('1st,2nd / José,Bob / Jose,Bob', /can be the same answer/)
+    refuses('7 Ann > Bob / 2 Bob > Ann', /can be the same answer/)
+    refuses('Ann,Bob * 7 / Bob,Ann', /does not look like the name/)
+    refuses('Id,Vote / 1,"Lund, Ann" / 2,"Berg, Bob"', /one name or several/)
+  })
+
+  it('has marks, not places, if it comes from check boxes', () => {
+    for (const cell of ['Ann;Bob', '"Ann, Bob"']) {
+      const text = `Time,Whom? / 9:10,${cell} / 9:11,Bob / 9:12,Cy`
+      reads(text, 'Ann|Bob|Cy: 110 010 001', APPROVAL)
+      refuses(text, /it has marks, but stv counts places/)
+      reads(text, 'Ann|Bob|Cy: 120 010 001', { places: ['2'] })
+    }
+  })
+
+  it("applies the rule for mistakes to scanners' words and repeated answers", () => {
+    const text =
+      '1st,2nd,3rd / Ann,OVERVOTE,Bob / over-vote,Bob, / Ann,Ann,Bob / skipped,Under Vote,Bob / undervote,,'
+    reads(text, 'Ann|Bob: 13 03 00 spoiled spoiled')
+    reads(text, 'Ann|Bob: 10 13 03 00 spoiled', { mistakes: 'skip-empty' })
+    reads(text, 'Ann|Bob: 13 02 13 03 00', { mistakes: 'skip-all', skipAtMost: 2 })
+    reads(text, 'Ann|Bob: 13 02 13 00 spoiled', { mistakes: 'skip-all', skipAtMost: 1 })
+    reads('1st,2nd / Ann,Ann|Bob', 'Ann|Bob: 10', { mistakes: 'count-until' })
+  })
+})
+
+const PREFLIB = '# ALTERNATIVE NAME 2: Bob / # ALTERNATIVE NAME 1: Ann / # ALTERNATIVE NAME 3: Cy'
+const CAT = `# CATEGORY NAME 1: No / # CATEGORY NAME 2: Yes / ${PREFLIB} / 1: {1,3},2`
+
+describe('a file of another counting program', () => {
+  it('can be BLT with any division into lines, ids, comments or separators', () => {
+    for (const text of [
+      '2 1 / 2 1 2 0 / 1 2 0 / 0 / "Ann" "Bob" / "Chair"',
+      '2 1 / 2 1 / 2 0 1 2 0 / 0 / "Ann" # first / "Bob"# "second" / "Chair"',
+      '2 1, / (a 1) 2 1 2 0, / (b) 1 2 0, / 0, / Ann, / """Bob""", / Chair,',
+      '2;1;; / 2;1;2;0 / 1;2;0; / 0;;; / Ann;;; / Bob;;; / Chair;;;',
+      '2 1 / 2 1 2 / 1 2 / 0 / “Ann” “Bob” “Chair”',
+      '2 1 / 2 1 2 / 0 / 1 2 0 / 0 / "Ann" "" / "Bob" "" / "Chair"',
+    ])
+      reads(text, 'Ann|Bob: 12 12 01')
+  })
+
+  it('is refused if it is damaged', () => {
+    refuses('2 1 / 2 1 2 0', /is the file complete/)
+    refuses('2 1 / 2 1 2 / 1 2 0 / 0', /line 2: the 0 at the end/)
+    refuses('2 1 / 1,2 1 0 / 0', /"1,2" is not a number of ballots/)
+    refuses('2 1 / -3 / 1 1 0 / 0', /"3" is not the number of an answer/)
+    refuses('3 1 / 1 1 0 / 0 / Ann Bob Cy / Chair', /only 2 names/)
+    refuses(`# NUMBER VOTERS: 3 / ${PREFLIB} / 2: 1`, /states 3 voters, but has 2/)
+    refuses(`${PREFLIB} / 2: 1=2`, /is no ranking/)
+    refuses('V: 12 a / V: 1x b', /line 2/)
+  })
+
+  it('can have 256 answers, but no more', () => {
+    assert.match(reading('256 1 / 1 1 0 / 0'), /^answer 1/)
+    refuses('257 1 / 1 1 0 / 0', /from 1 to 256/)
+  })
+
+  it('has unranked answers in the last place only if it is a .toc file', () => {
+    reads(`# DATA TYPE: toc / ${PREFLIB} / 1: 1,{2,3}`, 'Ann|Bob|Cy: 100')
+    reads(`# DATA TYPE: toi / ${PREFLIB} / 1: 1,{2,3}`, 'Ann|Bob|Cy: 122')
+    reads('3 / 1,Ann / 2,Bob / 3,Cy / 1,1,1 / 1,1,{2,3}', 'Ann|Bob|Cy: 100')
+  })
+
+  it('can be in the Condorcet Election Format, or a tally sheet with names', () => {
+    reads('#/Candidates: Bob ; Ann / tag || Ann > Bob * 2 # two / /EMPTY_RANKING/', 'Bob|Ann: 21 21 00')
+    refuses('#/Candidates: Bob ; Ann / Ann > Bob ^3', /has a weight/)
+    reads('Option 1-->: Ann / Option 2->: Bob / V: 12\tpia\tPia Lund / V: -1', 'Ann|Bob: 12 01')
+  })
+})
+
+describe('a counting method', () => {
+  it('must fit the file', () => {
+    for (const text of ['2 1 / 1 1 2 0 / 0', '1st,2nd / Ann,Bob', 'Ann,Bob / 1,2 / 2,1', '[[1,2]]'])
+      for (const options of [SCORE, APPROVAL]) refuses(text, /it has places/, options)
+    reads('Ann,Bob / 1,2', 'Ann|Bob: 12', { ...SCORE, points: 2 })
+    refuses(CAT, /it has grades/, SCORE)
+    refuses('Ann,Bob / Good,Poor', /it has grades/, { ...SCORE, grades: ['Good', 'Poor'] })
+  })
+
+  it('finds marks and grades by their names', () => {
+    reads(CAT, 'Ann|Bob|Cy: 010', APPROVAL)
+    reads(CAT, 'Ann|Bob|Cy: 212', { method: 'majority-judgment', grades: ['Yes', 'No'] })
+    refuses(CAT.replace('Yes', 'Maybe'), /--marks/, APPROVAL)
+    reads(CAT.replace('Yes', 'Maybe'), 'Ann|Bob|Cy: 010', { ...APPROVAL, marks: ['maybe'] })
+  })
+})
+
+describe('ballots for known answers', () => {
+  const read = (text: string) =>
+    readKnownBallots(utf8(text), { answers: ['Ann', 'Bob', 'Cy'], method: 'stv' })
+
+  it('come in the order of these answers', () => {
+    for (const text of ['cy,ANN\n1,2', 'Cy,Ann', '1st,2nd\nCy,Ann', '2 1\n1 1 2 0\n0\nCy\nAnn\nChair'])
+      assert.deepEqual(unwrap(read(text)).ballots, [[2, 0, 1]], text)
+  })
+
+  it('are refused with other names, without names, or with a withdrawal', () => {
+    for (const text of [
+      'Ann,Bop\n1,2',
+      '1st\nBop',
+      '[[1,2,3]]',
+      '1,2,3\n2,1,3',
+      '2 1\n-1\n1 2 0\n0\nAnn\nBob',
+    ])
+      assert.equal(read(text).ok, false, text)
+  })
+})

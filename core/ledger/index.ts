@@ -34,7 +34,13 @@ export {
 } from './ceremony/ceremony.ts'
 export { leastStepMs } from './ceremony/ceremony-time.ts'
 export * from './elections/board.ts'
-export { type AccompaniedDraft, companionOf, draftBody, lacksCompanion } from './elections/companion.ts'
+export {
+  type AccompaniedDraft,
+  companionOf,
+  draftBody,
+  lacksCompanion,
+  type WithCompanion,
+} from './elections/companion.ts'
 export { checkDraft, parseDraft } from './elections/draft.ts'
 export {
   countingExchanges,

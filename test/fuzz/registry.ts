@@ -38,6 +38,7 @@ export const EXCEPTIONS: Readonly<Record<string, string>> = {
   'core/election/questions.ts readQuestions': 'inside parseElection, for archives',
   'core/election/formats/questions-json.ts readAnyQuestions': 'inside parseAnyElection',
   'apps/office/drafts/questions.ts readQuestions': 'inside readDraft',
+  'apps/office/drafts/rules.ts readRuled': 'inside readDraft',
   'core/election/election.ts parseElectionWith': 'inside parseElection and parseAnyElection',
 }
 

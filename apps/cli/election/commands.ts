@@ -98,6 +98,10 @@ FILE is a JSON object with these fields; any other field is an error:
   description, administrator, credentialAuthority      texts (optional); \
 readers mark names that are not the certified ones
   translations             for other languages: {de: {"Yes": "Ja"}}, each text by its original (optional)
+  quorum                   "at least 1/4 of eligible voters", "more than 50% of total weight", "at least 30 \
+voters" or "at least 500 weight" (optional)
+  eligible                 how many may vote: 240, or {people: 240, weight: 900} (default: the roll). State \
+it if a rule refers to them and the roll will only have those who log in or exchange a ticket
   registrars               names, as psephos governance show lists them (default: all)
   registrarThreshold       how many of them must sign the roll (default: more than half)
   trustees                 who makes the key together: names, or cards of others (default: all trustees of \
@@ -129,8 +133,24 @@ also "score" with points: 10, and "approval"
 and candidates of it
 \`psephos count --help\` explains the methods. Rankings and grades become public one by one, without names,
 for at most 16,384 voters of equal weight. All but the first kind need protocol version 2 (\`psephos
-governance show\`). Ties go to the first answer, or by tieOrder: [all answers in the order in which they
-win], or first by ties: "earlier-rounds".
+governance show\`). In rankings and grades, ties go to the first answer, or by tieOrder: [all answers in the
+order in which they win], or first by ties: "earlier-rounds".
+
+Rules say what the votes decide. They need protocol version 4. Add one of these to a question:
+  seats: 2                 the most votes win; optionally with a majority that each winner needs
+  motion: {for: "Yes", against: "No"}, majority: "at least 2/3 of valid votes"
+                           "more than" or "at least"; a fraction or an exact percentage; then "of valid \
+votes", "of all ballots" or "of eligible voters". A motion can have a list of majorities
+  seats: 9, method: "dhondt"
+                           lists share the seats; also "sainte-lague" and "largest-remainder". Optionally \
+threshold: "at least 5%". With "lists", add candidates: "personal-votes" or "list-order", and optionally \
+unfilled: "pass-on"
+  budget: 90000, currency: "EUR", costs: {Park: 40000, Pool: 75000}, tooCostly: "skip"
+                           projects are funded by their votes; "stop" ends at the first that does not fit. \
+Optionally minimumVotes. The cost of one ballot is not limited
+  mistakes: "count-until"  for instant-runoff and STV; also "invalid", "skip-empty" and "skip-all"
+Seats, lists and budgets leave ties open, unless they have a tieOrder, ties: "answer-order", or for a budget
+ties: "cheaper-first".
 
 With an exchange, voters log in before the election, and hand in a credential that only they know, encrypted.
 The trustees shuffle and decrypt all credentials, and these are the roll (\`psephos roll exchange\`). The

@@ -4,8 +4,10 @@
  */
 
 import { chosenIn, methodOf, type QuestionMethod, shownQuestion } from '../../../client/index.ts'
+import { amountText, ENGLISH_RULES } from '../../../client/rules/index.ts'
 import { type AnyQuestion, isLists, isNumbers, type NumbersQuestion } from '../../../core/election/index.ts'
-import { ruleText } from '../../office/drafts/preview.ts'
+import type { BudgetRule, QuestionRule } from '../../../core/election/rules/index.ts'
+import { rulePreview, ruleText, withCosts } from '../../office/drafts/preview.ts'
 import { OfficeError } from '../../office/error.ts'
 import { tieLines } from '../../office/records/ties.ts'
 import { oneLine } from '../../office/text.ts'
@@ -21,16 +23,21 @@ export async function askAnswers(
   questions: readonly AnyQuestion[],
   terminal: Terminal,
   context: Progress,
+  rules: readonly QuestionRule[] = [],
 ): Promise<readonly Choice[]> {
   const answers: Choice[] = []
   for (const [i, question] of questions.entries()) {
     const place = questions.length > 1 ? `Question ${i + 1} of ${questions.length}: ` : ''
     context.progress(`\n${place}${oneLine(question.question)}`)
-    answers.push(await askOne(question, terminal, context))
+    for (const line of rulePreview(question, rules[i])) context.progress(line)
+    answers.push(await askOne(question, rules[i], terminal, context))
   }
   context.progress('\nYour vote:')
-  for (const [i, question] of questions.entries())
+  for (const [i, question] of questions.entries()) {
+    const rule = rules[i]
     context.progress(`  ${oneLine(question.question)}  ${oneLine(choiceText(question, answers[i]!))}`)
+    if (rule?.kind === 'budget') context.progress(`    ${sumText(rule, answers[i]!)}`)
+  }
   if (questions.some(isNumbers))
     context.progress(
       '\nAfter the election, everybody can see each ranking and each grade, without the voter.',
@@ -39,8 +46,20 @@ export async function askAnswers(
   throw new OfficeError('not-confirmed', 'nothing was encrypted or sent; run the command again to vote')
 }
 
+/** Says what the chosen projects cost together. */
+function sumText(rule: BudgetRule, choice: Choice): string {
+  const sum = choice.slice(-rule.costs.length).reduce((total, mark, k) => total + mark * rule.costs[k]!, 0)
+  const [chosen, budget] = [sum, rule.amount].map((amount) => amountText(amount, rule, ENGLISH_RULES))
+  return `Your projects cost ${chosen}. The budget is ${budget}.`
+}
+
 /** Shows the possible answers to one question, and prompts until the voter's input is valid. */
-function askOne(question: AnyQuestion, terminal: Terminal, context: Progress): Promise<Choice> {
+function askOne(
+  question: AnyQuestion,
+  rule: QuestionRule | undefined,
+  terminal: Terminal,
+  context: Progress,
+): Promise<Choice> {
   if (isNumbers(question)) return askNumbers(question, terminal, context)
   if (isLists(question)) {
     let number = 1
@@ -51,9 +70,9 @@ function askOne(question: AnyQuestion, terminal: Terminal, context: Progress): P
     const prompt = 'Candidates of one list (numbers or names; the name of a list means all of it): '
     return askUntil(prompt, (text) => readCandidates(question, text), terminal, context)
   }
-  showAnswers(question.answers, context)
-  const rule = ruleText(question).replace('vote blank', 'type blank')
-  return askUntil(`Numbers or names (${rule}): `, (text) => readChoice(question, text), terminal, context)
+  showAnswers(withCosts(question.answers, rule), context)
+  const range = ruleText(question).replace('vote blank', 'type blank')
+  return askUntil(`Numbers or names (${range}): `, (text) => readChoice(question, text), terminal, context)
 }
 
 function askNumbers(question: NumbersQuestion, terminal: Terminal, context: Progress): Promise<Choice> {

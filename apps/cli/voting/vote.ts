@@ -9,12 +9,13 @@ import { encodeQR } from 'qr'
 import type { CastBallot, CastProgress, Client, PreparedBallot } from '../../../client/index.ts'
 import { ballotName, noVoteText } from '../../../client/index.ts'
 import { fromBase64 } from '../../../core/base/index.ts'
-import type { AnyQuestion } from '../../../core/election/index.ts'
+import { companionOf } from '../../../core/ledger/index.ts'
+import { quorumPreview } from '../../office/drafts/preview.ts'
 import { OfficeError, orFail, usageError } from '../../office/error.ts'
 import { readText, requireFree, writeNewFile } from '../../office/files.ts'
 import { type Connection, type NetworkOptions, withNetwork } from '../../office/network.ts'
 import { tellCustody } from '../../office/records/custody.ts'
-import type { Answers, Context } from '../context.ts'
+import type { Answers, Context, Terminal } from '../context.ts'
 import { readCredential } from '../credential.ts'
 import { requireOneStdin } from '../passphrase.ts'
 import { askAnswers } from './ask.ts'
@@ -56,7 +57,7 @@ export async function runVote(uuid: string, options: VoteOptions, context: Conte
     // encryption, which saves a round trip.
     const telling = tellCustody(client, uuid, context)
     if (given === undefined) await telling
-    const answers = given ?? (await askAnswers(await questionsOf(client, uuid), terminal!, context))
+    const answers = given ?? (await askVoter(client, uuid, terminal!, context))
     const [prepared] = await Promise.all([
       prepare(client, { uuid, credential, answers }, context).finally(() => telling),
       telling,
@@ -73,11 +74,20 @@ async function readAnswers(text: string): Promise<readonly (readonly number[])[]
   return parseAnswers(text.startsWith('@') ? await readText(text.slice(1), ANSWERS_BYTES_MAX) : text)
 }
 
-async function questionsOf(client: Client, uuid: string): Promise<readonly AnyQuestion[]> {
-  const { draft } = orFail(await client.election(uuid)).record
+/** Shows the election's rules, and asks its questions. */
+async function askVoter(
+  client: Client,
+  uuid: string,
+  terminal: Terminal,
+  context: Context,
+): ReturnType<typeof askAnswers> {
+  const { record } = orFail(await client.election(uuid))
+  const { draft } = record
   const isNoVote = noVoteText(draft)
   if (isNoVote !== undefined) throw new OfficeError('answers-invalid', isNoVote)
-  return draft.questions
+  const { rules } = companionOf(record)
+  for (const line of quorumPreview(uuid, rules)) context.progress(line)
+  return askAnswers(draft.questions, terminal, context, rules?.questions)
 }
 
 /**

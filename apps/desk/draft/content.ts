@@ -3,8 +3,9 @@
  * but parts may still be missing.
  */
 import * as z from 'zod'
-import type { AnyQuestion, Question } from '../../../core/election/index.ts'
-import { readQuestions } from '../../office/drafts/questions.ts'
+import type { Question } from '../../../core/election/index.ts'
+import { type RuledQuestions, readRuled, type WrittenRules } from '../../office/drafts/rules.ts'
+import { wholeIn } from '../../office/drafts/shares.ts'
 import { machineTimeZone } from '../../office/local-time.ts'
 
 /** A question in which voters rank or grade the answers. */
@@ -15,13 +16,22 @@ export interface CountedQuestion {
   readonly method: string
   readonly seats?: number
   readonly grades?: readonly string[]
+  readonly mistakes?: unknown
 }
 
+type BudgetField = 'budget' | 'currency' | 'costs' | 'tooCostly' | 'minimumVotes'
+type RuleField = 'motion' | 'majority' | 'seats' | 'method' | 'threshold' | 'ties' | 'tieOrder' | BudgetField
+/** The fields of a question's rule. They hold what the clerk has typed, even if it is wrong. */
+export type RuleFields = Readonly<Partial<Record<RuleField, unknown>>>
+
+/** A question in which voters choose answers. */
+export type PlainQuestion = Question & RuleFields
+
 /** A question as `draft.json` stores it. */
-export type DraftQuestion = Question | CountedQuestion
+export type DraftQuestion = PlainQuestion | CountedQuestion
 
 export function isCounted(question: DraftQuestion): question is CountedQuestion {
-  return 'method' in question
+  return !('max' in question)
 }
 
 /** The content of `draft.json`. Other fields of the file, such as `trustees`, are kept. */
@@ -30,6 +40,8 @@ export interface DraftContent {
   readonly name: string
   readonly description: string
   readonly questions: readonly DraftQuestion[]
+  readonly quorum?: unknown
+  readonly eligible?: unknown
   /**
    * A local time in `timeZone`, such as `2027-05-02 08:00`. The date or the time of day may still be missing.
    */
@@ -62,7 +74,7 @@ export function accessOf({ exchange }: Pick<DraftContent, 'exchange'>): Access {
   return exchange === false ? 'log-in' : 'hidden'
 }
 
-const QUESTION = z.object({
+const QUESTION = z.looseObject({
   question: z.string(),
   answers: z.array(z.string()),
   blank: z.boolean().default(false),
@@ -83,7 +95,7 @@ export const draftContent: z.ZodType<DraftContent> = z.looseObject({
   uuid: z.string(),
   name: z.string().default(''),
   description: z.string().default(''),
-  questions: z.array(z.union([COUNTED, QUESTION])).default([]),
+  questions: z.array(z.union([QUESTION, COUNTED])).default([]),
   opensAt: z.string().default(''),
   closesAt: z.string().default(''),
   timeZone: z.string().default(machineTimeZone),
@@ -100,7 +112,7 @@ export const NO_DRAFT: Omit<DraftContent, 'uuid' | 'timeZone'> = {
 }
 
 /** The kinds of question that the clerk can choose for a new draft. */
-export const TEMPLATES = ['yes-no', 'one', 'several', 'ranking', 'grades'] as const
+export const TEMPLATES = ['yes-no', 'one', 'several', 'ranking', 'grades', 'budget'] as const
 export type Template = (typeof TEMPLATES)[number]
 
 /** The default answers and grades of a new question, in the language of the desk. */
@@ -109,13 +121,27 @@ export interface UsualTexts {
   readonly counted: { readonly usualGrades: readonly string[] }
 }
 
-/** Returns a new question from a template. */
-export function questionOf(template: Template, { yesNo, counted }: UsualTexts): DraftQuestion {
+/** Returns a new question from a template, with its usual rule if the network has rules. */
+export function questionOf(
+  template: Template,
+  { yesNo, counted }: UsualTexts,
+  hasRules: boolean,
+): DraftQuestion {
   const answers = template === 'yes-no' ? yesNo : ['', '', '']
   if (template === 'ranking') return { question: '', answers, ...methodFor(1) }
   if (template === 'grades')
     return { question: '', answers, method: 'majority-judgment', grades: counted.usualGrades }
-  return { question: '', answers, blank: true, min: 1, max: template === 'several' ? 2 : 1 }
+  const { max, ...rule } = {
+    'yes-no': {
+      max: 1,
+      motion: { for: yesNo[0], against: yesNo[1] },
+      majority: ['more than 1/2 of valid votes'],
+    },
+    one: { max: 1, seats: 1 },
+    several: { max: 2, seats: 2 },
+    budget: { max: 3, budget: '', currency: '', costs: ['', '', ''], tooCostly: 'skip' },
+  }[template]
+  return { question: '', answers, blank: true, min: 1, max, ...(hasRules && rule) }
 }
 
 /** Returns the default counting method for a ranking question with this number of seats. */
@@ -123,8 +149,28 @@ export function methodFor(seats: number): Pick<CountedQuestion, 'method' | 'seat
   return seats > 1 ? { method: 'stv', seats } : { method: 'instant-runoff' }
 }
 
-/** Returns the questions in the network's format. Returns an empty list if any question is unfinished. */
-export function finishedQuestions({ questions }: Pick<DraftContent, 'questions'>): readonly AnyQuestion[] {
-  const read = readQuestions(questions)
-  return read.ok ? read.value : []
+/** Returns the questions and rules in the network's format. Returns no questions if any is unfinished. */
+export function finishedQuestions(draft: WrittenRules): RuledQuestions {
+  const read = readRuled(draft)
+  return read.ok ? read.value : { questions: [] }
+}
+
+/** Returns a value of the draft as the text of a form field. */
+export function textIn(value: unknown): string {
+  return typeof value === 'string' || typeof value === 'number' ? String(value) : ''
+}
+
+/** Returns the fields of a value of the draft; none if it is no object. */
+export function fieldsIn(value: unknown): Readonly<Record<string, unknown>> {
+  return typeof value === 'object' ? { ...value } : {}
+}
+
+/** Returns a typed whole number as a number. Any other text stays, so that the clerk can correct it. */
+export function storedNumber(text: string): number | string {
+  return wholeIn(text) ?? text
+}
+
+/** Returns the lines of a form field that are not empty. */
+export function linesOf(text: string): readonly string[] {
+  return text.split('\n').flatMap((line) => (line.trim() === '' ? [] : [line.trim()]))
 }

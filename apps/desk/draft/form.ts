@@ -17,10 +17,19 @@ import {
 } from '../frame/fields.ts'
 import type { Mistakes } from '../page.ts'
 import { accessField, exchangeFrom } from './access.ts'
-import { type DraftContent, type DraftQuestion, draftContent, isCounted, methodFor } from './content.ts'
+import {
+  type DraftContent,
+  type DraftQuestion,
+  draftContent,
+  isCounted,
+  linesOf,
+  methodFor,
+} from './content.ts'
 import { answerField, gradesField, partsOf, questionField } from './mistakes.ts'
 import { groupsFrom, votersFields, zoneField } from './more-fields.ts'
 import { warningsHtml } from './preview.ts'
+import { costField, decisionFields, decisionFrom, mistakesField, mistakesFrom } from './rule-fields.ts'
+import { quorumFields, quorumFrom } from './share-fields.ts'
 import type { DraftWarning } from './warnings.ts'
 
 const TIMES = ['opens', 'closes'] as const
@@ -31,9 +40,12 @@ export interface DraftView {
   readonly version: string
   readonly mistakes: Mistakes
   readonly warnings: readonly DraftWarning[]
+  /** Whether the network's protocol version has rules. If not, the form has no fields for them. */
+  readonly hasRules: boolean
 }
 
-export function draftForm(texts: Texts, { draft, version, mistakes, warnings }: DraftView): Html {
+export function draftForm(texts: Texts, view: DraftView): Html {
+  const { draft, version, mistakes, warnings, hasRules } = view
   const t = texts.draft
   const content = [
     hidden('version', version),
@@ -50,10 +62,12 @@ export function draftForm(texts: Texts, { draft, version, mistakes, warnings }: 
       },
       mistakes,
     ),
-    draft.questions.map((question, i) => questionPart(texts, question, i, draft.questions.length, mistakes)),
+    draft.questions.map((question, i) => questionPart(texts, question, i, view)),
     actions(button(t.addQuestion, 'add-question', 'secondary')),
+    !hasRules && remark(texts.decision.noRules),
     votersFields(texts, draft, mistakes),
     accessField(texts, draft, mistakes),
+    hasRules && quorumFields(texts, draft, mistakes),
     heading(t.dates),
     zoneField(texts, draft.timeZone),
     TIMES.map((name) => timeFields(texts, name, name === 'opens' ? draft.opensAt : draft.closesAt, mistakes)),
@@ -77,13 +91,14 @@ function questionPart(
   texts: Texts,
   asked: DraftQuestion,
   i: number,
-  count: number,
-  mistakes: Mistakes,
+  { draft, mistakes, hasRules }: DraftView,
 ): Html {
   const t = texts.draft
   const { question, answers } = asked
   const number = i + 1
-  const answerRows = answers.map((answer, k) =>
+  const count = draft.questions.length
+  const ruled = hasRules && !isCounted(asked) && { texts, question: asked, number, mistakes }
+  const answerRows = answers.map((answer, k) => [
     block({ class: 'row' }, [
       field({ name: answerField(i, k), label: t.answer({ number: k + 1 }), value: answer }, mistakes),
       answers.length > 1 &&
@@ -93,12 +108,15 @@ function questionPart(
           `remove-answer-${number}-${k + 1}`,
         ),
     ]),
-  )
+    ruled && costField(ruled, k),
+  ])
   return fieldGroup(heading(count === 1 ? t.question : t.questionOf({ number })), [
     field({ name: questionField(i), label: t.questionText, value: question, lines: 2 }, mistakes),
     answerRows,
     actions(button(t.addAnswer, `add-answer-${number}`, 'secondary')),
     rulePart(texts, asked, i, mistakes),
+    ruled && decisionFields(ruled),
+    hasRules && isCounted(asked) && mistakesField(texts, asked, number),
     count > 1 && button(t.removeQuestion({ number }), `remove-question-${number}`, 'plain'),
   ])
 }
@@ -114,14 +132,17 @@ function rulePart(texts: Texts, question: DraftQuestion, i: number, mistakes: Mi
   if (!isCounted(question)) {
     const { max, blank } = question
     return stack([
-      field({
-        name: `max-${number}`,
-        label: t.max,
-        hint: t.maxHint,
-        value: String(max),
-        type: 'number',
-        more: most,
-      }),
+      field(
+        {
+          name: `max-${number}`,
+          label: t.max,
+          hint: t.maxHint,
+          value: String(max),
+          type: 'number',
+          more: most,
+        },
+        mistakes,
+      ),
       checkbox(`blank-${number}`, t.blank, blank),
     ])
   }
@@ -176,43 +197,20 @@ ${(['date', 'time'] as const).map((kind) => mistakeAt(`${name}-${kind}`, mistake
  * Fields of the draft that the form does not show stay unchanged.
  */
 export function draftFrom(form: Form, before: DraftContent): DraftContent {
-  const numbers = (pattern: RegExp): readonly number[] =>
-    form.names.flatMap((name) => {
-      const found = pattern.exec(name)
-      return found === null ? [] : [Number(found[1])]
-    })
-  const questions = numbers(/^question-(\d+)$/).map((number, i): DraftQuestion => {
-    const answers = numbers(new RegExp(`^answer-${number}-(\\d+)$`)).map((k) =>
-      form.text(`answer-${number}-${k}`),
-    )
-    const count = (field: string): number =>
-      Math.max(1, Math.min(answers.length, Math.trunc(Number(form.text(`${field}-${number}`))) || 1))
-    const question = form.text(`question-${number}`)
-    const known = before.questions[i]
-    const kept = known !== undefined && isCounted(known) ? known : undefined
-    if (form.names.includes(`grades-${number}`)) {
-      const grades = linesOf(form.text(`grades-${number}`))
-      return { method: 'majority-judgment', ...kept, question, answers, grades }
-    }
-    if (form.names.includes(`seats-${number}`)) {
-      const seats = count('seats')
-      // Keep the counting method from the draft's file, unless the number of seats has changed.
-      return kept !== undefined && (kept.seats ?? 1) === seats
-        ? { ...kept, question, answers }
-        : { ...methodFor(seats), question, answers }
-    }
-    const max = count('max')
-    const min = Math.min(known === undefined || isCounted(known) ? 1 : known.min, max)
-    return {
-      question,
-      answers,
-      blank: form.text(`blank-${number}`) === 'yes',
-      min,
-      max,
-    }
-  })
+  const does = form.text('does')
+  const questions = numbersIn(form, 'question')
+    .map((number, i) => questionFrom(form, number, before.questions[i]))
+    .filter((_, i) => does !== `remove-question-${i + 1}`)
+  if (does === 'add-question')
+    questions.push({ question: '', answers: ['', ''], blank: true, min: 1, max: 1 })
   const time = (name: string): string => `${form.text(`${name}-date`)} ${form.text(`${name}-time`)}`.trim()
-  const { electorates: _, exchange: __, ...others } = before
+  const {
+    electorates: _groups,
+    exchange: _exchange,
+    quorum: _quorum,
+    eligible: _eligible,
+    ...others
+  } = before
   const groups = groupsFrom(form, before)
   const exchange = exchangeFrom(form, before)
   // Parsing puts the fields into the same order as reading the file does. The order matters, because the
@@ -221,7 +219,8 @@ export function draftFrom(form: Form, before: DraftContent): DraftContent {
     ...others,
     name: form.text('name').replace(/\s+/g, ' '),
     description: form.text('description'),
-    questions: changed(questions, form.text('does')),
+    questions,
+    ...quorumFrom(form),
     opensAt: time('opens'),
     closesAt: time('closes'),
     timeZone: form.text('zone') || before.timeZone,
@@ -230,26 +229,39 @@ export function draftFrom(form: Form, before: DraftContent): DraftContent {
   })
 }
 
-function linesOf(text: string): readonly string[] {
-  return text.split('\n').flatMap((line) => (line.trim() === '' ? [] : [line.trim()]))
+/** Returns the numbers of the form's fields that are named `prefix-1`, `prefix-2` and so on. */
+function numbersIn({ names }: Form, prefix: string): readonly number[] {
+  const pattern = new RegExp(`^${prefix}-(\\d+)$`)
+  return names.flatMap((name) => pattern.exec(name)?.[1] ?? []).map(Number)
 }
 
-function changed(questions: readonly DraftQuestion[], does: string): readonly DraftQuestion[] {
-  const [, act, what, question = 0, answer = 0] =
-    /^(add|remove)-(question|answer)-?(\d*)-?(\d*)$/.exec(does) ?? []
-  if (act === undefined) return questions
-  if (what === 'question')
-    return act === 'add'
-      ? [...questions, { question: '', answers: ['', ''], blank: true, min: 1, max: 1 }]
-      : questions.filter((_, i) => i !== Number(question) - 1)
-  return questions.map((one, i) => {
-    if (i !== Number(question) - 1) return one
-    const answers =
-      act === 'add' ? [...one.answers, ''] : one.answers.filter((_, k) => k !== Number(answer) - 1)
-    if (isCounted(one)) return { ...one, answers }
-    const max = Math.min(one.max, answers.length)
-    return { ...one, answers, max, min: Math.min(one.min, max) }
-  })
+/** Reads one question. `known` is the question as the draft had it before. */
+function questionFrom(form: Form, number: number, known: DraftQuestion | undefined): DraftQuestion {
+  const does = form.text('does')
+  const rows = numbersIn(form, `answer-${number}`).filter((row) => does !== `remove-answer-${number}-${row}`)
+  // The form has no fields for a new row, so its answer and its cost are empty.
+  if (does === `add-answer-${number}`) rows.push(rows.length + 1)
+  const answers = rows.map((row) => form.text(`answer-${number}-${row}`))
+  const count = (field: string): number =>
+    Math.max(1, Math.min(answers.length, Math.trunc(Number(form.text(`${field}-${number}`))) || 1))
+  const question = form.text(`question-${number}`)
+  const kept = known !== undefined && isCounted(known) ? known : undefined
+  if (form.names.includes(`grades-${number}`)) {
+    const grades = linesOf(form.text(`grades-${number}`))
+    return { method: 'majority-judgment', ...kept, question, answers, grades }
+  }
+  if (form.names.includes(`seats-${number}`)) {
+    const seats = count('seats')
+    // Keep the counting method from the draft's file, unless the number of seats has changed.
+    if (kept === undefined || (kept.seats ?? 1) !== seats)
+      return { ...methodFor(seats), question, answers, ...mistakesFrom(form, number) }
+    const { mistakes: _, ...method } = kept
+    return { ...method, question, answers, ...mistakesFrom(form, number) }
+  }
+  const max = count('max')
+  const min = Math.min(known === undefined || isCounted(known) ? 1 : known.min, max)
+  const blank = form.text(`blank-${number}`) === 'yes'
+  return { question, answers, blank, min, max, ...decisionFrom(form, number, rows) }
 }
 
 /**

@@ -6,7 +6,7 @@
 import { join } from 'node:path'
 import * as z from 'zod'
 import { ok, type Refusal, type Result, toHex } from '../../../core/base/index.ts'
-import type { ElectionDraft } from '../../../core/ledger/index.ts'
+import type { AccompaniedDraft } from '../../../core/ledger/index.ts'
 import { type DraftSurroundings, readDraft } from '../../office/drafts/draft-file.ts'
 import { withoutExchange } from '../../office/drafts/exchange-field.ts'
 import { identifiedDrafts, readPollDraft } from '../../office/drafts/poll-file.ts'
@@ -80,7 +80,7 @@ function pollFile({ uuid: _, ...content }: DraftContent): Omit<DraftContent, 'uu
 export function readFirst(
   draft: DraftContent,
   surroundings: DraftSurroundings,
-): Result<ElectionDraft, Refusal<'draft-invalid'>> {
+): Result<AccompaniedDraft, Refusal<'draft-invalid'>> {
   const divided = withoutExchange(draft.electorates === undefined ? draft : pollFile(draft))
   if (!divided.ok) return divided
   if (draft.electorates === undefined) return readDraft(divided.value.draft, surroundings)
@@ -92,7 +92,7 @@ export function readFirst(
 export interface ReadyPoll {
   /** The path of the file that `psephos election draft` takes. */
   readonly file: string
-  readonly drafts: readonly ElectionDraft[]
+  readonly drafts: readonly AccompaniedDraft[]
   /**
    * Creates the groups' folders. Call it before sending the first election, so that the folders exist even if
    * the desk is killed while sending.

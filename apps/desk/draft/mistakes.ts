@@ -10,6 +10,7 @@ import { nameKey } from '../../office/voters/names.ts'
 import type { Mistakes } from '../page.ts'
 import { type DraftContent, isCounted } from './content.ts'
 import { groupNames } from './groups.ts'
+import { mistakesInRules } from './rule-mistakes.ts'
 
 /**
  * These three functions return the names of the form fields for question `i`, its grades, and its answer `k`.
@@ -38,7 +39,12 @@ export function mistakesOf(draft: DraftContent, now: number, texts: Texts): Mist
     }
     if (answers.length < 2) mistakes[questionField(i)] ??= t.answers({ number: i + 1 })
   }
-  return { ...mistakes, ...mistakeInGroups(draft, texts), ...mistakesInTimes(draft, now, texts) }
+  return {
+    ...mistakes,
+    ...mistakesInRules(draft, texts),
+    ...mistakeInGroups(draft, texts),
+    ...mistakesInTimes(draft, now, texts),
+  }
 }
 
 function mistakeInGroups(draft: DraftContent, texts: Texts): Mistakes {

@@ -3,6 +3,7 @@
  * each change.
  */
 
+import { companionOf } from '../../../core/ledger/index.ts'
 import { foreign, html } from '../../office/html.ts'
 import { readTime } from '../../office/reading/times.ts'
 import { electionPage } from '../elections/election-page.ts'
@@ -17,7 +18,8 @@ import { previewFrame } from '../trial/voters-page.ts'
 import { type DraftContent, finishedQuestions } from './content.ts'
 import { addedField, draftForm, draftFrom } from './form.ts'
 import { mistakesOf } from './mistakes.ts'
-import { questionsHtml } from './preview.ts'
+import { draftWords, questionsHtml } from './preview.ts'
+import { takesRules } from './surroundings.ts'
 import { warningsOf } from './warnings.ts'
 
 export const draftPage: Page = electionPage({
@@ -50,7 +52,11 @@ async function fixed(
   draft: DraftContent,
 ): Promise<Screen> {
   const t = texts.draft
-  const isPublished = reading.value !== undefined
+  const record = reading.value?.record
+  const isPublished = record !== undefined
+  const { questions, rules } = isPublished
+    ? { ...record.draft, ...companionOf(record) }
+    : finishedQuestions(draft)
   const proofreader = await proofreaderOf(folder)
   return {
     title: name,
@@ -59,23 +65,25 @@ async function fixed(
       proofreader !== '' && paragraph(html`${t.wasProofRead} ${foreign(proofreader)}`),
       !isPublished && paragraph(linkButton(linkTo('publish', { election: uuid }), t.publishAgain)),
       heading(t.title),
-      questionsHtml(texts, reading.value?.record.draft.questions ?? finishedQuestions(draft)),
+      questionsHtml(await draftWords(texts), questions, rules),
     ],
   }
 }
 
-function writing(
-  { texts, now }: Visit,
+async function writing(
+  visit: Visit,
   draft: DraftContent,
   mistakes: Mistakes,
   version = versionOf(draft),
-): Screen {
+): Promise<Screen> {
+  const { texts, now } = visit
+  const hasRules = await takesRules(visit)
   const t = texts.draft
   return {
     title: t.title,
     mistakes,
     body: block({ class: 'beside' }, [
-      draftForm(texts, { draft, version, mistakes, warnings: warningsOf(draft, now) }),
+      draftForm(texts, { draft, version, mistakes, hasRules, warnings: warningsOf(draft, now) }),
       previewFrame(texts, draft.uuid),
     ]),
   }

@@ -1,30 +1,58 @@
-/** Draws the questions of a draft, and the warnings about it. */
+/** Draws the questions and rules of a draft, and the warnings about it. */
 
+import { amountText, quorumLines, type RuleWords, ruleLines } from '../../../client/rules/index.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../../../core/election/index.ts'
 import { statedMethod } from '../../../core/election/internal.ts'
+import type { QuestionRule, Rules } from '../../../core/election/rules/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
+import { loadTexts } from '../../locales/compiled/rules.ts'
 import { rangeValues } from '../../locales/index.ts'
 import { foreign, type Html, html } from '../../office/html.ts'
-import { largePanel, list, remark, section, stack, subheading } from '../frame/components.ts'
+import { lineHtml } from '../../office/report/custody.ts'
+import { isolated } from '../../office/report/words.ts'
+import { formatOf } from '../format.ts'
+import { largePanel, list, paragraph, remark, section, stack, subheading } from '../frame/components.ts'
 import type { DraftWarning } from './warnings.ts'
 
-/** Returns the questions as voters will read them. */
-export function questionsHtml(texts: Texts, questions: readonly AnyQuestion[]): Html {
+/** The desk's texts together with the texts of rules. */
+export interface DraftWords extends RuleWords {
+  readonly texts: Texts
+}
+
+/** Loads the texts of rules in the desk's language. */
+export async function draftWords(texts: Texts): Promise<DraftWords> {
+  return { texts, rules: await loadTexts(texts.tag), format: formatOf(texts), name: isolated }
+}
+
+/** Returns the questions and rules as voters will read them. */
+export function questionsHtml(
+  words: DraftWords,
+  questions: readonly AnyQuestion[],
+  rules: Rules | undefined,
+): Html {
+  const { texts } = words
   const t = texts.draft
   const numberOf = (i: number): Html | undefined =>
     questions.length > 1 ? html`<span class="place">${t.questionOf({ number: i + 1 })}</span>` : undefined
-  return stack(
+  return stack([
     questions.map((question, i) =>
       section({ class: 'ballot' }, [
         subheading([numberOf(i), foreign(question.question)]),
         remark(ruleOf(texts, question)),
         gradesHtml(question),
         blankHtml(texts, question),
-        answersHtml(question),
+        answersHtml(words, question, rules?.questions[i]),
+        sentences(ruleLines(question, rules?.questions[i], words)),
+        rules?.questions[i]?.kind === 'budget' && remark(texts.decision.unlimited),
         isNumbers(question) && remark(t.counted.published),
       ]),
     ),
-  )
+    sentences(quorumLines(rules, words)),
+  ])
+}
+
+function sentences(lines: readonly string[]): Html | undefined {
+  return lines.length === 0 ? undefined : paragraph(lineHtml(lines.join(' ')))
 }
 
 /** Says how voters answer a question: by choosing, ranking or grading. */
@@ -57,7 +85,11 @@ function blankHtml({ draft }: Texts, question: AnyQuestion): Html | undefined {
   return isForbidden ? remark(draft.counted.noBlank) : undefined
 }
 
-function answersHtml(question: AnyQuestion): Html {
+function answersHtml(words: RuleWords, question: AnyQuestion, rule: QuestionRule | undefined): Html {
+  if (rule?.kind === 'budget') {
+    const costs = rule.costs.map((cost) => foreign(amountText(cost, rule, words)))
+    return list(question.answers.flat().map((name, k) => html`${foreign(name)} <strong>${costs[k]}</strong>`))
+  }
   if (!isLists(question)) return list(question.answers.flat().map(foreign))
   return list(
     question.answers.map(([name = '', ...candidates]) => [foreign(name), list(candidates.map(foreign))]),

@@ -4,12 +4,12 @@
  */
 
 import { ok, type Refusal, type Result } from '../../../core/base/index.ts'
-import { createUuid } from '../../../core/election/index.ts'
-import type { ElectionDraft } from '../../../core/ledger/index.ts'
-import { systemRandom } from '../../../node/random.ts'
+import type { AccompaniedDraft } from '../../../core/ledger/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
 import type { DraftSurroundings } from '../../office/drafts/draft-file.ts'
+import { checkEligible } from '../../office/drafts/eligible.ts'
 import type { ExchangePlan, PlanRefusal } from '../../office/drafts/exchange-plan.ts'
+import { rulesIn } from '../../office/drafts/preview.ts'
 import { foreign, html, listed } from '../../office/html.ts'
 import { nameKey } from '../../office/voters/names.ts'
 import { custodySection } from '../elections/custody.ts'
@@ -41,8 +41,9 @@ import { accessFacts, planOf } from './access.ts'
 import { accessOf, type DraftContent } from './content.ts'
 import { groupNames, readFirst } from './groups.ts'
 import { mistakesOf } from './mistakes.ts'
-import { questionsHtml, warningsHtml } from './preview.ts'
+import { draftWords, questionsHtml, warningsHtml } from './preview.ts'
 import { sendDraft } from './send.ts'
+import { surroundingsOf } from './surroundings.ts'
 import { warningsOf } from './warnings.ts'
 
 export const publishPage: Page = electionPage({
@@ -67,9 +68,7 @@ async function checking(
   const draft = await folder.draft.read()
   const address = linkTo('draft', { election: uuid })
   if (Object.keys(mistakesOf(draft, now, texts)).length > 0) return { goTo: address }
-  const genesis = (await network!.offices()).value?.next ?? network!.trust.genesis
-  const surroundings = { genesis, now, newUuid: () => createUuid(systemRandom) }
-  const read = planned(draft, surroundings, await listedWeights(folder, draft))
+  const read = planned(draft, await surroundingsOf(visit), await listedWeights(folder, draft))
   if (!read.ok)
     return {
       title: t.title,
@@ -95,7 +94,7 @@ async function checking(
       sheet([
         heading(foreign(draft.name)),
         draft.description !== '' && paragraph(foreign(draft.description), { class: 'lines' }),
-        questionsHtml(texts, read.value.draft.questions),
+        questionsHtml(await draftWords(texts), read.value.draft.questions, rulesIn(read.value.draft)),
       ]),
       factsOf(visit, read.value, draft),
       await custodySection(visit, {
@@ -137,7 +136,7 @@ async function checking(
 
 /** A draft in the network's format, with the plan of its exchange if it has one. */
 interface Planned {
-  readonly draft: ElectionDraft
+  readonly draft: AccompaniedDraft
   readonly plan: ExchangePlan | undefined
 }
 
@@ -165,6 +164,8 @@ function planned(
 ): Result<Planned, Refusal & Pick<PlanRefusal, 'obstacle'>> {
   const read = readFirst(content, surroundings)
   if (!read.ok) return read
+  const eligible = checkEligible(rulesIn(read.value), [], listed)
+  if (!eligible.ok) return eligible
   const { now, genesis } = surroundings
   const plan = planOf(content, read.value, { now, parameters: genesis.parameters, listed })
   return plan.ok ? ok({ draft: read.value, plan: plan.value }) : plan

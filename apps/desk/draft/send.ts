@@ -4,8 +4,6 @@
  */
 import { join } from 'node:path'
 import { toHex } from '../../../core/base/index.ts'
-import { createUuid } from '../../../core/election/index.ts'
-import { systemRandom } from '../../../node/random.ts'
 import { draftFromFile } from '../../office/drafts/draft.ts'
 import type { Prompter } from '../../office/prompter.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
@@ -13,6 +11,7 @@ import { signingOptions } from '../keys/offices.ts'
 import type { Visit } from '../page.ts'
 import { codeOf } from '../problem.ts'
 import { preparePoll, type ReadyPoll } from './groups.ts'
+import { surroundingsOf } from './surroundings.ts'
 
 /**
  * The error codes that mean the network has permanently refused a draft. After such a refusal, the clerk may
@@ -68,13 +67,9 @@ export async function sendDraft(visit: Visit, election: ElectionVisit, prompter:
   }
 }
 
-async function pollOf(
-  { folder: desk, network, now }: Visit,
-  { folder, situation }: ElectionVisit,
-): Promise<ReadyPoll | undefined> {
+async function pollOf(visit: Visit, { folder, situation }: ElectionVisit): Promise<ReadyPoll | undefined> {
   if ((await folder.draft.read()).electorates === undefined) return undefined
-  const { trust } = network!
-  const genesis = (await network!.offices()).value?.next ?? trust.genesis
+  const { trust } = visit.network!
   const origin = { networkId: trust.networkId, administrator: situation.administrator! }
-  return preparePoll(desk, folder, origin, { genesis, now, newUuid: () => createUuid(systemRandom) })
+  return preparePoll(visit.folder, folder, origin, await surroundingsOf(visit))
 }

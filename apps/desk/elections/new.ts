@@ -7,6 +7,7 @@ import { systemRandom } from '../../../node/random.ts'
 import { readInput } from '../../office/files.ts'
 import { VOTERS_BYTES_MAX } from '../../office/limits.ts'
 import { type DraftContent, questionOf, TEMPLATES } from '../draft/content.ts'
+import { takesRules } from '../draft/surroundings.ts'
 import { ElectionFolder } from '../folder/election.ts'
 import type { Form } from '../forms.ts'
 import { actions } from '../frame/components.ts'
@@ -16,8 +17,9 @@ import { storeList } from '../voters/list.ts'
 
 export const newElectionPage: Page = {
   path: 'new',
-  show: async ({ texts }) => {
-    const t = texts.elections
+  show: async (visit) => {
+    const t = visit.texts.elections
+    const hasRules = await takesRules(visit)
     return {
       title: t.template,
       back: ['elections', t.title],
@@ -28,7 +30,7 @@ export const newElectionPage: Page = {
           legend: t.new,
           hint: t.templateHint,
           value: 'yes-no',
-          options: TEMPLATES.map((value) => ({
+          options: TEMPLATES.filter((one) => hasRules || one !== 'budget').map((value) => ({
             value,
             text: t.templates[value].name,
             hint: t.templates[value].example,
@@ -48,15 +50,16 @@ export function newId(): ReturnType<typeof hidden> {
   return hidden('election', createUuid(systemRandom))
 }
 
-async function take({ texts, folder }: Visit, sent: Form): Promise<Answer> {
+async function take(visit: Visit, sent: Form): Promise<Answer> {
+  const { texts, folder } = visit
   const election = new ElectionFolder(folder, sent.text('election'))
   const from = sent.text('from')
   const earlier = from === '' ? undefined : await new ElectionFolder(folder, from).draft.read()
   const template = TEMPLATES.find((one) => one === sent.text('template')) ?? 'yes-no'
   const content: Partial<DraftContent> =
     earlier === undefined
-      ? { questions: [questionOf(template, texts.draft)] }
-      : { ...earlier, opensAt: '', closesAt: '' }
+      ? { questions: [questionOf(template, texts.draft, await takesRules(visit))] }
+      : { ...earlier, opensAt: '', closesAt: '', eligible: undefined }
   if (!(await election.hasDraft())) {
     if (from !== '') await copyVoters(new ElectionFolder(folder, from), election)
     await election.draft.change((empty) => ({ ...empty, ...content, uuid: election.uuid }))

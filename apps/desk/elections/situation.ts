@@ -16,6 +16,7 @@ import { isPutAway } from '../afterwards/journal.ts'
 import { accessOf } from '../draft/content.ts'
 import { publishedPoll, sentGroups } from '../draft/groups.ts'
 import { mistakesOf } from '../draft/mistakes.ts'
+import { draftWords } from '../draft/preview.ts'
 import { countedIn, exchangesWithVoters } from '../enrolment/counted.ts'
 import { ElectionFolder, type Journal } from '../folder/election.ts'
 import { stack } from '../frame/components.ts'
@@ -119,7 +120,12 @@ export async function visitElection(visit: Visit, uuid: string): Promise<Electio
     custody:
       reading.value &&
       stack([
-        termsSection(visit.texts, reading.value.record.draft, administratorOf(reading.value), draft.timeZone),
+        termsSection(
+          await draftWords(visit.texts),
+          reading.value.record,
+          administratorOf(reading.value),
+          draft.timeZone,
+        ),
         await custodySection(visit, reading.value),
       ]),
     name: reading.value?.record.draft.name ?? draft.name,

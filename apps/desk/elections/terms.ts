@@ -1,36 +1,46 @@
 /**
- * Shows an election's terms to a registrar who is about to sign: its name, questions, administrator and
- * times. The terms are read from the network.
+ * Shows an election's terms to a registrar who is about to sign: its name, questions, rules, administrator
+ * and times. The terms are read from the network.
  */
 
 import { readDescription } from '../../../client/index.ts'
-import type { ElectionDraft } from '../../../core/ledger/index.ts'
-import type { Texts } from '../../locales/compiled/desk.ts'
+import { companionOf, lacksCompanion, type WithCompanion } from '../../../core/ledger/index.ts'
 import { foreign, type Html, html } from '../../office/html.ts'
 import { isShortElection } from '../../office/records/terms.ts'
-import { questionsHtml } from '../draft/preview.ts'
+import { type DraftWords, questionsHtml } from '../draft/preview.ts'
 import { formatOf } from '../format.ts'
-import { facts, heading, panel, paragraph, sheet, stack } from '../frame/components.ts'
+import { facts, heading, list, panel, paragraph, sheet, stack, subheading } from '../frame/components.ts'
 
 /**
  * Draws an election's terms. `administrator` is the certified name of the office whose key signed the draft.
  */
 export function termsSection(
-  texts: Texts,
-  draft: ElectionDraft,
+  words: DraftWords,
+  record: WithCompanion,
   administrator: string,
   timeZone: string,
 ): Html {
-  const { name, description, questions, opensAt, closesAt } = draft
+  const { texts } = words
+  const { draft } = record
+  const { name, questions, opensAt, closesAt } = draft
+  const { text: description, file } = readDescription(draft.description)
+  const { rules, translations = {} } = companionOf(record)
   const t = texts.draft
   const place = foreign(`(results.html#${draft.uuid})`)
-  const hasTranslations = readDescription(description).file !== undefined
   return stack([
     heading(t.title),
     sheet([
       heading(foreign(name)),
       description !== '' && paragraph(foreign(description), { class: 'lines' }),
-      questionsHtml(texts, questions),
+      questionsHtml(words, questions, rules),
+      Object.entries(translations).map(([language, pairs]) => [
+        subheading(texts.decision.translations({ language })),
+        list(
+          Object.entries(pairs).map(
+            ([original, text]) => html`${foreign(original)}<br><strong>${foreign(text)}</strong>`,
+          ),
+        ),
+      ]),
     ]),
     facts([
       [texts.keys.offices.administrator, foreign(administrator)],
@@ -46,7 +56,8 @@ export function termsSection(
       ],
     ]),
     paragraph(texts.elections.compareTerms),
-    hasTranslations && panel(html`${texts.elections.readTranslations} ${place}`),
+    lacksCompanion(record) && panel(texts.decision.lacksRules),
+    file !== undefined && panel(html`${texts.elections.readTranslations} ${place}`),
     isShortElection(draft) && panel(t.warnings.short),
   ])
 }

@@ -173,12 +173,20 @@ export interface Select {
   readonly options: readonly { readonly value: string; readonly text: string; readonly lang?: string }[]
 }
 
-export function select({ id, name, chosen, options }: Select): Html {
+export function select({ id, name, chosen, options }: Select, more: Attributes = {}): Html {
   const rows = options.map(({ value, text, lang }) => {
     const attributes = attributesOf({ value, lang, selected: value === chosen })
     return html`<option${attributes}>${text}</option>`
   })
-  return html`<select id="${id}" name="${name}">${rows}</select>`
+  return html`<select id="${id}" name="${name}"${attributesOf(more)}>${rows}</select>`
+}
+
+/** Draws a drop-down list below its label and its error message. Its name is also its id. */
+export function selectField(list: Omit<Select, 'id'> & Pick<Field, 'label'>, mistakes: Mistakes = {}): Html {
+  const { name, label } = list
+  const wrong = { 'aria-invalid': 'true', 'aria-describedby': `${name}-mistake` }
+  const more = mistakes[name] === undefined ? {} : wrong
+  return stack([labelFor(name, label), mistakeAt(name, mistakes), select({ ...list, id: name }, more)])
 }
 
 /** Draws a border around the fields of one question. */

@@ -5,9 +5,10 @@
 import { methodOf, shownQuestion } from '../../../client/index.ts'
 import type { AnyQuestion } from '../../../core/election/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
+import { type RuledQuestions, splitRule } from '../../office/drafts/rules.ts'
 import { readTime } from '../../office/reading/times.ts'
 import type { TrialElection, TrialQuestion } from '../../pages/index.ts'
-import { accessOf, type DraftContent, finishedQuestions } from '../draft/content.ts'
+import { accessOf, type DraftContent, type DraftQuestion, finishedQuestions } from '../draft/content.ts'
 import { groupNames } from '../draft/groups.ts'
 
 /**
@@ -27,27 +28,37 @@ export function trialElection(draft: DraftContent, now: number, texts: Texts): T
     // differ on each request, and the preview would treat the draft as changed.
     return time.ok ? time.value : (Math.floor(now / DAY_MS) + 7) * DAY_MS
   }
+  const read = questions.map((one, i) => readUnfinished(one, i, texts))
   return {
     uuid,
     description,
     name: group === undefined ? title : `${title}: ${group}`,
-    questions: questions.flatMap((one, i) =>
-      finishedQuestions({
-        questions: [
-          {
-            ...one,
-            question: one.question || texts.draft.questionOf({ number: i + 1 }),
-            answers: distinct(
-              one.answers.map((answer, k) => answer || texts.draft.answer({ number: k + 1 })),
-            ),
-          },
-        ],
-      }).map(trialQuestion),
-    ),
+    questions: read.flatMap((one) => one.questions).map(trialQuestion),
+    ...trialRules(draft, read),
     opensAt: timeOf(opensAt),
     closesAt: timeOf(closesAt),
     hasKeys: accessOf(draft) !== 'letters',
   }
+}
+
+/** Reads one question with placeholders for its missing texts. Leaves out its rule while that is wrong. */
+function readUnfinished(one: DraftQuestion, i: number, { draft: t }: Texts): RuledQuestions {
+  const question = one.question || t.questionOf({ number: i + 1 })
+  const answers = distinct(one.answers.map((answer, k) => answer || t.answer({ number: k + 1 })))
+  const filled = { ...one, question, answers }
+  const read = finishedQuestions({ questions: [filled] })
+  return read.questions.length > 0 ? read : finishedQuestions({ questions: [splitRule(filled).question] })
+}
+
+/** Joins the rules of the questions with the draft's quorum, which is left out while it is wrong. */
+function trialRules(draft: DraftContent, read: readonly RuledQuestions[]): Pick<TrialElection, 'rules'> {
+  const placeholder = { question: '?', answers: ['?'], min: 1, max: 1 }
+  const { rules } = finishedQuestions({ ...draft, questions: [placeholder] })
+  if (rules === undefined && read.every((one) => one.rules === undefined)) return {}
+  const questions = read.flatMap(
+    (one) => one.rules?.questions ?? one.questions.map(() => ({ kind: 'none' }) as const),
+  )
+  return { rules: { ...rules, questions } }
 }
 
 /** Returns a question as voters will see it, with its counting method if it has one. */

@@ -35,7 +35,7 @@ export function followForm(form: HTMLFormElement): void {
  * start page, and undefined if it is a button.
  */
 function placeOf(name = ''): number | undefined {
-  const [, number] = /^(?:question|answer|max|blank)-(\d+)/.exec(name) ?? []
+  const [, number] = /^[A-Za-z]+-(\d+)/.exec(name) ?? []
   if (number !== undefined) return Number(number) - 1
   return name === '' || name === 'does' ? undefined : -1
 }

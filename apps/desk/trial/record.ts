@@ -10,7 +10,7 @@ import { JsonFile, versionOf } from '../folder/json-file.ts'
 
 interface Checks {
   readonly version: 1
-  /** The hash of the draft's name, description and questions at the last trial; empty if there was none. */
+  /** The hash of the draft's name, questions and rules at the last trial; empty if there was none. */
   readonly tried: string
   /** The name of the person who proof-read the draft; empty if there was none. */
   readonly proofreader: string
@@ -27,8 +27,8 @@ function checksOf({ path }: ElectionFolder): JsonFile<Checks> {
 }
 
 /** Returns the version of a draft's texts. Dates are left out, so they can change without a new trial. */
-function textsOf({ name, description, questions }: DraftContent): string {
-  return versionOf([name, description, questions])
+function textsOf({ name, description, questions, quorum }: DraftContent): string {
+  return versionOf([name, description, questions, ...(quorum === undefined ? [] : [quorum])])
 }
 
 /** Whether people have tried the draft as it is now. */

@@ -5,11 +5,18 @@
  */
 import * as z from 'zod'
 import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
-import { checkDraft, type ElectionDraft, type Genesis, type Party } from '../../../core/ledger/index.ts'
+import {
+  type AccompaniedDraft,
+  type ElectionDraft,
+  type Genesis,
+  NEWEST_VERSION,
+  type Party,
+  pollIdIn,
+} from '../../../core/ledger/index.ts'
 import { readTime as readAnyTime } from '../reading/times.ts'
 import { partyCalled, readTrustees } from './draft-trustees.ts'
-import { readQuestions } from './questions.ts'
-import { certifiedDescription, TRANSLATIONS_FIELD } from './translations.ts'
+import { readRuled } from './rules.ts'
+import { accompanied, TRANSLATIONS_FIELD } from './translations.ts'
 
 const SHORT_CARD = { name: z.string(), publicKey: z.string() }
 const TRUSTEES = z
@@ -27,6 +34,8 @@ const FILE = z.strictObject({
   name: z.string(),
   description: z.string().default(''),
   questions: z.array(z.unknown()),
+  quorum: z.unknown().optional(),
+  eligible: z.unknown().optional(),
   opensAt: z.string(),
   closesAt: z.string(),
   timeZone: z.string().optional(),
@@ -44,6 +53,8 @@ const FILE = z.strictObject({
 /** The context that is needed to read a draft file. */
 export interface DraftSurroundings {
   readonly genesis: Genesis
+  /** The network's protocol version. The default is the newest one. */
+  readonly version?: number
   /**
    * The current time in milliseconds since 1970. Relative times such as "+10m" count from it, and the
    * election must open after it.
@@ -56,15 +67,19 @@ export interface DraftSurroundings {
 /** Parses the JSON value of a draft file, and checks the draft against the ledger's limits. */
 export function readDraft(
   json: unknown,
-  { genesis, now, newUuid }: DraftSurroundings,
-): Result<ElectionDraft, Refusal<'draft-invalid'>> {
+  { genesis, now, newUuid, version = NEWEST_VERSION }: DraftSurroundings,
+): Result<AccompaniedDraft, Refusal<'draft-invalid'>> {
   const parsed = FILE.safeParse(json)
   if (!parsed.success) return refuse('draft-invalid', issueOf(parsed.error))
   const file = parsed.data
-  const questions = readQuestions(file.questions)
-  if (!questions.ok) return questions
-  const description = certifiedDescription({ ...file, questions: questions.value }, file.translations)
-  if (!description.ok) return description
+  const ruled = readRuled(file)
+  if (!ruled.ok) return ruled
+  const { questions, rules } = ruled.value
+  if (rules !== undefined && pollIdIn(file.uuid ?? '') !== undefined)
+    return refuse(
+      'draft-invalid',
+      '"uuid": only the electorates of a poll have this length; choose another one',
+    )
   const registrars = keysOf('registrars', file.registrars, genesis.registrars)
   if (!registrars.ok) return registrars
   const trustees = readTrustees(file, genesis)
@@ -78,8 +93,8 @@ export function readDraft(
   const draft: ElectionDraft = {
     uuid: file.uuid ?? newUuid(),
     name: file.name,
-    description: description.value,
-    questions: questions.value,
+    description: file.description,
+    questions,
     ...(file.administrator === undefined ? {} : { administratorName: file.administrator }),
     ...(file.credentialAuthority === undefined ? {} : { credentialAuthorityName: file.credentialAuthority }),
     registrars: registrars.value,
@@ -88,8 +103,7 @@ export function readDraft(
     opensAt: opensAt.value,
     closesAt: closesAt.value,
   }
-  const checked = checkDraft(draft)
-  return checked.ok ? ok(draft) : refuse('draft-invalid', checked.error.detail)
+  return accompanied(draft, { rules, translations: file.translations, timeZone: file.timeZone }, version)
 }
 
 /** Describes the first error and the field in which it occurs. Lists unknown fields by name. */

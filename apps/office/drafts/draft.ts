@@ -3,15 +3,14 @@
  * administrator wrote.
  */
 
-import { type Custody, custodyOf } from '../../../client/index.ts'
+import { type Custody, custodyOf, readDescription } from '../../../client/index.ts'
 import { createUuid } from '../../../core/election/index.ts'
-import type { ElectionDraft } from '../../../core/ledger/index.ts'
+import type { AccompaniedDraft, ElectionDraft } from '../../../core/ledger/index.ts'
 import { systemRandom } from '../../../node/random.ts'
 import { OfficeError, ofFile, orFail, usageError } from '../error.ts'
 import { readBytesAs } from '../files.ts'
 import { DRAFT_BYTES_MAX } from '../limits.ts'
 import { machineTimeZone } from '../local-time.ts'
-import type { Connection } from '../network.ts'
 import { type OfficeOptions, withOffice } from '../offices.ts'
 import type { Prompter } from '../prompter.ts'
 import { readStructured } from '../reading/structured.ts'
@@ -25,10 +24,11 @@ import type { WeightReport } from '../voters/weight-report.ts'
 import { draftExchanged, planExchanged } from './draft-exchanged.ts'
 import { readDraft, timeZoneOf } from './draft-file.ts'
 import { type DraftedPoll, draftPoll, planPoll, pollPreview } from './draft-poll.ts'
+import { checkEligible } from './eligible.ts'
 import { exchangePreview, exchangeWarnings, sizesPreview } from './exchange-drafts.ts'
 import { withoutExchange } from './exchange-field.ts'
 import { isPollFile, readPollDraft } from './poll-file.ts'
-import { draftPreview } from './preview.ts'
+import { draftPreview, rulesIn } from './preview.ts'
 import { sendDrafts } from './send-drafts.ts'
 import { saveTranslations } from './translations.ts'
 
@@ -76,6 +76,11 @@ export async function draftFromFile(
   const list = options.voters === undefined ? undefined : await votersIn(options.voters, options, prompter)
   const weights = list && { weights: warnOfWeights(list.voters, prompter) }
   const timeZone = timeZoneOf(json) ?? machineTimeZone()
+  const listed = list?.voters.map(({ weight }) => weight)
+  const requireEligible = (draft: AccompaniedDraft): void => {
+    const exchanges = ofElectorates ?? (exchange === undefined ? [] : [exchange])
+    ofFile(file, checkEligible(rulesIn(draft), exchanges, listed))
+  }
   const isWanted = async (
     custody: (draft: ElectionDraft) => Custody,
     drafts: readonly ElectionDraft[],
@@ -89,7 +94,8 @@ export async function draftFromFile(
     if (await prompter.confirms([...lines, '', 'A draft cannot be changed afterwards.'])) return true
     throw new OfficeError('not-confirmed', `nothing was drafted; correct ${file}, then repeat the command`)
   }
-  const keepTranslations = async (): Promise<void> => {
+  const keepTranslations = async ({ description }: ElectionDraft): Promise<void> => {
+    if (readDescription(description).file === undefined) return
     const path = await saveTranslations(json, options.home ?? '.')
     if (path !== undefined)
       prompter.progress(
@@ -101,9 +107,11 @@ export async function draftFromFile(
     const genesis = offices.next
     const custody = (draft: ElectionDraft): Custody =>
       custodyOf({ record: { draft, administrator: administrator.publicKey } }, offices)
-    await warnOfRisks(connection, prompter)
+    const version = versionIn(orFail(await connection.client.governance()))
+    const risks = risksText(version)
+    if (risks !== undefined) prompter.warn(risks)
     const newUuid = (): string => (exchange === undefined ? createUuid(systemRandom) : UNNAMED)
-    const surroundings = { genesis, now: Date.now(), newUuid }
+    const surroundings = { genesis, version, now: Date.now(), newUuid }
     const { parameters } = genesis
     const around = { now: surroundings.now, timeZone: timeZoneOf(json), parameters }
     if (isPollFile(content)) {
@@ -114,18 +122,19 @@ export async function draftFromFile(
             'Athens, exchange: { voters: 240 } }',
         )
       const poll = ofFile(file, readPollDraft(content, surroundings))
+      requireEligible(poll.drafts[0]!)
       const planned = await planPoll(connection, administrator, poll, ofElectorates, around, (read) =>
         ofFile(file, read),
       )
       for (const warning of planned.warnings) prompter.warn(warning)
       if (!(await isWanted(custody, planned.drafts, pollPreview(planned, timeZone)))) return undefined
       const drafted = await draftPoll(connection, planned, administrator, options.timeout, prompter)
-      await keepTranslations()
+      await keepTranslations(planned.drafts[0]!)
       return { draft: planned.drafts[0]!, poll: drafted, ...weights }
     }
     const draft = ofFile(file, readDraft(content, surroundings))
+    requireEligible(draft)
     if (exchange !== undefined) {
-      const listed = list?.voters.map(({ weight }) => weight)
       const written = { draft, isNamed: draft.uuid !== UNNAMED, exchange }
       const all = await planExchanged(connection, administrator, written, { ...around, listed }, (read) =>
         ofFile(file, read),
@@ -135,13 +144,13 @@ export async function draftFromFile(
       const preview = [...exchangePreview(plan, election, timeZone), ...sizesPreview(plan)]
       if (!(await isWanted(custody, [election], preview))) return undefined
       const height = await draftExchanged(connection, all, administrator, options.timeout, prompter)
-      await keepTranslations()
+      await keepTranslations(election)
       return { draft: election, height, exchanges, ...weights }
     }
     if (!(await isWanted(custody, [draft]))) return undefined
     prompter.progress(`drafting election ${draft.uuid}`)
     const [final] = await sendDrafts(connection, [draft], administrator, options.timeout)
-    await keepTranslations()
+    await keepTranslations(draft)
     return { draft, height: final!.height, ...weights }
   })
 }
@@ -157,9 +166,4 @@ function custodyPreview(
   const texts = drafts.map((draft) => custodyText(custody(draft)))
   if (new Set(texts.map((lines) => lines.join('\n'))).size === 1) return ['', ...texts[0]!]
   return drafts.flatMap(({ name }, i) => ['', `${oneLine(name)}:`, ...texts[i]!])
-}
-
-async function warnOfRisks({ client }: Connection, prompter: Prompter): Promise<void> {
-  const risks = risksText(versionIn(orFail(await client.governance())))
-  if (risks !== undefined) prompter.warn(risks)
 }

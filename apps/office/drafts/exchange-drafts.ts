@@ -3,7 +3,7 @@ import { bigEndian, toHex } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
 import { anyQuestionsJson, base58Digits } from '../../../core/election/index.ts'
 import { type Exchange, exchangeQuestion, exchangeUuid } from '../../../core/election/internal.ts'
-import type { ElectionDraft } from '../../../core/ledger/index.ts'
+import type { AccompaniedDraft, ElectionDraft } from '../../../core/ledger/index.ts'
 import { EXCHANGE_VOTERS_MIN } from '../limits.ts'
 import { localTimeText } from '../local-time.ts'
 import { count } from '../text.ts'
@@ -34,8 +34,8 @@ export function uuidOfContents(
   return base58Digits(bigEndian(sha256(`psephos/exchanged/1|${text}`)), UUID_LENGTH)
 }
 
-/** Serialises all fields of a draft, so that two drafts can be compared as strings. */
-export function contentOf({ questions, ...draft }: ElectionDraft): string {
+/** Serialises a draft, so that two drafts can be compared. The description has the companion's hash. */
+export function contentOf({ questions, companion: _, ...draft }: AccompaniedDraft): string {
   const isBytes = (value: unknown): value is Uint8Array => value instanceof Uint8Array
   const fields = Object.entries(draft).sort(([a], [b]) => (a < b ? -1 : 1))
   const json = JSON.stringify(fields, (_, value: unknown) => (isBytes(value) ? toHex(value) : value))
@@ -47,7 +47,7 @@ export function contentOf({ questions, ...draft }: ElectionDraft): string {
  * reserves.
  */
 export function exchangeDrafts(
-  election: ElectionDraft,
+  { companion: _, ...election }: AccompaniedDraft,
   { sizes, first, reserve }: ExchangePlan,
 ): readonly ElectionDraft[] {
   const rounds = [{ ...first, isReserve: false }, ...(reserve ? [{ ...reserve, isReserve: true }] : [])]

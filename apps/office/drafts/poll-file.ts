@@ -1,11 +1,11 @@
 /**
  * Reads the draft file of a poll. It looks like an election's draft file, with an added `electorates` list.
  * Each item in the list is either a name, or an object with a name and the electorate's own registrars,
- * trustees and thresholds. Questions, texts and times are the same for all electorates.
+ * trustees and thresholds. Questions, rules, texts and times are the same for all electorates.
  */
 import * as z from 'zod'
 import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
-import type { ElectionDraft, IdentifiedPoll, PollNames } from '../../../core/ledger/index.ts'
+import type { AccompaniedDraft, IdentifiedPoll, PollNames } from '../../../core/ledger/index.ts'
 import { checkDraft, pollDrafts, pollFault } from '../../../core/ledger/index.ts'
 import { type DraftSurroundings, readDraft } from './draft-file.ts'
 
@@ -39,7 +39,7 @@ const POLL = z.looseObject({
  */
 export interface PollDraft {
   readonly names: PollNames
-  readonly drafts: readonly ElectionDraft[]
+  readonly drafts: readonly AccompaniedDraft[]
 }
 
 /** Whether a draft file describes a poll. */
@@ -64,7 +64,7 @@ export function readPollDraft(
   const names: PollNames = { poll: common.name, electorates: own.map(({ name }) => name) }
   const fault = pollFault(names)
   if (fault !== undefined) return refuse('draft-invalid', `"electorates": ${fault}`)
-  const drafts: ElectionDraft[] = []
+  const drafts: AccompaniedDraft[] = []
   for (const { name, ...fields } of own) {
     const draft = readDraft({ ...common, ...fields }, surroundings)
     if (!draft.ok) return refuse('draft-invalid', `electorate "${name}": ${draft.error.detail}`)

@@ -1,23 +1,42 @@
 /** Shows a draft as voters will see it, so that the administrator can check it before it becomes final. */
 
+import { readDescription } from '../../../client/index.ts'
+import { amountText, ENGLISH_RULES, quorumLines, ruleLines } from '../../../client/rules/index.ts'
 import type { Method } from '../../../core/election/counting/index.ts'
 import { type AnyQuestion, isLists, isNumbers, type NumbersQuestion } from '../../../core/election/index.ts'
 import { exchangeIn, statedMethod } from '../../../core/election/internal.ts'
-import type { ElectionDraft } from '../../../core/ledger/index.ts'
+import type { QuestionRule, Rules } from '../../../core/election/rules/index.ts'
+import { type AccompaniedDraft, companionOf, pollIdIn } from '../../../core/ledger/index.ts'
 import { localTimeText } from '../local-time.ts'
 import { tieLines } from '../records/ties.ts'
 import { count, oneLine } from '../text.ts'
 
-/** Returns lines with all texts, rules and times of a draft. Times are local to `timeZone`. */
-export function draftPreview(draft: ElectionDraft, timeZone: string): readonly string[] {
-  const { name, description, questions, opensAt, closesAt } = draft
+/** Returns the rules in a draft's companion, if it has any. */
+export function rulesIn(draft: AccompaniedDraft): Rules | undefined {
+  return companionOf({ ...draft, draft }).rules
+}
+
+/**
+ * Returns lines with all texts, rules and times of a draft. Times are local to `timeZone`. `describe` formats
+ * the description.
+ */
+export function draftPreview(
+  draft: AccompaniedDraft,
+  timeZone: string,
+  describe: (text: string) => string = (text) => text,
+): readonly string[] {
+  const { uuid, name, questions, opensAt, closesAt } = draft
+  const { text } = readDescription(draft.description)
+  const rules = rulesIn(draft)
+  const quorum = quorumPreview(uuid, rules)
   return [
     oneLine(name),
-    ...(description === '' ? [] : [description]),
+    ...(text === '' ? [] : [describe(text)]),
     ...questions.flatMap((question, i) => [
       '',
-      ...questionPreview(question, questions.length === 1 ? '' : `${i + 1}. `),
+      ...questionPreview(question, rules?.questions[i], questions.length === 1 ? '' : `${i + 1}. `),
     ]),
+    ...(quorum.length === 0 ? [] : ['', ...quorum]),
     ...notesOn(questions),
     '',
     `opens   ${localTimeText(opensAt, timeZone)}`,
@@ -25,12 +44,38 @@ export function draftPreview(draft: ElectionDraft, timeZone: string): readonly s
   ]
 }
 
-function questionPreview(question: AnyQuestion, number: string): readonly string[] {
+/** Returns the lines about the rules of the whole election. */
+export function quorumPreview(uuid: string, rules: Rules | undefined): readonly string[] {
+  const isOfPoll = rules !== undefined && pollIdIn(uuid) !== undefined
+  return [
+    ...quorumLines(rules, ENGLISH_RULES),
+    ...(isOfPoll ? ['The rules apply to the sum of all electorates.'] : []),
+  ]
+}
+
+/** Returns a question's rule as indented lines. */
+export function rulePreview(question: AnyQuestion, rule: QuestionRule | undefined): readonly string[] {
+  const note = rule?.kind === 'budget' ? ['The projects on one ballot may cost more than the budget.'] : []
+  return [...ruleLines(question, rule, ENGLISH_RULES), ...note].map((line) => `   ${oneLine(line)}`)
+}
+
+/** Returns the answers, in a budget each after its cost. The cost comes first, so no name can pose as it. */
+export function withCosts(answers: readonly string[], rule: QuestionRule | undefined): readonly string[] {
+  if (rule?.kind !== 'budget') return answers
+  return answers.map((answer, k) => `${amountText(rule.costs[k]!, rule, ENGLISH_RULES)}: ${answer}`)
+}
+
+function questionPreview(
+  question: AnyQuestion,
+  rule: QuestionRule | undefined,
+  number: string,
+): readonly string[] {
   return [
     `${number}${oneLine(question.question)}  (${ruleText(question)})`,
-    ...answerLines(question),
+    ...answerLines(question, rule),
     ...gradeLines(question),
     ...tieLines(question),
+    ...rulePreview(question, rule),
   ]
 }
 
@@ -44,9 +89,10 @@ function gradeLines(question: AnyQuestion): readonly string[] {
  * Returns a line for each answer. If the answers are lists of candidates, each list's candidates are indented
  * below its name.
  */
-export function answerLines(question: AnyQuestion): readonly string[] {
+export function answerLines(question: AnyQuestion, rule?: QuestionRule): readonly string[] {
   if (exchangeIn([question]) !== undefined) return []
-  if (!isLists(question)) return question.answers.flat().map((answer) => `   - ${oneLine(answer)}`)
+  if (!isLists(question))
+    return withCosts(question.answers.flat(), rule).map((answer) => `   - ${oneLine(answer)}`)
   return question.answers.flatMap(([list = '', ...candidates]) => [
     `   - ${oneLine(list)}`,
     ...candidates.map((candidate) => `     - ${oneLine(candidate)}`),
@@ -93,8 +139,8 @@ function notesOn(questions: readonly AnyQuestion[]): readonly string[] {
         '',
         'After the election, everybody can see each ranking and each grade, without the voter. ' +
           'So a voter can be asked for an unusual one as a proof.',
-        'If people also vote on paper, psephos names no winners by itself: ' +
-          'their rankings and grades must be counted together with the electronic ones.',
+        'If people also vote on paper, psephos names winners only after the registrars have entered ' +
+          'their rankings and grades, which needs protocol version 4.',
       ]
     : []
 }

@@ -34,6 +34,8 @@ const LISTS = z.strictObject({
   lists: z.array(z.strictObject({ name: z.string(), candidates: z.array(z.string()).min(1) })).min(2),
 })
 
+const PLAIN_FIELDS: readonly string[] = ['question', 'answers', 'min', 'max', 'blank']
+
 /** Maximum points that a voter can give an answer, unless the question sets `points`. */
 const SCORE_POINTS = 10
 const SEATED: readonly string[] = ['stv', 'scottish-stv']
@@ -63,7 +65,12 @@ function beleniosForm(question: unknown): object | string | undefined {
     const read = COUNTED.safeParse(question)
     return read.success ? countedForm(read.data) : issueOf(read.error)
   }
-  if (!('lists' in question)) return question
+  if (!('lists' in question)) {
+    const unknown = 'answers' in question && Object.keys(question).find((key) => !PLAIN_FIELDS.includes(key))
+    return unknown && !('type' in question)
+      ? `unknown field "${unknown}"; see psephos election draft --help`
+      : question
+  }
   const read = LISTS.safeParse(question)
   if (!read.success) return issueOf(read.error)
   const answers = read.data.lists.map(({ name, candidates }) => [name, ...candidates])
@@ -94,7 +101,8 @@ function countedForm(written: CountedQuestion): object | string {
   }
   const extra = methodExtra({ method, settings, grades, isBlankAllowed: blank })
   const draft: NumbersQuestion = { type: 'NonHomomorphic', question, answers, extra }
-  if (statedMethod(draft) === undefined) return `the method ${method} does not have these seats, points or rules for ties`
+  if (statedMethod(draft) === undefined)
+    return `the method ${method} does not have these seats, points or rules for ties`
   return { type: 'NonHomomorphic', value: { answers, question }, extra: JSON.parse(extra) as unknown }
 }
 

@@ -8,7 +8,7 @@ import { checkedJson, fault, object, oneOf } from '../../../core/base/json/index
 import { type AnyQuestion, isLists, isNumbers } from '../../../core/election/index.ts'
 import { APPORTIONMENTS, parseRules, type Rules } from '../../../core/election/rules/index.ts'
 import { readQuestions } from './questions.ts'
-import { majorityOf, quorumOf, thresholdOf, wholeIn } from './shares.ts'
+import { majorityOf, phraseOf, QUORUM_WORDS, quorumOf, thresholdOf, wholeIn } from './shares.ts'
 
 type Fields = Readonly<Record<string, unknown>>
 
@@ -21,7 +21,10 @@ const FIELDS = {
   budget: { needed: ['budget', 'currency', 'costs', 'tooCostly'], optional: ['minimumVotes', ...TIES] },
   ranked: { needed: ['mistakes'], optional: [] },
 } as const
-const RULE_FIELDS: readonly string[] = Object.values(FIELDS).flatMap((one) => [...one.needed, ...one.optional])
+const RULE_FIELDS: readonly string[] = Object.values(FIELDS).flatMap((one) => [
+  ...one.needed,
+  ...one.optional,
+])
 
 /** An example of each field that a rule can need. */
 const EXAMPLES = {
@@ -60,25 +63,16 @@ export function readRuled(file: WrittenRules): Result<RuledQuestions, Refusal<'d
   const json = checkedJson('draft-invalid', () => ({
     questions: questions.map((question, i) => ruleOf(parts[i]!.rule, `question ${i + 1}`, question)),
     ...(quorum !== undefined && { quorum: quorumOf(quorum, 'quorum') }),
-    ...(eligible !== undefined && { eligible: eligibleOf(eligible) }),
+    ...(eligible !== undefined && { eligible: eligibleOf(eligible, quorum) }),
   }))
   const rules = json.ok ? parseRules(json.value, questions) : json
   return rules.ok ? ok({ questions, rules: rules.value }) : rules
 }
 
 /** Whether a draft file has any field of a rule. */
-export function statesRules({ questions, quorum, eligible }: WrittenRules): boolean {
+function statesRules({ questions, quorum, eligible }: WrittenRules): boolean {
   const hasRule = (question: unknown): boolean => Object.keys(splitRule(question).rule).length > 0
   return quorum !== undefined || eligible !== undefined || questions.some(hasRule)
-}
-
-/** Whether a rule is a share of all eligible voters, or of their weight. */
-export function refersToEligible({ questions, quorum }: Rules): boolean {
-  const majorities = questions.flatMap((rule) => {
-    if (rule.kind === 'motion') return rule.majorities
-    return rule.kind === 'seats' && rule.majority ? [rule.majority] : []
-  })
-  return typeof quorum?.needs === 'object' || majorities.some(({ base }) => base === 'eligible')
 }
 
 /** Separates the fields of its rule from a written question. A ranking keeps its method, seats and ties. */
@@ -217,7 +211,9 @@ function wholeOf(written: unknown, where: string): number {
   return wholeIn(written) ?? fault(where, 'must be a whole number of digits only, such as 25000')
 }
 
-function eligibleOf(written: unknown): NonNullable<Rules['eligible']> {
+function eligibleOf(written: unknown, quorum: unknown): NonNullable<Rules['eligible']> {
+  if (!isFields(written) && phraseOf(quorum).ending === QUORUM_WORDS.share.weights)
+    fault('eligible', 'the quorum counts weights, so state their sum too: {people: 240, weight: 900}')
   const { people, weight } = isFields(written)
     ? object(written, 'eligible', ['people', 'weight'])
     : { people: written, weight: written }

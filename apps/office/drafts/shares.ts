@@ -50,11 +50,14 @@ export function phraseOf(written: unknown): Phrase {
   return { comparison, amount: text.slice(comparison.length, text.length - ending.length).trim(), ending }
 }
 
-/** Reads a whole number. Returns undefined for one with separators, because 1.000 has two meanings. */
+/**
+ * Reads a whole number. Returns undefined for separators, because 1.000 has two meanings, and for leading
+ * zeros, because YAML splits [1,000] into 1 and 000.
+ */
 export function wholeIn(written: unknown): number | undefined {
   if (typeof written !== 'string' && typeof written !== 'number') return undefined
   const digits = plainDigits(String(written))
-  return /^\d{1,15}$/.test(digits) ? Number(digits) : undefined
+  return /^(?:0|[1-9]\d{0,14})$/.test(digits) ? Number(digits) : undefined
 }
 
 /** Replaces the digits and signs of Japanese and Arabic keyboards. NFKC would also turn 10² into 102. */

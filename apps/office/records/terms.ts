@@ -1,9 +1,17 @@
 /**
- * Shows a registrar an election's name, questions and times as they are on the chain. The draft file that the
- * registrar was given may say something else.
+ * Shows a registrar an election's name, questions, rules and times as they are on the chain. The draft file
+ * that the registrar was given may say something else.
  */
 import { readDescription } from '../../../client/index.ts'
-import type { ElectionDraft, ElectionRecord } from '../../../core/ledger/index.ts'
+import { present } from '../../../core/base/index.ts'
+import type { Translations } from '../../../core/election/rules/index.ts'
+import {
+  companionOf,
+  type ElectionDraft,
+  type ElectionRecord,
+  lacksCompanion,
+  type WithCompanion,
+} from '../../../core/ledger/index.ts'
 import { draftPreview, durationText } from '../drafts/preview.ts'
 import { OfficeError } from '../error.ts'
 import { VOTING_FAIR_MS } from '../limits.ts'
@@ -22,10 +30,14 @@ export function isShortElection({ opensAt, closesAt }: ElectionDraft): boolean {
  * Shows the name, the questions and the times of an election. The times come after the texts, so that a long
  * text cannot push the times off the screen.
  */
-export function showTerms(draft: ElectionDraft, prompter: Prompter): void {
+export function showTerms(record: WithCompanion, prompter: Prompter): void {
+  const { draft, companion } = record
   const { uuid, description, opensAt, closesAt } = draft
   prompter.progress(`The network has election ${uuid} as follows. Compare it with what voters are told.`)
-  const lines = draftPreview({ ...draft, description: oneLine(description) }, machineTimeZone())
+  const lines = [
+    ...translationLines(companionOf(record).translations),
+    ...draftPreview({ ...draft, ...present({ companion }) }, machineTimeZone(), oneLine),
+  ]
   for (const line of lines) prompter.progress(line === '' ? line : `  ${line}`)
   if (lines.some((line) => RIGHT_TO_LEFT.test(line)))
     prompter.progress(
@@ -37,17 +49,30 @@ export function showTerms(draft: ElectionDraft, prompter: Prompter): void {
       'It has TRANSLATIONS, which are not shown here and can mislead voters. ' +
         "Read them on the observers' page. Do not sign while that page lacks them.",
     )
+  if (lacksCompanion(record))
+    prompter.progress('It names RULES THAT THE NETWORK DOES NOT HAVE, so its result will name no winner.')
   if (isShortElection(draft))
     prompter.progress(`Voters have LESS THAN A DAY: it is open for ${durationText(closesAt - opensAt)}.`)
+}
+
+function translationLines(translations: Translations = {}): readonly string[] {
+  return Object.entries(translations).flatMap(([language, texts]) => [
+    `TRANSLATIONS that voters see (${language}):`,
+    ...Object.entries(texts).flatMap(([original, text]) => [
+      `   - ${oneLine(original)}`,
+      `     = ${oneLine(text)}`,
+    ]),
+    '',
+  ])
 }
 
 /**
  * Shows an election's terms to a registrar who is about to sign its roll. At a terminal, also asks for
  * confirmation.
  */
-export async function confirmTerms({ draft, roll }: ElectionRecord, prompter: Prompter): Promise<void> {
-  showTerms(draft, prompter)
-  if (roll !== undefined) return
+export async function confirmTerms(record: ElectionRecord, prompter: Prompter): Promise<void> {
+  showTerms(record, prompter)
+  if (record.roll !== undefined) return
   const what =
     'You are about to sign this roll. Sign only if voters were told the same, and have enough time.'
   if (await prompter.confirms([what])) return

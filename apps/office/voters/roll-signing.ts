@@ -229,7 +229,7 @@ export async function checkRoll(
         `election ${uuid} has accepted another roll, ` +
           `of ${record.roll.voters} voters, with hash ${toHex(record.roll.hash)}`,
       )
-    showTerms(record.draft, prompter)
+    showTerms(record, prompter)
     const isExchanged = await requireExchanged(client, uuid, { ...roll, file }, given, prompter)
     const comparison = await compare({ client, record })
     const isPublished = standing !== undefined

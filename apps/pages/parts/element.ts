@@ -38,14 +38,21 @@ export function present(children: readonly Child[]): readonly (Node | string)[] 
 /**
  * Creates an element for a text that an administrator wrote. If the text has a certified translation, the
  * translation is shown before the original. The browser is told to detect the original's writing direction,
- * and not to translate it.
+ * and not to translate it. `draw` makes the content of each version.
  */
-export function foreign(text: string): HTMLElement {
-  const original = element('span', { dir: 'auto', translate: 'no' }, inOrder(text))
+export function foreign(
+  text: string,
+  draw: (text: string) => readonly Child[] = (plain) => [plain],
+): HTMLElement {
+  const original = element('span', { dir: 'auto', translate: 'no' }, ...draw(inOrder(text)))
   const translation = translationOf(text)
   if (translation === undefined) return original
   original.className = 'original'
-  const translated = element('span', { dir: 'auto', lang: translation.language }, inOrder(translation.text))
+  const translated = element(
+    'span',
+    { dir: 'auto', lang: translation.language },
+    ...draw(inOrder(translation.text)),
+  )
   return element('span', { class: 'translated' }, translated, ' ', original)
 }
 

@@ -3,7 +3,9 @@
  * election's id and a hash of the voting code, but never the voter's answers or the code itself. If a
  * screen's data is gone, for example after a reload, an earlier screen is shown instead.
  */
+
 import type { Election } from '../../../client/pages.ts'
+import type { Companion } from '../../../core/election/rules/index.ts'
 import type { Screen } from '../parts/frame.ts'
 import { laterPart } from '../parts/opening.ts'
 import { codeOf } from '../parts/problem.ts'
@@ -142,15 +144,18 @@ async function begin(visit: Visit, wanted?: Wanted, step: Step = START): Promise
 }
 
 const loadKinds = laterPart(() => import('./kinds/kinds.ts'))
+const loadRules = laterPart(() => import('./rules.ts'))
 
 /**
- * Reads an election. If it has questions with rankings, grades, points or lists, also loads the script for
- * those questions. If `uuid` names an exchange, reads the election that the exchange belongs to.
+ * Reads an election. If it has rules, rankings, grades, points or lists, also loads the scripts for them.
+ * If `uuid` names an exchange, reads the election that the exchange belongs to.
  */
 export async function readElection(visit: Visit, voter: VotersClient, uuid: string): Promise<Election> {
   const named = await voter.election(uuid)
-  const election = named.exchangeFor === undefined ? named : await voter.election(named.exchangeFor)
+  const election: Election & Companion =
+    named.exchangeFor === undefined ? named : await voter.election(named.exchangeFor)
   const { questions } = election
+  if (election.rules !== undefined) visit.rules ??= await (await loadRules()).openRules(visit)
   if (questions.every(({ kind }) => kind === undefined)) return election
   visit.kinds ??= await (await loadKinds()).openKinds(visit.addTexts, voter.methodOf)
   return { ...election, questions: questions.map(visit.kinds.allowed) }

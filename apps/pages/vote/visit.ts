@@ -2,7 +2,9 @@
  * The state of a voter's visit to the page: the current step, the voting code and the choices. This state is
  * kept only in memory, so it is gone when the page is closed.
  */
+
 import type { Election, ListedElection, PreparedBallot, Voter } from '../../../client/pages.ts'
+import type { Companion } from '../../../core/election/rules/index.ts'
 import type { Texts as CommonTexts } from '../../locales/compiled/pages.ts'
 import type { Texts } from '../../locales/compiled/vote.ts'
 import type { Language } from '../../locales/index.ts'
@@ -82,6 +84,16 @@ export type VotersClient = Pick<
     ownerOf(code: string): string
   }
 
+/** Draws the rules of the current election. `place` is the index of a question. */
+export interface ShownRules {
+  quorum(): Child
+  of(place: number): Child
+  /** Draws the cost of an answer, if the question is a budget. */
+  cost(place: number, answer: number): Child
+  /** Says what the chosen answers cost together, if the question is a budget. */
+  sum(place: number, choice: Choice): string | undefined
+}
+
 /** A voter's visit to the page. */
 export interface Visit {
   readonly language: () => Language
@@ -113,6 +125,8 @@ export interface Visit {
   election?: Election | undefined
   /** The handlers for rankings, grades, points and lists. Loaded only if the election has such a question. */
   kinds?: Kinds
+  /** Loaded only if the election has rules. */
+  rules?: ShownRules
   /** Loads the enrolment module if it is needed. */
   readonly enrolments?: Enrolments | undefined
   /** Handles enrolment. Set only if the election needs it. */
@@ -145,7 +159,7 @@ export function ownBallot({ ownBallots, election, owner }: Visit): OwnBallot | u
 }
 
 /** Returns the visit's election. Throws if called before an election has been chosen. */
-export function electionOf({ election }: Visit): Election {
+export function electionOf({ election }: Visit): Election & Companion {
   if (election === undefined) throw new Error('no election is chosen yet')
   return election
 }

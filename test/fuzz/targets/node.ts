@@ -238,13 +238,28 @@ export function commandFiles(): readonly Target[] {
     administrator: 'Ada',
     credentialAuthority: 'Bo',
   }
+  const rules = [
+    { motion: { for: 'Ada', against: 'Bo' }, majority: ['at least 2/3 of valid votes'] },
+    { seats: 3, method: 'dhondt', threshold: 'at least 5%', tieOrder: ['Bo', 'Ada'] },
+    { budget: 9, currency: 'EUR', costs: { Ada: 4, Bo: 6 }, tooCostly: 'skip', ties: 'cheaper-first' },
+  ]
+  const ruled = {
+    ...draft,
+    questions: rules.map((rule) => ({ ...questions[0], ...rule })),
+    quorum: 'at least 3 voters',
+    eligible: 9,
+  }
   const fields = [
     { trustees: full.trustees, trusteeThreshold: 2, mandatoryTrustees: full.mandatoryTrustees },
     {},
   ]
   return [
     ofJson(
-      { name: 'draft file', covers: 'apps/office/drafts/draft-file.ts readDraft', samples: [draft, full] },
+      {
+        name: 'draft file',
+        covers: 'apps/office/drafts/draft-file.ts readDraft',
+        samples: [draft, full, ruled],
+      },
       (json) => readDraft(json, surroundings),
     ),
     ofJson(

@@ -5,6 +5,7 @@ import { custodySection } from '../../../apps/desk/elections/custody.ts'
 import { termsSection } from '../../../apps/desk/elections/terms.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { showTerms } from '../../../apps/office/records/terms.ts'
+import { ENGLISH_RULES } from '../../../client/rules/index.ts'
 import { exchangeQuestion } from '../../../core/election/internal.ts'
 import { checkTransaction } from '../../../core/ledger/index.ts'
 import { type ChainCommands, withChainCommands } from '../../support/client/chain-commands.ts'
@@ -37,6 +38,8 @@ function withElection(ms: number, use: (commands: ChainCommands, rolls: () => nu
     await use(commands, () => recordOf(chain, uuid).rolls.length)
   })
 }
+
+const WORDS = { ...ENGLISH_RULES, texts: TEXTS }
 
 describe('an election whose times differ from those in the file of its administrator', () => {
   it('is shown as the chain has it to registrars who publish, check or sign its roll @long', () =>
@@ -94,12 +97,12 @@ describe('an election whose times differ from those in the file of its administr
     const draft = aDraft({ questions: [{ type: 'NonHomomorphic', question: 'Council', answers, extra }] })
     const linesOf = (shown: typeof draft): string => {
       const lines: string[] = []
-      showTerms(shown, { progress: (line: string) => lines.push(line) } as never)
+      showTerms({ draft: shown }, { progress: (line: string) => lines.push(line) } as never)
       return lines.join('\n')
     }
     assert.match(linesOf(draft), /no blank vote.*RIGHT TO LEFT/s)
     assert.doesNotMatch(linesOf(aDraft()), /RIGHT TO LEFT/)
-    assert.match(termsSection(TEXTS, draft, 'Town', 'UTC').text, /cannot leave this question blank/)
+    assert.match(termsSection(WORDS, { draft }, 'Town', 'UTC').text, /cannot leave this question blank/)
   })
 
   it('is shown with each of its grades, and with a warning of its translations', () => {
@@ -113,9 +116,12 @@ describe('an election whose times differ from those in the file of its administr
       questions: [{ type: 'NonHomomorphic', question: 'Council', answers: ['A', 'B'], extra }],
     })
     const lines: string[] = []
-    showTerms(draft, { progress: (line: string) => lines.push(line) } as never)
+    showTerms({ draft }, { progress: (line: string) => lines.push(line) } as never)
     assert.match(lines.join('\n'), /grade 2 of 2: Good, Poor.*TRANSLATIONS/s)
-    assert.match(termsSection(TEXTS, draft, 'Town', 'UTC').text, /<li><bdi>Good, Poor<.*has translations/s)
+    assert.match(
+      termsSection(WORDS, { draft }, 'Town', 'UTC').text,
+      /<li><bdi>Good, Poor<.*has translations/s,
+    )
   })
 
   it('cannot hide a question from the terms by making it look like an exchange', () => {
@@ -129,7 +135,7 @@ describe('an election whose times differ from those in the file of its administr
 
   it('is shown at the desk with its length, and with a warning if that is short', () => {
     const shown = (ms: number): string =>
-      termsSection(TEXTS, aDraft({ opensAt, closesAt: opensAt + ms }), 'Town', 'UTC').text
+      termsSection(WORDS, { draft: aDraft({ opensAt, closesAt: opensAt + ms }) }, 'Town', 'UTC').text
     assert.match(shown(60_000), /Voting ends.*<br>1 minute<.*less than a day/s)
     assert.match(shown(1.5 * DAY_MS), /<br>1 day, 12 hours</)
     assert.doesNotMatch(shown(DAY_MS), /less than a day/)

@@ -42,6 +42,19 @@ describe('a vote in words', () => {
     await assert.rejects(askAnswers([POOL], aPerson('1', 'no'), context), /nothing was encrypted/)
   })
 
+  it('is asked for with the rule and the costs of a budget, and repeated with its sum', async () => {
+    const lines: string[] = []
+    const rule = {
+      kind: 'budget',
+      amount: 90,
+      currency: 'EUR',
+      costs: [60, 5, 40],
+      tooCostly: 'skip',
+    } as const
+    await askAnswers([WHO], aPerson('ada, 3', 'yes'), { progress: (line) => void lines.push(line) }, [rule])
+    assert.match(lines.join('\n'), /The budget is 90\sEUR.*60\sEUR: Ada.*Your projects cost 100\sEUR/s)
+  })
+
   it('gives answers their places in the order of typing', () => {
     const names = ['Red', 'Green', 'Blue', 'Black']
     const rules = { hasEqualPlaces: true, isBlankAllowed: true }

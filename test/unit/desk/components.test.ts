@@ -67,6 +67,7 @@ async function examplesPage(language: string, text: string): Promise<string> {
     checkbox: f.checkbox('blank', text, true),
     labelFor: f.labelFor('zone', text),
     select: f.select({ id: 'zone', name: 'zone', chosen: 'b', options }),
+    selectField: f.selectField({ name: 'rule', label: text, chosen: 'b', options }, { rule: text }),
     fieldGroup: f.fieldGroup(html`${text}`, f.field({ name: 'votes', label: text, type: 'number' })),
     readyText: f.readyText(texts, 'notice', text, text),
   }

@@ -50,18 +50,25 @@ function choicesOf(visit: Visit, change: (place: number) => Child = () => undefi
       'div',
       {},
       element('dt', { id: `question-${place + 1}` }, foreign(question.question)),
-      element('dd', {}, wordsOf(visit, question, choices[place] ?? NO_CHOICE)),
+      element('dd', {}, ...wordsOf(visit, place, choices[place] ?? NO_CHOICE)),
       change(place),
     )
   return element('dl', { class: 'answers' }, ...electionOf(visit).questions.map(row))
 }
 
-function wordsOf(visit: Visit, question: Question, choice: Choice): Child {
+function wordsOf(visit: Visit, place: number, choice: Choice): readonly Child[] {
   const texts = visit.texts()
-  if (choice.isBlank) return element('ul', {}, element('li', {}, texts.blankVote))
-  if (isSkipped(choice)) return texts.nothingChosen
-  const chosen = choice.answers.map((answer) => element('li', {}, foreign(question.answers[answer] ?? '')))
-  return visit.kinds?.of(question)?.words?.(question, choice) ?? element('ul', {}, ...chosen)
+  const question = electionOf(visit).questions[place]!
+  if (choice.isBlank) return [element('ul', {}, element('li', {}, texts.blankVote))]
+  if (isSkipped(choice)) return [texts.nothingChosen]
+  const chosen = choice.answers.map((answer) =>
+    element('li', {}, foreign(question.answers[answer] ?? ''), visit.rules?.cost(place, answer)),
+  )
+  const sum = visit.rules?.sum(place, choice)
+  return [
+    visit.kinds?.of(question)?.words?.(question, choice) ?? element('ul', {}, ...chosen),
+    sum !== undefined && element('p', { class: 'quiet' }, sum),
+  ]
 }
 
 function changeButton(visit: Visit, place: number): HTMLElement {

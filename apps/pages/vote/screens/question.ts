@@ -8,6 +8,7 @@ import { rangeValues } from '../../../locales/index.ts'
 import { button, element, foreign, form } from '../../parts/element.ts'
 import type { Screen } from '../../parts/frame.ts'
 import { MISTAKES, mistakeSummary } from '../../parts/problem.ts'
+import { prose } from '../../parts/prose.ts'
 import { type Choice, excessOf, isSingle, isSkipped, NO_CHOICE } from '../choices.ts'
 import type { Asking, Kind } from '../kinds/kind.ts'
 import { electionOf, forgetBallot, type Say, type Step, type Visit } from '../visit.ts'
@@ -36,19 +37,26 @@ export function questionScreen(visit: Visit, step: QuestionStep, mistake?: Mista
     {},
     element('span', { class: 'place' }, texts.place({ place: step.place + 1, all: questions.length })),
     ' ',
-    foreign(question.question),
+    prose(question.question),
   )
   const wrong = mistake?.say(texts)
   const kind = visit.kinds?.of(question)
   const asking = askingOf(visit, step, mistake !== undefined)
   const clear = button(texts.clear, () => takeBack(visit, step), { id: 'clear', class: 'plain' })
+  const rules = visit.rules?.of(step.place)
+  const about = [rules && 'rules', 'range', wrong && 'mistake'].filter(Boolean).join(' ')
+  const answerRow = (answer: string, place: number): HTMLElement => {
+    const cost = visit.rules?.cost(step.place, place)
+    return row(visit, step, place, cost ? element('span', {}, foreign(answer), cost) : foreign(answer))
+  }
   const fieldset = element(
     'fieldset',
-    { 'aria-describedby': wrong === undefined ? 'range' : 'range mistake' },
+    { 'aria-describedby': about },
     element('legend', {}, heading),
+    rules,
     element('p', { id: 'range', class: 'hint' }, kind?.hint(question) ?? texts.range(rangeValues(min, max))),
     wrong !== undefined && element('p', { id: 'mistake', class: 'mistake' }, wrong),
-    ...(kind?.controls?.(asking) ?? answers.map((answer, place) => row(visit, step, place, foreign(answer)))),
+    ...(kind?.controls?.(asking) ?? answers.map(answerRow)),
     ...(blank
       ? [element('p', { class: 'or' }, texts.or), row(visit, step, BLANK, element('span', {}, texts.blank))]
       : []),
@@ -56,6 +64,7 @@ export function questionScreen(visit: Visit, step: QuestionStep, mistake?: Mista
   const fields = form(
     () => next(visit, step),
     fieldset,
+    visit.rules?.sum(step.place, NO_CHOICE) !== undefined && element('p', { id: 'sum' }),
     ...(kind?.below?.(asking) ?? []),
     kind !== undefined || isSingle(question) ? clear : element('p', { id: 'count', class: 'quiet' }),
     element(
@@ -116,7 +125,8 @@ function choose(visit: Visit, step: QuestionStep, place: number, isChosen: boole
   if (after.isBlank && before.answers.length > 0) visit.frame.say(texts.blankChosen)
   else if (visit.kinds?.of(question) !== undefined) return
   else if (before.isBlank && !after.isBlank && isChosen) visit.frame.say(texts.blankTakenBack)
-  else visit.frame.say(countText(visit, question, after))
+  else
+    visit.frame.say([countText(visit, question, after), visit.rules?.sum(step.place, after)].join(' ').trim())
 }
 
 /** Returns the choice after an answer was ticked or unticked. A blank vote excludes all answers. */
@@ -148,6 +158,8 @@ function show(visit: Visit, step: QuestionStep, root: ParentNode): void {
   if (clear !== null) clear.hidden = isSkipped(choice)
   const count = root.querySelector('#count')
   if (count !== null) count.textContent = countText(visit, question, choice)
+  const sum = root.querySelector('#sum')
+  if (sum !== null) sum.textContent = visit.rules?.sum(step.place, choice) ?? ''
   visit.kinds?.of(question)?.show?.(askingOf(visit, step), root)
 }
 

@@ -5,6 +5,7 @@ import type { Election, ListedElection } from '../../../../client/pages.ts'
 import { button, type Child, element, foreign } from '../../parts/element.ts'
 import type { Screen } from '../../parts/frame.ts'
 import { errorDetails, errorText } from '../../parts/problem.ts'
+import { prose } from '../../parts/prose.ts'
 import { writeTime } from '../../parts/times.ts'
 import { type OwnBallot, UNKNOWN_OWNER } from '../receipts.ts'
 import { plainCode } from '../typing.ts'
@@ -71,11 +72,14 @@ export function listScreen(visit: Visit): Screen {
 export function startScreen(visit: Visit): Screen {
   const election = electionOf(visit)
   const { name, description } = election
-  const about = description !== '' && element('p', {}, foreign(description))
+  const about = description !== '' && element('p', {}, prose(description))
   const heading = element('h1', {}, foreign(name))
   const { enrolment } = visit
   const state = (hasOtherLink(visit) ? undefined : enrolment?.start()) ?? stateOf(visit, election)
-  return { title: name, body: [heading, about, ...state, enrolment?.end(), otherLinks(visit)] }
+  return {
+    title: name,
+    body: [heading, about, visit.rules?.quorum(), ...state, enrolment?.end(), otherLinks(visit)],
+  }
 }
 
 function stateOf(visit: Visit, election: Election): readonly Child[] {

@@ -1,0 +1,142 @@
+/** Choosing the rules of a draft at the desk. */
+import { strict as assert } from 'node:assert'
+import {
+  type DraftContent,
+  draftContent,
+  finishedQuestions,
+  type RuleFields,
+} from '../../../apps/desk/draft/content.ts'
+import { draftForm, draftFrom } from '../../../apps/desk/draft/form.ts'
+import { mistakesInRules } from '../../../apps/desk/draft/rule-mistakes.ts'
+import type { Form } from '../../../apps/desk/forms.ts'
+import { trialElection } from '../../../apps/desk/trial/draft.ts'
+import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
+import { atADesk, type Browser, PASSPHRASE } from '../../support/desk/desk.ts'
+import { beginDraft, DRAFT, formFields, WRITTEN } from '../../support/desk/desk-drafts.ts'
+
+type Typed = Readonly<Record<string, string>>
+
+const MOTION = { motion: { for: 'C', against: 'A' }, majority: 'at least 2/3 of valid votes' }
+const BUDGET = { budget: 90, currency: 'EUR', costs: { A: 30, B: 20, C: 10 }, tooCostly: 'stop' }
+
+const draftWith = (rule: RuleFields, more: Partial<DraftContent> = {}): DraftContent =>
+  draftContent.parse({
+    ...DRAFT,
+    questions: [{ question: 'Q', answers: ['A', 'B', 'C'], min: 1, max: 1, ...rule }],
+    ...more,
+  })
+
+/** Returns the fields of a form, with the option that a browser would send for each list. */
+function allFields(page: string): Typed {
+  const lists = [...page.matchAll(/<select id="([^"]+)"(.*?)<\/select>/gs)].map(([, name, options = '']) => {
+    const [, value] = /value="([^"]*)" selected/.exec(options) ?? /value="([^"]*)"/.exec(options) ?? []
+    return [name, value]
+  })
+  return { ...formFields(page), ...Object.fromEntries(lists) }
+}
+
+/** Draws a draft's form, and submits it with these changes. */
+function edited(draft: DraftContent, changes: Typed = {}): DraftContent {
+  const page = draftForm(TEXTS, { draft, version: '', mistakes: {}, warnings: [], hasRules: true }).text
+  const fields = { ...allFields(page), ...changes }
+  const form: Partial<Form> = { names: Object.keys(fields), text: (name) => fields[name] ?? '' }
+  return draftFrom(form as Form, draft)
+}
+
+const wrongFields = (draft: DraftContent): readonly string[] => Object.keys(mistakesInRules(draft, TEXTS))
+
+/** Publishes a yes/no question with the form's defaults and these changes. Returns the draft's page. */
+async function published(browser: Browser, changes: Typed = {}): Promise<string> {
+  const { election = '' } = await beginDraft(browser)
+  const address = `draft?election=${election}`
+  await browser.send('draft', {
+    ...allFields((await browser.open(address)).text),
+    ...WRITTEN,
+    ...changes,
+    does: 'check',
+  })
+  await browser.send('publish', { election, name: WRITTEN.name, passphrase: PASSPHRASE })
+  return (await browser.open(address)).text
+}
+
+describe("the rules in a draft's form", () => {
+  it('stay the same if the clerk changes nothing', () => {
+    const bases = ['valid votes', 'all ballots', 'eligible voters']
+    for (const draft of [
+      draftWith(MOTION, { quorum: 'more than 30 weight' }),
+      draftWith({ ...MOTION, majority: bases.map((base) => `more than 3/5 of ${base}`) }, { eligible: 7 }),
+      draftWith({ seats: 2, majority: 'at least 1/2 of all ballots', tieOrder: ['C', 'A', 'B'] }),
+      draftWith({ seats: 9, method: 'sainte-lague', threshold: 'at least 5%', ties: 'answer-order' }),
+      draftWith({ ...BUDGET, minimumVotes: 3, ties: 'cheaper-first' }),
+      draftWith({}, { quorum: 'at least 1/2 of total weight', eligible: { people: 3, weight: 9 } }),
+      draftWith(
+        {},
+        {
+          questions: [{ question: 'Q', answers: ['A', 'B'], method: 'instant-runoff', mistakes: 'skip-all' }],
+        },
+      ),
+    ]) {
+      assert.ok(finishedQuestions(draft).rules)
+      assert.deepEqual(finishedQuestions(edited(draft)), finishedQuestions(draft))
+      assert.deepEqual(trialElection(draft, 0, TEXTS).rules, finishedQuestions(draft).rules)
+      assert.deepEqual(wrongFields(edited(draft)), [])
+    }
+  })
+
+  it('are not added to a draft that has none', () => {
+    assert.equal(JSON.stringify(edited(draftWith({}))), JSON.stringify(draftWith({})))
+  })
+
+  it('follow their answers when one is renamed or removed', () => {
+    const changes = { 'answer-1-3': 'Aye', does: 'remove-answer-1-2' }
+    const fieldsOf = (rule: RuleFields): RuleFields => edited(draftWith(rule), changes).questions[0]!
+    assert.deepEqual(fieldsOf(MOTION).motion, { for: 'Aye', against: 'A' })
+    assert.deepEqual(fieldsOf(BUDGET).costs, [30, 10])
+    assert.deepEqual(wrongFields(edited(edited(draftWith(MOTION), { does: 'remove-answer-1-3' }))), ['for-1'])
+  })
+
+  it('name the field that is wrong, while the preview still shows the question', () => {
+    for (const [rule, changes, field] of [
+      [MOTION, { 'majority-1-1': 'typedAtLeast', 'majority-1-1-amount': '66,7 %' }, 'majority-1-1'],
+      [MOTION, { 'majority-1-2': 'overHalf' }, 'majority-1-2'],
+      [MOTION, { 'against-1': '3' }, 'against-1'],
+      [MOTION, { 'max-1': '2' }, 'max-1'],
+      [BUDGET, { 'cost-1-2': '91' }, 'cost-1-2'],
+      [BUDGET, { 'budget-1': '1.000' }, 'budget-1'],
+      [BUDGET, { 'currency-1': '000 EUR' }, 'currency-1'],
+      [{ seats: 1 }, { 'places-1': '1001' }, 'places-1'],
+      [{ seats: 1 }, { 'ties-1': 'typed', 'ties-1-order': 'A\nB' }, 'ties-1-order'],
+      [{}, { quorum: 'typedAtLeast', 'quorum-amount': '25' }, 'quorum'],
+      [{}, { quorum: 'half', access: 'log-in' }, 'eligible'],
+    ] as const) {
+      const draft = edited(draftWith(rule), changes)
+      assert.deepEqual(wrongFields(draft), [field])
+      assert.equal(trialElection(draft, 0, TEXTS).questions.length, 1)
+    }
+  })
+
+  for (const [what, changes] of [
+    ['an election', {}],
+    ['an election with an exchange @long', { access: 'hidden', eligible: '40' }],
+  ] as const)
+    it(`are published with ${what}`, () =>
+      atADesk(
+        async ({ browser }) => {
+          const page = await published(browser, { quorum: 'half', ...changes })
+          assert.match(page, /is published.*motion needs more than half.*Quorum/s)
+        },
+        { protocolVersion: 4 },
+      ))
+
+  it('are not offered on an older network, and the form says why @long', () =>
+    atADesk(
+      async ({ browser }) => {
+        const { election } = await beginDraft(browser)
+        const { text } = await browser.open(`draft?election=${election}`)
+        assert.match(text, /cannot certify majorities/)
+        assert.doesNotMatch(text, /decides-1/)
+        assert.match(await published(browser), /is published/)
+      },
+      { protocolVersion: 3 },
+    ))
+})

@@ -5,8 +5,8 @@ import { OfficeError, ofFile, orFail } from '../error.ts'
 import type { Prompter } from '../prompter.ts'
 import { count, oneLine } from '../text.ts'
 import { type KnownBallots, prepared } from './known.ts'
+import { loadFiles } from './load-files.ts'
 import { checkSize, refusing } from './rankings.ts'
-import { readFiles } from './read-files.ts'
 import { type CountOptions, planOf } from './settings.ts'
 
 export interface CountedFile extends KnownBallots {
@@ -27,7 +27,7 @@ export async function countFiles(
   options: CountOptions,
   prompter: Prompter,
 ): Promise<FileCount> {
-  const read = await readFiles(paths, options)
+  const read = await loadFiles(paths, options)
   const plan = planOf(read, options)
   const { method, answers, grades, settings } = plan
   const { mistakes, most } = settings

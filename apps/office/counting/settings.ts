@@ -3,8 +3,8 @@ import type { CountSettings, Method, Mistakes } from '../../../core/election/cou
 import { usageError } from '../error.ts'
 import { wordKey } from './cells.ts'
 import { KINDS, mistakesOf } from './kinds.ts'
+import type { LoadedFile } from './load-files.ts'
 import type { ReadRankingsOptions } from './read.ts'
-import type { ReadFile } from './read-files.ts'
 
 export interface CountOptions extends ReadRankingsOptions {
   readonly seats?: number
@@ -34,7 +34,7 @@ export interface CountPlan {
 }
 
 /** Returns how to count. An option overrides the files, and the files must agree with each other. */
-export function planOf(files: readonly ReadFile[], options: CountOptions): CountPlan {
+export function planOf(files: readonly LoadedFile[], options: CountOptions): CountPlan {
   const first = files[0]!
   const method = options.method ?? agreed(files, '--method', (file) => file.method)
   if (method === undefined)
@@ -75,9 +75,9 @@ export function planOf(files: readonly ReadFile[], options: CountOptions): Count
 
 /** Returns the one value that the files state, if any does. */
 function agreed<T>(
-  files: readonly ReadFile[],
+  files: readonly LoadedFile[],
   option: string,
-  stated: (file: ReadFile) => T | undefined,
+  stated: (file: LoadedFile) => T | undefined,
 ): T | undefined {
   const values = [...new Set(files.map(stated))].filter((value) => value !== undefined)
   if (values.length > 1) throw usageError(`the files state ${values.join(' and ')}; choose with ${option}`)

@@ -13,12 +13,12 @@ import { type ReadRankingsOptions, readRankings } from './read.ts'
 
 type Options = ReadRankingsOptions & { readonly mistakes?: Mistakes }
 
-export interface ReadFile extends Rankings {
+export interface LoadedFile extends Rankings {
   readonly file: string
 }
 
 /** Reads files, archives first. The first one tells the readers of the others the answers, grades and method. */
-export async function readFiles(files: readonly string[], options: Options): Promise<readonly ReadFile[]> {
+export async function loadFiles(files: readonly string[], options: Options): Promise<readonly LoadedFile[]> {
   const inputs: { file: string; path: string; bytes: Uint8Array }[] = []
   for (const file of files) {
     const bytes = await readInput(file, ARCHIVE_BYTES_MAX)
@@ -28,7 +28,7 @@ export async function readFiles(files: readonly string[], options: Options): Pro
     inputs.push({ file, path, bytes })
   }
   inputs.sort((one, other) => Number(isArchive(other.bytes)) - Number(isArchive(one.bytes)))
-  const all: ReadFile[] = []
+  const all: LoadedFile[] = []
   let known = options
   for (const { file, bytes } of inputs) {
     const read = await withRules(file, ofFile(file, readRankings(bytes, known)), options)

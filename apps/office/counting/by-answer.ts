@@ -33,7 +33,8 @@ export function byAnswer(
       (column, i) =>
         number(cells[column.at] ?? '') ??
         fault(
-          `line ${line}: ${quote(cells[column.at]!)} for ${answers[i]} is neither a whole number nor a mark; ` +
+          `line ${line}: ${quote(cells[column.at]!)} for ${answers[i]} ` +
+            'is neither a whole number nor a mark; ' +
             `correct the cell, give ${leaveOutText(column)}, or name the words for grades, best first: ` +
             '--grades "Good, Fair, Poor"',
         ),
@@ -132,7 +133,8 @@ function refuseUnclear(
   }
   if (used.length === 1)
     fault(
-      `${columnText(used[0]!)} is its only answer; confirm that with --answers, or give --places if its cells are answers`,
+      `${columnText(used[0]!)} is its only answer; ` +
+        'confirm that with --answers, or give --places if its cells are answers',
     )
   if (share === 1 || !hasPlaces(options)) return
   for (const at of table.rows[0]!.cells.keys()) {
@@ -143,7 +145,8 @@ function refuseUnclear(
     ])
     if (strictShare(completed) > Math.max(share, NEARLY_ALL))
       fault(
-        `column ${at + 1} has the places that the other columns lack; name all answers with --answers, and one that does not count also with --withdraw`,
+        `column ${at + 1} has the places that the other columns lack; ` +
+          'name all answers with --answers, and one that does not count also with --withdraw',
       )
   }
 }

@@ -1,4 +1,7 @@
-/** Reads spreadsheets whose cells name answers: a column for each place, or one column for the whole ballot. */
+/**
+ * Reads spreadsheets whose cells name answers: a column for each place, or one column for the whole
+ * ballot.
+ */
 import { kindOf } from '../reading/headings.ts'
 import { canBeAnswer, TURNED } from './by-answer.ts'
 import { isAmong, isEmptyPlace, isStamp, placeIn, remembering, wordKey } from './cells.ts'

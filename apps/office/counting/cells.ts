@@ -27,7 +27,10 @@ const NO_MARK = /^(?:no|false|nein|falsch|non|faux|não|☐)$/
 const EMPTY = /^[([<]?(?:[-–—]*|under[ _-]?vot(?:es?|ed)|skipped|blank|#?n\/a|null)[)\]>]?$/
 const OVERVOTE = /^[([<]?over[ _-]?vot(?:es?|ed)[)\]>]?$/
 
-/** Returns a key for comparing names that ignores case, spaces, the form of quotes and the script of digits. */
+/**
+ * Returns a key for comparing names that ignores case, spaces, the form of quotes and the script of
+ * digits.
+ */
 export function wordKey(text: string): string {
   return normalised(text, 'NFKC')
     .replace(/[٠-٩۰-۹]/g, (digit) => String(digit.charCodeAt(0) % 16))

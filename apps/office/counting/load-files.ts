@@ -17,7 +17,10 @@ export interface LoadedFile extends Rankings {
   readonly file: string
 }
 
-/** Reads files, archives first. The first one tells the readers of the others the answers, grades and method. */
+/**
+ * Reads files, archives first. The first one tells the readers of the others the answers, grades and
+ * method.
+ */
 export async function loadFiles(files: readonly string[], options: Options): Promise<readonly LoadedFile[]> {
   const inputs: { file: string; path: string; bytes: Uint8Array }[] = []
   for (const file of files) {

@@ -15,7 +15,10 @@ export interface Rankings {
   readonly ballots: readonly Ballot[]
   /** The line or row number of each ballot, if the format has lines. */
   readonly lines?: readonly number[]
-  /** The places of each ballot that has an overvote or names an answer twice. Numbers cannot express these. */
+  /**
+   * The places of each ballot that has an overvote or names an answer twice. Numbers cannot express
+   * these.
+   */
   readonly irregular?: ReadonlyMap<Ballot, readonly Place[]>
   /** The meaning of the numbers, if the file shows it. A list of `names` is a ranking or a set of marks. */
   readonly kind?: Kind | 'names'

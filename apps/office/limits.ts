@@ -29,6 +29,8 @@ export const VOTERS_BYTES_MAX: number = 128 * 1024 * 1024
 export const ROLL_BYTES_MAX: number = 128 * 1024 * 1024
 /** Maximum number of names or faulty lines that one error message lists. */
 export const PAPER_FAULTS_MAX = 10
+/** Maximum number of differences that are shown between two counts of the paper ballots. */
+export const PAPER_DIFFERENCES_MAX = 100
 /** Maximum size of a file with the totals of paper ballots: 512 answers with ten digits each. */
 export const PAPER_COUNT_BYTES_MAX: number = 64 * 1024
 /** Maximum size of an archive that is read into one buffer. */

@@ -56,9 +56,14 @@ export function defineElection(program: Command): void {
 const PAPER_HELP = `
 "ballots" is the number of paper ballots in the box, invalid ones included. "result" has a list for each
 question, with the votes for each answer. If blank votes are allowed, their number comes first. \`election
-result --json\` prints results in the same form. For rankings and grades, the list is empty: count those
-ballots with \`psephos count FILE\`. People count the paper ballots. The network does not add them to the
-electronic result: it shows electronic votes, paper votes and the sum.
+result --json\` prints results in the same form. For rankings and grades, the list is empty.
+
+An election with rules, rankings or grades takes more fields, from protocol version 4 on:
+  "rankings": {"2": "mayor.csv"}   a ballot file for each ranked or graded question, by its number. The path
+                                   starts at the count file. These ballots become public
+  "invalid": [3, 0]                the invalid ballots of each question, unless they follow from the rest
+  "weight": 4200                   the total weight of the paper ballots, if voters have weights. Votes and
+                                   invalid ballots are then weights, too
 
 As many registrars as must sign the roll give this command, each with the count that they have seen. The
 totals are valid once these registrars agree. They cannot exceed the roll. A registrar who made a mistake

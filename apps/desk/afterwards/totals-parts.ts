@@ -3,69 +3,82 @@
  * signs, and the view afterwards.
  */
 
-import { choiceNames } from '../../../core/election/index.ts'
-import { agreedTotals, type ElectionRecord, type PaperTotals } from '../../../core/ledger/index.ts'
-import { foreign, type Html, html } from '../../office/html.ts'
 import {
+  agreedTotals,
   areSameTotals,
+  type ElectionRecord,
+  type PaperTotals,
+} from '../../../core/ledger/index.ts'
+import { foreign, type Html, html } from '../../office/html.ts'
+import { ballotsIn, type CountingSheet } from '../../office/records/paper-figures.ts'
+import {
   type Doubt,
   doubtsAbout,
   fateOf,
   lastTotals,
   revealsVotes,
+  rivalTotals,
 } from '../../office/records/paper-standing.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
 import { awaitedHtml } from '../elections/tasks-page.ts'
-import { versionOf } from '../folder/json-file.ts'
 import { actions, largePanel, linkButton, list, panel, paragraph, stack } from '../frame/components.ts'
 import { button, electionForm, hidden, passphraseField } from '../frame/fields.ts'
 import { linkTo, type Mistakes, type Visit } from '../page.ts'
 import { tasksOf } from '../tasks/index.ts'
-import { totalsHtml } from './totals-tables.ts'
-import { type Row, rowsOf, type Step, type Typed, totalsOf } from './typed.ts'
+import { differencesHtml, totalsHtml } from './totals-tables.ts'
+import { progressOf, rankedOf, type Step, type Typed, totalsOf } from './typed.ts'
+import { pilesIn } from './typed-lines.ts'
 
 /** This registrar's progress in typing and signing the paper totals. */
 export interface Counting {
   readonly record: ElectionRecord
+  readonly sheet: CountingSheet
   readonly registrar: Uint8Array
   readonly typed: Typed
   readonly step: Step
 }
 
-/** Returns the label of a row, without the text of its question. */
-export function labelOf(blank: string, ballots: string, { draft }: ElectionRecord, row: Row): string {
-  const question = draft.questions[row.question ?? -1]
-  if (question === undefined || row.choice === undefined) return ballots
-  return choiceNames(question, blank)[row.choice]!
-}
-
-/** Returns the label of a row, preceded by the text of its question. */
-export function placeOf(blank: string, ballots: string, record: ElectionRecord, row: Row): Html {
-  const question = record.draft.questions[row.question ?? -1]
-  const label = foreign(labelOf(blank, ballots, record, row))
-  return question === undefined ? label : html`${foreign(question.question)} ${label}`
+/** Says how each ballot file was read. */
+export function broughtHtml({ paperTotals: t }: Visit['texts'], { sheet, typed }: Counting): Html {
+  const panels = rankedOf(sheet).map(({ key, question }) => {
+    const file = typed.files?.[key]
+    if (file === undefined) return undefined
+    const count = ballotsIn(pilesIn(question, typed.piles?.[key] ?? ''))
+    return largePanel([
+      paragraph(
+        html`<strong>${foreign(question.question)}</strong> ${t.fileRead({ file: file.name, count })}`,
+      ),
+      file.spoiled > 0 && paragraph(t.spoiled({ count: file.spoiled })),
+      list(file.account, 'bullets', { lang: 'en', dir: 'ltr' }),
+    ])
+  })
+  return stack(panels)
 }
 
 /** Draws the paper totals, warnings about implausible numbers, and the form for signing. */
 export function signing(
   { texts }: Visit,
-  { uuid }: ElectionVisit,
-  { record, registrar, typed }: Counting,
+  election: ElectionVisit,
+  counting: Counting,
   mistakes: Mistakes,
 ): Html {
   const t = texts.paperTotals
-  const totals = totalsOf(record.draft.questions, typed.settled)!
+  const { record, sheet, registrar, typed } = counting
+  const totals = totalsOf(sheet, typed)!
   const doubts = doubtsAbout(record, totals).map((doubt) => doubtText(texts, record, totals, doubt))
   const warning = largePanel([paragraph(t.doubtful), list(doubts)])
   return stack([
-    paragraph(t.same),
-    totalsHtml(texts, record, totals),
+    broughtHtml(texts, counting),
+    paragraph(typed.files === undefined ? t.same : t.sameWithFile),
+    totalsHtml(texts, sheet, totals),
     doubts.length > 0 && warning,
+    rivalsHtml(texts, election, counting, totals),
+    rankedOf(sheet).length > 0 && paragraph(t.published),
     revealsVotes(totals) && panel(t.revealing),
     lastTotals(record, registrar) !== undefined && paragraph(t.replaces),
-    othersAgreedHtml(texts, record, totals),
-    electionForm('totals', uuid, [
-      hidden('seen', versionOf(typed)),
+    othersAgreedHtml(texts, counting, totals),
+    electionForm('totals', election.uuid, [
+      hidden('seen', progressOf(typed)),
       passphraseField(texts, 'registrar', mistakes),
       actions(button(t.sign({ ballots: totals.ballots }), 'sign')),
     ]),
@@ -75,24 +88,24 @@ export function signing(
 /** Shows the totals that the registrars have agreed on, if they differ from `totals`. */
 function othersAgreedHtml(
   texts: Visit['texts'],
-  record: ElectionRecord,
+  { record, sheet }: Counting,
   totals: PaperTotals,
 ): Html | undefined {
   const agreed = agreedTotals(record)
   if (agreed === undefined || areSameTotals(agreed, totals)) return undefined
-  return stack([paragraph(texts.paperTotals.othersAgreed), totalsHtml(texts, record, agreed)])
+  return stack([paragraph(texts.paperTotals.othersAgreed), totalsHtml(texts, sheet, agreed)])
 }
 
 function doubtText(
-  { paperTotals }: Visit['texts'],
+  { paperTotals: t }: Visit['texts'],
   record: ElectionRecord,
   totals: PaperTotals,
   doubt: Doubt,
 ): Html {
-  const t = paperTotals
   if (doubt.kind === 'over-roll') return html`${t.overRoll}`
   if (doubt.kind === 'other-number')
     return html`${t.otherNumber({ ballots: totals.ballots, struck: doubt.struck })}`
+  if (!('question' in doubt)) return html`${t.doubts[doubt.kind]}`
   return html`${foreign(record.draft.questions[doubt.question]!.question)} ${t.doubts[doubt.kind]}`
 }
 
@@ -100,7 +113,8 @@ function doubtText(
  * Draws this registrar's totals, and says which other registrars have signed different totals or have yet to
  * sign.
  */
-export function standing(visit: Visit, election: ElectionVisit, { record, registrar }: Counting): Html {
+export function standing(visit: Visit, election: ElectionVisit, counting: Counting): Html {
+  const { record, sheet, registrar } = counting
   const { texts } = visit
   const t = texts.paperTotals
   const { situation, uuid } = election
@@ -115,32 +129,31 @@ export function standing(visit: Visit, election: ElectionVisit, { record, regist
     'over-roll': t.overRoll,
   }
   const task = tasksOf(situation).find(({ id }) => id === 'totals')
-  const others = (record.paper?.totals ?? []).filter(
-    (stated) => !areSameTotals(stated.totals, totals) && fateOf(record, stated) !== 'overruled',
-  )
-  const differences = others.map((stated) => {
-    const name = situation.nameOf(record.draft.registrars[stated.registrar]!)
-    const places = rowsThatDiffer(record, totals, stated.totals).map((row) =>
-      placeOf(t.blank, t.ballots, record, row),
-    )
-    return stack([t.otherTotals({ registrar: name }), list(places)])
-  })
   const result = linkTo('result', { election: uuid })
   const toResult = paragraph(linkButton(result, texts.elections.tasks.result))
   return stack([
     panel(verdicts[fate]),
-    totalsHtml(texts, record, totals),
-    othersAgreedHtml(texts, record, totals),
-    differences.length > 0 && largePanel([paragraph(t.disagree), list(differences)]),
+    totalsHtml(texts, sheet, totals),
+    othersAgreedHtml(texts, counting, totals),
+    rivalsHtml(texts, election, counting, totals),
+    totals.details === undefined && sheet.hasDetails && panel(t.withoutRankings),
     task && awaitedHtml(visit, election, task),
     task?.state === 'done' && toResult,
   ])
 }
 
-function rowsThatDiffer({ draft }: ElectionRecord, one: PaperTotals, other: PaperTotals): readonly Row[] {
-  return rowsOf(draft.questions).filter(({ question, choice }) =>
-    question === undefined || choice === undefined
-      ? one.ballots !== other.ballots
-      : one.counts[question]?.[choice] !== other.counts[question]?.[choice],
-  )
+/** Shows where the totals of other registrars differ from `totals`. */
+function rivalsHtml(
+  texts: Visit['texts'],
+  { situation }: ElectionVisit,
+  { record, sheet, registrar }: Counting,
+  totals: PaperTotals,
+): Html | undefined {
+  const differences = rivalTotals(record, registrar, totals).map((stated) => {
+    const name = situation.nameOf(record.draft.registrars[stated.registrar]!)
+    return differencesHtml(texts, sheet, totals, stated.totals, name)
+  })
+  return differences.length === 0
+    ? undefined
+    : largePanel([paragraph(texts.paperTotals.disagree), differences])
 }

@@ -3,38 +3,47 @@
  * registrar signs them. All registrars must state the same totals.
  */
 
-import { foreign, type Html, html } from '../../office/html.ts'
 import { statePaperTotals } from '../../office/records/paper-count.ts'
-import { doubtsAbout, fateOf, lastTotals } from '../../office/records/paper-standing.ts'
+import { sheetOf } from '../../office/records/paper-figures.ts'
+import { readPaperRankings } from '../../office/records/paper-files.ts'
+import { fateOf, lastTotals } from '../../office/records/paper-standing.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { type ElectionVisit, whyNoRecord } from '../elections/situation.ts'
 import { awaitedHtml } from '../elections/tasks-page.ts'
 import { versionOf } from '../folder/json-file.ts'
 import type { Form } from '../forms.ts'
-import { actions, block, largePanel, list, panel, paragraph, stack } from '../frame/components.ts'
-import { button, electionForm, field, fieldGroup, hidden } from '../frame/fields.ts'
+import { panel } from '../frame/components.ts'
+import { button, electionForm } from '../frame/fields.ts'
 import { workReport } from '../frame/working.ts'
 import { isPassphrase, signingOptions } from '../keys/offices.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
 import { tasksOf } from '../tasks/index.ts'
 import { isRegistrar } from '../tasks/task.ts'
-import { type Counting, labelOf, placeOf, signing, standing } from './totals-parts.ts'
+import { fileKey, mistakesIn, typing } from './totals-form.ts'
+import { type Counting, signing, standing } from './totals-parts.ts'
 import {
-  type Numbers,
-  numberIn,
-  type Row,
+  type BroughtFile,
+  type Fields,
+  personOf,
+  progressOf,
+  rankedLeft,
+  rankedOf,
+  restarted,
   rowsLeft,
-  rowsOf,
   stepOf,
-  takeNumbers,
+  type Typed,
+  takeFields,
+  takesFiles,
   totalsOf,
   typedFile,
+  withDraft,
 } from './typed.ts'
+import { linesOf } from './typed-lines.ts'
 
 export const totalsPage: Page = electionPage({
   path: 'totals',
   show: screenOf,
-  actions: { restart, sign },
+  actions: { restart, sign, quietly },
   take: takeTyped,
 })
 
@@ -46,20 +55,17 @@ async function countingOf({ folder, situation }: ElectionVisit): Promise<Countin
   const { record } = election!
   const stated = lastTotals(record, registrar!)
   const overruled = stated && fateOf(record, stated) === 'overruled' ? stated.number : undefined
+  const sheet = sheetOf(record)
   return {
     record,
+    sheet,
     registrar: registrar!,
     typed,
-    step: stepOf(record.draft.questions, typed, stated?.totals, overruled),
+    step: stepOf(sheet, typed, stated?.totals, overruled),
   }
 }
 
-async function screenOf(
-  visit: Visit,
-  election: ElectionVisit,
-  mistakes: Mistakes = {},
-  sent?: Form,
-): Promise<Screen> {
+async function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistakes = {}): Promise<Screen> {
   const { texts } = visit
   const { uuid, situation } = election
   const t = texts.paperTotals
@@ -73,78 +79,26 @@ async function screenOf(
       body: [panel(why), task && awaitedHtml(visit, election, task)],
     }
   }
-  const { step } = counting
+  const { step, typed } = counting
+  const isBegun =
+    step !== 'first' || Object.keys({ ...typed.settled, ...typed.piles, ...typed.compared }).length > 0
   const parts = { first: typing, second: typing, sign: signing, stated: standing }
   return {
     title: step === 'second' ? t.secondTitle : t.title,
     mistakes,
     body: [
       workReport(visit, linkTo('totals', { election: uuid })),
-      parts[step](visit, election, counting, mistakes, sent),
-      (step !== 'first' || Object.keys(counting.typed.settled).length > 0) &&
-        electionForm('totals', uuid, button(t.restart, 'restart', 'plain')),
+      parts[step](visit, election, counting, mistakes),
+      isBegun && electionForm('totals', uuid, button(t.restart, 'restart', 'plain')),
     ],
   }
-}
-
-/**
- * Draws the form in which the first or the second person types the totals. It omits the numbers on which the
- * two people already agree.
- */
-function typing(
-  { texts }: Visit,
-  { uuid }: ElectionVisit,
-  { record, typed, step }: Counting,
-  mistakes: Mistakes,
-  sent?: Form,
-): Html {
-  const t = texts.paperTotals
-  const { questions } = record.draft
-  const rows = rowsLeft(rowsOf(questions), typed)
-  const differs = Object.keys(typed.settled).length > 0
-  const fieldOf = (row: Row): Html =>
-    block(
-      { class: 'count' },
-      field(
-        {
-          name: row.key,
-          label: labelOf(t.blank, t.ballots, record, row),
-          value: sent?.text(row.key) ?? '',
-          // Turn off autocomplete, so that the browser does not suggest what the other person typed.
-          more: { class: 'short', inputmode: 'numeric', autocomplete: 'off' },
-        },
-        mistakes,
-      ),
-    )
-  const groups = questions.map((question, i) => {
-    const own = rows.filter((row) => row.question === i)
-    return own.length === 0
-      ? undefined
-      : fieldGroup(html`<strong>${foreign(question.question)}</strong>`, own.map(fieldOf))
-  })
-  return stack([
-    differs &&
-      largePanel([paragraph(t.differ), list(rows.map((row) => placeOf(t.blank, t.ballots, record, row)))]),
-    paragraph(step === 'first' ? t.firstStory : t.secondStory),
-    electionForm(
-      'totals',
-      uuid,
-      [
-        hidden('seen', versionOf(typed)),
-        rows.filter(({ question }) => question === undefined).map(fieldOf),
-        groups,
-        actions(button(step === 'first' ? t.firstDone : t.secondDone, 'type')),
-      ],
-      { autocomplete: 'off' },
-    ),
-  ])
 }
 
 async function restart(_visit: Visit, election: ElectionVisit): Promise<undefined> {
   const counting = await countingOf(election)
   if (counting === undefined) return
   const after = lastTotals(counting.record, counting.registrar)?.number
-  await typedFile(election.folder).change(() => ({ version: 1, settled: {}, isAgain: true, after }))
+  await typedFile(election.folder).change((typed) => restarted(typed, after))
 }
 
 /**
@@ -153,46 +107,74 @@ async function restart(_visit: Visit, election: ElectionVisit): Promise<undefine
  */
 async function countingSeen(election: ElectionVisit, sent: Form): Promise<Counting | undefined> {
   const counting = await countingOf(election)
-  return counting && versionOf(counting.typed) === sent.text('seen') ? counting : undefined
+  return counting && progressOf(counting.typed) === sent.text('seen') ? counting : undefined
 }
 
+/** Changes the typed totals, unless another window has taken a step since the form was drawn. */
+function changeSeen({ folder }: ElectionVisit, sent: Form, update: (typed: Typed) => Typed): Promise<Typed> {
+  return typedFile(folder).change((now) => (progressOf(now) === sent.text('seen') ? update(now) : now))
+}
+
+function fieldsOf({ sheet, typed }: Counting, sent: Form): Fields {
+  const open = [...rowsLeft(sheet, typed), ...rankedLeft(sheet, typed)]
+  return Object.fromEntries(open.map(({ key }) => [key, sent.exact(key)]))
+}
+
+/** Saves the form while a person types. The answer has no version if another window has saved since. */
+async function quietly(_visit: Visit, election: ElectionVisit, sent: Form): Promise<Answer> {
+  const counting = await countingSeen(election, sent)
+  const draftVersion = (typed: Typed): string => versionOf(typed.drafts?.[personOf(typed)] ?? {})
+  let version: string | undefined
+  if (counting !== undefined)
+    await changeSeen(election, sent, (now) => {
+      if (draftVersion(now) !== sent.text('version')) return now
+      const next = withDraft(now, fieldsOf(counting, sent))
+      version = draftVersion(next)
+      return next
+    })
+  return { content: JSON.stringify({ version }), type: 'application/json' }
+}
+
+/** Saves the form. Then reads its files if it has any, or ends the person's turn. */
 async function takeTyped(visit: Visit, election: ElectionVisit, sent: Form): Promise<Answer | undefined> {
   const counting = await countingSeen(election, sent)
   if (counting?.step !== 'first' && counting?.step !== 'second') return undefined
-  const { numbers, mistakes } = numbersFrom(visit, counting, sent)
-  if (Object.keys(mistakes).length > 0) return screenOf(visit, election, mistakes, sent)
-  const seen = sent.text('seen')
-  await typedFile(election.folder).change((now) =>
-    versionOf(now) === seen ? takeNumbers(now, numbers) : now,
-  )
-  return undefined
+  const fields = fieldsOf(counting, sent)
+  const { refused, piles, files } = await filesIn(visit, counting, sent)
+  const hasFiles = Object.keys(files).length > 0
+  const isDone = sent.text('does') !== 'save' && !hasFiles && Object.keys(refused).length === 0
+  const mistakes = isDone ? mistakesIn(visit.texts, counting, fields) : refused
+  const isRight = Object.keys(mistakes).length === 0
+  await changeSeen(election, sent, (now) => {
+    if (isDone && isRight) return takeFields(counting.sheet, now, fields)
+    const saved = withDraft(now, fields)
+    return hasFiles
+      ? { ...saved, piles: { ...now.piles, ...piles }, files: { ...now.files, ...files } }
+      : saved
+  })
+  return isRight ? undefined : screenOf(visit, election, mistakes)
 }
 
-/**
- * Reads the totals that one person has typed, and returns error messages for invalid or impossible numbers.
- */
-function numbersFrom(
+/** Reads the ballot files of a form. */
+async function filesIn(
   { texts }: Visit,
-  { record, typed }: Counting,
+  { record, sheet, typed }: Counting,
   sent: Form,
-): { readonly numbers: Numbers; readonly mistakes: Mistakes } {
-  const t = texts.paperTotals
-  const rows = rowsLeft(rowsOf(record.draft.questions), typed)
-  const read = rows.map(({ key }) => [key, numberIn(sent.text(key))] as const)
-  const numbers = Object.fromEntries(
-    read.flatMap(([key, number]) => (number === undefined ? [] : [[key, number]])),
-  )
-  const missing = Object.fromEntries(
-    read.flatMap(([key, number]) => (number === undefined ? [[key, t.noNumber]] : [])),
-  )
-  const totals = totalsOf(record.draft.questions, { ...typed.settled, ...numbers })
-  const impossible = (totals === undefined ? [] : doubtsAbout(record, totals)).flatMap((doubt) => {
-    if (doubt.kind === 'over-roll') return [[rows[0]!.key, t.overRoll]]
-    if (doubt.kind !== 'impossible') return []
-    const row = rows.find(({ question }) => question === doubt.question) ?? rows[0]!
-    return [[row.key, t.doubts.impossible]]
-  })
-  return { numbers, mistakes: { ...missing, ...Object.fromEntries(impossible) } }
+): Promise<Required<Pick<Typed, 'piles' | 'files'>> & { readonly refused: Mistakes }> {
+  const refused: Record<string, string> = {}
+  const piles: Record<string, string> = {}
+  const files: Record<string, BroughtFile> = {}
+  for (const ranked of takesFiles(sheet, typed) ? rankedOf(sheet) : []) {
+    const file = await sent.file(fileKey(ranked))
+    if (file === undefined) continue
+    const read = readPaperRankings(file.bytes, record, ranked.index)
+    if (read.ok) {
+      const { spoiled, account, warnings } = read.value
+      piles[ranked.key] = linesOf(read.value.piles)
+      files[ranked.key] = { name: file.name, spoiled, account: [...warnings, ...account] }
+    } else refused[fileKey(ranked)] = texts.paperTotals.fileRefused({ reason: read.error.detail })
+  }
+  return { refused, piles, files }
 }
 
 async function sign(visit: Visit, election: ElectionVisit, sent: Form): Promise<Answer | undefined> {
@@ -203,7 +185,7 @@ async function sign(visit: Visit, election: ElectionVisit, sent: Form): Promise<
   const passphrase = sent.exact('passphrase')
   if (!(await isPassphrase(visit.folder, 'registrar', passphrase)))
     return screenOf(visit, election, { passphrase: texts.errors['passphrase-wrong'] })
-  const totals = totalsOf(counting.record.draft.questions, counting.typed.settled)!
+  const totals = totalsOf(counting.sheet, counting.typed)!
   const options = signingOptions(visit, 'registrar')
   await work.begin(
     linkTo('totals', { election: uuid }),

@@ -2,27 +2,30 @@
  * Double entry of the paper totals: two people type in the numbers, one after the other, and neither sees the
  * other's input. A number is settled when both have typed the same value. If the values differ, both must
  * count and type that number again.
+ *
+ * The ballots of a ranked or graded question are settled when both people's lines make the same piles, or
+ * when they come from a file. Each person's lines are kept, so a difference needs only a correction.
  */
 import { join } from 'node:path'
 import * as z from 'zod'
-import { type AnyQuestion, choiceCount } from '../../../core/election/index.ts'
-import type { PaperTotals } from '../../../core/ledger/index.ts'
-import { areSameTotals } from '../../office/records/paper-standing.ts'
+import { isNumbers, type NumbersQuestion } from '../../../core/election/index.ts'
+import { areSameTotals, type PaperTotals } from '../../../core/ledger/index.ts'
+import { type CountingSheet, type Row, rowsOf } from '../../office/records/paper-figures.ts'
 import type { ElectionFolder } from '../folder/election.ts'
-import { JsonFile } from '../folder/json-file.ts'
+import { JsonFile, versionOf } from '../folder/json-file.ts'
+import { lineDifferences, linesOf, pilesIn } from './typed-lines.ts'
 
-/**
- * One number in the paper totals. It is the number of votes for one answer, or the number of ballots if
- * `question` is absent.
- */
-export interface Row {
-  readonly key: string
-  readonly question?: number
-  /**
-   * The index of the answer, as in the election's result. The blank vote comes first if the question allows
-   * it.
-   */
-  readonly choice?: number
+/** The texts in the fields of the form, by `Row.key` or `Ranked.key`. */
+export type Fields = Readonly<Record<string, string>>
+
+export type Person = 'first' | 'second'
+type Drafts = Readonly<Partial<Record<Person, Fields>>>
+
+/** Says how a ballot file was read. */
+export interface BroughtFile {
+  readonly name: string
+  readonly spoiled: number
+  readonly account: readonly string[]
 }
 
 /** The typed numbers, by `Row.key`. */
@@ -35,6 +38,14 @@ export interface Typed {
   readonly settled: Numbers
   /** The numbers that the first person typed. Undefined while it is still the first person's turn. */
   readonly first?: Numbers | undefined
+  /** The settled ballots of each ranked or graded question, as lines. */
+  readonly piles?: Fields
+  /** The files that `piles` came from. */
+  readonly files?: Readonly<Record<string, BroughtFile>>
+  /** The fields as each person left them. */
+  readonly drafts?: Drafts
+  /** The lines of both people when they were last compared. */
+  readonly compared?: Drafts
   /** Whether the clerk has started over, in order to replace totals that this registrar signed earlier. */
   readonly isAgain: boolean
   /**
@@ -44,10 +55,17 @@ export interface Typed {
 }
 
 const NUMBERS = z.record(z.string(), z.int().min(0))
+const FIELDS = z.record(z.string(), z.string())
+const DRAFTS = z.object({ first: FIELDS.optional(), second: FIELDS.optional() })
+const BROUGHT = z.object({ name: z.string(), spoiled: z.int(), account: z.array(z.string()) })
 const TYPED = z.looseObject({
   version: z.literal(1),
   settled: NUMBERS.default({}),
   first: NUMBERS.optional(),
+  piles: FIELDS.optional(),
+  files: z.record(z.string(), BROUGHT).optional(),
+  drafts: DRAFTS.optional(),
+  compared: DRAFTS.optional(),
   isAgain: z.boolean().default(false),
   after: z.int().optional(),
 }) as z.ZodType<Typed>
@@ -56,46 +74,108 @@ export function typedFile({ path }: ElectionFolder): JsonFile<Typed> {
   return new JsonFile(join(path, 'totals.json'), TYPED, { version: 1 })
 }
 
-/** Returns the rows of the paper totals: first the number of ballots, then each answer of each question. */
-export function rowsOf(questions: readonly AnyQuestion[]): readonly Row[] {
-  return [
-    { key: 'ballots' },
-    ...questions.flatMap((asked, question) =>
-      Array.from({ length: choiceCount(asked) }, (_, choice) => {
-        return { key: `votes-${question + 1}-${choice + 1}`, question, choice }
-      }),
-    ),
-  ]
+/** Returns a hash that changes with each step, but not while a person types. */
+export function progressOf(typed: Typed): string {
+  return versionOf({ ...typed, drafts: undefined })
+}
+
+/** Returns the person whose turn it is. */
+export function personOf({ first }: Typed): Person {
+  return first === undefined ? 'first' : 'second'
+}
+
+/** A ranked or graded question, and the name of the field for its lines. */
+export interface Ranked {
+  readonly key: string
+  readonly index: number
+  readonly question: NumbersQuestion
+}
+
+const LINES = 'lines-'
+
+/** Returns the questions whose ballots belong to the totals. */
+export function rankedOf({ questions, hasDetails }: CountingSheet): readonly Ranked[] {
+  return questions.flatMap((question, index) =>
+    hasDetails && isNumbers(question) ? [{ key: `${LINES}${index + 1}`, index, question }] : [],
+  )
+}
+
+type Settled = Pick<Typed, 'settled' | 'piles'>
+
+/** Returns the questions whose ballots people still have to type. */
+export function rankedLeft(sheet: CountingSheet, { piles }: Settled): readonly Ranked[] {
+  return rankedOf(sheet).filter(({ key }) => piles?.[key] === undefined)
 }
 
 /** Returns the rows that people still have to type. */
-export function rowsLeft(rows: readonly Row[], { settled }: Typed): readonly Row[] {
-  return rows.filter(({ key }) => settled[key] === undefined)
+export function rowsLeft(sheet: CountingSheet, { settled }: Settled): readonly Row[] {
+  return rowsOf(sheet).filter(({ key }) => settled[key] === undefined)
 }
 
-/**
- * Stores the numbers that one person has typed. If this is the second person, marks the numbers on which both
- * agree as settled.
- */
-export function takeNumbers(typed: Typed, numbers: Numbers): Typed {
-  const { first, settled } = typed
-  if (first === undefined) return { ...typed, first: numbers }
+/** Whether files can still be brought. Both people's numbers must be checked against them. */
+export function takesFiles(sheet: CountingSheet, { first, compared }: Typed): boolean {
+  return rankedOf(sheet).length > 0 && first === undefined && compared === undefined
+}
+
+/** Stores the unfinished fields of the person whose turn it is. */
+export function withDraft(typed: Typed, fields: Fields): Typed {
+  const person = personOf(typed)
+  return { ...typed, drafts: { ...typed.drafts, [person]: { ...typed.drafts?.[person], ...fields } } }
+}
+
+function onlyLines({ drafts }: Typed): Required<Drafts> {
+  const linesAmong = (fields: Fields = {}): Fields =>
+    Object.fromEntries(Object.entries(fields).filter(([key]) => key.startsWith(LINES)))
+  return { first: linesAmong(drafts?.first), second: linesAmong(drafts?.second) }
+}
+
+/** Starts over, but keeps each person's lines. */
+export function restarted(typed: Typed, after: number | undefined): Typed {
+  return { version: 1, settled: {}, drafts: onlyLines(typed), isAgain: true, after }
+}
+
+/** Returns the numbers of the open rows, from fields without mistakes. */
+export function numbersIn(sheet: CountingSheet, typed: Typed, fields: Fields): Numbers {
+  return Object.fromEntries(rowsLeft(sheet, typed).map(({ key }) => [key, numberIn(fields[key]!)!]))
+}
+
+/** Ends a person's turn. After the second person, settles the numbers and ballots on which both agree. */
+export function takeFields(sheet: CountingSheet, typed: Typed, fields: Fields): Typed {
+  const { first } = typed
+  const numbers = numbersIn(sheet, typed, fields)
+  const drafts = onlyLines(withDraft(typed, fields))
+  if (first === undefined) return { ...typed, drafts, first: numbers }
   const same = Object.entries(numbers).filter(([key, number]) => first[key] === number)
-  return { ...typed, first: undefined, settled: { ...settled, ...Object.fromEntries(same) } }
+  const piles = { ...typed.piles }
+  for (const { key, question } of rankedLeft(sheet, typed)) {
+    const lines = drafts.first[key] ?? ''
+    if (lineDifferences(question, lines, fields[key]!).length === 0)
+      piles[key] = linesOf(pilesIn(question, lines))
+  }
+  const settled = { ...typed.settled, ...Object.fromEntries(same) }
+  return { ...typed, first: undefined, settled, piles, drafts, compared: drafts }
 }
 
-/** Returns the totals; undefined if a number is missing. */
-export function totalsOf(questions: readonly AnyQuestion[], numbers: Numbers): PaperTotals | undefined {
-  const rows = rowsOf(questions)
-  if (rows.some(({ key }) => numbers[key] === undefined)) return undefined
-  const counts = questions.map((_, i) =>
-    rows.flatMap(({ key, question }) => (question === i ? [BigInt(numbers[key]!)] : [])),
+/** Returns the totals; undefined if a number or the ballots of a question are missing. */
+export function totalsOf(sheet: CountingSheet, typed: Settled): PaperTotals | undefined {
+  if (rowsLeft(sheet, typed).length > 0 || rankedLeft(sheet, typed).length > 0) return undefined
+  const { settled, piles = {} } = typed
+  const rows = rowsOf(sheet)
+  const valuesOf = (kind: Row['kind']): readonly (readonly bigint[])[] =>
+    sheet.questions.map((_, i) =>
+      rows.filter((row) => row.kind === kind && row.question === i).map(({ key }) => BigInt(settled[key]!)),
+    )
+  const totals = { ballots: settled.ballots!, counts: valuesOf('votes') }
+  if (!sheet.hasDetails) return totals
+  const numbers = sheet.questions.map((question, i) =>
+    isNumbers(question) ? pilesIn(question, piles[`${LINES}${i + 1}`]!) : [],
   )
-  return { ballots: numbers.ballots!, counts }
+  const weight = BigInt(settled.weight ?? totals.ballots)
+  return { ...totals, details: { weight, invalid: valuesOf('invalid').flat(), numbers } }
 }
 
 /** The next step on the page of totals. */
-export type Step = 'first' | 'second' | 'sign' | 'stated'
+export type Step = Person | 'sign' | 'stated'
 
 /**
  * Returns the next step. `stated` holds the totals that this registrar signed most recently.
@@ -105,19 +185,19 @@ export type Step = 'first' | 'second' | 'sign' | 'stated'
  * numbers.
  */
 export function stepOf(
-  questions: readonly AnyQuestion[],
+  sheet: CountingSheet,
   typed: Typed,
   stated: PaperTotals | undefined,
   overruled?: number,
 ): Step {
-  const totals = totalsOf(questions, typed.settled)
+  const totals = totalsOf(sheet, typed)
   if (totals !== undefined) {
     if (stated === undefined || !areSameTotals(stated, totals)) return 'sign'
     return overruled !== undefined && typed.after === overruled ? 'sign' : 'stated'
   }
   const isBegun = typed.first !== undefined || Object.keys(typed.settled).length > 0
   if (stated !== undefined && !typed.isAgain && !isBegun) return 'stated'
-  return typed.first === undefined ? 'first' : 'second'
+  return personOf(typed)
 }
 
 /**

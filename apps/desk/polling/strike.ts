@@ -8,6 +8,7 @@ import { isNumbers } from '../../../core/election/index.ts'
 import type { ElectionRecord } from '../../../core/ledger/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
 import type { Html } from '../../office/html.ts'
+import { takesPaperRankings } from '../../office/records/paper-figures.ts'
 import { requireAllStruck, strikePaperVoters } from '../../office/voters/strike.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
@@ -72,11 +73,12 @@ function trustHtml({ paper: t }: Texts, mistakes: Mistakes): Html {
 }
 
 /**
- * Warns that rankings and grades on paper ballots are not included in the result. Returns undefined if the
- * election has no questions of these kinds.
+ * Says that rankings and grades on paper become public, or that an older network cannot count them. Returns
+ * undefined if the election has no questions of these kinds.
  */
-export function rankingsHtml(texts: Texts, { draft }: ElectionRecord): Html | undefined {
-  return draft.questions.some(isNumbers) ? panel(texts.paper.rankings) : undefined
+export function rankingsHtml(texts: Texts, record: ElectionRecord): Html | undefined {
+  if (takesPaperRankings(record)) return panel(texts.paperTotals.published)
+  return record.draft.questions.some(isNumbers) ? panel(texts.paper.rankings) : undefined
 }
 
 /** Whether the clerk can still strike off voters. */

@@ -3,47 +3,36 @@
  * closed.
  */
 
-import * as z from 'zod'
 import type { CertifiedGenesis } from '../../../client/index.ts'
-import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
-import { choiceNames, isNumbers } from '../../../core/election/index.ts'
+import { isNumbers } from '../../../core/election/index.ts'
 import {
   agreedTotals,
+  areSameTotals,
   type ElectionRecord,
+  faultOfTotals,
   type PaperTotals,
   signTransaction,
 } from '../../../core/ledger/index.ts'
 import { OfficeError, orFail } from '../error.ts'
 import { readBytesAs } from '../files.ts'
-import { PAPER_COUNT_BYTES_MAX } from '../limits.ts'
+import { PAPER_COUNT_BYTES_MAX, PAPER_DIFFERENCES_MAX } from '../limits.ts'
 import { warn } from '../message.ts'
 import { nameOf } from '../names.ts'
 import { type OfficeOptions, withOffice } from '../offices.ts'
 import type { Prompter } from '../prompter.ts'
-import { readStructured } from '../reading/structured.ts'
 import { oneLine } from '../text.ts'
 import { sendAndWait } from '../transact.ts'
-import { areSameTotals, type Fate, fateOf, lastTotals, revealsVotes } from './paper-standing.ts'
-
-const COUNT = z
-  .int({ error: ({ input }) => `${JSON.stringify(input)} is not a whole number, written with digits only` })
-  .min(0)
-const FILE = z.strictObject({ ballots: COUNT, result: z.array(z.array(COUNT)) })
-
-/** Parses the totals in a file; an error says what is wrong. */
-export function readPaperCount(bytes: Uint8Array): Result<PaperTotals, Refusal<'totals-invalid'>> {
-  const invalid = (detail: string): ReturnType<typeof readPaperCount> =>
-    refuse('totals-invalid', `${detail}; write it like {"ballots": 312, "result": [[200, 100]]}`)
-  const json = readStructured(bytes)
-  if (!json.ok) return invalid(json.error.detail)
-  const parsed = FILE.safeParse(json.value)
-  if (!parsed.success) {
-    const [issue] = parsed.error.issues
-    return invalid(`${issue?.path.join('.') || 'the file'}: ${issue?.message ?? 'wrong'}`)
-  }
-  const { ballots, result } = parsed.data
-  return ok({ ballots, counts: result.map((row) => row.map(BigInt)) })
-}
+import {
+  type CountingSheet,
+  differencesOf,
+  type Figure,
+  figuresOf,
+  labelParts,
+  type RowWords,
+  sheetOf,
+} from './paper-figures.ts'
+import { type ReadTotals, readPaperCount, totalsFrom } from './paper-files.ts'
+import { type Fate, fateOf, lastTotals, revealsVotes, rivalTotals } from './paper-standing.ts'
 
 export interface StatedCount {
   readonly totals: PaperTotals
@@ -54,15 +43,15 @@ export interface StatedCount {
   readonly fate: Fate
 }
 
-/** Reads totals from a file, and publishes them with {@link statePaperTotals}. */
+/** Reads totals from a file, and publishes them like {@link statePaperTotals}. */
 export async function statePaperCount(
   uuid: string,
   file: string,
   options: OfficeOptions,
   prompter: Prompter,
 ): Promise<StatedCount> {
-  const totals = await readBytesAs(file, PAPER_COUNT_BYTES_MAX, readPaperCount)
-  return statePaperTotals(uuid, totals, options, prompter)
+  const count = await readBytesAs(file, PAPER_COUNT_BYTES_MAX, readPaperCount)
+  return state(uuid, (record) => totalsFrom(file, count, record, prompter), options, prompter)
 }
 
 /**
@@ -75,6 +64,15 @@ export function statePaperTotals(
   options: OfficeOptions,
   prompter: Prompter,
 ): Promise<StatedCount> {
+  return state(uuid, async () => ({ totals, account: [] }), options, prompter)
+}
+
+function state(
+  uuid: string,
+  totalsFor: (record: ElectionRecord) => Promise<ReadTotals>,
+  options: OfficeOptions,
+  prompter: Prompter,
+): Promise<StatedCount> {
   return withOffice(
     'registrar',
     options,
@@ -82,6 +80,11 @@ export function statePaperTotals(
     async (connection, { publicKey, privateKey }, genesis) => {
       const by = nameOf(genesis, 'registrar', publicKey)
       const { record } = orFail(await connection.client.election(uuid))
+      const { totals, account } = await totalsFor(record)
+      const fault = totals.details && faultOfTotals(record, totals)
+      if (fault !== undefined) throw new OfficeError('totals-invalid', fault)
+      const sheet = sheetOf(record)
+      if (sheet.hasDetails && totals.details === undefined) prompter.warn(WITHOUT_RANKINGS)
       const last = lastTotals(record, publicKey)
       const outcome = (now: ElectionRecord): StatedCount => {
         return { totals, by, record: now, genesis, fate: fateOf(now, lastTotals(now, publicKey)!) }
@@ -90,20 +93,29 @@ export function statePaperTotals(
       if (isSame && fateOf(record, last) !== 'overruled') return outcome(record)
       const agreed = agreedTotals(record)
       const understood = [
+        ...account,
         `${totals.ballots} paper ballots of the election "${oneLine(record.draft.name)}":`,
-        ...countLines(record, totals),
+        ...countLines(sheet, totals),
         ...(last === undefined || isSame
           ? []
           : [
               `This replaces your earlier count of ${last.totals.ballots} ballots:`,
-              ...countLines(record, last.totals),
+              ...countLines(sheet, last.totals),
             ]),
         ...(agreed === undefined || areSameTotals(agreed, totals)
           ? []
           : [
               `The registrars have agreed on another count, of ${agreed.ballots} ballots:`,
-              ...countLines(record, agreed),
+              ...countLines(sheet, agreed),
             ]),
+        ...rivalTotals(record, publicKey, totals).flatMap((stated) => {
+          const name = nameOf(genesis, 'registrar', record.draft.registrars[stated.registrar]!)
+          return [
+            `${oneLine(name)} has stated other totals:`,
+            ...differenceLines(sheet, totals, stated.totals),
+          ]
+        }),
+        ...(totals.details?.numbers.some((piles) => piles.length > 0) ? [PUBLISHED] : []),
       ]
       if (revealsVotes(totals)) warn(prompter, (t) => t.revealingTotals)
       if (!(await prompter.confirms(understood)))
@@ -126,14 +138,42 @@ export function statePaperTotals(
   )
 }
 
-function countLines({ draft }: ElectionRecord, { counts }: PaperTotals): readonly string[] {
-  return draft.questions.flatMap((question, i) => [
+const WITHOUT_RANKINGS =
+  'this count lacks the rankings and grades on paper, so the result will name no winner for them; ' +
+  'add "rankings" to the file (psephos election paper --help)'
+const PUBLISHED = 'Each of these rankings and grades becomes public when you state the count.'
+
+const WORDS: RowWords = {
+  ballots: 'paper ballots',
+  weight: 'their total weight',
+  blank: '(blank)',
+  invalid: '(invalid)',
+  emptyOrInvalid: '(empty or invalid)',
+}
+
+function figureText(sheet: CountingSheet, figure: Figure): string {
+  const label = oneLine(labelParts(sheet, figure, WORDS).join(', '))
+  const { kind, value } = figure
+  return kind === 'pile' && value !== undefined ? `${value} x ${label}` : `${label}: ${value ?? 'missing'}`
+}
+
+function countLines(sheet: CountingSheet, totals: PaperTotals): readonly string[] {
+  const figures = figuresOf(sheet, totals)
+  const weight = figures.filter(({ kind }) => kind === 'weight').map((one) => `  ${figureText(sheet, one)}`)
+  const questions = sheet.questions.flatMap((question, i) => [
     `  ${oneLine(question.question)}`,
-    ...choiceNames(question, '(blank)').map(
-      (answer, k) => `    ${oneLine(answer)}: ${counts[i]?.[k] ?? 'missing'}`,
-    ),
-    ...(isNumbers(question)
-      ? ['    not part of this count: rankings and grades on paper are counted by hand']
-      : []),
+    ...figures.filter((one) => one.question === i).map((one) => `    ${figureText(sheet, one)}`),
+    ...(isNumbers(question) && totals.details === undefined ? ['    not part of this count'] : []),
   ])
+  return [...weight, ...questions]
+}
+
+function differenceLines(sheet: CountingSheet, own: PaperTotals, other: PaperTotals): readonly string[] {
+  const differences = differencesOf(sheet, own, other)
+  const lines = differences.slice(0, PAPER_DIFFERENCES_MAX).map((one) => {
+    const place = one.question === undefined ? '' : `question ${one.question + 1}, `
+    return `  ${place}${figureText(sheet, one)} (theirs: ${one.other ?? 'missing'})`
+  })
+  const more = differences.length - lines.length
+  return more === 0 ? lines : [...lines, `  and ${more} more`]
 }

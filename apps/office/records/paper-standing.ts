@@ -10,19 +10,19 @@ import {
 } from '../../../core/election/index.ts'
 import {
   agreedTotals,
+  areSameTotals,
   type ElectionRecord,
   excessOverRoll,
+  faultOfTotals,
+  type PaperPile,
   type PaperTotals,
+  unbalancedQuestion,
   unspentStatements,
   votersOnPaper,
 } from '../../../core/ledger/index.ts'
 
 /** The latest totals of a registrar. */
 export type StatedTotals = NonNullable<ElectionRecord['paper']>['totals'][number]
-
-export function areSameTotals(one: PaperTotals, other: PaperTotals): boolean {
-  return one.ballots === other.ballots && one.counts.join('|') === other.counts.join('|')
-}
 
 /** Returns the latest totals of the registrar with this public key. */
 export function lastTotals(
@@ -55,6 +55,19 @@ export function fateOf(record: ElectionRecord, { registrar, totals }: StatedTota
   return unspentStatements(record).some((open) => open.registrar === registrar) ? 'challenging' : 'overruled'
 }
 
+/** Returns the statements of other registrars that differ from `totals`, and are not overruled. */
+export function rivalTotals(
+  record: ElectionRecord,
+  registrar: Uint8Array,
+  totals: PaperTotals,
+): readonly StatedTotals[] {
+  const own = lastTotals(record, registrar)
+  return (record.paper?.totals ?? []).filter(
+    (stated) =>
+      stated !== own && !areSameTotals(stated.totals, totals) && fateOf(record, stated) !== 'overruled',
+  )
+}
+
 /** The progress of the registrars towards agreed totals. Registrars are identified by public key. */
 export interface PaperStanding {
   /** The totals on which enough registrars agree. */
@@ -80,14 +93,24 @@ export function paperStanding(record: ElectionRecord): PaperStanding {
 
 /**
  * Whether the totals reveal how each paper voter voted: there is only one ballot, or all ballots give the
- * same answer to a question.
+ * same answer to a question, or the same rank or grade to an answer.
  */
-export function revealsVotes({ ballots, counts }: PaperTotals): boolean {
+export function revealsVotes({ ballots, counts, details }: PaperTotals): boolean {
   const reveals = (row: readonly bigint[]): boolean => {
     const chosen = row.filter((count) => count > 0n)
-    return chosen.length === 1 || chosen.includes(BigInt(ballots)) || (ballots === 1 && row.length > 0)
+    return (
+      chosen.length === 1 ||
+      chosen.includes(details?.weight ?? BigInt(ballots)) ||
+      (ballots === 1 && row.length > 0)
+    )
   }
-  return counts.some(reveals)
+  const shareANumber = ([first, ...others]: readonly PaperPile[]): boolean => {
+    if (first === undefined) return false
+    const isShared = (number: number, i: number): boolean =>
+      number > 0 && others.every(({ numbers }) => numbers[i] === number)
+    return others.length === 0 || first.numbers.some(isShared)
+  }
+  return counts.some(reveals) || (details?.numbers ?? []).some(shareANumber)
 }
 
 /** A possible mistake in totals. `question` counts from 0. */
@@ -99,6 +122,10 @@ export type Doubt =
    * still be correct if some ballots were empty or invalid.
    */
   | { readonly kind: 'too-many' | 'too-few'; readonly question: number }
+  /** The votes and the invalid ballots do not add up to all ballots. The network refuses such totals. */
+  | { readonly kind: 'unbalanced'; readonly question: number }
+  /** The ballots cannot have this weight, or there are too many piles. The network refuses such totals. */
+  | { readonly kind: 'wrong-weight' | 'too-large' }
   /** There are more ballots or votes than the roll allows. The network refuses such totals. */
   | { readonly kind: 'over-roll' }
   /** The number of ballots differs from the number of voters struck off. */
@@ -114,8 +141,8 @@ function boundsOf(question: AnyQuestion): Pick<Question, 'blank' | 'min' | 'max'
 }
 
 /**
- * Checks totals against the rules of each question and against the number of voters who were struck off. The
- * rules are checked only if the roll has no weights, because only then does each ballot count once.
+ * Checks totals against the rules of each question and against the number of voters who were struck off.
+ * Totals without details are checked against the rules only if each ballot counts once.
  */
 export function doubtsAbout(record: ElectionRecord, totals: PaperTotals): readonly Doubt[] {
   const { draft, roll } = record
@@ -123,6 +150,13 @@ export function doubtsAbout(record: ElectionRecord, totals: PaperTotals): readon
   if (excessOverRoll(record, totals) !== undefined) return [{ kind: 'over-roll' }]
   const struck = votersOnPaper(record)
   const number: readonly Doubt[] = ballots === struck ? [] : [{ kind: 'other-number', struck }]
+  if (totals.details !== undefined) {
+    const question = unbalancedQuestion(draft.questions, totals)
+    if (question !== undefined) return [{ kind: 'unbalanced', question }]
+    if (faultOfTotals(record, totals) === undefined) return number
+    // An election has weights or piles, but never both.
+    return [{ kind: roll?.isWeighted === true ? 'wrong-weight' : 'too-large' }]
+  }
   if (roll?.isWeighted === true) return number
   const doubts = draft.questions.flatMap((asked, question): readonly Doubt[] => {
     const { blank, min, max } = boundsOf(asked)

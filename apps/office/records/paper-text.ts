@@ -3,14 +3,17 @@
  * paper ballots.
  */
 import type { CertifiedGenesis } from '../../../client/index.ts'
+import { isNumbers } from '../../../core/election/index.ts'
 import {
   agreedTotals,
   type ElectionRecord,
+  type PaperTotals,
   undecidedStrikes,
   votersOnPaper,
 } from '../../../core/ledger/index.ts'
 import { namesOf } from '../names.ts'
 import { toIntegers } from '../text.ts'
+import { takesPaperRankings } from './paper-figures.ts'
 import { type Fate, fateOf } from './paper-standing.ts'
 
 /** Returns the JSON about paper ballots, with the registrars' names; undefined if nobody voted on paper. */
@@ -31,15 +34,38 @@ export function paperView(record: ElectionRecord, genesis: CertifiedGenesis): ob
     withdrawn: paper.withdrawn,
     leftOut: paper.leftOut,
     ...(opening && { tickets: opening }),
-    ...(totals === undefined ? {} : { ballots: totals.ballots, result: toIntegers(totals.counts) }),
+    ...(totals && totalsView(totals)),
     stated: paper.totals.map((stated) => ({
       registrar: registrars[stated.registrar],
       number: stated.number,
-      ballots: stated.totals.ballots,
-      result: toIntegers(stated.totals.counts),
+      ...totalsView(stated.totals),
       fate: fateOf(record, stated),
     })),
   }
+}
+
+function totalsView({ ballots, counts, details }: PaperTotals): object {
+  const more = details && {
+    weight: Number(details.weight),
+    invalid: details.invalid.map(Number),
+    piles: details.numbers,
+  }
+  return { ballots, result: toIntegers(counts), ...more }
+}
+
+/** Tells a registrar before a strike what happens to rankings and grades on paper, if there are any. */
+export function rankingsText(record: ElectionRecord): readonly string[] {
+  if (!record.draft.questions.some(isNumbers)) return []
+  if (takesPaperRankings(record))
+    return [
+      'After the closing, registrars state the rankings and grades on paper (psephos election paper). ' +
+        'These count with the electronic ones, and each becomes public.',
+    ]
+  return [
+    'Rankings and grades on paper are not counted in before protocol version 4. ' +
+      'Unless the network upgrades, print the electronic ones after the election (psephos print), ' +
+      'and count them by hand with those on paper.',
+  ]
 }
 
 /** Returns `1 voter is`, or `2 voters are`. */

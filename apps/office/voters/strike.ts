@@ -9,7 +9,6 @@
 
 import type { CertifiedElection } from '../../../client/index.ts'
 import { equalBytes, toHex } from '../../../core/base/index.ts'
-import { isNumbers } from '../../../core/election/index.ts'
 import { exchangeIn, groupOf } from '../../../core/election/internal.ts'
 import {
   type ElectionRecord,
@@ -24,6 +23,7 @@ import { OfficeError, orFail } from '../error.ts'
 import type { Connection } from '../network.ts'
 import { type OfficeOptions, type SigningKey, withOffice } from '../offices.ts'
 import { type Prompter, slowProgress } from '../prompter.ts'
+import { rankingsText } from '../records/paper-text.ts'
 import { oneLine } from '../text.ts'
 import { DoubtfulRefusal, send } from '../transact.ts'
 import { canBeExchanged, fingerprintOf, fixedRegisters, heldExchanges } from './fixed-registers.ts'
@@ -128,7 +128,7 @@ export function strikePaperVoters(
       ...(await weightsText(connection, before.record, voters)),
       ...doubts,
       ...ticketsText(named.tickets.length),
-      ...(before.record.draft.questions.some(isNumbers) ? [RANKINGS] : []),
+      ...rankingsText(before.record),
       'After that, no electronic ballot from them counts. This cannot be undone.',
     ]
     if (!(await prompter.agrees(what.join('\n')))) return { voters: voters.length }
@@ -136,11 +136,6 @@ export function strikePaperVoters(
     return { voters: voters.length, struck }
   })
 }
-
-const RANKINGS =
-  'Rankings and grades on paper are not counted in: the result has only the electronic ones. ' +
-  'No command counts both together. ' +
-  'After the election, print the electronic ones (psephos print), and count them by hand with those on paper.'
 
 const STRIKE_ADVICE =
   'so no voter was struck off. Give that register. If you know why this one differs, add --despite-register'

@@ -21,7 +21,7 @@ import { identifiedDrafts, readPollDraft } from '../../../apps/office/drafts/pol
 import { OfficeError } from '../../../apps/office/error.ts'
 import { readLanguage } from '../../../apps/office/letters/language.ts'
 import { readTemplate } from '../../../apps/office/letters/template.ts'
-import { readPaperCount } from '../../../apps/office/records/paper-count.ts'
+import { readPaperCount } from '../../../apps/office/records/paper-files.ts'
 import { readCredentials } from '../../../apps/office/voters/credentials-file.ts'
 import { enrolmentLine, readEnrolments } from '../../../apps/office/voters/enrolments-file.ts'
 import { openSeal, sealCell } from '../../../apps/office/voters/seal.ts'
@@ -299,9 +299,12 @@ export function commandFiles(): readonly Target[] {
     ofText(
       {
         name: 'count of the paper ballots',
-        covers: 'apps/office/records/paper-count.ts readPaperCount',
+        covers: 'apps/office/records/paper-files.ts readPaperCount',
         form: 'json',
-        samples: ['{"ballots":7,"result":[[4,2],[0,0,7]]}'],
+        samples: [
+          '{"ballots":7,"result":[[4,2],[0,0,7]]}',
+          '{"ballots":7,"result":[[]],"weight":7,"invalid":[1],"rankings":{"1":"a.csv"}}',
+        ],
       },
       (text) => readPaperCount(utf8(text)),
     ),

@@ -6,17 +6,11 @@ import { mkdir, readdir, utimes, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { unzipSync } from 'fflate'
 import { noticeText, resultHtml } from '../../../apps/desk/afterwards/tables.ts'
-import {
-  numberIn,
-  rowsOf,
-  stepOf,
-  type Typed,
-  takeNumbers,
-  totalsOf,
-} from '../../../apps/desk/afterwards/typed.ts'
+import { numberIn, stepOf, type Typed, takeFields, totalsOf } from '../../../apps/desk/afterwards/typed.ts'
 import { TEXTS as DEUTSCH } from '../../../apps/locales/compiled/desk/de.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { readList } from '../../../apps/office/reading/read.ts'
+import { rowsOf } from '../../../apps/office/records/paper-figures.ts'
 import { resultRows } from '../../../client/counting/result-rows.ts'
 import { recordFigures } from '../../../client/index.ts'
 import { unwrap } from '../../../core/base/index.ts'
@@ -47,25 +41,26 @@ const QUESTIONS = [
 ] as const
 
 describe('the typed totals of paper ballots', () => {
+  const sheet = { questions: QUESTIONS, hasDetails: false, isWeighted: false }
   const empty: Typed = { version: 1, settled: {}, isAgain: false }
-  const keys = rowsOf(QUESTIONS).map(({ key }) => key)
-  const numbers = (...all: readonly number[]): Record<string, number> =>
-    Object.fromEntries(keys.map((key, i) => [key, all[i]!]))
+  const keys = rowsOf(sheet).map(({ key }) => key)
+  const numbers = (...all: readonly number[]): Record<string, string> =>
+    Object.fromEntries(keys.map((key, i) => [key, `${all[i]}`]))
 
   it('are settled where two people have typed the same, and are typed again elsewhere', () => {
-    assert.equal(stepOf(QUESTIONS, empty, undefined), 'first')
-    const first = takeNumbers(empty, numbers(9, 1, 5, 3))
-    assert.equal(stepOf(QUESTIONS, first, undefined), 'second')
-    const both = takeNumbers(first, numbers(9, 1, 6, 2))
+    assert.equal(stepOf(sheet, empty, undefined), 'first')
+    const first = takeFields(sheet, empty, numbers(9, 1, 5, 3))
+    assert.equal(stepOf(sheet, first, undefined), 'second')
+    const both = takeFields(sheet, first, numbers(9, 1, 6, 2))
     assert.deepEqual(both.settled, { ballots: 9, 'votes-1-1': 1 })
-    assert.equal(stepOf(QUESTIONS, both, undefined), 'first')
+    assert.equal(stepOf(sheet, both, undefined), 'first')
     const [, , yes, no] = keys
-    const again = { [yes!]: 5, [no!]: 3 }
-    const settled = takeNumbers(takeNumbers(both, again), again)
-    const totals = totalsOf(QUESTIONS, settled.settled)
+    const again = { [yes!]: '5', [no!]: '3' }
+    const settled = takeFields(sheet, takeFields(sheet, both, again), again)
+    const totals = totalsOf(sheet, settled)
     assert.deepEqual(totals, { ballots: 9, counts: [[1n, 5n, 3n]] })
-    assert.equal(stepOf(QUESTIONS, settled, undefined), 'sign')
-    assert.equal(stepOf(QUESTIONS, settled, totals), 'stated')
+    assert.equal(stepOf(sheet, settled, undefined), 'sign')
+    assert.equal(stepOf(sheet, settled, totals), 'stated')
   })
 
   it('are whole numbers, as people write them', () => {

@@ -42,13 +42,7 @@ describe('totals of paper ballots', () => {
 
   it('raise a doubt where they do not fit the rules of a question, or the voters struck off', () => {
     const kinds = (all: PaperTotals): readonly string[] =>
-      doubtsAbout(record, all).map((doubt) =>
-        doubt.kind === 'over-roll'
-          ? doubt.kind
-          : doubt.kind === 'other-number'
-            ? `${doubt.kind} ${doubt.struck}`
-            : `${doubt.kind} ${doubt.question}`,
-      )
+      doubtsAbout(record, all).map((doubt) => Object.values(doubt).join(' '))
     assert.deepEqual(kinds(totals(4, [1, 2, 1], [4, 3, 1])), [])
     assert.deepEqual(kinds(totals(5, [1, 2, 2], [4, 3, 1])), ['other-number 4'])
     assert.deepEqual(kinds(totals(4, [1, 1, 1], [1, 1, 1])), ['too-few 0', 'too-few 1'])

@@ -1,0 +1,42 @@
+/** Builds closed elections whose paper ballots wait to be counted. */
+import type { NumbersQuestion } from '../../../core/election/index.ts'
+import type { PaperTotals } from '../../../core/ledger/index.ts'
+import * as b from '../ledger/ledger-builders.ts'
+
+export const MAYOR: NumbersQuestion = {
+  type: 'NonHomomorphic',
+  question: 'Who shall be mayor?',
+  answers: ['Ada', 'Ben', '<Cy>'],
+  extra: '{"type":"PreferentialVoting","blank":true,"method":"InstantRunoff"}',
+}
+
+/** Five ballots for {@link MAYOR}: one blank, one with a mistake, two equal ones, and an invalid one. */
+export const MAYOR_TOTALS: Required<PaperTotals> = {
+  ballots: 5,
+  counts: [[]],
+  details: {
+    weight: 5n,
+    invalid: [1n],
+    numbers: [
+      [
+        { numbers: [0, 0, 0], count: 1 },
+        { numbers: [1, 1, 3], count: 1 },
+        { numbers: [2, 1, 0], count: 2 },
+      ],
+    ],
+  },
+}
+
+/** The piles of {@link MAYOR_TOTALS}, with the answers in another order. */
+export const MAYOR_CSV = 'Ben,Ada,<Cy>\n1,2,\n0,0,0\n1,1,3\n1,2,\n'
+
+/** Closes an election in which both registrars have struck off five of six voters. */
+export function aPaperElection(chain: b.TestChain, options: b.ElectionOptions = {}): string {
+  const names = ['registrar 1', 'registrar 2']
+  const draft = { questions: [MAYOR], ...options.draft, registrars: names.map((name) => b.keyOf(name)) }
+  const uuid = b.anOpenElection(chain, { voters: 6, ...options, draft })
+  for (const name of names) b.extend(chain, [b.aStrike(chain, uuid, name, [1, 2, 3, 4, 5])])
+  b.closeElection(chain, uuid)
+  while (b.recordOf(chain, uuid).phase === 'sorting') b.extend(chain, [])
+  return uuid
+}

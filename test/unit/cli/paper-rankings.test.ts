@@ -1,0 +1,119 @@
+/** `psephos election paper` with rankings, invalid ballots and weights. */
+import { strict as assert } from 'node:assert'
+import { writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { readPaperRankings } from '../../../apps/office/records/paper-files.ts'
+import { revealsVotes } from '../../../apps/office/records/paper-standing.ts'
+import { rankingsText } from '../../../apps/office/records/paper-text.ts'
+import { utf8 } from '../../../core/base/index.ts'
+import { agreedTotals, type ElectionRecord, maxPaperPiles } from '../../../core/ledger/index.ts'
+import { saveKey } from '../../../node/keys/keys.ts'
+import { atADesk } from '../../support/desk/desk.ts'
+import { aPaperElection, MAYOR, MAYOR_CSV, MAYOR_TOTALS } from '../../support/desk/paper-ballots.ts'
+import { aDraftWith, COMPANION, DETAILED_TOTALS, RULED_QUESTIONS } from '../../support/ledger/companions.ts'
+import * as b from '../../support/ledger/ledger-builders.ts'
+import { type CommandRun, runCommand } from './command-line.ts'
+
+const { uuid } = b.aDraft()
+const MAYOR_COUNT = { ballots: 5, result: [[]], invalid: [1], rankings: { 1: 'ballots.csv' } }
+
+/** States a count as the first registrar. `ballots` is the content of `ballots.csv`. */
+type State = (count: object, ballots?: string, ...options: readonly string[]) => Promise<CommandRun>
+
+function counting(
+  options: b.ElectionOptions,
+  use: (state: State, chain: b.TestChain) => Promise<void>,
+  protocolVersion = 4,
+): Promise<void> {
+  return atADesk(
+    async ({ folder, peer, chain }) => {
+      aPaperElection(chain, options)
+      const [key, file] = [join(folder, 'plain.key'), join(folder, 'count.json')]
+      await saveKey(key, b.privateKeyOf('registrar 1'), 'registrar')
+      const network = ['--key', key, '--genesis', join(folder, 'genesis.json'), '--peer', peer]
+      await use(async (count, ballots = MAYOR_CSV, ...more) => {
+        await writeFile(file, JSON.stringify(count))
+        await writeFile(join(folder, 'ballots.csv'), ballots)
+        return runCommand(['election', 'paper', uuid, file, ...network, ...more])
+      }, chain)
+    },
+    { protocolVersion },
+  )
+}
+
+describe('psephos election paper, with details', () => {
+  it('shows the rankings of a file by name, with the differences to another registrar, and states them', () =>
+    counting({}, async (state, chain) => {
+      b.extend(chain, [b.aPaperCount(chain, uuid, 'registrar 2', MAYOR_TOTALS)])
+      const { stdout, stderr } = await state(MAYOR_COUNT, MAYOR_CSV.replace('1,2,', '2,1,'))
+      assert.match(stdout + stderr, /\(invalid\): 1.*question 1, 1 x 1\. Ben, 2\. Ada \(theirs: 2\).*public/s)
+      const { paper } = JSON.parse((await state(MAYOR_COUNT, MAYOR_CSV, '--json')).stdout)
+      assert.deepEqual([paper.invalid, paper.piles], [[1], MAYOR_TOTALS.details.numbers])
+      assert.deepEqual(agreedTotals(b.recordOf(chain, uuid)), MAYOR_TOTALS)
+      assert.match(rankingsText(b.recordOf(chain, uuid)).join(), /count with the electronic ones/)
+    }))
+
+  it('refuses a count that does not account for each ballot, but takes a released file @long', () =>
+    counting({}, async (state, chain) => {
+      for (const [change, reason] of [
+        [{ invalid: undefined }, /has 4 of the 5 ballots.*add "invalid"/],
+        [{ invalid: [0] }, /do not fit 5 ballots with 0 invalid/],
+        [{ invalid: [1, 0] }, /one entry for each question/],
+        [{ ballots: 3 }, /ballots.csv has 4/],
+        [{ weight: 6 }, /cannot have a weight of 6/],
+        [{ rankings: { 0: 'ballots.csv' } }, /count from 1/],
+        [{ rankings: undefined }, /add "rankings"/],
+      ] as const)
+        assert.match((await state({ ...MAYOR_COUNT, ...change })).stderr, reason)
+      assert.deepEqual(b.recordOf(chain, uuid).paper!.totals, [])
+      const released = await state({ ballots: 5, result: [[]] })
+      assert.equal(released.exitCode, 0)
+      assert.match(released.stderr, /lacks the rankings/)
+    }))
+
+  it('derives the invalid ballots of a motion, of lists, and of a scanner’s file @long', () =>
+    counting({ draft: aDraftWith(COMPANION, { questions: RULED_QUESTIONS }) }, async (state, chain) => {
+      const result = DETAILED_TOTALS.counts.map((row) => row.map(Number))
+      const scanned = 'Rank 1,Rank 2\nGreen,Blue\nRed,undervote\novervote,Red\nGreen,Blue\n'
+      const { stderr } = await state({ ballots: 4, result, rankings: { 3: 'ballots.csv' } }, scanned)
+      assert.deepEqual(b.recordOf(chain, uuid).paper!.totals[0]?.totals, DETAILED_TOTALS, stderr)
+    }))
+
+  it('asks for a weight and for invalid ballots that do not follow @long', () => {
+    const questions = [{ question: 'Who?', answers: ['A', 'B', 'C'], blank: false, min: 1, max: 2 }]
+    const draft = aDraftWith({ rules: { questions: [{ kind: 'seats', seats: 2 }] } }, { questions })
+    return counting({ draft, weights: [2n, 2n, 2n, 2n, 2n, 2n] }, async (state) => {
+      const count = { ballots: 5, result: [[6, 4, 2]] }
+      assert.match((await state(count)).stderr, /add "weight"/)
+      assert.match((await state({ ...count, weight: 10 })).stderr, /add "invalid"/)
+      assert.equal((await state({ ...count, weight: 10, invalid: [2] })).exitCode, 0)
+    })
+  })
+
+  it('says that a network before version 4 takes no rankings @long', () =>
+    counting(
+      {},
+      async (state, chain) => {
+        assert.match((await state(MAYOR_COUNT)).stderr, /protocol version before 4/)
+        assert.match(rankingsText(b.recordOf(chain, uuid)).join(), /not counted in/)
+      },
+      3,
+    ))
+})
+
+describe('paper rankings', () => {
+  it('are read up to the number of piles and the number in a box that the ledger takes @long', () => {
+    const record = { draft: b.aDraft({ questions: [MAYOR] }) } as ElectionRecord
+    const isRead = (rows: readonly string[]): boolean =>
+      readPaperRankings(utf8(`Ada,Ben,<Cy>\n${rows.join('\n')}`), record, 0).ok
+    const rows = Array.from({ length: maxPaperPiles(MAYOR) + 1 }, (_, i) => `${i % 256},${i >> 8},1`)
+    assert.deepEqual([rows.slice(1), rows, ['1,2,3', '2,1,3', '1,2,256']].map(isRead), [true, false, false])
+  })
+
+  it('reveal votes if all give one answer the same place', () => {
+    const piles = MAYOR_TOTALS.details.numbers[0]!
+    assert.equal(revealsVotes(MAYOR_TOTALS), false)
+    const details = { ...MAYOR_TOTALS.details, numbers: [piles.slice(1)] }
+    assert.equal(revealsVotes({ ...MAYOR_TOTALS, details }), true)
+  })
+})

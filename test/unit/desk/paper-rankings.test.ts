@@ -1,0 +1,148 @@
+/** Rankings, invalid ballots and weights on the desk's page of paper totals. */
+import { strict as assert } from 'node:assert'
+import { mkdir, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { type Cells, differencesTable } from '../../../apps/desk/afterwards/totals-tables.ts'
+import { lineDifferences, linesIn } from '../../../apps/desk/afterwards/typed-lines.ts'
+import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
+import { PAPER_DIFFERENCES_MAX } from '../../../apps/office/limits.ts'
+import { utf8 } from '../../../core/base/index.ts'
+import { agreedTotals } from '../../../core/ledger/index.ts'
+import { atADesk, type Browser, PASSPHRASE } from '../../support/desk/desk.ts'
+import { aPaperElection, MAYOR, MAYOR_CSV, MAYOR_TOTALS } from '../../support/desk/paper-ballots.ts'
+import { aDraftWith, COMPANION, RULED_QUESTIONS } from '../../support/ledger/companions.ts'
+import { aDraft, aPaperCount, extend, recordOf } from '../../support/ledger/ledger-builders.ts'
+
+const { uuid: election } = aDraft()
+const PAGE = `totals?election=${election}`
+const NEWEST = { protocolVersion: 4 }
+const NUMBERS = { ballots: '5', 'invalid-1': '1' }
+const SIGN = { does: 'sign', passphrase: PASSPHRASE }
+
+/** Sends the form of `page`, or of the page as it is now. */
+async function send(
+  browser: Browser,
+  fields: Parameters<Browser['send']>[1],
+  page?: string,
+): Promise<string> {
+  const text = page ?? (await browser.open(PAGE)).text
+  const hidden = [...text.matchAll(/name="(seen|version)" value="(\w+)"/g)].map((match) => match.slice(1))
+  return (await browser.send('totals', { election, ...Object.fromEntries(hidden), does: 'type', ...fields }))
+    .text
+}
+
+function words(page: string): string {
+  return page.replace(/<\/?bdi>/g, '').replace(/(<[^>]+>|\s)+/g, ' ')
+}
+
+describe('typed lines of paper ballots', () => {
+  const read = (line: string, question = MAYOR): unknown => linesIn(question, line)[0]!.pile
+
+  it('are read in each spelling', () => {
+    for (const line of ['12 x 2 1 -', '12x21-', '12 * 2\t1\t0', '１２×２１ー'])
+      assert.deepEqual(read(line), { numbers: [2, 1, 0], count: 12 }, line)
+    assert.deepEqual(read('255 - -'), { numbers: [255, 0, 0], count: 1 })
+  })
+
+  it('are refused unless they have exactly one number for each answer', () => {
+    for (const line of ['2 1', '21 3', '1 2 3 4', '256 - -', '0 x 123', '3 x', '1 x -  -', '1 -2 3', 'Ada'])
+      assert.equal(read(line), undefined, line)
+    const points = { ...MAYOR, extra: '{"type":"ScoreVoting","method":"Score","points":10}' }
+    assert.equal(read('105', points), undefined)
+  })
+
+  it('are equal in any order and any piles', () => {
+    assert.deepEqual(lineDifferences(MAYOR, '123\n-\n\n123', '000\n2 x 1 2 3'), [])
+  })
+
+  it('show a limited number of differences, and count the rest', () => {
+    const shown = (rows: number): string =>
+      differencesTable(TEXTS, [''], new Array<Cells>(rows).fill([''])).text
+    assert.doesNotMatch(shown(PAPER_DIFFERENCES_MAX), /Further/)
+    assert.match(shown(PAPER_DIFFERENCES_MAX + 1), /Further differences: 1\./)
+  })
+})
+
+describe('paper rankings at the desk', () => {
+  it('are typed twice, corrected where the two people differ, and signed', () =>
+    atADesk(async ({ browser, chain }) => {
+      aPaperElection(chain)
+      extend(chain, [aPaperCount(chain, election, 'registrar 2', MAYOR_TOTALS)])
+      const type = (lines: string): Promise<string> => send(browser, { ...NUMBERS, 'lines-1': lines })
+      assert.match(await type('21-\n1 2'), /Correct line 2.*>21-\n1 2<\/textarea>/s)
+      assert.match(await type('21-'), /entered ballots \(1\) and the invalid ones \(1\).*box \(5\)/)
+      assert.match(await type('21-\n113\n-\n12-'), /the second person.*"><\/textarea>/s)
+      const differing = await type('-\n2 x 21-\n113')
+      assert.match(words(differing), /1\. Ada, 2\. Ben 1 2 - 1 line 4 0/)
+      assert.match(differing, />21-\n113\n-\n12-<\/textarea>/)
+      await type('21-\n113\n-\n21-')
+      const preview = words(await type('-\n2 x 21-\n113'))
+      assert.match(
+        preview,
+        /1\. Ben, 2\. Ada 2 Blank 1 1\. Ada, 1\. Ben, 3\. &\S+Cy\S+ 1 Invalid ballots 1.*public/,
+      )
+      await send(browser, SIGN)
+      assert.deepEqual(agreedTotals(recordOf(chain, election)), MAYOR_TOTALS)
+      assert.match(await send(browser, { does: 'restart' }), />21-\n113\n-\n21-<\/textarea>/)
+    }, NEWEST))
+
+  it('come from a file, and are compared with another registrar’s before signing @long', () =>
+    atADesk(async ({ browser, chain }) => {
+      aPaperElection(chain)
+      extend(chain, [aPaperCount(chain, election, 'registrar 2', MAYOR_TOTALS)])
+      const bring = (text: string): Promise<string> => send(browser, { ...NUMBERS, 'file-1': utf8(text) })
+      assert.match(await bring(MAYOR_CSV.replace('Ben', 'Bob')), /cannot be used.*Bob.*value="5"/s)
+      assert.doesNotMatch(await bring(MAYOR_CSV.replace('1,2,', '2,1,')), /<textarea/)
+      await send(browser, NUMBERS)
+      const preview = words(await send(browser, NUMBERS))
+      assert.match(
+        preview,
+        /not typed twice.*registrar 2 has different.*1\. Ben, 2\. Ada 1 2 .*1\. Ada, 2\. Ben 1 0 /,
+      )
+      assert.match(await send(browser, SIGN), /You have signed.*registrar 2 has different/s)
+      assert.equal(agreedTotals(recordOf(chain, election)), undefined)
+    }, NEWEST))
+
+  it('are saved while a person types, but not by an outdated window @long', () =>
+    atADesk(async ({ browser, chain, restart }) => {
+      aPaperElection(chain)
+      const { text } = await browser.open(PAGE)
+      assert.match(await send(browser, { does: 'quietly', 'lines-1': '123\n32' }, text), /version/)
+      assert.equal(await send(browser, { does: 'quietly', 'lines-1': '' }, text), '{}')
+      assert.match((await (await restart()).open(PAGE)).text, />123\n32<\/textarea>/)
+    }, NEWEST))
+
+  for (const [protocolVersion, next] of [
+    [3, /Sign the totals of 5/],
+    [4, /<textarea id="lines-1"/],
+  ] as const)
+    it(`go on from a folder of release 0.5, on version ${protocolVersion} @long`, () =>
+      atADesk(
+        async ({ browser, chain, folder }) => {
+          const path = join(folder, 'elections', aPaperElection(chain))
+          await mkdir(path, { recursive: true })
+          await writeFile(join(path, 'totals.json'), '{"version":1,"settled":{"ballots":5},"isAgain":false}')
+          const { text } = await browser.open(PAGE)
+          assert.match(text, next)
+          assert.doesNotMatch(text, /different numbers/)
+        },
+        { protocolVersion },
+      ))
+})
+
+describe('paper totals of a weighted election with rules', () => {
+  it('need the weight and the invalid ballots, which must add up @long', () =>
+    atADesk(async ({ browser, chain }) => {
+      const rules = { questions: COMPANION.rules.questions.slice(0, 1) }
+      const draft = aDraftWith({ rules }, { questions: RULED_QUESTIONS.slice(0, 1) })
+      aPaperElection(chain, { draft, weights: [2n, 2n, 2n, 2n, 2n, 2n] })
+      const typed = { ballots: '5', weight: '10', 'votes-1-1': '0', 'votes-1-2': '4', 'votes-1-3': '0' }
+      assert.match(await send(browser, { ...typed, 'invalid-1': '0' }), /do not add up/)
+      assert.match(await send(browser, { ...typed, weight: '4', 'invalid-1': '0' }), /cannot have this total/)
+      await send(browser, { ...typed, 'invalid-1': '6' })
+      await send(browser, { ...typed, 'invalid-1': '6' })
+      await send(browser, SIGN)
+      const { details } = recordOf(chain, election).paper!.totals[0]!.totals
+      assert.deepEqual(details, { weight: 10n, invalid: [6n], numbers: [[]] })
+    }, NEWEST))
+})

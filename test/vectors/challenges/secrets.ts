@@ -12,6 +12,7 @@ import { sendMessage } from '../../../core/election/ceremony/share.ts'
 import { exchangeUuid, groupOf } from '../../../core/election/exchange/exchange.ts'
 import { credentialSecret, nextEvent } from '../../../core/election/index.ts'
 import { logInNonce } from '../../../core/election/log-in.ts'
+import { withCompanionLine } from '../../../core/election/rules/index.ts'
 import { commitmentTo, sharesRoot } from '../../../core/ledger/ceremony/ceremony.ts'
 import { pollDrafts } from '../../../core/ledger/elections/poll.ts'
 import type { ElectionDraft } from '../../../core/ledger/index.ts'
@@ -127,7 +128,8 @@ export const SECRETS: Readonly<Record<string, Row>> = {
   },
   'the id of a poll': (the) => {
     const names = { poll: 'A poll', electorates: [the.text('names')] }
-    return pollDrafts(the.bytes('network'), the.bytes('administrator'), names, [commonOf(the)]).id
+    const draft = { ...commonOf(the), description: withCompanionLine('', the.text('companion')) }
+    return pollDrafts(the.bytes('network'), the.bytes('administrator'), names, [draft]).id
   },
   'the fingerprint of a register': (the) => {
     const credential = the.bytes('credentials')

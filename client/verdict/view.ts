@@ -22,7 +22,7 @@ function questionView(one: DecidedQuestion, decision: Decision, words: VerdictWo
   const content =
     one.kind === 'votes' ? votesContent(one, decision, words) : numbersContent(one, decision, words)
   const { kind } = one.verdict
-  const reasons = [...content.reasons]
+  const reasons = [...content.reasons, ...(content.headline.length > 0 ? paperDoubts(decision, words) : [])]
   if (kind === 'no-quorum') reasons.push(...quorumFigureLines(decision, words))
   if (decision.mayLackPaper && kind !== 'none' && kind !== 'withheld')
     reasons.unshift(words.counting.paperUnknown)
@@ -90,7 +90,7 @@ function seatGroups(
 
 function turnoutLines(decision: Decision, words: VerdictWords): readonly string[] {
   const { verdict: t, format } = words
-  const { roll, eligible, voters, ballots } = decision.turnout
+  const { roll, eligible, voters } = decision.turnout
   if (eligible === undefined) return []
   const needs = decision.rules?.quorum?.needs
   const lines = [
@@ -103,8 +103,7 @@ function turnoutLines(decision: Decision, words: VerdictWords): readonly string[
   ]
   const { paper = 0n } = voters
   if (paper > 0n) lines.push(t.ofWhomOnPaper({ voters: format.number(paper) }))
-  if (ballots.paper !== undefined && ballots.paper !== paper)
-    lines.push(t.paperDiffers({ ballots: format.number(ballots.paper), voters: format.number(paper) }))
+  lines.push(...paperDoubts(decision, words))
   if (decision.mayLackPaper) lines.push(t.onlyElectronic)
   return [...lines, ...quorumLines(decision.rules, words), ...quorumFigureLines(decision, words)]
 }
@@ -114,4 +113,12 @@ function quorumFigureLines({ quorum }: Decision, { verdict: t, format }: Verdict
   return [
     t.quorum[quorum.counts]({ needed: format.number(quorum.needed), reached: format.number(quorum.reached) }),
   ]
+}
+
+/** Says so if the ballot box has more or fewer ballots than there are struck-off voters. */
+function paperDoubts({ turnout }: Decision, { verdict: t, format }: VerdictWords): readonly string[] {
+  const ballots = turnout.ballots.paper
+  const voters = turnout.voters.paper ?? 0n
+  if (ballots === undefined || ballots === voters) return []
+  return [t.paperDiffers({ ballots: format.number(ballots), voters: format.number(voters) })]
 }

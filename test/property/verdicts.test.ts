@@ -142,7 +142,7 @@ describe('a verdict', () => {
           assert.ok(decided[answer]!.seats >= open.seats)
         }
       }),
-      RUNS,
+      { numRuns: 2000 },
     )
   })
 

@@ -1,6 +1,8 @@
 /**
  * Reads an election's rules from untrusted JSON, and checks that they fit its questions. The result has its
  * keys in a fixed order, so equal rules have the same JSON.
+ *
+ * Validators run these checks on each draft. Any change of what they accept needs a new protocol version.
  */
 import type { Refusal, Result } from '../../base/index.ts'
 import { checkedJson, fault, list, object, oneOf, text, wholeNumber } from '../../base/json/index.ts'

@@ -68,14 +68,15 @@ export function apportionSeats(rule: ListsRule, lists: readonly ListVotes[]): Li
 
 /**
  * Apportions seats so that no list gets more than its size. A list that would get more, even if only by
- * winning an open tie, seats all its candidates. The other lists then share the other seats anew.
+ * winning a tie, seats all its candidates. The other lists then share the other seats anew.
  */
 function apportionUpTo(rule: ListsRule, votes: readonly bigint[], sizes: readonly number[]): Seated {
-  const outcome = apportion(rule, votes)
+  const { tieOrder: _, ...withOpenTies } = rule
+  const outcome = apportion(withOpenTies, votes)
   const seats = seatsByList(outcome, votes.length)
-  const tied = outcome.tie?.chosen === undefined ? (outcome.tie?.answers ?? []) : []
+  const tied = outcome.tie?.answers ?? []
   const full = [...votes.keys()].filter((list) => seats[list]! + Number(tied.includes(list)) > sizes[list]!)
-  if (full.length === 0) return outcome
+  if (full.length === 0) return apportion(rule, votes)
   const taken = full.flatMap((list) => repeated(list, sizes[list]!))
   const others = votes.map((own, list) => (full.includes(list) ? 0n : own))
   const rest = apportionUpTo({ ...rule, seats: rule.seats - taken.length }, others, sizes)

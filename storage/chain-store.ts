@@ -258,7 +258,8 @@ async function checkSchema(database: Database, upgrade: Upgrade | undefined): Pr
     'wrong-schema',
     version === undefined
       ? 'this is not a database of psephos; check the home directory'
-      : `the database has schema version ${version}, this psephos writes version ${SCHEMA_VERSION}; run the release that wrote it, or move the database away and let the node fetch the chain anew`,
+      : `the database has schema version ${version}, this psephos writes version ${SCHEMA_VERSION}; ` +
+          'run the release that wrote it, or move the database away and let the node fetch the chain anew',
   )
 }
 
@@ -268,7 +269,8 @@ async function checkNetwork(database: Database, networkId: Uint8Array): Promise<
   if (equalBytes(stored, networkId)) return
   throw new StorageError(
     'wrong-network',
-    `the database belongs to network ${toHex(stored)}, the genesis file to ${toHex(networkId)}; use the genesis file of that network, or another home directory`,
+    `the database belongs to network ${toHex(stored)}, the genesis file to ${toHex(networkId)}; use ` +
+      'the genesis file of that network, or another home directory',
   )
 }
 

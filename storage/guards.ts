@@ -56,6 +56,7 @@ export async function openGuards(
 function missing(path: string, which: string, what: string): StorageError {
   return new StorageError(
     'missing',
-    `${path}${which && ` ${which}`} is missing. It records ${what}; without it, this validator could sign contradicting statements`,
+    `${path}${which && ` ${which}`} is missing. It records ${what}; without it, this validator could ` +
+      'sign contradicting statements',
   )
 }

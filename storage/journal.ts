@@ -131,7 +131,9 @@ export class FileJournal implements Journal {
       if (bytes > MAX_JOURNAL_BYTES)
         throw new StorageError(
           'full',
-          `${this.#path}: the journal of height ${this.#height} has reached ${MAX_JOURNAL_BYTES} bytes, so this validator can no longer vote at this height. Run psephos repair to let it vote at the next height`,
+          `${this.#path}: the journal of height ${this.#height} has reached ${MAX_JOURNAL_BYTES} ` +
+            'bytes, so this validator can no longer vote at this height. Run psephos repair to let it ' +
+            'vote at the next height',
         )
       const copy = record.slice()
       this.#records.push(copy)

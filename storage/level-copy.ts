@@ -70,7 +70,8 @@ async function stage(from: string, staging: string): Promise<void> {
   }
   throw new StorageError(
     'failed',
-    `${from}: the database was reorganised during each of ${MAX_COPY_TRIES} attempts to copy it; try again when there is less to write`,
+    `${from}: the database was reorganised during each of ${MAX_COPY_TRIES} attempts to copy it; try ` +
+      'again when there is less to write',
   )
 }
 

@@ -139,7 +139,8 @@ function storageError(error: unknown, path: string): StorageError {
     case 'LEVEL_LOCKED':
       return failed(
         'locked',
-        'in use by another process; stop the psephos that runs with this home directory, or give this one a home of its own',
+        'in use by another process; stop the psephos that runs with this home directory, or give ' +
+          'this one a home of its own',
       )
     case 'LEVEL_DATABASE_NOT_OPEN':
     case 'LEVEL_ITERATOR_NOT_OPEN':

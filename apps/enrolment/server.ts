@@ -145,7 +145,9 @@ function defineAddresses(
   )
   app.get('/', (_request, reply) => {
     const { registrar, provider } = enrolment.notice
-    const text = `This is an enrolment desk of ${registrar}. Voters log in with ${provider} on the voters' page of their election.\n`
+    const text =
+      `This is an enrolment desk of ${registrar}. Voters log in with ${provider} on the voters' page ` +
+      `of their election.\n`
     return reply.type('text/plain; charset=utf-8').send(text)
   })
   app.get('/enrolment.json', (_request, reply) => reply.send(enrolment.notice))

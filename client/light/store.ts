@@ -124,7 +124,9 @@ export async function openLightStore(
 }
 
 function damaged(what: string): { readonly ok: false; readonly error: Refusal<'store-damaged'> } {
-  const text = `the store of the light client is damaged: ${what}; move it away, then the client begins again from the genesis file`
+  const text =
+    `the store of the light client is damaged: ${what}; move it away, then the client begins again ` +
+    'from the genesis file'
   return refuse('store-damaged', text)
 }
 

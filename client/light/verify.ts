@@ -108,7 +108,8 @@ function verifyVersion({ header: { height, version = 1 } }: SignedHeader): Resul
     ? ok(undefined)
     : refuse(
         'upgrade-needed',
-        `block ${height} is of protocol version ${version}, and this release of psephos knows none above ${newest}: install a newer one`,
+        `block ${height} is of protocol version ${version}, and this release of psephos knows none ` +
+          `above ${newest}: install a newer one`,
       )
 }
 
@@ -141,7 +142,8 @@ function verifyTiming(
   if (isExpired(trusted, timing))
     return refuse(
       'expired',
-      `the trusted block of height ${trusted.height} is of ${headerTimeText(trusted.time)}, longer ago than the trusting period`,
+      `the trusted block of height ${trusted.height} is of ${headerTimeText(trusted.time)}, longer ` +
+        'ago than the trusting period',
     )
   if (header.time > now + MAX_DRIFT_MS)
     return refuse(
@@ -186,7 +188,8 @@ function verifyOverlap(trusted: LightHead, next: SignedHeader, overlap: Overlap)
     ? ok(undefined)
     : refuse(
         'not-enough-trust',
-        `of the ${all} validators after height ${trusted.height} ${signers} signed height ${next.header.height}, and ${needed} are needed`,
+        `of the ${all} validators after height ${trusted.height} ${signers} signed height ` +
+          `${next.header.height}, and ${needed} are needed`,
       )
 }
 

@@ -44,6 +44,9 @@ export async function readGrowth(reader: Reader, earlier: BoardMark): Promise<Bo
   })
   const { doesExtend, board, height } = existing(uuid, proved)
   if (doesExtend) return { uuid, ballotsRoot: board.ballotsRoot, ballots: board.ballots, height }
-  const text = `ballots of ${uuid} were removed or changed: a quorum certified a board of ${ballots} ballots at height ${earlier.height}, and one of ${board.ballots} ballots at height ${height} that does not begin with it`
+  const text =
+    `ballots of ${uuid} were removed or changed: a quorum certified a board of ${ballots} ballots at ` +
+    `height ${earlier.height}, and one of ${board.ballots} ballots at height ${height} that does not ` +
+    'begin with it'
   throw new PsephosError('rewritten', text)
 }

@@ -79,7 +79,9 @@ async function findActs(reader: Reader, uuid: string): Promise<FoundActs> {
   const more = missing.length > NAMED ? `; and ${missing.length - NAMED} more` : ''
   throw errorOf({
     code: 'records-incomplete',
-    detail: `the peers leave out acts that must exist according to the certified record of the election: ${missing.slice(0, NAMED).join('; ')}${more}. Name other peers`,
+    detail:
+      'the peers leave out acts that must exist according to the certified record of the election: ' +
+      `${missing.slice(0, NAMED).join('; ')}${more}. Name other peers`,
   })
 }
 

@@ -90,7 +90,8 @@ export function storyOf(read: CertifiedElection, all: readonly Act[], turns: Tur
   if (record.result !== undefined)
     add(
       'tallied',
-      `Enough trustees had decrypted: ${isExchange ? `${counted(voted, 'credential')} were exchanged` : 'the result was there'}`,
+      'Enough trustees had decrypted: ' +
+        `${isExchange ? `${counted(voted, 'credential')} were exchanged` : 'the result was there'}`,
       lastDecryption,
     )
   if (phase === 'abandoned') {

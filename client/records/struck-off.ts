@@ -30,6 +30,8 @@ export async function readStruckOff(reader: Reader, uuid: string): Promise<Reado
   if (all.size === certified?.struck) return all
   throw errorOf({
     code: 'untrusted-answer',
-    detail: `the peers show ${all.size} voters who are struck off, but the certified record counts ${certified?.struck}; name other peers`,
+    detail:
+      `the peers show ${all.size} voters who are struck off, but the certified record counts ` +
+      `${certified?.struck}; name other peers`,
   })
 }

@@ -34,7 +34,8 @@ export function actsForPeople(acts: readonly Act[]): readonly Act[] {
     )
     const text =
       act.kind !== 'rollChunk'
-        ? `${act.kind === 'rollStrike' ? 'struck off' : 'named'} ${voters} voters who voted on paper, in ${run.length} lists, up to this block`
+        ? `${act.kind === 'rollStrike' ? 'struck off' : 'named'} ${voters} voters who voted on paper, ` +
+          `in ${run.length} lists, up to this block`
         : `published ${run.length} parts of a roll, with ${voters} voters, up to this block`
     return [{ ...act, text }]
   })

@@ -212,7 +212,10 @@ function unlessFault(error: unknown): undefined {
 function earlierNotFinal(id: string, error: unknown): unknown {
   if (!(error instanceof PsephosError)) return error
   if (error.code !== 'not-final-in-time' && error.code !== 'refused') return error
-  const text = `an earlier ballot of this credential, ${id}, is still not final, and the new one was not cast: the earlier one could become final after it and count in its place. Vote again, through other peers if you can. (${error.message})`
+  const text =
+    `an earlier ballot of this credential, ${id}, is still not final, and the new one was not cast: ` +
+    'the earlier one could become final after it and count in its place. Vote again, through other ' +
+    `peers if you can. (${error.message})`
   return new PsephosError('earlier-not-final', text)
 }
 
@@ -235,7 +238,8 @@ function keepingWith({ kept, onWarning }: VotingReader): Keeping {
       const reason = reasonOf(error)
       if (!isWarned)
         onWarning?.(
-          `this device cannot keep ballots until they are final (${reason}). If this one is not final in time, check that it is on the board before you vote again`,
+          `this device cannot keep ballots until they are final (${reason}). If this one is not ` +
+            'final in time, check that it is on the board before you vote again',
         )
       isWarned = true
       return undefined

@@ -155,7 +155,8 @@ function verifyFile(
     if (hash !== undefined && !equalBytes(hash, claimed.hash))
       return refuse(
         'wrong-election',
-        `the device encrypted for an election of hash ${claimed.fingerprint}, but the network certified ${toBase64(hash)}: do not vote with this device`,
+        `the device encrypted for an election of hash ${claimed.fingerprint}, but the network ` +
+          `certified ${toBase64(hash)}: do not vote with this device`,
       )
   const made = toBase64(anyBallotCommitment(ballot))
   for (const shown of [toBase64(file.commitment), commitment ?? made])

@@ -88,7 +88,8 @@ export function parseLetterLink(
   if (!isUuid(uuid))
     return refuse(
       'link-malformed',
-      'this is not the link of a letter, which ends in #ELECTION/CODE; scan the QR code again, or type the voting code that is printed beside it',
+      'this is not the link of a letter, which ends in #ELECTION/CODE; scan the QR code again, or ' +
+        'type the voting code that is printed beside it',
     )
   // Cut off the parameters that some programs append to every link.
   const code = parseCredential(rest.split(/[?&]/, 1)[0] ?? '')

@@ -94,7 +94,8 @@ export async function prepareBallot(
   if (counting === undefined)
     throw new PsephosError(
       'unknown-credential',
-      `this credential is not on the roll of election ${uuid}. Compare it with your letter again: capital and small letters differ. If it is the same, it is for another election`,
+      `this credential is not on the roll of election ${uuid}. Compare it with your letter again: ` +
+        'capital and small letters differ. If it is the same, it is for another election',
     )
   if (countingIn(counting).isStruckOff) throw struckOff()
   const way = await reader.light.verifiedWay(voter.head)

@@ -106,6 +106,7 @@ export function parseCredential(text: string): Result<string, Refusal<'credentia
 function mistyped(fault: string): Result<never, Refusal<'credential-mistyped'>> {
   return refuse(
     'credential-mistyped',
-    `there is a typing error in the credential: ${fault}. Compare it with your letter: credentials look like XXXXX-XXXXXX-XXXXX-XXXXXX, and capital and small letters differ`,
+    `there is a typing error in the credential: ${fault}. Compare it with your letter: credentials ` +
+      'look like XXXXX-XXXXXX-XXXXX-XXXXXX, and capital and small letters differ',
   )
 }

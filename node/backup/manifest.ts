@@ -161,6 +161,7 @@ export async function requireRoom(directory: string, bytes: number): Promise<voi
   if (free < needed)
     throw new NodeError(
       'disk-full',
-      `${dirname(resolve(directory))} has ${megabytes(free)} free, and ${megabytes(needed)} are needed: make room, or name a directory on another disk`,
+      `${dirname(resolve(directory))} has ${megabytes(free)} free, and ${megabytes(needed)} are ` +
+        'needed: make room, or name a directory on another disk',
     )
 }

@@ -8,20 +8,24 @@ import { NodeError } from '../error.ts'
 export function fork(height: number): NodeError {
   return new NodeError(
     'fork',
-    `two different blocks of height ${height} are certified: more than a third of the validators is faulty; stop and compare with other operators`,
+    `two different blocks of height ${height} are certified: more than a third of the validators is ` +
+      'faulty; stop and compare with other operators',
   )
 }
 
 export function divergence(height: number, code: string): NodeError {
   return new NodeError(
     'divergence',
-    `the certified block of height ${height} does not execute here (${code}); this node stops: compare releases and state roots with other operators`,
+    `the certified block of height ${height} does not execute here (${code}); this node stops: ` +
+      'compare releases and state roots with other operators',
   )
 }
 
 export function unproven(height: number, ballotId: string, code: string): NodeError {
   return new NodeError(
     'divergence',
-    `ballot ${ballotId} in the certified block of height ${height} has invalid proofs (${code}): more than a third of the validators is faulty; this node stops: keep its home as evidence and compare with other operators`,
+    `ballot ${ballotId} in the certified block of height ${height} has invalid proofs (${code}): ` +
+      'more than a third of the validators is faulty; this node stops: keep its home as evidence and ' +
+      'compare with other operators',
   )
 }

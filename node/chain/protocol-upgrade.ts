@@ -99,7 +99,8 @@ export function demandKnownVersion(state: State): void {
       : `install a release that knows version ${version}`
   throw new NodeError(
     'upgrade-needed',
-    `protocol version ${version} holds from height ${height} on, and this release knows ${knownText(state.release)}: ${advice}, and start again; the home stays as it is`,
+    `protocol version ${version} holds from height ${height} on, and this release knows ` +
+      `${knownText(state.release)}: ${advice}, and start again; the home stays as it is`,
   )
 }
 

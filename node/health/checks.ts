@@ -129,7 +129,8 @@ const RULES: readonly Rule[] = [
     // nothing by using another node.
     limits: () => ({ warn: MAX_CLOCK_LEAD_MS }),
     advice:
-      'clocks were set back, or this one is slow. Blocks go on; elections open and close by the time of the chain. Check that every validator keeps its clock by NTP',
+      'clocks were set back, or this one is slow. Blocks go on; elections open and close by the time ' +
+      'of the chain. Check that every validator keeps its clock by NTP',
     problem: (ms) => `the time of the chain is ${durationText(ms)} ahead of the clock of this machine`,
   },
   {

@@ -89,7 +89,10 @@ function cutOff({ vitals: { peers, validators } }: Scene): string | undefined {
   const others = validators.filter(({ isSelf }) => !isSelf)
   if (peers > 0 || others.length === 0 || others.some(({ isSilent }) => !isSilent)) return undefined
   const whom = others.length === 1 ? 'the other validator' : `any of the ${others.length} other validators`
-  return `this node is cut off: no other node is connected, and nothing has been heard of ${whom} for ${silence(others)}. Look at the network of this machine first, then at the addresses in node.yaml`
+  return (
+    `this node is cut off: no other node is connected, and nothing has been heard of ${whom} for ` +
+    `${silence(others)}. Look at the network of this machine first, then at the addresses in node.yaml`
+  )
 }
 
 function catchingUp({ vitals: { isCatchingUp, height, othersHeight = 0 } }: Scene): string | undefined {
@@ -103,7 +106,11 @@ function noQuorum({ timing, vitals: { validators, quorum, progressAgeMs } }: Sce
   const silent = validators.filter(({ isSilent }) => isSilent)
   if (validators.length - silent.length >= quorum) return undefined
   const whom = silent.length === 1 ? 'it' : 'them'
-  return `nothing was finalised for ${durationText(progressAgeMs)}: ${silentText(silent, timing)}; ${standing(validators, silent, quorum)}. Call those who run ${whom}; where they do run, the connection to them is cut`
+  return (
+    `nothing was finalised for ${durationText(progressAgeMs)}: ${silentText(silent, timing)}; ` +
+    `${standing(validators, silent, quorum)}. Call those who run ${whom}; where they do run, the ` +
+    'connection to them is cut'
+  )
 }
 
 /**
@@ -113,7 +120,12 @@ function noQuorum({ timing, vitals: { validators, quorum, progressAgeMs } }: Sce
 function clocksBehind({ timing, vitals: { progressAgeMs, chainLeadMs } }: Scene): string | undefined {
   if (chainLeadMs <= MAX_CLOCK_LEAD_MS || progressAgeMs < WAITING_AFTER_HEARTBEATS * timing.heartbeatMs)
     return undefined
-  return `nothing was finalised for ${durationText(progressAgeMs)}: the time of the chain is ${durationText(chainLeadMs)} ahead of the clock of this machine. Clocks were set back, and validators of an older release wait until theirs have caught up. Nobody needs to be called; update those validators`
+  return (
+    `nothing was finalised for ${durationText(progressAgeMs)}: the time of the chain is ` +
+    `${durationText(chainLeadMs)} ahead of the clock of this machine. Clocks were set back, and ` +
+    'validators of an older release wait until theirs have caught up. Nobody needs to be called; ' +
+    'update those validators'
+  )
 }
 
 function stalled({ timing, report, vitals }: Scene): string | undefined {
@@ -147,9 +159,14 @@ function silentValidators({ timing, restored, vitals: { validators, quorum } }: 
   const silent = validators.filter(({ isSilent }) => isSilent)
   const spare = validators.length - silent.length - quorum
   if (silent.length === 0 || spare < 0) return undefined
-  const turn = `a round of ${timeText(timing.roundTimeoutMs)} whenever it would be ${silent.length === 1 ? 'its' : 'their'} turn to propose`
+  const turn =
+    `a round of ${timeText(timing.roundTimeoutMs)} whenever it would be ` +
+    `${silent.length === 1 ? 'its' : 'their'} turn to propose`
   const left = spare === 0 ? 'not one more may be missing' : `${spare} more may be missing`
-  return `${silentText(silent, timing)}. The network goes on, and loses ${turn}; ${standing(validators, silent, quorum)}: ${left}`
+  return (
+    `${silentText(silent, timing)}. The network goes on, and loses ${turn}; ` +
+    `${standing(validators, silent, quorum)}: ${left}`
+  )
 }
 
 function lateValidators({ slow, vitals: { validators } }: Scene): string | undefined {

@@ -121,7 +121,8 @@ export function requireGenesis(
     throw new NodeError(
       'genesis-invalid',
       wasSavedAgain
-        ? `${name} was saved again by another program in another encoding, which changes the identity of the network: copy the original file`
+        ? `${name} was saved again by another program in another encoding, which changes the identity ` +
+            'of the network: copy the original file'
         : `${name}: ${genesis.error.detail}`,
     )
   }
@@ -188,7 +189,8 @@ export async function readHome(directory: string): Promise<PublicHome> {
   if ('genesis' in home) return home
   throw new NodeError(
     'genesis-missing',
-    `${directory} does not belong to a network yet: give it the genesis file of the founders with psephos genesis join --home ${directory} FILE`,
+    `${directory} does not belong to a network yet: give it the genesis file of the founders with ` +
+      `psephos genesis join --home ${directory} FILE`,
   )
 }
 

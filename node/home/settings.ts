@@ -102,10 +102,12 @@ const SETTINGS = z.strictObject({
     .max(MAX_TRUSTEE_MIN_VOTERS)
     .optional()
     .describe(
-      'The fewest voters whose sum the trustee decrypts without asking: below it, psephos trustee allow. Without it, any number.',
+      'The fewest voters whose sum the trustee decrypts without asking: below it, psephos trustee ' +
+        'allow. Without it, any number.',
     ),
   pages: PAGES_SETTINGS.optional().describe(
-    'Serves the web pages for voters and observers: listen (HOST:PORT), address, certificate, key, hosts, office, enrolment. See docs/pages.md. Without it, nowhere.',
+    'Serves the web pages for voters and observers: listen (HOST:PORT), address, certificate, key, ' +
+      'hosts, office, enrolment. See docs/pages.md. Without it, nowhere.',
   ),
 })
 

@@ -138,7 +138,8 @@ export async function readHttpToken({
   )
     throw new NodeError(
       'key-invalid',
-      `${path} is not a token, which has ${MIN_PASSPHRASE_LENGTH} to ${MAX_HTTP_TOKEN_LENGTH} letters, digits and signs in one line`,
+      `${path} is not a token, which has ${MIN_PASSPHRASE_LENGTH} to ${MAX_HTTP_TOKEN_LENGTH} ` +
+        'letters, digits and signs in one line',
     )
   return token
 }

@@ -185,7 +185,8 @@ export async function decryptKey(
   return key === undefined
     ? refuse(
         'passphrase-wrong',
-        `the passphrase does not open it as a ${purpose} key: give the right passphrase. If it is right, the file is damaged or has another key: restore it from a backup`,
+        `the passphrase does not open it as a ${purpose} key: give the right passphrase. If it is ` +
+          'right, the file is damaged or has another key: restore it from a backup',
       )
     : ok(key)
 }

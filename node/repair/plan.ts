@@ -98,7 +98,8 @@ export function planFirst(isRestored: boolean, canGoFirst: boolean): Plan {
   if (canGoFirst) return { ok: true, steps: [{ act: 'go-first' }] }
   return refused(
     'others-too-few',
-    'in a network of this size the other validators cannot tell what this one signed: if no other node has a later block, repeat the command with --alone instead of --first',
+    'in a network of this size the other validators cannot tell what this one signed: if no other ' +
+      'node has a later block, repeat the command with --alone instead of --first',
   )
 }
 
@@ -166,15 +167,20 @@ function isOutOfDate({ database, journal, lastSigned }: Findings): boolean {
 
 const UNKNOWN = refused(
   'height-unknown',
-  'the journal, the last-signed record and the database are all lost or damaged, so it is unknown what this validator signed: look up the highest height that psephos status shows at a quorum of the other validators, add two, and give it as --signed-up-to HEIGHT',
+  'the journal, the last-signed record and the database are all lost or damaged, so it is unknown ' +
+    'what this validator signed: look up the highest height that psephos status shows at a quorum of ' +
+    'the other validators, add two, and give it as --signed-up-to HEIGHT',
 )
 const NOT_ALONE = refused(
   'not-alone',
-  'the other validators are a quorum without this one, and may finalise what it voted for: repair without --alone, and they will finalise the height',
+  'the other validators are a quorum without this one, and may finalise what it voted for: repair ' +
+    'without --alone, and they will finalise the height',
 )
 const TOO_FEW = refused(
   'others-too-few',
-  'this validator may have voted at the current height and must not vote there again, and the other validators are fewer than a quorum: the network would stop. If no other node has a block above the height of this database, repeat the command with --alone',
+  'this validator may have voted at the current height and must not vote there again, and the other ' +
+    'validators are fewer than a quorum: the network would stop. If no other node has a block above ' +
+    'the height of this database, repeat the command with --alone',
 )
 
 function refused(code: (Plan & { ok: false })['code'], detail: string): Plan {
@@ -187,11 +193,18 @@ export function stepText(step: RepairStep): string {
       return `write the last-signed record that follows from the journal: ${slotText(step.recorded)}`
     case 'bar':
       return step.isSilent
-        ? `sign nothing up to height ${step.height}: writes a last-signed record and a journal that prevent it; the other validators finalise these heights`
+        ? `sign nothing up to height ${step.height}: writes a last-signed record and a journal that ` +
+            'prevent it; the other validators finalise these heights'
         : `begin the journal anew and go on: the last-signed record stays, ${slotText(step.recorded)}`
     case 'go-first':
-      return 'vote again before the other validators that were restored, as soon as all others have told their heights. Do this on one validator only, while all validators that were not restored run'
+      return (
+        'vote again before the other validators that were restored, as soon as all others have told ' +
+        'their heights. Do this on one validator only, while all validators that were not restored run'
+      )
     case 'mend-database':
-      return 'recover the database with LevelDB and check its chain; if the chain is not complete, set the database aside, and the node fetches the chain again'
+      return (
+        'recover the database with LevelDB and check its chain; if the chain is not complete, set the ' +
+        'database aside, and the node fetches the chain again'
+      )
   }
 }

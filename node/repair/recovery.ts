@@ -156,8 +156,13 @@ export class Recovery {
     if (this.#opening !== undefined) return undefined
     if (this.#others < this.#needed) return TOO_FEW
     if (this.#isAhead)
-      return 'this home was restored from a backup and cannot go first: it has signed at a height that no other validator has reached. Let another restored validator go first; this one will follow'
-    const text = `this home was restored from a backup and has no vote until ${this.#needed} other validators have told their heights: ${this.#answered} have, without ${listText(this.#missing)}`
+      return (
+        'this home was restored from a backup and cannot go first: it has signed at a height that no ' +
+        'other validator has reached. Let another restored validator go first; this one will follow'
+      )
+    const text =
+      `this home was restored from a backup and has no vote until ${this.#needed} other validators ` +
+      `have told their heights: ${this.#answered} have, without ${listText(this.#missing)}`
     return this.#mayWaitForRestored ? `${text}. ${OTHERS_RESTORED}` : text
   }
 
@@ -254,6 +259,8 @@ export class Recovery {
 }
 
 const TOO_FEW =
-  'this home was restored from a backup, and there are too few other validators to ask what it has signed: if no other node has a later block, stop this node and run psephos repair --alone'
+  'this home was restored from a backup, and there are too few other validators to ask what it has ' +
+  'signed: if no other node has a later block, stop this node and run psephos repair --alone'
 const OTHERS_RESTORED =
-  'If the missing one was restored from a backup, too, they wait for each other: stop one of them, and one only, and run psephos repair --first there'
+  'If the missing one was restored from a backup, too, they wait for each other: stop one of them, ' +
+  'and one only, and run psephos repair --first there'

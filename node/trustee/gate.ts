@@ -300,9 +300,11 @@ const CEREMONY_TEXT =
   'trustee: an earlier release began this key ceremony and may have finished it; ' +
   'waits until the operator allows it to go on'
 const TICKETS_TEXT =
-  'trustee: this home was restored after the exchange and may have opened other tickets; waits until the operator allows it to strike off voters who voted on paper'
+  'trustee: this home was restored after the exchange and may have opened other tickets; waits until ' +
+  'the operator allows it to strike off voters who voted on paper'
 const WAITING_TEXTS = {
   'few-voters': 'trustee: few voters have voted; waits until the operator allows it to decrypt the tally',
   restored:
-    'trustee: this home was restored after the closing and may have decrypted another tally; waits until the operator allows this one',
+    'trustee: this home was restored after the closing and may have decrypted another tally; waits ' +
+    'until the operator allows this one',
 } as const

@@ -69,12 +69,14 @@ export function* pagesFaults({
   else if (address !== undefined && !hasTls && !isLocal(address))
     yield [
       ['address'],
-      `${address} has no TLS, so others could change the page on its way to the voter: use https, with a certificate here or at a proxy`,
+      `${address} has no TLS, so others could change the page on its way to the voter: use https, ` +
+        'with a certificate here or at a proxy',
     ]
   else if (address === undefined && parseHttpListen(listen)?.isLoopback === false)
     yield [
       ['listen'],
-      `${listen} can be reached from other machines, which needs TLS: set certificate, key and address; behind a proxy with TLS, set its address`,
+      `${listen} can be reached from other machines, which needs TLS: set certificate, key and ` +
+        'address; behind a proxy with TLS, set its address',
     ]
   for (const [i, host] of hosts.entries()) {
     if (hasTls && !/^https:/i.test(host))

@@ -60,7 +60,8 @@ export async function buildWideKernel(directory: string): Promise<void> {
   await compileWideKernel(join(directory, WIDE_KERNEL_FILE)).catch(({ message }: Error) => {
     const reason = /error: .*/.exec(message)?.[0] ?? 'there is no C compiler'
     console.error(
-      `The wide kernel was not built (${reason}). psephos works without it, but verifies ballots more slowly on processors with AVX-512. To get it, install GCC 12 or newer and build again.`,
+      `The wide kernel was not built (${reason}). psephos works without it, but verifies ballots ` +
+        'more slowly on processors with AVX-512. To get it, install GCC 12 or newer and build again.',
     )
   })
 }

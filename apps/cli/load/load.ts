@@ -66,7 +66,9 @@ async function readBallots(uuid: string, options: LoadRunOptions): Promise<Prepa
   if (ballots.length < skip + needed)
     throw new OfficeError(
       'too-few-ballots',
-      `${path} has ${ballots.length} ballots, but ${rate} a second need ${needed}${skip > 0 ? ` after the first ${skip}` : ''}; prepare more, or lower --rate or --seconds`,
+      `${path} has ${ballots.length} ballots, but ${rate} a second need ` +
+        `${needed}${skip > 0 ? ` after the first ${skip}` : ''}; prepare more, or lower --rate or ` +
+        '--seconds',
     )
   return { ...purpose, ballots: ballots.slice(skip, skip + needed) }
 }
@@ -110,7 +112,9 @@ function report(uuid: string, options: LoadRunOptions, outcome: LoadOutcome, con
       ['untaken', `${fates.untaken}`],
       [
         'in the window',
-        `${window.finalisedPerSecond.toFixed(1)} finalised a second over ${options.seconds} s, ${window.ballotsPerBlock.toFixed(1)} ballots a block, ${window.behind} due and not final at its end`,
+        `${window.finalisedPerSecond.toFixed(1)} finalised a second over ${options.seconds} s, ` +
+          `${window.ballotsPerBlock.toFixed(1)} ballots a block, ${window.behind} due and not final at ` +
+          'its end',
       ],
     ]),
   )

@@ -39,7 +39,8 @@ export async function runLoadPrepare(
   await writeNewFileOf(out, encodeBallotFile(purpose, total, made), 0o600)
   const seconds = (performance.now() - began) / 1000
   context.say(
-    `${out}: ${total} ballots for election ${uuid}, made in ${seconds.toFixed(1)} s. Anybody who has this file can cast them:\n\n  psephos load run ${uuid} --ballots ${out} --rate N --seconds S ...`,
+    `${out}: ${total} ballots for election ${uuid}, made in ${seconds.toFixed(1)} s. Anybody who has ` +
+      `this file can cast them:\n\n  psephos load run ${uuid} --ballots ${out} --rate N --seconds S ...`,
   )
   context.end({ ok: true, election: uuid, ballots: total, out, seconds: Math.round(1000 * seconds) / 1000 })
 }
@@ -67,7 +68,8 @@ async function firstCredentials({
   if (wanted > there)
     throw new OfficeError(
       'too-few-credentials',
-      `${path} has ${there} credentials, but ${wanted} ballots need one each; lower --count, or use a file with more credentials`,
+      `${path} has ${there} credentials, but ${wanted} ballots need one each; lower --count, or use ` +
+        'a file with more credentials',
     )
   return read.slice(0, wanted).map(({ credential }) => credential)
 }

@@ -199,7 +199,10 @@ function faultOfTrustees(draft: ElectionDraft): string | undefined {
       ? undefined
       : `trusteeThreshold is ${threshold}, and all ${mandatoryTrustees.length} trustees are mandatory; it must be 0`
   if (!Number.isSafeInteger(threshold) || threshold < 1 || threshold > trustees.length)
-    return `trusteeThreshold is ${threshold}; it must be a whole number from 1 to ${trustees.length}, the number of trustees`
+    return (
+      `trusteeThreshold is ${threshold}; it must be a whole number from 1 to ${trustees.length}, the ` +
+      'number of trustees'
+    )
   return threshold * trustees.length > limits.MAX_COEFFICIENTS
     ? `${threshold} of ${trustees.length} trustees is too much: threshold times trustees may be ${limits.MAX_COEFFICIENTS}`
     : undefined

@@ -144,7 +144,8 @@ export function verifyPoll(
   if (found === undefined || poll === undefined)
     return refuse(
       'no-poll',
-      `the elections whose uuids begin with ${id} are not all of a poll: one was never drafted, or not by its administrator`,
+      `the elections whose uuids begin with ${id} are not all of a poll: one was never drafted, or ` +
+        'not by its administrator',
     )
   const electorates = found.map((name) => name.slice(poll.length + SEPARATOR.length))
   const fault = found.every((name) => name.startsWith(poll + SEPARATOR))

@@ -212,7 +212,8 @@ function checkTickets(
     ? refuse('wrong-phase', `the election is in phase ${phase}: voters are struck off once it has its roll`)
     : refuse(
         'too-late',
-        'the election has closed: electronic ballots of voters who were not named in time count, so their paper ballots must not',
+        'the election has closed: electronic ballots of voters who were not named in time count, so ' +
+          'their paper ballots must not',
       )
 }
 

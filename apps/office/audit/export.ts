@@ -98,10 +98,31 @@ export async function fetchArchive(
 ): Promise<CertifiedExport> {
   const first = await fetchBoard(client, uuid, sink, prompter)
   if (first.record.phase !== 'sorting') return first
-  prompter.progress('export: waiting until the ballots of voters on paper are off the board')
-  orFail(await client.waitFor(uuid, ({ phase }) => phase !== 'sorting', SORTING_TIMEOUT_MS))
+  await waitForSortedBoard(client, uuid, prompter)
   await sink.restart()
   return fetchArchive(client, uuid, sink, prompter)
+}
+
+async function waitForSortedBoard(client: Client, uuid: string, prompter: Prompter): Promise<void> {
+  prompter.progress('export: waiting until the ballots of voters on paper are off the board')
+  const signal = prompter.signal()
+  const read = await client.waitFor(
+    uuid,
+    ({ phase }) => signal.aborted || phase !== 'sorting',
+    SORTING_TIMEOUT_MS,
+  )
+  if (signal.aborted) throw interrupted()
+  if (!read.ok && read.error.code === 'not-final-in-time')
+    throw new OfficeError(
+      'not-final-in-time',
+      'the ballots of voters on paper were not off the board within a minute, so nothing was checked or ' +
+        `written. Try again later; psephos election show ${uuid} says what the election waits for`,
+    )
+  orFail(read)
+}
+
+function interrupted(): OfficeError {
+  return new OfficeError('interrupted', 'stopped on request; no archive was written')
 }
 
 async function fetchBoard(
@@ -122,7 +143,7 @@ async function fetchBoard(
   return orFail(
     await exported.catch((error: unknown) => {
       if (!signal.aborted) throw error
-      throw new OfficeError('interrupted', 'stopped on request; no archive was written')
+      throw interrupted()
     }),
   )
 }

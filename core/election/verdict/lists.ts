@@ -10,7 +10,7 @@ import { type Hurdle, hurdleOf, sumOf } from './shares.ts'
 import {
   compareVotes,
   groupsByVotes,
-  openSeats,
+  undecidedSeats,
   type Seated,
   type SeatTie,
   seatGroups,
@@ -61,7 +61,7 @@ export function apportionSeats(rule: ListsRule, lists: readonly ListVotes[]): Li
     status: statusOf(outcome),
     lists: lists.map(({ candidates = [] }, list) => seatCandidates(rule, candidates, seats[list]!)),
     ...(outcome.tie && { tie: outcome.tie }),
-    emptySeats: rule.seats - filled - openSeats(outcome.tie),
+    emptySeats: rule.seats - filled - undecidedSeats(outcome.tie),
     hurdles: hurdle === undefined ? [] : [hurdle],
   }
 }

@@ -1,7 +1,7 @@
 /** Elects the answers with the most votes. */
 import type { SeatsRule } from '../rules/index.ts'
 import { type Bases, type Hurdle, hurdleOf } from './shares.ts'
-import { groupsByVotes, openSeats, type SeatTie, seatGroups, statusOf } from './ties.ts'
+import { groupsByVotes, undecidedSeats, type SeatTie, seatGroups, statusOf } from './ties.ts'
 
 export interface SeatsVerdict {
   readonly kind: 'seats'
@@ -26,7 +26,7 @@ export function electAnswers(rule: SeatsRule, votes: readonly bigint[], bases: B
     status: statusOf(outcome),
     elected: seated,
     ...(tie && { tie }),
-    emptySeats: rule.seats - seated.length - openSeats(tie),
+    emptySeats: rule.seats - seated.length - undecidedSeats(tie),
     hurdles: hurdle === undefined ? [] : [hurdle],
   }
 }

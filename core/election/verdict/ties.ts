@@ -50,12 +50,12 @@ export function seatGroups(
 }
 
 /** Returns the number of seats that a tie leaves undecided. */
-export function openSeats(tie: SeatTie | undefined): number {
+export function undecidedSeats(tie: SeatTie | undefined): number {
   return tie === undefined || tie.chosen !== undefined ? 0 : tie.seats
 }
 
 /** Returns the status of a count that fills seats. */
 export function statusOf({ seated, tie }: Seated): 'elected' | 'tied' | 'nobody' {
-  if (openSeats(tie) > 0) return 'tied'
+  if (undecidedSeats(tie) > 0) return 'tied'
   return seated.length === 0 ? 'nobody' : 'elected'
 }

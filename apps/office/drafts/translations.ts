@@ -27,7 +27,7 @@ export const TRANSLATIONS_FIELD: z.ZodType<Translations | undefined> = z
   .optional()
 
 /** The texts of an election that voters read. */
-export interface Texts {
+interface Texts {
   readonly name: string
   readonly description: string
   readonly questions: readonly AnyQuestion[]
@@ -86,7 +86,7 @@ function checked(draft: AccompaniedDraft): Accompanied {
  * Returns the description with the hash of the translations added. Refuses translations of texts that the
  * election does not have.
  */
-export function certifiedDescription(
+function certifiedDescription(
   { name, description, questions }: Texts,
   translations: Translations | undefined,
 ): Result<string, Refusal<'draft-invalid'>> {

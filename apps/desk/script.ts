@@ -35,6 +35,18 @@ if (location.hash !== '') document.getElementById(location.hash.slice(1))?.focus
 
 for (const form of document.querySelectorAll<HTMLFormElement>('header form.language')) keepTyped(form)
 
+// Show the line of the cursor below a long field, because messages name its lines by number.
+for (const shown of document.querySelectorAll<HTMLElement>('[data-line-of]')) {
+  const field = document.getElementById(shown.dataset.lineOf ?? '') as HTMLTextAreaElement
+  const first = shown.textContent ?? ''
+  shown.hidden = false
+  for (const event of ['input', 'keyup', 'click', 'selectionchange'])
+    field.addEventListener(event, () => {
+      const line = field.value.slice(0, field.selectionStart).split('\n').length
+      shown.textContent = first.replace('1', String(line))
+    })
+}
+
 /** How long to wait after the last key press before saving the form. */
 const TYPING_MS = 500
 

@@ -13,6 +13,9 @@ import {
   block,
   type Content,
   details,
+  type Fact,
+  facts,
+  heading,
   largePanel,
   list,
   paragraph,
@@ -47,10 +50,11 @@ export function typing(
   mistakes: Mistakes,
 ): Html {
   const t = texts.paperTotals
-  const { sheet, typed, step } = counting
+  const { sheet, typed } = counting
+  const person = personOf(typed)
   const rows = rowsLeft(sheet, typed)
   const left = rankedLeft(sheet, typed)
-  const fields = typed.drafts?.[personOf(typed)] ?? {}
+  const fields = typed.drafts?.[person] ?? {}
   const fieldOf = (row: Row): Html => {
     const label = labelParts(sheet, row, t).join()
     // Turn off autocomplete, so that the browser does not suggest what the other person typed.
@@ -68,7 +72,8 @@ export function typing(
     return content.length > 0 && fieldGroup(html`<strong>${foreign(question)}</strong>`, content)
   })
   const isLong = left.length > 0
-  const done = button(step === 'first' ? t.firstDone : t.secondDone, 'type')
+  const isCorrecting = isLong && typed.compared !== undefined
+  const done = button(t[`${person}Done`], 'type')
   const form = [
     hidden('seen', progressOf(typed)),
     hidden('version', versionOf(fields)),
@@ -81,7 +86,7 @@ export function typing(
   ]
   return stack([
     disagreement(texts, counting),
-    paragraph(step === 'first' ? t.firstStory : t.secondStory),
+    isCorrecting ? heading(t[`${person}Person`]) : paragraph(t[`${person}Story`]),
     sheet.isWeighted && paragraph(t.byWeight),
     broughtHtml(texts, counting),
     electionForm('totals', uuid, form, {
@@ -96,18 +101,22 @@ export function typing(
 function linesField(texts: Texts, { key, question }: Ranked, fields: Fields, mistakes: Mistakes): Html {
   const t = texts.paperTotals
   const kind = kindOf(question) ?? 'places'
-  const start = kind === 'marks' ? [1, 0, 1] : [2, 1]
+  // This example cannot be misread as a list of answers in the order of preference.
+  const places = question.answers.length > 2 ? [2, 0, 1] : [0, 1]
+  const start = kind === 'marks' ? [1, 0, 1] : places
   const example = question.answers.map((_, i) => start[i] ?? 0)
   const boxes = boxesOf(example)
-  const shown = (line: string, meaning: Html | string): Html =>
-    html`<code dir="ltr">${line}</code> = ${meaning}`
+  const shown = (line: string, meaning: Html | string): Fact => [
+    html`<code dir="ltr">${line}</code>`,
+    meaning,
+  ]
   const grades = (statedMethod(question)?.grades ?? []).map((grade, i) => `${i + 1} = ${grade}`)
   const more = { autocomplete: 'off', spellcheck: 'false' }
   return stack([
     paragraph(t.linesStory({ kind })),
-    paragraph(html`<strong>${listed(question.answers)}</strong>`),
+    list(question.answers.map(foreign)),
     grades.length > 0 && paragraph(listed(grades)),
-    list([
+    facts([
       shown(boxes, listed(ballotParts(question, example, t.blank))),
       hasSingleDigits(question) && shown(boxes.replaceAll(' ', ''), t.sameBallot),
       shown(`12 x ${boxes}`, t.twelveBallots),
@@ -115,6 +124,7 @@ function linesField(texts: Texts, { key, question }: Ranked, fields: Fields, mis
     ]),
     remark(t.asWritten),
     field({ name: key, label: t.ballotLines, value: fields[key] ?? '', lines: 12, more }, mistakes),
+    paragraph(t.onLines({ count: 1, lines: '1' }), { class: 'quiet', 'data-line-of': key, hidden: true }),
   ])
 }
 

@@ -11,7 +11,7 @@ import {
   isUuid,
 } from '../core/election/index.ts'
 import { checkedExchangesAmong, exchangeIn } from '../core/election/internal.ts'
-import { type Companion, splitDescription } from '../core/election/rules/index.ts'
+import { splitDescription } from '../core/election/rules/index.ts'
 import {
   agreedTotals,
   companionOf,
@@ -152,6 +152,7 @@ export async function openVoter(options: OpenOptions, platform: Platform): Promi
         ...(paper && { paper: paperOf(paper) }),
       }
     },
+    decision: async (id) => (await loaded(import('./questions/decision.ts'))).readDecision(reader(), id),
     prepareLogIn: async ({ election, earlierEntry }) => {
       const [{ prepareLogIn }] = await Promise.all([logIns(), platform.loadSecrets?.()])
       return prepareLogIn(reader(), election, earlierEntry)
@@ -209,7 +210,7 @@ function pollOf(uuid: string): Pick<Election, 'poll'> {
   return poll === undefined ? {} : { poll }
 }
 
-function electionOf({ record, height, time }: CertifiedElection): Election & Companion {
+function electionOf({ record, height, time }: CertifiedElection): Election {
   const { draft, phase, reason, roll, voted, ballots, result } = record
   const { uuid, name, description, questions, opensAt, closesAt } = draft
   const paper = agreedTotals(record)

@@ -3,21 +3,33 @@
  * and never treat text as a formula.
  */
 
-import writeExcelFile from 'write-excel-file/node'
+import writeExcelFile, { type Row } from 'write-excel-file/node'
 import { csvLine } from '../../core/base/index.ts'
 import { writeNewFileOf } from './files.ts'
 import { tableFormatOf } from './table-format.ts'
 
 type Cells = readonly string[]
 
-/** Writes a table into a new file. The file's extension selects the format. */
+export interface SheetRow {
+  readonly cells: readonly (string | number)[]
+  readonly isBold?: boolean
+}
+
+/** A sheet for people to read. */
+export interface Sheet {
+  readonly name: string
+  readonly rows: readonly SheetRow[]
+}
+
+/** Writes a table into a new file. The file's extension selects the format. CSV has no `cover`. */
 export async function writeTable(
   path: string,
   heading: Cells,
   rows: Iterable<Cells>,
   mode: number,
+  cover?: Sheet,
 ): Promise<void> {
-  const pieces = tableFormatOf(path) === 'csv' ? csv(heading, rows) : [await workbook(heading, rows)]
+  const pieces = tableFormatOf(path) === 'csv' ? csv(heading, rows) : [await workbook(heading, rows, cover)]
   await writeNewFileOf(path, pieces, mode)
 }
 
@@ -36,21 +48,33 @@ function* csv(heading: Cells, rows: Iterable<Cells>): Generator<string> {
   yield piece
 }
 
-/** Returns an .xlsx file. Numbers are stored as numbers, and texts as texts. */
+/** Returns an .xlsx file, with any `cover` as its first sheet. Numbers stay numbers, and texts stay texts. */
 export async function workbook(
   heading: Cells,
-  rows: Iterable<readonly (string | number)[]>,
+  rows: Iterable<SheetRow['cells']>,
+  cover?: Sheet,
 ): Promise<Uint8Array> {
-  const cells = Array.from([heading, ...rows], (row: readonly (string | number)[]) =>
-    row.map((value) => (typeof value === 'number' ? { value, type: Number } : { value, type: String })),
+  const all = [heading, ...rows].map((cells) => ({ cells }))
+  const table = { sheet: 'Sheet1', data: all.map(typedCells), columns: columnsOf(all), stickyRowsCount: 1 }
+  if (cover === undefined) return new Uint8Array(await writeExcelFile([table]).toBuffer())
+  // A sentence runs on into the empty cells beside it, so it needs no wide column.
+  const columns = columnsOf(cover.rows.filter(({ cells }) => cells.length > 1))
+  const first = { sheet: cover.name, data: cover.rows.map(typedCells), columns }
+  return new Uint8Array(await writeExcelFile([first, table]).toBuffer())
+}
+
+function typedCells({ cells, isBold = false }: SheetRow): Row {
+  const style = isBold ? ({ fontWeight: 'bold' } as const) : {}
+  return cells.map((value) =>
+    typeof value === 'number' ? { value, type: Number, ...style } : { value, type: String, ...style },
   )
-  const width = (column: number): number =>
-    Math.min(
-      MAX_WIDTH,
-      2 + Math.max(...cells.slice(0, 200).map((row) => [...String(row[column]?.value ?? '')].length)),
-    )
-  const columns = heading.map((_, i) => ({ width: width(i) }))
-  return new Uint8Array(await writeExcelFile(cells, { columns, stickyRowsCount: 1 }).toBuffer())
+}
+
+function columnsOf(rows: readonly SheetRow[]): { width: number }[] {
+  const widths: number[] = []
+  for (const { cells } of rows.slice(0, 200))
+    for (const [i, cell] of cells.entries()) widths[i] = Math.max(widths[i] ?? 0, [...String(cell)].length)
+  return widths.map((width) => ({ width: Math.min(MAX_WIDTH, width + 2) }))
 }
 
 /** Maximum width of a column, in characters. */

@@ -1,4 +1,5 @@
 /** The types of `psephos/client` for elections, polls and their results. */
+import type { Companion } from '../../core/election/rules/index.ts'
 import type { ReadAt } from './light-client.ts'
 
 /** A question on the ballot. */
@@ -58,8 +59,8 @@ export interface PaperCount {
   readonly votes: Votes
 }
 
-/** An election, certified by a quorum of the validators. */
-export interface Election extends ReadAt {
+/** An election, certified by a quorum of the validators, with any rules, translations and time zone. */
+export interface Election extends ReadAt, Companion {
   readonly uuid: string
   readonly name: string
   readonly description: string

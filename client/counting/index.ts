@@ -20,6 +20,5 @@ export {
   type TablePart,
   winnerLines,
 } from './parts.ts'
-export * from './result-rows.ts'
 export { COUNT_TEXTS, type CountTexts, type CountWords, PLAIN_ENGLISH } from './texts.ts'
-export { countView, numbersView } from './view.ts'
+export { countView } from './view.ts'

@@ -4,8 +4,7 @@
  */
 
 import { decimalText, type Fraction, type MethodOutcome } from '../../core/election/counting/index.ts'
-import { exchangeIn, type NumbersQuestion } from '../../core/election/internal.ts'
-import { blankIn, type Counted, countNumbers, type Numbers } from './counted.ts'
+import type { Counted } from './counted.ts'
 
 /** Number of decimal places for fractional votes. */
 const PLACES = 5
@@ -26,21 +25,6 @@ export function countView({ answers, method, outcome, grades, settings }: Counte
     ...('ranking' in outcome && { ranking: outcome.ranking.map(namesOf) }),
     ...tablesOf(outcome, namesOf, grades),
   }
-}
-
-/**
- * Counts the ballots for a question with the method that it specifies, and returns the count as JSON. For an
- * unknown method or an exchange, the JSON has ballot counts but no outcome. If `hasPaper` is true, the JSON
- * includes `lacksPaperBallots`, to warn that `winners` ignores the paper ballots.
- */
-export function numbersView(question: NumbersQuestion, ballots: Numbers, hasPaper = false): object {
-  if (exchangeIn([question]) !== undefined) return { exchanged: ballots.length }
-  const counted = countNumbers(question, ballots)
-  const view =
-    counted === undefined
-      ? { answers: question.answers, ballots: { all: ballots.length, blank: blankIn(ballots) } }
-      : countView(counted)
-  return hasPaper ? { ...view, lacksPaperBallots: true } : view
 }
 
 function tablesOf(

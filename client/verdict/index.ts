@@ -4,6 +4,16 @@
  * programs.
  */
 export { decide } from './decide.ts'
+export {
+  countJson,
+  type DecisionField,
+  decisionField,
+  decisionJson,
+  isExchange,
+  publishedCount,
+} from './json.ts'
+export * from './result-rows.ts'
+export { answerRows } from './rows.ts'
 export { type Sentences, verdictSentences } from './sentences.ts'
 export type * from './types.ts'
 export { resultView } from './view.ts'

@@ -54,7 +54,7 @@ async function followManual(directory: string, patience: number): Promise<boolea
   if (TOO_LATE.test(stderr)) return false
   assert.equal(exitCode, 0, `${exitCode}: ${stderr.slice(-4000)}\n${stdout.slice(-4000)}`)
   assert.match(stdout, /^validators +4, of which 3 decide/m)
-  assert.match(stdout, /Shall the bridge be rebuilt\?\n\n.*\n.*\n +Yes +2\n +No +1\n/)
+  assert.match(stdout, /Shall the bridge be rebuilt\?\n\n.*\n.*\n +Yes +2 .*\n +No +1 /)
   assert.match(stdout, /^All checks passed: 3 ballots, 3 counted;/m)
   return true
 }

@@ -339,7 +339,9 @@ async function judge(
   const { uuid, atHome, onPaper } = communes.at(-1)!
   const gone = Math.ceil(onPaper.length / TWICE)
   const { stdout } = await psephos(['verify', uuid, ...home])
-  const urn = `${atHome.length + gone} ballots were cast. ${gone} of them are not in the record`
+  const urn =
+    `${atHome.length + gone} electronic ballots were cast, including any that were replaced. ` +
+    `${gone} of them are not in the record`
   checks.equal('psephos verify says why ballots are missing in the record', stdout.includes(urn), true)
   const report = join(directory, 'report.html')
   await psephosJson(['records', poll, '--html', report, ...home])

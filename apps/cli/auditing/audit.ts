@@ -12,7 +12,7 @@ export async function runAudit(file: string, options: AuditOptions, context: Con
   const { report, summary } = audit
   const { auditText } = await import('../../office/audit/timed-audit.ts')
   const failed = report.checks.filter((check) => !check.ok)
-  if (report.election !== '' || failed.length > 1) context.say(await auditText(audit))
+  if (report.election !== '' || failed.length > 1) context.say(auditText(audit))
   context.end(summary)
   requireSound(file, report)
 }

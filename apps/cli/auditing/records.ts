@@ -2,7 +2,12 @@
  * Implements `psephos export` and `psephos records`, for one election or for a poll with several electorates.
  */
 
-import type { CertifiedPoll, ElectionRecords } from '../../../client/index.ts'
+import {
+  type CertifiedPoll,
+  type ElectionRecords,
+  hasPaperBallots,
+  recordFigures,
+} from '../../../client/index.ts'
 import { type ExportOptions, exportArchives } from '../../office/audit/export.ts'
 import { writeHints } from '../../office/audit/hints.ts'
 import { auditFailure } from '../../office/audit/verify.ts'
@@ -15,6 +20,10 @@ import type { Language } from '../../office/report/languages.ts'
 import { oneLine } from '../../office/text.ts'
 import type { Context } from '../context.ts'
 
+const LACKS_PAPER =
+  'People also voted on paper. The archive lacks their ballots, so its recount may name other winners. ' +
+  'psephos verify shows the whole result.'
+
 /** Writes the archive of one election, or a directory with an archive for each electorate of a poll. */
 export async function runExport(
   id: string,
@@ -25,9 +34,10 @@ export async function runExport(
   const hints: (string | undefined)[] = []
   if (options.hints === true)
     for (const { archive } of archives) hints.push(await writeHints(archive, context))
-  const views = archives.map(({ electorate, archive, proofs, bytes, record, isUpdate }, i) => {
+  const views = archives.map(({ electorate, archive, proofs, companion, bytes, record, isUpdate }, i) => {
     const { draft, phase, board } = record
     const ballots = record.ballots - (record.paper?.leftOut ?? 0)
+    const hasPaper = hasPaperBallots(recordFigures(record))
     const hintsOption = hints[i] === undefined ? '' : ` --hints ${hints[i]}`
     context.say(
       `${archive}: ${bytes} bytes, ${ballots} ballots, phase ${phase}; ` +
@@ -36,6 +46,10 @@ export async function runExport(
       ...(proofs === undefined
         ? []
         : [`${proofs}: the proofs of the decryptions. Keep it beside the archive.`]),
+      ...(companion === undefined
+        ? []
+        : [`${companion}: any rules and translations. Keep it beside the archive.`]),
+      ...(hasPaper ? [LACKS_PAPER] : []),
       `Recount it: psephos audit ${archive}${hintsOption}`,
     )
     const events = (board?.height ?? -1) + 1
@@ -45,6 +59,8 @@ export async function runExport(
       ...about,
       ...(proofs && { proofs }),
       ...(hints[i] && { hints: hints[i] }),
+      ...(companion && { companion }),
+      ...(hasPaper && { lacksPaperBallots: true }),
     }
   })
   context.end({ ok: true, ...(isPoll ? { poll: id, archives: views } : views[0]) })

@@ -5,7 +5,6 @@ import { isoTime, toHex } from '../../../core/base/index.ts'
 import type { AuditReport } from '../../../core/election/audit/index.ts'
 import { compareArchives } from '../../../core/election/index.ts'
 import { withFile } from '../../office/audit/file-source.ts'
-import { resultsJson } from '../../office/audit/results.ts'
 import { auditText } from '../../office/audit/timed-audit.ts'
 import { auditFailure, type VerifyOptions, verifyElection } from '../../office/audit/verify.ts'
 import { OfficeError, orFail } from '../../office/error.ts'
@@ -18,10 +17,10 @@ export async function runVerify(uuid: string, options: VerifyOptions, context: C
   const { phase, board } = record
   const hasPaper = hasPaperBallots(recordFigures(record))
   const isEarly = problem === undefined && phase === 'open' && (record.paper?.withdrawn ?? 0) > 0
-  context.say(await auditText(audit, hasPaper, isEarly ? record.voted : audit.report.counted))
+  context.say(auditText(audit, isEarly ? record.voted : audit.report.counted))
   if (hasPaper && audit.report.result !== undefined)
     context.say(
-      '\nThese are only the electronic votes. People also voted on paper: see psephos election result.',
+      '\nThe checks cover only the electronic votes. Registrars count the paper ballots and state the totals.',
     )
   if (isEarly)
     context.say(
@@ -36,13 +35,13 @@ export async function runVerify(uuid: string, options: VerifyOptions, context: C
     )
   if (problem === undefined && urn !== undefined)
     context.say(
-      `${urn.ballots} ballots were cast. ${urn.leftOut} of them are not in the record, ` +
+      `${urn.ballots} electronic ballots were cast, including any that were replaced. ` +
+        `${urn.leftOut} of them are not in the record, ` +
         'because their voters voted on paper. The command has checked each of these ballots: enough ' +
         `registrars have signed that its voter was struck off. They struck off ${urn.struck} voters in all.`,
     )
   context.end({
     ...audit.summary,
-    ...(hasPaper && audit.summary.results && { results: await resultsJson(audit.report.outcomes, true) }),
     ...(hasPaper && { lacksPaperBallots: true }),
     ok: problem === undefined,
     phase,

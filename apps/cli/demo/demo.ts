@@ -5,13 +5,21 @@
 import { mkdtemp, readdir, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join, relative, resolve } from 'node:path'
-import { proofsFileOf, recordFigures, thresholdText, verifyReceipt } from '../../../client/index.ts'
+import {
+  companionFileOf,
+  proofsFileOf,
+  recordFigures,
+  thresholdText,
+  verifyReceipt,
+} from '../../../client/index.ts'
+import { decide } from '../../../client/verdict/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import type { QuestionOutcome } from '../../../core/election/audit/index.ts'
 import { compareArchives } from '../../../core/election/index.ts'
 import type { AnyResult } from '../../../core/election/internal.ts'
 import { type ElectionRecord, resultOf } from '../../../core/ledger/index.ts'
 import { systemRandom } from '../../../node/random.ts'
+import { writeCompanion } from '../../office/audit/companion.ts'
 import { writeProofs } from '../../office/audit/proofs.ts'
 import { checksTable, timedAudit } from '../../office/audit/timed-audit.ts'
 import { OfficeError, ofFile, orFail } from '../../office/error.ts'
@@ -19,7 +27,7 @@ import { makePrivateDirectory, readBytesAs, writeNewFile } from '../../office/fi
 import { DRAFT_BYTES_MAX } from '../../office/limits.ts'
 import { withClient } from '../../office/network.ts'
 import { readStructured } from '../../office/reading/structured.ts'
-import { votesText } from '../../office/records/votes-text.ts'
+import { resultText } from '../../office/records/result-text.ts'
 import type { Context } from '../context.ts'
 import { createTestnet } from '../founding/testnet.ts'
 import { startDaemons } from './daemons.ts'
@@ -128,6 +136,7 @@ async function runElection(stage: Stage): Promise<DemoOutcome> {
   )
   await writeNewFile(join(directory, ARCHIVE_NAME), archive, 0o644)
   await writeProofs(join(directory, ARCHIVE_NAME), proofsFileOf(record))
+  await writeCompanion(join(directory, ARCHIVE_NAME), record)
   const expected = countInTheClear(election.questions, voters)
   const result = resultOf(record) ?? []
   const lost = compareArchives(voting.halfWay, archive)
@@ -150,11 +159,11 @@ async function runElection(stage: Stage): Promise<DemoOutcome> {
  * check fails.
  */
 async function conclude(outcome: DemoOutcome, context: Context): Promise<object> {
-  const { stage, uuid, result, expected } = outcome
+  const { stage, uuid, record, result, expected } = outcome
   const { election, voters, directory, testnet } = stage
   context.progress('auditing the archive')
-  const proofs = proofsFileOf(outcome.record)
-  const audit = await timedAudit(outcome.archive, context, undefined, undefined, { proofs })
+  const beside = { proofs: proofsFileOf(record), companion: companionFileOf(record), record }
+  const audit = await timedAudit(outcome.archive, context, undefined, undefined, beside)
   const hasSameResult = isSameResult(auditedResult(audit.report.outcomes), result)
   const faults = [
     ...outcome.faults,
@@ -164,7 +173,7 @@ async function conclude(outcome: DemoOutcome, context: Context): Promise<object>
   const archive = join(directory, ARCHIVE_NAME)
   const count = isSameResult(result, expected) ? 'is the same' : 'DIFFERS'
   context.say(
-    `\n${election.name}\n\n${votesText(recordFigures(outcome.record))}`,
+    `\n${election.name}\n\n${resultText(decide(recordFigures(record)))}`,
     `\nThe audit of the archive:\n\n${checksTable(audit.report.checks)}`,
     '',
     `${voters.length} voters cast ${outcome.ballots} ballots; ` +

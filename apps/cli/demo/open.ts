@@ -4,12 +4,13 @@
  */
 import { once } from 'node:events'
 import { letterLink, recordFigures } from '../../../client/index.ts'
+import { decide } from '../../../client/verdict/index.ts'
 import { type AnyElection, credentialSecret } from '../../../core/election/index.ts'
 import { createAnyBallot } from '../../../core/election/internal.ts'
 import type { ElectionDraft } from '../../../core/ledger/index.ts'
 import { systemRandom } from '../../../node/random.ts'
 import { OfficeError, orFail } from '../../office/error.ts'
-import { votesText } from '../../office/records/votes-text.ts'
+import { resultText } from '../../office/records/result-text.ts'
 import { count } from '../../office/text.ts'
 import { send } from '../../office/transact.ts'
 import type { IssuedCredential } from '../../office/voters/credentials.ts'
@@ -71,7 +72,7 @@ export async function holdOpenElection(
       neighboursVote(stage, held.draft, held.election, held.issued),
     ])
     context.say(
-      `\n${election.name}\n\n${votesText(recordFigures(record))}`,
+      `\n${election.name}\n\n${resultText(decide(recordFigures(record)))}`,
       `\nThe same result, and its recount in your browser:\n\n  ${results}\n`,
       'Ctrl+C ends the demo.',
     )

@@ -8,8 +8,15 @@ import { thresholdText } from '../../../client/index.ts'
 import { quorum } from '../../../consensus/index.ts'
 import { type AnyElection, createUuid, publicCredentialsJson } from '../../../core/election/index.ts'
 import type { Ceremony, ElectionDraft, ElectionRecord } from '../../../core/ledger/index.ts'
-import { electionOf, faultText, signTransaction } from '../../../core/ledger/index.ts'
+import {
+  draftBody,
+  electionOf,
+  faultText,
+  NEWEST_VERSION,
+  signTransaction,
+} from '../../../core/ledger/index.ts'
 import { systemRandom } from '../../../node/random.ts'
+import { accompanied } from '../../office/drafts/translations.ts'
 import { OfficeError, orFail } from '../../office/error.ts'
 import { writeNewFile } from '../../office/files.ts'
 import { loadPartyKey } from '../../office/offices.ts'
@@ -81,7 +88,7 @@ async function draftElection(stage: Stage, allowance: Allowance): Promise<Electi
   const factor = patience * Math.max(slowness, cost.slowness)
   const opensAt = Math.ceil(Date.now() + factor * times.opensInMs)
   const openForMs = allowance.openForMs ?? Math.ceil(factor * times.openForMs)
-  const draft: ElectionDraft = {
+  const plain: ElectionDraft = {
     uuid: createUuid(systemRandom),
     name: election.name,
     description: election.description,
@@ -96,7 +103,8 @@ async function draftElection(stage: Stage, allowance: Allowance): Promise<Electi
     opensAt,
     closesAt: opensAt + openForMs,
   }
-  const body = { kind: 'draft', draft, administrator: party.publicKey } as const
+  const draft = orFail(accompanied(plain, { rules: election.rules }, NEWEST_VERSION))
+  const body = draftBody(draft, party.publicKey)
   const transaction = signTransaction(connection.trust.networkId, body, privateKey)
   await withRetries(context, () =>
     sendAndWait(connection, draft.uuid, [transaction], () => true, STEP_TIMEOUT_S),

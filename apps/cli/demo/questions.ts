@@ -2,12 +2,14 @@
 import * as z from 'zod'
 import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
 import { type AnyQuestion, isNumbers } from '../../../core/election/index.ts'
-import { readQuestions } from '../../office/drafts/questions.ts'
+import type { Rules } from '../../../core/election/rules/index.ts'
+import { readRuled } from '../../office/drafts/rules.ts'
 
 export interface DemoElection {
   readonly name: string
   readonly description: string
   readonly questions: readonly AnyQuestion[]
+  readonly rules?: Rules
   /**
    * The weights of the voters. The list repeats if there are more voters than weights. Undefined for a roll
    * without weights.
@@ -27,6 +29,10 @@ export const DEFAULT_DEMO_ELECTION: DemoElection = {
       max: 1,
     },
   ],
+  rules: {
+    questions: [{ kind: 'seats', seats: 1 }],
+    quorum: { counts: 'people', needs: { comparison: 'at-least', numerator: 1, denominator: 2 } },
+  },
 }
 
 /** The election in which people vote with a browser in `psephos demo --open`. */
@@ -49,6 +55,12 @@ export const DEFAULT_OPEN_ELECTION: DemoElection = {
       max: 2,
     },
   ],
+  rules: {
+    questions: [
+      { kind: 'seats', seats: 1 },
+      { kind: 'seats', seats: 2 },
+    ],
+  },
 }
 
 const WEIGHTS_IN_TURN: readonly bigint[] = [1n, 2n, 3n]
@@ -57,6 +69,7 @@ const FILE = z.strictObject({
   name: z.string().min(1).default(DEFAULT_DEMO_ELECTION.name),
   description: z.string().default(''),
   questions: z.array(z.unknown()),
+  quorum: z.unknown().optional(),
   weights: z.union([z.boolean(), z.array(z.int().min(1)).min(1)]).default(false),
 })
 
@@ -70,13 +83,13 @@ export function readDemoElection(json: unknown): Result<DemoElection, Refusal<'e
     return refuse('election-invalid', `${prefix}${issue?.message ?? 'malformed'}`)
   }
   const { name, description, weights } = parsed.data
-  const questions = readQuestions(parsed.data.questions)
-  if (!questions.ok) return refuse('election-invalid', questions.error.detail)
-  if (weights !== false && questions.value.some(isNumbers))
+  const ruled = readRuled(parsed.data)
+  if (!ruled.ok) return refuse('election-invalid', ruled.error.detail)
+  if (weights !== false && ruled.value.questions.some(isNumbers))
     return refuse(
       'election-invalid',
       'with rankings or grades, every voter has one vote: leave out the weights',
     )
   const list = weights === true ? WEIGHTS_IN_TURN : weights === false ? undefined : weights.map(BigInt)
-  return ok({ name, description, questions: questions.value, ...(list && { weights: list }) })
+  return ok({ name, description, ...ruled.value, ...(list && { weights: list }) })
 }

@@ -36,9 +36,17 @@ export function defineElection(program: Command): void {
   election
     .command('result')
     .network()
-    .description('show the result, certified by a quorum, once there is one')
+    .description('show what was decided, and the votes that a quorum has certified')
     .argument('<uuid>', 'the election, or the id of a poll for the sum and the result of each electorate')
-    .option('--save <file>', 'also write it as a table, to a new file that ends in .csv or .xlsx')
+    .option(
+      '--save <file>',
+      'also write a new file: a table (.csv, .xlsx), rankings (.blt) or a budget (.pb)',
+    )
+    .option('--ballots', 'with --save NAME.csv: write the rankings or grades instead of the table')
+    .number('--question <n>', 'the question whose ballots or budget are saved, if several fit', {
+      min: 1,
+      max: 64,
+    })
     .examples('psephos election result UUID --save result.xlsx --home ./town/node-1')
     .runs(async () => (await import('./read.ts')).runResult)
   election

@@ -3,13 +3,14 @@
  * election, or about a poll with several electorates.
  */
 import { type CertifiedGenesis, type CertifiedPoll, custodyOf, recordFigures } from '../../../client/index.ts'
+import { decide, POLL_HEADING, pollRows, resultHeading, resultRows } from '../../../client/verdict/index.ts'
 import { addCounts } from '../../../core/election/index.ts'
 import { checkedExchangesAmong, exchangeIn } from '../../../core/election/internal.ts'
 import { agreedTotals, type ElectionRecord } from '../../../core/ledger/index.ts'
 import { OfficeError, orFail } from '../../office/error.ts'
 import { type NetworkOptions, withNetwork } from '../../office/network.ts'
 import { custodyText } from '../../office/records/custody.ts'
-import { electionJson, electionText, turnout, whyNoResult } from '../../office/records/election-text.ts'
+import { ballotsText, electionJson, electionText, whyNoResult } from '../../office/records/election-text.ts'
 import { paperText, paperView } from '../../office/records/paper-text.ts'
 import {
   pollJson,
@@ -18,9 +19,10 @@ import {
   pollResultText,
   pollsAmong,
   pollText,
+  talliedFigures,
 } from '../../office/records/poll-text.ts'
-import { requireTablePath, savePollResult, saveResult } from '../../office/records/result-file.ts'
-import { countsJson, votesText } from '../../office/records/votes-text.ts'
+import { resultFileOf, type SaveOptions, saveResult } from '../../office/records/result-file.ts'
+import { resultFields, resultText } from '../../office/records/result-text.ts'
 import { oneLine, table, toIntegers } from '../../office/text.ts'
 import type { Context } from '../context.ts'
 
@@ -95,21 +97,18 @@ function pollCustody({ electorates }: CertifiedPoll, genesis: CertifiedGenesis):
   })
 }
 
-export interface ResultOptions extends NetworkOptions {
-  /** If set, the result is also saved as a table in a new file at this path. */
-  readonly save?: string
-}
+export type ResultOptions = NetworkOptions & SaveOptions
 
 export async function runResult(id: string, options: ResultOptions, context: Context): Promise<void> {
-  const { save } = options
-  if (save !== undefined) await requireTablePath(save)
-  const saved = save === undefined ? [] : [`\n${save} has this result as a table.`]
+  const file = await resultFileOf(options)
   await withNetwork(options, context, async ({ client }) => {
     const poll = await pollOf(client, id)
     if (poll !== undefined) {
       const genesis = orFail(await client.genesis())
-      if (save !== undefined) await savePollResult(poll, save)
-      context.say(pollResultText(poll, genesis), ...saved)
+      const sum = talliedFigures(poll)
+      const saved =
+        file && (await saveResult(file, sum, [resultHeading(sum.questions, POLL_HEADING), ...pollRows(poll)]))
+      context.say(pollResultText(poll, genesis), ...(saved === undefined ? [] : ['', saved]))
       return context.end({ ok: true, ...pollResultJson(poll) })
     }
     const read = await client.result(id)
@@ -117,24 +116,28 @@ export async function runResult(id: string, options: ResultOptions, context: Con
       throw new OfficeError('not-tallied', whyNoResult(orFail(await client.election(id))))
     const { record, result, height } = orFail(read)
     const genesis = orFail(await client.genesis())
-    if (save !== undefined) await saveResult({ record, result }, save)
     const paper = agreedTotals(record)
     const beside = paperText(record)
     const figures = recordFigures(record)
-    const paperNote = beside === undefined ? '' : `${beside} `
+    const decision = decide(figures)
+    const saved =
+      file &&
+      (await saveResult(file, figures, [resultHeading(figures.questions), ...resultRows(record, result)]))
     context.say(
       `${oneLine(record.draft.name)}\n`,
-      votesText(figures),
-      `\n${turnout(record)} ${paperNote}Certified at height ${height}. ` +
-        `${proofsText(record)} To recount the ballots: psephos export, then psephos audit.`,
-      ...saved,
+      resultText(decision),
+      `\n${ballotsText(record)}`,
+      ...(beside === undefined ? [] : [beside]),
+      `Certified at height ${height}. ${proofsText(record)}`,
+      'To recount the ballots: psephos verify, or psephos export and then psephos audit.',
+      ...(saved === undefined ? [] : ['', saved]),
     )
     context.end({
       ok: true,
       election: id,
       height,
       result: toIntegers(result),
-      ...countsJson(figures),
+      ...resultFields(decision),
       ballots: record.ballots,
       voted: record.voted,
       ...(record.paper && { paper: paperView(record, genesis) }),

@@ -1,53 +1,105 @@
-/** Formats the result of an audited archive, question by question, for the terminal and for scripts. */
-import { voteRows } from '../../../client/result/index.ts'
-import type { QuestionOutcome } from '../../../core/election/audit/index.ts'
-import { resultTable } from '../result-table.ts'
-import { indent, oneLine, toInteger } from '../text.ts'
-import type { NumbersResult } from './numbers-results.ts'
-
 /**
- * Formats each question, followed by its votes if they are known. `hasPaper` says whether people also voted
- * on paper.
+ * Decides the result of an audited archive, and formats it for the terminal and for scripts. This module
+ * loads the client and all counting methods, so an audit imports it only after its checks.
  */
-export async function resultsText(outcomes: readonly QuestionOutcome[], hasPaper?: boolean): Promise<string> {
-  return (await Promise.all(outcomes.map((outcome) => outcomeText(outcome, hasPaper)))).join('\n\n')
-}
+import { blankIn } from '../../../client/counting/index.ts'
+import {
+  auditFigures,
+  type CheckedCompanion,
+  checkCompanion,
+  differenceOf,
+  recordFigures,
+} from '../../../client/index.ts'
+import {
+  type DecidedNumbers,
+  type Decision,
+  type DecisionField,
+  decide,
+  decisionField,
+  publishedCount,
+} from '../../../client/verdict/index.ts'
+import type { AuditReport, QuestionOutcome } from '../../../core/election/audit/index.ts'
+import type { Method } from '../../../core/election/counting/index.ts'
+import { exchangeIn } from '../../../core/election/internal.ts'
+import type { ElectionRecord } from '../../../core/ledger/index.ts'
+import { resultText } from '../records/result-text.ts'
+import { toInteger } from '../text.ts'
 
-async function outcomeText({ type, question, votes }: QuestionOutcome, hasPaper?: boolean): Promise<string> {
-  if (votes === undefined) return oneLine(question.question)
-  if (type === 'NonHomomorphic') {
-    const { numbersText } = await import('./numbers-results.ts')
-    return `${oneLine(question.question)}\n\n${indent(numbersText(question, votes, hasPaper))}`
+/** The numbers of ballots and the winners of a question with rankings or grades. */
+interface CountSummary {
+  readonly ballots?: {
+    readonly all: number
+    readonly blank: number
+    readonly valid?: number
+    readonly invalid?: number
   }
-  const rows = voteRows(question, type === 'Lists' ? votes.flat() : votes)
-  return resultTable({ kind: 'votes', question, rows })
+  /** The number of credentials that came out of an exchange. */
+  readonly exchanged?: number
+  readonly method?: Method
+  /** Empty unless the verdict names winners. */
+  readonly winners?: readonly string[]
+  /** Set if the rankings or grades on paper are missing. */
+  readonly lacksPaperBallots?: true
 }
 
-/**
- * A question and its votes in the JSON output. A question with rankings or grades has ballot counts instead
- * of `votes`.
- */
-export interface QuestionResult extends NumbersResult {
+/** A question in the JSON output, with its electronic `votes` or with its count. */
+interface QuestionResult extends CountSummary {
   readonly type: QuestionOutcome['type']
   readonly question: string
   readonly answers: readonly unknown[]
   readonly votes?: readonly unknown[]
 }
 
-export function resultsJson(
-  outcomes: readonly QuestionOutcome[],
-  hasPaper?: boolean,
-): Promise<readonly QuestionResult[]> {
-  return Promise.all(
-    outcomes.map(async ({ type, question, votes }): Promise<QuestionResult> => {
-      const asked = { type, question: question.question, answers: question.answers }
-      if (votes === undefined) return asked
-      if (type === 'NonHomomorphic') {
-        const { numbersJson } = await import('./numbers-results.ts')
-        return { ...asked, ...numbersJson(question, votes, hasPaper) }
-      }
-      if (type === 'Lists') return { ...asked, votes: votes.map((row) => row.map(toInteger)) }
-      return { ...asked, votes: votes.map(toInteger) }
-    }),
-  )
+/** The result's fields in the JSON output. They are missing if a check failed or there is no result yet. */
+export interface ResultFields extends DecisionField {
+  readonly results?: readonly QuestionResult[]
+}
+
+export interface AuditedResult {
+  readonly companion: CheckedCompanion
+  readonly fields: ResultFields
+  readonly text?: string
+}
+
+/** Checks the companion's file, and decides by its rules. The certified `record` adds the paper ballots. */
+export function auditedResult(
+  report: AuditReport,
+  file?: Uint8Array,
+  record?: ElectionRecord,
+): AuditedResult {
+  const questions = report.outcomes.map(({ question }) => question)
+  const companion = checkCompanion({ description: report.description ?? '', questions }, file)
+  if (!report.ok || report.result === undefined) return { companion, fields: {} }
+  const decision = decisionOf(report, companion, record)
+  const results = report.outcomes.map((outcome, i) => {
+    const decided = decision.questions[i]!
+    return { ...outcomeJson(outcome), ...(decided.kind === 'numbers' && countSummary(decided)) }
+  })
+  return { companion, fields: { results, ...decisionField(decision) }, text: resultText(decision) }
+}
+
+function decisionOf(report: AuditReport, { companion }: CheckedCompanion, record?: ElectionRecord): Decision {
+  if (record !== undefined && differenceOf(record, report) === undefined) return decide(recordFigures(record))
+  const figures = auditFigures(report, companion)
+  return decide(record === undefined ? figures : { ...figures, gap: 'unverified' }, 'archive')
+}
+
+function outcomeJson({ type, question, votes }: QuestionOutcome): QuestionResult {
+  const asked = { type, question: question.question, answers: question.answers }
+  if (votes === undefined || type === 'NonHomomorphic') return asked
+  return { ...asked, votes: type === 'Lists' ? votes.map((row) => row.map(toInteger)) : votes.map(toInteger) }
+}
+
+function countSummary(one: DecidedNumbers): CountSummary {
+  const { question, ballots } = one
+  if (exchangeIn([question]) !== undefined) return { exchanged: ballots.length }
+  const counted = publishedCount(one)
+  if (counted === undefined) return { ballots: { all: ballots.length, blank: blankIn(ballots) } }
+  const { valid, blank, invalid, winners } = counted.outcome
+  return {
+    ballots: { all: valid + blank + invalid.length, blank, valid, invalid: invalid.length },
+    method: counted.method,
+    winners: winners.map((answer) => question.answers[answer]!),
+    ...(one.hasPaper === true && { lacksPaperBallots: true }),
+  }
 }

@@ -8,7 +8,7 @@ import {
   isPending,
   type Progress,
 } from '../../../core/election/audit/index.ts'
-import { splitDescription } from '../../../core/election/rules/index.ts'
+import type { ElectionRecord } from '../../../core/ledger/index.ts'
 import { OfficeError } from '../error.ts'
 import { type Prompter, slowProgress } from '../prompter.ts'
 import { count, oneLine, table } from '../text.ts'
@@ -16,11 +16,10 @@ import { type AuditThreads, startAuditThreads } from './audit-threads.ts'
 import { companionNote } from './companion.ts'
 import { type SharedArchive, sourceOfShared } from './file-source.ts'
 import { auditWith, type FilesBeside } from './parallel-audit.ts'
-import { type QuestionResult, resultsJson, resultsText } from './results.ts'
-import type { Ruled } from './ruled-results.ts'
+import type { ResultFields } from './results.ts'
 
 /** The output of `psephos audit --json`. */
-export interface AuditSummary {
+export interface AuditSummary extends ResultFields {
   readonly ok: boolean
   readonly election: string
   readonly ballots: number
@@ -34,8 +33,6 @@ export interface AuditSummary {
   readonly irregular?: number
   /** Whether the companion is `found`, `missing` or `wrong`. Absent if the election names none. */
   readonly companion?: CheckedCompanion['status']
-  /** The result, if every check passed. */
-  readonly results?: readonly QuestionResult[]
   readonly seconds: number
   readonly ballotsPerSecond: number
 }
@@ -44,13 +41,16 @@ export interface AuditSummary {
 export interface BesideArchive extends FilesBeside {
   /** The content of the companion's file. */
   readonly companion?: Uint8Array | undefined
-  /** Whether people also voted on paper, if that is known. */
-  readonly hasPaper?: boolean
+  /** The certified record, which has the paper ballots. */
+  readonly record?: ElectionRecord
 }
 
-export interface TimedAudit extends Ruled {
+export interface TimedAudit {
   readonly report: AuditReport
   readonly summary: AuditSummary
+  readonly companion: CheckedCompanion
+  /** The result for a terminal. Undefined if a check failed or there is no result yet. */
+  readonly resultText: string | undefined
 }
 
 /** Audits an archive, and reports progress if that takes long. Stops `threads` at the end. */
@@ -78,8 +78,9 @@ export async function timedAudit(
     return { name: `${id} ${name}`, ok, ...(detail === undefined ? {} : { detail }) }
   })
   const ballotsPerSecond = seconds > 0 ? Math.round((10 * ballots) / seconds) / 10 : 0
-  const ruled = await ruledOf(report, beside)
-  const { status } = ruled.companion
+  const { auditedResult } = await import('./results.ts')
+  const { companion, fields, text } = auditedResult(report, beside.companion, beside.record)
+  const { status } = companion
   const summary = {
     ok,
     election,
@@ -88,56 +89,29 @@ export async function timedAudit(
     ...(unproven && { unproven }),
     ...(irregular !== undefined && { irregular }),
     ...(status !== 'none' && { companion: status }),
-    ...(ok && report.result !== undefined && { results: await jsonOf(report, ruled, beside.hasPaper) }),
+    ...fields,
     seconds: Math.round(seconds * 1000) / 1000,
     ballotsPerSecond,
   }
-  return { report, summary, ...ruled }
-}
-
-async function ruledOf(report: AuditReport, { companion, hasPaper }: BesideArchive): Promise<Ruled> {
-  if (splitDescription(report.description ?? '').hash === undefined) return { companion: { status: 'none' } }
-  const { ruledBy } = await import('./ruled-results.ts')
-  return ruledBy(report, companion, hasPaper)
-}
-
-async function jsonOf(
-  report: AuditReport,
-  { decision }: Ruled,
-  hasPaper?: boolean,
-): Promise<readonly QuestionResult[]> {
-  if (decision === undefined) return resultsJson(report.outcomes, hasPaper)
-  const { ruledJson } = await import('./ruled-results.ts')
-  return ruledJson(report, decision)
-}
-
-/** Formats the result. With paper ballots, it shows only the electronic votes, and no verdict. */
-async function textOf(report: AuditReport, { decision }: Ruled, hasPaper?: boolean): Promise<string> {
-  if (decision === undefined || hasPaper === true) return resultsText(report.outcomes, hasPaper)
-  const { ruledText } = await import('./ruled-results.ts')
-  return ruledText(decision)
+  return { report, summary, companion, resultText: text }
 }
 
 const UNPROVEN = 'Not every decryption is fully proven: read the note on A16.'
 
-/**
- * Formats an audit's findings as readable text. `hasPaper` says whether people also voted on paper. The
- * archive itself does not record this. `counted` replaces the archive's number of ballots that count.
- */
-export async function auditText(
-  { report, summary, ...ruled }: TimedAudit,
-  hasPaper?: boolean,
+/** Formats an audit's findings as text. `counted` replaces the archive's number of ballots that count. */
+export function auditText(
+  { report, summary, companion, resultText }: TimedAudit,
   counted: number = report.counted,
-): Promise<string> {
+): string {
   const { ok, result } = report
-  const note = companionNote(ruled.companion.status)
+  const note = companionNote(companion.status)
   const verdict = ok ? 'All checks passed' : 'NOT SOUND'
   const pending = result === undefined ? ', no result yet' : ''
   return [
     `${oneLine(report.name)} (${report.election})`,
     checksTable(report.checks),
     ...notesOf(report.checks),
-    ...(result !== undefined && ok ? [await textOf(report, ruled, hasPaper)] : []),
+    ...(resultText === undefined ? [] : [resultText]),
     ...(note === undefined ? [] : [note]),
     `${verdict}: ${count(report.ballots, 'ballot')}, ${counted} counted${pending}; ` +
       `${summary.seconds} s, ${summary.ballotsPerSecond} ballots/s`,

@@ -7,9 +7,7 @@ import {
   type CertifiedExport,
   companionFileOf,
   differenceOf,
-  hasPaperBallots,
   proofsFileOf,
-  recordFigures,
   type Urn,
 } from '../../../client/index.ts'
 import type { Genesis } from '../../../core/ledger/index.ts'
@@ -54,12 +52,12 @@ export function verifyElection(
       return { certified, genesis: orFail(await client.genesis()), urn: orFail(urn) }
     })
     const { bytes, record, height } = certified
-    prompter.progress(`${bytes} bytes, ${record.ballots} ballots, certified at height ${height}; verifying`)
+    prompter.progress(`${bytes} bytes, certified at height ${height}; verifying`)
     const threads = startAuditThreads(bytes, options.threads)
     const audit = await timedAudit(file.shared(), prompter, threads, prompter.signal(), {
       proofs: proofsFileOf(record),
       companion: companionFileOf(record),
-      hasPaper: hasPaperBallots(recordFigures(record)),
+      record,
     })
     return { certified, genesis: genesis.at(height), urn, audit, problem: problemOf(certified, audit) }
   })

@@ -2,15 +2,6 @@
 import { PLAIN_ENGLISH } from '../../../client/counting/index.ts'
 import { indent, table } from '../text.ts'
 
-/** Maximum length of a name in a table. Answers can be whole sentences. */
-const NAME_WIDTH = 32
-
-/** Truncates a long name, so that the table that shows it fits in a terminal. */
-export function shortName(name: string): string {
-  const letters = [...name]
-  return letters.length > NAME_WIDTH ? `${letters.slice(0, NAME_WIDTH - 1).join('')}…` : name
-}
-
 /** Formats a table. The first `textColumns` columns are aligned left, and the remaining columns right. */
 export function figuresTable(rows: readonly (readonly string[])[], textColumns = 1): string {
   const widths = widthsOf(rows)

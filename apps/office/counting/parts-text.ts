@@ -1,8 +1,9 @@
 /** Writes the explanation of a result as plain text. */
 
 import type { CountPart, PicturePart } from '../../../client/counting/index.ts'
+import { shortNames } from '../short-names.ts'
 import { oneLine } from '../text.ts'
-import { dividedTable, figuresTable, shortName } from './figures.ts'
+import { dividedTable, figuresTable } from './figures.ts'
 
 export function partsText(parts: readonly CountPart[]): string {
   return parts
@@ -14,9 +15,10 @@ export function partsText(parts: readonly CountPart[]): string {
 function partText(part: Exclude<CountPart, { kind: 'rounds' }>): string {
   if (part.kind === 'text') return part.lines.map(oneLine).join('\n')
   if (part.kind === 'picture') return `${part.caption}\n\n${pictureText(part)}`
+  const names = part.head.slice(0, part.texts).map((_, i) => shortNames(part.rows.map((row) => row[i] ?? '')))
   const rows = [
     part.head.map((name) => name.toLowerCase()),
-    ...part.rows.map((row) => row.map((cell, i) => (i < part.texts ? shortName(cell) : cell))),
+    ...part.rows.map((row, line) => row.map((cell, i) => names[i]?.[line] ?? cell)),
   ]
   const tables = dividedTable(rows, part.texts).map((table) => figuresTable(table, part.texts))
   return `${part.caption}:\n\n${tables.join('\n\n')}`
@@ -30,7 +32,8 @@ const HALF = 20
  * one character each, with the median grade in brackets.
  */
 function pictureText({ rows }: PicturePart): string {
-  const pictures = rows.map(({ answer, counts, middle }) => {
+  const names = shortNames(rows.map(({ answer }) => answer))
+  const pictures = rows.map(({ counts, middle }, line) => {
     const ballots = counts.reduce((sum, count) => sum + count, 0)
     const gradeAt = (ballot: number): number => {
       let before = ballot
@@ -43,7 +46,7 @@ function pictureText({ rows }: PicturePart): string {
       Array.from({ length: HALF }, (_, i) =>
         (gradeAt(Math.floor(((from + i + 0.5) * ballots) / (2 * HALF))) + 1).toString(36),
       ).join('')
-    return [shortName(answer), `${side(0)}[${middle.toString(36)}]${side(HALF)}`]
+    return [names[line]!, `${side(0)}[${middle.toString(36)}]${side(HALF)}`]
   })
   return figuresTable([['answer', 'grades'], ...pictures], 2)
 }

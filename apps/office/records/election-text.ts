@@ -2,7 +2,6 @@
  * Describes a certified election as text and as JSON, including the parties that the election is waiting for.
  */
 
-import { explainResult, PLAIN_ENGLISH, winnerLines } from '../../../client/counting/index.ts'
 import { custodyLines, holderText } from '../../../client/custody/index.ts'
 import type { CertifiedElection, CertifiedExchange, CertifiedGenesis } from '../../../client/index.ts'
 import {
@@ -13,32 +12,44 @@ import {
   missingNames,
   partText,
   recordFigures,
-  resultModel,
   roleText,
   thresholdText,
   trusteeViews,
   turnoutOf,
   waitingText,
 } from '../../../client/index.ts'
+import { type Decision, decide } from '../../../client/verdict/index.ts'
 import { isoTime, toHex } from '../../../core/base/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
-import { allTrustees, type ElectionRecord } from '../../../core/ledger/index.ts'
-import { answerLines, ruleText } from '../drafts/preview.ts'
+import { splitDescription } from '../../../core/election/rules/index.ts'
+import { allTrustees, companionOf, type ElectionRecord } from '../../../core/ledger/index.ts'
+import { answerLines, quorumPreview, rulePreview, ruleText } from '../drafts/preview.ts'
 import { exchangesTable, exchangeText, exchangeView, standingView } from '../exchange/view.ts'
 import { localTime } from '../local-time.ts'
 import { namesOf } from '../names.ts'
 import { count, indent, oneLine, pairs, table, toIntegers } from '../text.ts'
 import { paperText, paperView } from './paper-text.ts'
+import { resultFields, verdictLines } from './result-text.ts'
 import { tieLines } from './ties.ts'
-import { countsJson } from './votes-text.ts'
 
-export function turnout(record: ElectionRecord): string {
-  const { roll = 0, voters, cast } = turnoutOf(recordFigures(record))
+/** Says how many voters have voted, and how many electronic ballots count. */
+function turnout(record: ElectionRecord): string {
+  if (exchangeIn(record.draft.questions) !== undefined) return ballotsText(record)
+  const { eligible = 0, voters } = turnoutOf(recordFigures(record))
   const { electronic, paper = 0n, sum } = voters
-  if (exchangeIn(record.draft.questions) !== undefined)
-    return `${electronic} of ${count(roll, 'ticket')} were exchanged, with ${count(cast, 'ballot')}.`
   const ways = paper > 0n ? `: ${paper} on paper, and ${electronic} electronically` : ''
-  return `${sum} of ${roll} voters voted${ways}, with ${cast} ballots.`
+  return `${sum} of ${eligible} voters voted${ways}. ${ballotsText(record)}`
+}
+
+/** Says how many electronic ballots were cast, and why some of them do not count. */
+export function ballotsText(record: ElectionRecord): string {
+  const { ballots, voted, roll, draft } = record
+  if (exchangeIn(draft.questions) !== undefined)
+    return `${voted} of ${count(roll?.voters ?? 0, 'ticket')} were exchanged, with ${count(ballots, 'ballot')}.`
+  if (ballots === voted) return `Electronic ballots: ${ballots}.`
+  const { leftOut = 0 } = recordFigures(record).paper ?? {}
+  const later = leftOut > 0 ? 'a later ballot or a vote on paper' : 'a later ballot'
+  return `Electronic ballots: ${ballots} cast, ${voted} counting, ${ballots - voted} replaced by ${later}.`
 }
 
 /** Returns the JSON of an election. `exchanges` are the exchanges that make its roll. */
@@ -49,13 +60,14 @@ export function electionJson(
 ): object {
   const { record, height, time } = read
   const { draft, roll, board } = record
+  const { rules, timeZone } = companionOf(record)
   const waiting = waitingText(read)
   const exchange = exchangeIn(draft.questions)
   const registrars = (keys: readonly Uint8Array[]): readonly string[] => namesOf(genesis, 'registrar', keys)
   return {
     election: draft.uuid,
     name: draft.name,
-    description: draft.description,
+    description: splitDescription(draft.description).text,
     ...(exchange && { exchange: { election: exchange.election, ...exchangeView(exchange) } }),
     phase: record.phase,
     ...(record.reason !== undefined && { reason: record.reason }),
@@ -66,6 +78,8 @@ export function electionJson(
     opensAt: isoTime(draft.opensAt),
     closesAt: isoTime(draft.closesAt),
     questions: draft.questions,
+    ...(rules && { rules }),
+    ...(timeZone !== undefined && { timeZone }),
     ceremony: ceremonyView(read),
     trustees: trusteeViews(read),
     trusteeThreshold: draft.trusteeThreshold,
@@ -90,7 +104,7 @@ export function electionJson(
     voted: record.voted,
     votedWeight: record.votedWeight,
     ...(record.result && { result: toIntegers(record.result) }),
-    ...countsJson(recordFigures(record)),
+    ...resultFields(decide(recordFigures(record))),
     ...(exchanges.length > 0 && { exchanges: exchanges.map(standingView) }),
   }
 }
@@ -136,15 +150,7 @@ export function electionText(
     roleText(read, i),
     partText(read, i),
   ])
-  const winners = winnersOf(record)
-  const questions = draft.questions.map((question, i) =>
-    [
-      `\n${i + 1}. ${oneLine(question.question)} (${ruleText(question)})`,
-      ...answerLines(question),
-      ...winners[i]!.map((line) => `   ${oneLine(line)}`),
-      ...tieLines(question),
-    ].join('\n'),
-  )
+  const questions = questionsText(draft.uuid, decide(recordFigures(record)))
   const people = table([['trustee', 'role', 'what it has published'], ...trustees])
   const known = rows.flatMap(([name, value]) => (value === undefined ? [] : [[name, value] as const]))
   const before =
@@ -157,18 +163,23 @@ export function electionText(
           indent(exchangesTable(exchanges)),
           ...(phase === 'abandoned' && roll === undefined ? [LATE_EXCHANGE] : []),
         ]
-  return [pairs(known), ...before, '', indent(people), '', ...dangers, ...facts, ...questions].join('\n')
+  return [pairs(known), ...before, '', indent(people), '', ...dangers, ...facts, '', questions].join('\n')
 }
 
-/**
- * Returns the winners of each ranked or graded question, and an empty list for other questions. The command
- * `election result` explains how the winners were determined.
- */
-function winnersOf(record: ElectionRecord): readonly (readonly string[])[] {
-  const { isTallied, questions } = resultModel(recordFigures(record))
-  return questions.map((one) =>
-    isTallied && one.kind === 'numbers' ? winnerLines(explainResult(one, PLAIN_ENGLISH)) : [],
-  )
+/** Lists each question with any verdict, its answers and its rule, and then the quorum. */
+export function questionsText(uuid: string, decision: Decision): string {
+  const verdicts = verdictLines(decision)
+  const questions = decision.questions.map(({ question, rule }, i) => [
+    `${i + 1}. ${oneLine(question.question)} (${ruleText(question)})`,
+    ...verdicts[i]!,
+    ...answerLines(question, rule),
+    ...tieLines(question),
+    ...rulePreview(question, rule),
+  ])
+  return [...questions, quorumPreview(uuid, decision.rules)]
+    .map((lines) => lines.join('\n'))
+    .join('\n\n')
+    .trimEnd()
 }
 
 function pendingRolls({ rolls }: ElectionRecord): string {

@@ -1,22 +1,22 @@
 /** Reads polls that span several electorates. Describes each electorate and the sum of their results. */
 
 import { loneRegistrarLines } from '../../../client/custody/index.ts'
-import type { CertifiedGenesis, CertifiedPoll, Client, Electorate } from '../../../client/index.ts'
+import type { CertifiedGenesis, CertifiedPoll, Client, Electorate, Figures } from '../../../client/index.ts'
 import { custodyOf, isPaperMissing, pollFigures, recordFigures, waitingText } from '../../../client/index.ts'
+import { decide } from '../../../client/verdict/index.ts'
 import { assert } from '../../../core/base/index.ts'
 import type { Counts } from '../../../core/election/index.ts'
 import { addCounts } from '../../../core/election/index.ts'
-import type { ElectionDraft, ElectionSummary, PaperTotals } from '../../../core/ledger/index.ts'
+import type { ElectionRecord, ElectionSummary, PaperTotals } from '../../../core/ledger/index.ts'
 import { electorateUuid, isIdTaken, isPollId, pollIdIn } from '../../../core/ledger/index.ts'
 import { OfficeError, orFail } from '../error.ts'
 import { localTime } from '../local-time.ts'
 import { type Message, textOf, warn } from '../message.ts'
 import type { Prompter } from '../prompter.ts'
 import { oneLine, pairs, table, toIntegers } from '../text.ts'
-import { electionJson, turnout, whyNoResult } from './election-text.ts'
+import { ballotsText, electionJson, questionsText, whyNoResult } from './election-text.ts'
 import { paperText } from './paper-text.ts'
-import { tiesText } from './ties.ts'
-import { countsJson, votesText } from './votes-text.ts'
+import { resultFields, resultText } from './result-text.ts'
 
 /**
  * Reads the poll with this id. Returns undefined if the id belongs to an election instead. An election's uuid
@@ -75,8 +75,8 @@ export async function warnOfDescriptions(client: Client, uuid: string, prompter:
 }
 
 export function pollText(poll: CertifiedPoll): string {
-  const { opensAt, closesAt, questions } = draftOf(poll)
-  const ties = tiesText(questions)
+  const first = firstRecord(poll)
+  const { uuid, opensAt, closesAt } = first.draft
   const rows = poll.electorates.map(({ name, read: { record } }) => {
     return [name, record.draft.uuid, record.phase, record.roll?.voters ?? 0, record.voted]
   })
@@ -94,7 +94,7 @@ export function pollText(poll: CertifiedPoll): string {
     table([['electorate', 'uuid', 'phase', 'voters', 'voted'], ...rows]),
     ...descriptionWarnings(poll),
     ...(waiting.length > 0 ? [waiting.join('\n')] : []),
-    ...(ties.length > 0 ? [ties.join('\n')] : []),
+    questionsText(uuid, decide(pollFigures(poll) ?? recordFigures(first))),
   ].join('\n\n')
 }
 
@@ -109,19 +109,23 @@ export function pollJson(poll: CertifiedPoll, genesis: CertifiedGenesis): object
   }
 }
 
+/** Returns the sum of a poll's electorates, with the poll's id and name. Fails if none has a result. */
+export function talliedFigures(poll: CertifiedPoll): Figures {
+  const sum = pollFigures(poll)
+  if (sum !== undefined) return { ...sum, uuid: poll.id, name: poll.name }
+  throw new OfficeError('not-tallied', poll.electorates.map(({ read }) => whyNoResult(read)).join('; '))
+}
+
 /**
  * Describes a poll's overall result, lists the results that are still missing from it, and shows the result
  * of each electorate. Fails if no electorate has a result.
  */
 export function pollResultText(poll: CertifiedPoll, genesis: CertifiedGenesis): string {
   const { name, electorates } = poll
-  const sum = pollFigures(poll)
-  if (sum === undefined)
-    throw new OfficeError('not-tallied', electorates.map(({ read }) => whyNoResult(read)).join('; '))
   const custodies = electorates.map(({ name, read }) => ({ name, custody: custodyOf(read, genesis) }))
   const warnings = [...descriptionWarnings(poll), ...loneRegistrarLines(custodies).map(oneLine)]
   return [
-    [oneLine(name), ...warnings, sumText(poll), votesText(sum)].join('\n\n'),
+    [oneLine(name), ...warnings, sumText(poll), resultText(decide(talliedFigures(poll)))].join('\n\n'),
     ...electorates.map((one) => `${oneLine(one.name)}\n\n${electorateText(one)}`),
   ].join('\n\n\n')
 }
@@ -134,7 +138,7 @@ export function pollResultJson(poll: CertifiedPoll): object {
     ...sumJson(poll),
     electorates: poll.electorates.map(({ name, read: { record }, result, paper }) => {
       const { draft, phase, ballots, voted } = record
-      const counted = { ...resultJson(result, paper), ...countsJson(recordFigures(record)) }
+      const counted = { ...resultJson(result, paper), ...resultFields(decide(recordFigures(record))) }
       return { name, election: draft.uuid, phase, ballots, voted, ...counted }
     }),
   }
@@ -143,13 +147,15 @@ export function pollResultJson(poll: CertifiedPoll): object {
 /** Returns the combined result of all electorates as JSON. Their rankings and grades are counted together. */
 function sumJson(poll: CertifiedPoll): object {
   const figures = pollFigures(poll)
-  return { ...resultJson(poll.sum, poll.paper), ...(figures && countsJson(figures)) }
+  return { ...resultJson(poll.sum, poll.paper), ...(figures && resultFields(decide(figures))) }
 }
 
 function electorateText({ read, result }: Electorate): string {
   if (result === undefined) return `${whyNoResult(read)}.`
-  const beside = paperText(read.record)
-  return `${votesText(recordFigures(read.record))}\n\n${turnout(read.record)}${beside === undefined ? '' : ` ${beside}`}`
+  const { record } = read
+  return [resultText(decide(recordFigures(record))), ballotsText(record), paperText(record) ?? '']
+    .join('\n')
+    .trimEnd()
 }
 
 function resultJson(result: Counts | undefined, paper: PaperTotals | undefined): object {
@@ -177,8 +183,8 @@ function sumText({ electorates }: CertifiedPoll): string {
   return `${counted} electorates together${missing.length === 0 ? '' : `, without ${missing.join(', ')}`}:`
 }
 
-function draftOf({ electorates }: CertifiedPoll): ElectionDraft {
+function firstRecord({ electorates }: CertifiedPoll): ElectionRecord {
   const [first] = electorates
   assert(first !== undefined, 'a poll has electorates')
-  return first.read.record.draft
+  return first.read.record
 }

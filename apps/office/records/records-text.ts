@@ -9,12 +9,15 @@ import {
   type BallotDays,
   custodyOf,
   type ElectionRecords,
+  recordFigures,
 } from '../../../client/index.ts'
+import { decide, decisionField } from '../../../client/verdict/index.ts'
 import { isoTime, toBase64 } from '../../../core/base/index.ts'
 import { clockTime, localTime, machineTimeZone } from '../local-time.ts'
 import { oneLine, pairs } from '../text.ts'
 import { custodyText } from './custody.ts'
 import { paperText, paperView } from './paper-text.ts'
+import { verdictLines } from './result-text.ts'
 
 export function recordsJson({ read, genesis, acts, blocks }: ElectionRecords): object {
   const { record, height, time } = read
@@ -38,6 +41,7 @@ export function recordsJson({ read, genesis, acts, blocks }: ElectionRecords): o
       header: toBase64(head.header),
       certificate: toBase64(head.certificate),
     })),
+    ...decisionField(decide(recordFigures(record))),
   }
 }
 
@@ -49,10 +53,14 @@ export function recordsText({ read, genesis, acts, blocks, days }: ElectionRecor
     const line = `${times.get(act.height) ?? ''}  ${placeText(act)}  ${actText(act)}`
     return transaction === undefined ? [line] : [line, `${' '.repeat(21)}transaction ${transaction}`]
   })
+  const verdicts = verdictLines(decide(recordFigures(record))).flatMap((verdict, i) =>
+    verdict.length === 0 ? [] : ['', `${i + 1}. ${oneLine(record.draft.questions[i]!.question)}`, ...verdict],
+  )
   const people = new Map(acts.flatMap(({ by }) => (by ? [[by.publicKey, `${by.name} (${by.office})`]] : [])))
   return [
     `${oneLine(record.draft.name)} (${record.draft.uuid}): ${record.phase}`,
     ...(record.paper === undefined ? [] : [paperText(record) ?? '']),
+    ...verdicts,
     '',
     `Times are those of ${machineTimeZone()}.`,
     '',

@@ -1,29 +1,135 @@
-/** Writes a result as a table for spreadsheet programs. */
+/** Writes a result as a table for spreadsheet programs, or as a file that other programs count again. */
 
-import { POLL_HEADING, pollRows, resultHeading, resultRows } from '../../../client/counting/index.ts'
-import type { CertifiedPoll } from '../../../client/index.ts'
-import type { Counts } from '../../../core/election/index.ts'
-import type { ElectionRecord } from '../../../core/ledger/index.ts'
-import { requireFree } from '../files.ts'
+import { extname } from 'node:path'
+import type { Figures } from '../../../client/index.ts'
+import {
+  answerRows,
+  type DecidedQuestion,
+  type Decision,
+  decide,
+  ENGLISH_VERDICTS,
+  publishedCount,
+  resultView,
+} from '../../../client/verdict/index.ts'
+import { exchangeIn } from '../../../core/election/internal.ts'
+import { electionPabulib } from '../budgets/write.ts'
+import { ballotsBlt, ballotsCsv } from '../counting/write.ts'
+import { OfficeError, usageError } from '../error.ts'
+import { requireFree, writeNewFile } from '../files.ts'
 import { writeTable } from '../spreadsheet.ts'
-import { tableFormatOf } from '../table-format.ts'
+import { count } from '../text.ts'
+import { resultSheet } from './result-sheet.ts'
 
-/** Fails if a table cannot be written to this path. */
-export async function requireTablePath(path: string): Promise<void> {
-  tableFormatOf(path)
+export interface SaveOptions {
+  /** The path of a new file. Its extension selects the format. */
+  readonly save?: string
+  /** Whether a CSV file gets the rankings or grades instead of the result. */
+  readonly ballots?: boolean
+  /** The number of the question whose ballots or budget are written, from 1. */
+  readonly question?: number
+}
+
+export interface ResultFile {
+  readonly path: string
+  readonly format: 'table' | 'ballots' | 'blt' | 'pb'
+  readonly question: number | undefined
+}
+
+type Rows = readonly (readonly string[])[]
+
+/** Returns the file that the options ask for, if any. Fails if they do not fit together, or if it exists. */
+export async function resultFileOf(options: SaveOptions): Promise<ResultFile | undefined> {
+  const { save: path, ballots = false, question } = options
+  if (path === undefined) {
+    if (ballots || question !== undefined) throw usageError('--ballots and --question need --save FILE')
+    return undefined
+  }
+  const format = formatOf(path, ballots)
+  if (format === 'table' && question !== undefined)
+    throw usageError('the table has all questions; use --question only with --ballots, .blt or .pb')
   await requireFree(path)
+  return { path, format, question }
 }
 
-/** Writes the result of an election. */
-export async function saveResult(
-  { record, result }: { readonly record: ElectionRecord; readonly result: Counts },
-  path: string,
-): Promise<void> {
-  await writeTable(path, resultHeading(record.draft.questions), resultRows(record, result), 0o644)
+function formatOf(path: string, hasBallots: boolean): ResultFile['format'] {
+  const extension = extname(path).toLowerCase()
+  if (extension === '.blt') return 'blt'
+  if (extension === '.csv') return hasBallots ? 'ballots' : 'table'
+  if (hasBallots) throw usageError(`${path}: with --ballots, the name must end in .csv or .blt`)
+  if (extension === '.xlsx') return 'table'
+  if (extension === '.pb') return 'pb'
+  throw usageError(`${path}: the name must end in .csv or .xlsx for a table, or in .blt or .pb for a recount`)
 }
 
-/** Writes the sum of a poll and the result of each electorate. */
-export async function savePollResult(poll: CertifiedPoll, path: string): Promise<void> {
-  const questions = poll.electorates[0]?.read.record.draft.questions ?? []
-  await writeTable(path, resultHeading(questions, POLL_HEADING), pollRows(poll), 0o644)
+/** Writes the file, and returns a sentence about its content. `table` begins with its heading. */
+export async function saveResult(file: ResultFile, figures: Figures, table: Rows): Promise<string> {
+  const decision = decide(figures)
+  if (file.format === 'pb') return saveBudget(file, figures, decision)
+  if (file.format !== 'table') return saveBallots(file, figures, decision)
+  const [heading = [], ...rows] = table
+  const cover = resultSheet('Result', figures.name, resultView(decision, ENGLISH_VERDICTS))
+  await writeTable(file.path, heading, rows, 0o644, cover)
+  return `${file.path} has this result as a table.`
+}
+
+async function saveBallots(file: ResultFile, { name }: Figures, decision: Decision): Promise<string> {
+  const ranked = decision.questions.map((one) =>
+    one.kind === 'numbers' && exchangeIn([one.question]) === undefined ? one : undefined,
+  )
+  const one = chosenAmong(ranked, file, 'rankings or grades')
+  requireComplete(one, file)
+  const { question, ballots } = one
+  const counted = publishedCount(one)
+  const text =
+    file.format === 'blt'
+      ? counted && ballotsBlt({ ...counted, ballots, title: name })
+      : ballotsCsv({ answers: question.answers, ballots })
+  if (text === undefined)
+    throw usageError('a BLT file needs a method that counts rankings; use --save NAME.csv --ballots')
+  await writeNewFile(file.path, text, 0o644)
+  return file.format === 'blt'
+    ? `${file.path} has each ranking as far as it counts, and no invalid ballots.`
+    : `${file.path} has the rankings or grades of ${count(ballots.length, 'ballot')}.`
+}
+
+async function saveBudget(file: ResultFile, figures: Figures, decision: Decision): Promise<string> {
+  const budgets = decision.questions.map((one) =>
+    one.kind === 'votes' && one.rule.kind === 'budget' ? { ...one, rule: one.rule } : undefined,
+  )
+  const one = chosenAmong(budgets, file, 'a budget')
+  requireComplete(one, file)
+  const { voters, ballots, weights } = decision.turnout
+  const text = electionPabulib({
+    title: figures.name,
+    election: figures.uuid,
+    answers: one.question.answers.flat(),
+    rule: one.rule,
+    votes: answerRows(one).map(({ sum }) => sum),
+    ballots: Number(voters.electronic + (ballots.paper ?? 0n)),
+    isWeighted: weights !== undefined,
+    ...(one.verdict.kind === 'budget' && { verdict: one.verdict }),
+  })
+  await writeNewFile(file.path, text, 0o644)
+  return `${file.path} has the cost and the votes of each project, but no single ballots.`
+}
+
+/** Picks the question to write. `questions` has undefined for each question that lacks the `content`. */
+function chosenAmong<T>(questions: readonly (T | undefined)[], file: ResultFile, content: string): T {
+  const numbers = questions.flatMap((one, i) => (one === undefined ? [] : [i + 1]))
+  if (numbers.length === 0)
+    throw usageError(`no question has ${content}; save the result as a table, in .csv or .xlsx`)
+  const number = file.question ?? (numbers.length === 1 ? numbers[0] : undefined)
+  const chosen = number === undefined ? undefined : questions[number - 1]
+  if (chosen !== undefined) return chosen
+  throw usageError(`choose a question with ${content}: --question ${numbers.join(' or ')}`)
+}
+
+/** Fails if the verdict is withheld, because another program would name winners from the file. */
+function requireComplete({ verdict }: DecidedQuestion, { path }: ResultFile): void {
+  if (verdict.kind !== 'withheld') return
+  throw new OfficeError(
+    'not-tallied',
+    `${path} was not written, because a recount of it could name wrong winners. ` +
+      `${ENGLISH_VERDICTS.verdict.gaps[verdict.gap]} A table in .csv or .xlsx has the figures so far`,
+  )
 }

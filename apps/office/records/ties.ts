@@ -7,11 +7,3 @@ import { oneLine } from '../text.ts'
 export function tieLines(question: AnyQuestion): readonly string[] {
   return tieRules(question, PLAIN_ENGLISH).map((line) => `   ${oneLine(line)}`)
 }
-
-/** Returns lines that show each question with its tie-breaking rules. Skips questions that have none. */
-export function tiesText(questions: readonly AnyQuestion[]): readonly string[] {
-  return questions.flatMap((question, i) => {
-    const lines = tieLines(question)
-    return lines.length === 0 ? [] : [`Ties in question ${i + 1}, "${oneLine(question.question)}":`, ...lines]
-  })
-}

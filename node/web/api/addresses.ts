@@ -5,7 +5,7 @@
 import { createHash } from 'node:crypto'
 import { promisify } from 'node:util'
 import { gzip } from 'node:zlib'
-import { POLL_HEADING, pollRows, resultHeading, resultRows } from '../../../client/counting/index.ts'
+import { POLL_HEADING, pollRows, resultHeading, resultRows } from '../../../client/verdict/index.ts'
 import { csvLine, utf8 } from '../../../core/base/index.ts'
 import { ANSWER_HEADERS } from '../headers.ts'
 import { API_SECONDS, MAX_API_BYTES } from '../limits.ts'
@@ -13,6 +13,7 @@ import { SharedAnswers } from '../shared-answers.ts'
 import type { ReadyFile } from '../static.ts'
 import { ApiError, type Reading } from './reading.ts'
 import {
+  companionView,
   ELECTIONS_HEADING,
   electionRows,
   electionsView,
@@ -31,8 +32,11 @@ export interface ApiAnswer {
 /** The rows of a CSV table. */
 type Table = readonly (readonly string[])[]
 
+/** A value to write as JSON, a table, or the finished text of a JSON file. */
+type Content = object | Table | string
+
 /** Creates the content for a URL. `id` is the part of the URL that names an election or a poll. */
-type Make = (read: Reading, id: string) => Promise<object | Table>
+type Make = (read: Reading, id: string) => Promise<Content>
 
 const ADDRESSES: readonly (readonly [pattern: RegExp, make: Make])[] = [
   [/^elections\.json$/, async (read) => electionsView(await read((client) => client.elections()))],
@@ -62,6 +66,10 @@ const ADDRESSES: readonly (readonly [pattern: RegExp, make: Make])[] = [
     /^elections\/([^/]+)\/proofs\.json$/,
     async (read, uuid) => proofsView((await read((client) => client.result(uuid))).value.record),
   ],
+  [
+    /^elections\/([^/]+)\/companion\.json$/,
+    async (read, uuid) => companionView((await read((client) => client.election(uuid))).value.record),
+  ],
   [/^polls\/([^/]+)\.json$/, async (read, id) => pollView(await read((client) => client.poll(id)))],
   [
     /^polls\/([^/]+)\.csv$/,
@@ -76,12 +84,13 @@ const ADDRESSES: readonly (readonly [pattern: RegExp, make: Make])[] = [
 /** The message for every error that is caused by this node or its network, and not by the request. */
 const UNAVAILABLE =
   'this node cannot answer now; try again in a minute, or ask the node of another institution'
-/** Error codes that are answered with 404: the URL, the election, or its result or proofs do not exist. */
+/** Error codes that are answered with 404: the URL, the election, or a part of it does not exist. */
 const NOT_FOUND: ReadonlySet<string> = new Set([
   'unknown-address',
   'unknown-election',
   'not-tallied',
   'no-proofs',
+  'no-companion',
 ])
 
 /**
@@ -123,11 +132,11 @@ function errorAnswer(status: number, code: string, message: string): Promise<Api
   return answerOf(status, { error: { code, message } })
 }
 
-async function answerOf(status: number, value: object | Table): Promise<ApiAnswer> {
+async function answerOf(status: number, value: Content): Promise<ApiAnswer> {
   // The CSV starts with a byte order mark. Without it, Excel would decode the text with the local code page.
   const [type, text] = Array.isArray(value)
     ? ['text/csv', `\ufeff${value.map((cells) => `${csvLine(cells)}\n`).join('')}`]
-    : ['application/json', `${JSON.stringify(value)}\n`]
+    : ['application/json', typeof value === 'string' ? value : `${JSON.stringify(value)}\n`]
   const content = utf8(text)
   const headers = {
     ...ANSWER_HEADERS,

@@ -3,24 +3,25 @@
  * fields, but must never remove one.
  */
 
-import { numbersView } from '../../../client/counting/index.ts'
 import {
   type Amounts,
   type CertifiedElection,
   type CertifiedPoll,
-  type Figures,
   factorProofsOf,
   missingNames,
+  pollFigures,
   publishedPollFigures,
   recordFigures,
-  resultModel,
   turnoutOf,
   waitingText,
 } from '../../../client/index.ts'
+import { countJson, type Decision, decide, decisionField } from '../../../client/verdict/index.ts'
 import { isoTime, toBase64, unwrap } from '../../../core/base/index.ts'
 import { type Counts, proofsJson } from '../../../core/election/index.ts'
 import { exchangesAmong } from '../../../core/election/internal.ts'
+import { splitDescription } from '../../../core/election/rules/index.ts'
 import {
+  companionOf,
   type ElectionRecord,
   type ElectionSummary,
   electorateUuid,
@@ -115,11 +116,12 @@ export function electionRows(elections: readonly ElectionSummary[]): readonly (r
 export function electionView(read: Read<CertifiedElection>): object {
   const { record, height, time } = read.value
   const { uuid, name, description, questions, opensAt, closesAt } = record.draft
+  const { rules, timeZone } = companionOf(record)
   const waiting = waitingText(read.value)
   return {
     uuid,
     name,
-    description,
+    description: splitDescription(description).text,
     phase: record.phase,
     ...(record.reason !== undefined && { reason: record.reason }),
     ...(waiting !== undefined && { waiting }),
@@ -127,6 +129,8 @@ export function electionView(read: Read<CertifiedElection>): object {
     opensAt: isoTime(opensAt),
     closesAt: isoTime(closesAt),
     questions,
+    ...(rules && { rules }),
+    ...(timeZone !== undefined && { timeZone }),
     ...turnoutView(record),
     height,
     time: isoTime(time),
@@ -138,11 +142,13 @@ export function electionView(read: Read<CertifiedElection>): object {
 export function resultView(read: Read<CertifiedElection & { readonly result: Counts }>): object {
   const { record, height, time } = read.value
   const { uuid, name } = record.draft
+  const decision = decide(recordFigures(record))
   return {
     uuid,
     name,
     phase: record.phase,
-    questions: votesView(recordFigures(record)),
+    questions: votesView(decision),
+    ...decisionField(decision),
     ...turnoutView(record),
     height,
     time: isoTime(time),
@@ -164,16 +170,24 @@ export function proofsView(record: ElectionRecord): object {
   return proofsJson(proofs)
 }
 
+/** Returns the election's companion byte for byte, because the election names its hash. */
+export function companionView({ companion }: ElectionRecord): string {
+  if (companion !== undefined) return companion
+  throw new ApiError('no-companion', 'the network has no rules, translations or time zone for this election')
+}
+
 /** Describes a poll (elections with the same questions): each electorate, and the sum of their results. */
 export function pollView(read: Read<CertifiedPoll>): object {
   const { id, name, electorates, isComplete, otherDescriptions } = read.value
+  const tallied = pollFigures(read.value)
   const figures = publishedPollFigures(read.value)
   return {
     id,
     name,
     isComplete,
     ...(otherDescriptions && { otherDescriptions }),
-    ...(figures && { questions: votesView(figures) }),
+    ...(figures && { questions: votesView(decide(figures)) }),
+    ...(tallied && decisionField(decide(tallied))),
     electorates: electorates.map((one) => {
       const { record, height, time } = one.read
       const { uuid } = record.draft
@@ -181,7 +195,7 @@ export function pollView(read: Read<CertifiedPoll>): object {
         electorate: one.name,
         uuid,
         phase: record.phase,
-        ...(one.result && { questions: votesView(recordFigures(record)) }),
+        ...(one.result && { questions: votesView(decide(recordFigures(record))) }),
         ...turnoutView(record),
         height,
         time: isoTime(time),
@@ -205,12 +219,12 @@ function turnoutView(record: ElectionRecord): object {
  * Returns the votes for each answer. Rankings and grades are counted by the method that their question
  * specifies.
  */
-function votesView(figures: Figures): readonly object[] {
-  return resultModel(figures).questions.map((one) => {
+function votesView({ questions }: Decision): readonly object[] {
+  return questions.map((one) => {
     const { question } = one.question
     if (one.kind === 'numbers') {
       const answers = one.question.answers.map((answer) => ({ answer }))
-      return { question, answers, count: numbersView(one.question, one.ballots, one.hasPaper) }
+      return { question, answers, count: countJson(one) }
     }
     const answers = one.rows.flatMap((row) =>
       row.kind === 'blank' ? [] : [{ answer: row.name, ...amountsView(row) }],

@@ -1,8 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { createOutput } from '../../../apps/cli/output.ts'
-import { resultTable } from '../../../apps/office/result-table.ts'
 import { printable, table, toJson } from '../../../apps/office/text.ts'
-import { voteRows } from '../../../client/index.ts'
 
 function aSink() {
   let text = ''
@@ -50,12 +48,6 @@ describe("the commands' output", () => {
       ]),
       'answer  votes\n------  -----\nAda         5\nBo         12',
     )
-  })
-
-  it('shows the blank count where blank is allowed', () => {
-    const question = { question: 'Who?', answers: ['Ada'], blank: true, min: 1, max: 1 }
-    const rows = voteRows(question, [3n, 4n])
-    assert.match(resultTable({ kind: 'votes', question, rows }), /Ada +4\n +\(blank\) +3/)
   })
 
   it('refuses to print a number that JSON readers would round', () => {

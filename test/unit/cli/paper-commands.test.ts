@@ -269,7 +269,10 @@ describe('psephos election paper', () => {
       const both = await run(['election', 'paper', VOTERS_UUID, count, '--json'], 2)
       assert.equal((JSON.parse(both.stdout) as { agreed: boolean }).agreed, true)
       const result = await run(['election', 'result', VOTERS_UUID])
-      assert.match(result.stdout, /answer +electronic +paper +sum\n.*\n +Yes +1 +0 +1\n +No +0 +1 +1\n/)
+      assert.match(
+        result.stdout,
+        /Answer +Electronic +On paper +Sum.*\n.*\n +Yes +1 +0 +1 .*\n +No +0 +1 +1 /,
+      )
       assert.match(result.stdout, /1 paper ballots were counted: as many as voters struck off/)
       const table = file('result.csv', '')
       assert.match((await run(['election', 'result', VOTERS_UUID, '--save', table])).stderr, /file-exists/)

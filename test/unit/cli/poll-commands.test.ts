@@ -134,7 +134,7 @@ describe('a poll over several electorates', () => {
         /All 3 electorates together, without the paper ballots of Athens \(not counted yet\):/,
       )
       count(uuids[0]!)
-      assert.match((await run('election', 'result', id)).stdout, /together:.*No +3 +2 +5\n/s)
+      assert.match((await run('election', 'result', id)).stdout, /together:.*No +3 +2 +5 /s)
       const { complete, result, paper, sum } = json<Record<string, unknown>>(
         await run('election', 'result', id, '--json'),
       )

@@ -4,8 +4,8 @@
 import { strict as assert } from 'node:assert'
 import { foundersOf } from '../../../../apps/office/names.ts'
 import { electionText } from '../../../../apps/office/records/election-text.ts'
-import { votesText } from '../../../../apps/office/records/votes-text.ts'
-import { countNumbers, resultHeading, resultRows } from '../../../../client/counting/index.ts'
+import { resultText } from '../../../../apps/office/records/result-text.ts'
+import { countNumbers } from '../../../../client/counting/index.ts'
 import {
   addFigures,
   type CertifiedElection,
@@ -17,6 +17,7 @@ import {
   trusteeViews,
   waitingText,
 } from '../../../../client/index.ts'
+import { decide, resultHeading, resultRows } from '../../../../client/verdict/index.ts'
 import { toHex, unwrap } from '../../../../core/base/index.ts'
 import { type ArchiveEntry, auditArchive, isNumbers, writeArchive } from '../../../../core/election/index.ts'
 import { boardEntries, electionCeremony } from '../../../../core/ledger/index.ts'
@@ -144,17 +145,17 @@ describe('an election whose ballots are shuffled', () => {
 
   it('has a result that explains itself, and rows for spreadsheets', () => {
     const { record } = readOf(tallied)
-    const text = votesText(recordFigures(record))
-    assert.match(text, /^ {2}Engineers +3\n {4}Ada +3$/m)
+    const text = resultText(decide(recordFigures(record)))
+    assert.match(text, /^ {2}Engineers +3 .*\n {4}Ada +3$/m)
     assert.match(
       text,
       /Which colour\?\n\n {2}Winner: Green\n\n {2}Condorcet-Schulze for 1 seat\n {2}5 ballots: 5 valid/,
     )
-    assert.match(electionText(readOf(tallied), foundersOf(tallied.chain)), /- Blue\n {3}Winner: /)
+    assert.match(electionText(readOf(tallied), foundersOf(tallied.chain)), /Which colour.*\n {3}Winner: /)
     const paper = { struck: 1, undecided: 0, leftOut: 0 }
     assert.match(
-      votesText({ ...recordFigures(record), paper }),
-      /No winner can be named from these ballots alone/,
+      resultText(decide({ ...recordFigures(record), paper })),
+      /colour\?\n\n {2}No decision yet: the count of the paper ballots is missing/,
     )
     const heading = resultHeading(record.draft.questions)
     const rows = resultRows(record, record.result ?? [])

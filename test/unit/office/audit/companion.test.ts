@@ -7,7 +7,7 @@ import { genesisFile } from '../../../../core/ledger/index.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { viewOf } from '../../../support/client/certified-peers.ts'
 import { peersOfCommands } from '../../../support/client/web-peers.ts'
-import { aRuledElection } from '../../../support/ledger/companions.ts'
+import { aRuledElection, COMPANION } from '../../../support/ledger/companions.ts'
 import { runCommand } from '../../cli/command-line.ts'
 
 interface Exported {
@@ -67,15 +67,37 @@ describe('the companion beside an archive', () => {
         assert.match(text, /No winner is named.*NAME\.companion/)
         assert.doesNotMatch(text, VERDICT)
         const json = JSON.parse(await outputOf('audit', archive, '--json'))
-        assert.deepEqual(
-          [json.companion, json.results[2].winners],
-          [content ? 'wrong' : 'missing', undefined],
-        )
+        assert.deepEqual([json.companion, json.results[2].winners], [content ? 'wrong' : 'missing', []])
       }
     }))
 
-  it('gives verify no verdict if people voted on paper @long', () =>
-    withExported(true, async ({ online }) => {
-      assert.doesNotMatch(await outputOf('verify', ...online), VERDICT)
+  it('gives verify the verdict with the paper ballots, which export says that the archive lacks @long', () =>
+    withExported(true, async ({ archive, companion, online }) => {
+      assert.match(await outputOf('verify', ...online), /Winner: Green.*Turnout: 7 of 7/s)
+      const verified = JSON.parse(await outputOf('verify', ...online, '--json'))
+      const { decision, counts } = JSON.parse(await outputOf('election', 'result', ...online, '--json'))
+      assert.deepEqual(verified.decision, decision)
+      assert.deepEqual([verified.results[2].winners, counts[0].winners], [['Green'], ['Green']])
+      assert.match(await outputOf('export', ...online, '--out', archive), /People also voted on paper/)
+      const exported = JSON.parse(await outputOf('export', ...online, '--out', archive, '--json'))
+      assert.deepEqual([exported.companion, exported.lacksPaperBallots], [companion, true])
+    }))
+
+  it('has the rules that election show gives, and the verdict of records and of saved ballots @long', () =>
+    withExported(true, async ({ archive, online }) => {
+      const { rules, timeZone, description } = JSON.parse(
+        await outputOf('election', 'show', ...online, '--json'),
+      )
+      assert.deepEqual([rules, timeZone], [COMPANION.rules, COMPANION.timeZone])
+      assert.doesNotMatch(description, /Companion:/)
+      assert.match(await outputOf('election', 'show', ...online), /2\/3.*Winner: Green.*at least 3/s)
+      assert.match(await outputOf('records', ...online), /Winner: Green/)
+      for (const [file, ...more] of [[`${archive}.blt`], [`${archive}.csv`, '--ballots']] as const) {
+        await outputOf('election', 'result', ...online, '--save', file, ...more)
+        assert.match(
+          await outputOf('count', file, '--method', 'instant-runoff', '--mistakes', 'invalid'),
+          /Winner: Green/,
+        )
+      }
     }))
 })

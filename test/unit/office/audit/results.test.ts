@@ -1,8 +1,7 @@
 /** What an audit says about the votes for lists, rankings and grades. */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
-import { numbersText } from '../../../../apps/office/audit/numbers-results.ts'
-import { resultsJson, resultsText } from '../../../../apps/office/audit/results.ts'
+import { auditedResult } from '../../../../apps/office/audit/results.ts'
 import { archiveFacts } from '../../../../apps/office/report/archive.ts'
 import { reportPage } from '../../../../apps/office/report/page.ts'
 import { auditArchive } from '../../../../core/election/index.ts'
@@ -19,18 +18,18 @@ const ranked = (extra?: object): NumbersQuestion => {
 }
 
 describe('the results in an audit', () => {
-  it('have a table for lists, and the explained count of rankings', async () => {
-    const text = await resultsText(audit.outcomes)
-    assert.match(text, /^Which list\?\n[\s\S]*\n {2}Right +2\n {4}Bo +1\n {4}Cy +2\n/)
+  it('have a table for lists, and the explained count of rankings', () => {
+    const { text = '' } = auditedResult(audit)
+    assert.match(text, /^Which list\?\n[\s\S]*\n {2}Right +2 .*\n {4}Cy +2\n {4}Bo +1\n/)
     assert.match(
       text,
-      /\nIn which order\?\n\n {2}Winner: Y\n\n {2}Condorcet-Schulze for 1 seat\n {2}2 ballots: 2 valid, 0 blank/,
+      /\nIn which order\?\n\n {2}Winner: Y\n.*paper.*\n\n {2}Condorcet-Schulze for 1 seat\n {2}2 ballots: 2 valid, 0 blank/,
     )
-    assert.match(text, /\nAgreed\?\n[\s\S]* Yes +1$/)
+    assert.match(text, /\nAgreed\?\n[\s\S]* Yes +1 /)
   })
 
-  it('are in the JSON with every question', async () => {
-    const [lists, ranking, plain] = await resultsJson(audit.outcomes)
+  it('are in the JSON with every question', () => {
+    const [lists, ranking, plain] = auditedResult(audit).fields.results!
     assert.deepEqual(lists?.votes, [
       [0, 0],
       [2, 1, 2],
@@ -38,6 +37,11 @@ describe('the results in an audit', () => {
     assert.deepEqual(ranking?.ballots, { all: 2, blank: 0, valid: 2, invalid: 0 })
     assert.deepEqual([ranking?.method, ranking?.winners?.length], ['schulze', 1])
     assert.deepEqual(plain?.votes, [1])
+  })
+
+  it('are missing if a check failed', () => {
+    const { text, fields } = auditedResult({ ...audit, ok: false })
+    assert.deepEqual([text, fields], [undefined, {}])
   })
 
   it('are in the report, as text', () => {
@@ -67,8 +71,9 @@ describe('the results in an audit', () => {
       [1, 2],
       [0, 0],
     ]
-    const text = numbersText(ranked(), ballots)
-    assert.match(text, /^2 ballots .*, 1 blank\n.*names no counting method.*psephos count/)
-    assert.match(text, /^ {2}Ada {5}1 {2}1 {2}0\n {2}Bo {6}1 {2}0 {2}1$/m)
+    const outcomes = [{ type: 'NonHomomorphic', question: ranked(), votes: ballots }] as const
+    const { text = '' } = auditedResult({ ...audit, outcomes })
+    assert.match(text, / 2 ballots .*, 1 blank\n.*names no counting method.*psephos count/)
+    assert.match(text, /^ {4}Ada {5}1 {2}1 {2}0\n {4}Bo {6}1 {2}0 {2}1$/m)
   })
 })

@@ -3,19 +3,14 @@
  */
 import { type AnyQuestion, type Counts, isNumbers } from '../../core/election/index.ts'
 import { type ElectionRecord, votersOnPaper } from '../../core/ledger/index.ts'
-import { pollFigures, publishedPollFigures, recordFigures } from '../records/figures.ts'
-import {
-  type Amounts,
-  type Figures,
-  hasPaperBallots,
-  inChoiceOrder,
-  type NumbersResult,
-  resultModel,
-  rowName,
-} from '../result/index.ts'
+import { publishedPollFigures, recordFigures } from '../records/figures.ts'
+import { type Amounts, inChoiceOrder, rowName } from '../result/index.ts'
 import type { CertifiedPoll, Electorate } from '../types.ts'
-import { explainNumbers } from './explain.ts'
-import { PLAIN_ENGLISH } from './texts.ts'
+import { decide } from './decide.ts'
+import type { DecidedNumbers, Decision } from './types.ts'
+import { resultView } from './view.ts'
+import type { QuestionView } from './view-types.ts'
+import { ENGLISH_VERDICTS } from './words.ts'
 
 /** The column headings of an election's result. */
 export const RESULT_HEADING: readonly string[] = ['question', 'answer', 'electronic', 'paper', 'sum']
@@ -40,15 +35,17 @@ export function resultHeading(
   return questions.some(isNumbers) ? [...heading, 'figure'] : heading
 }
 
-/** Returns the rows of an election's result. */
+/** Returns the rows of an election's result, and then those of its verdict. */
 export function resultRows(record: ElectionRecord, result: Counts): readonly (readonly string[])[] {
-  return rowsOf({ ...recordFigures(record), result })
+  const decision = decide({ ...recordFigures(record), result })
+  return [...rowsOf(decision), ...verdictRows(decision)]
 }
 
 /**
  * Returns the rows of a poll's result, in this order:
  * - The total over all electorates.
  * - The result of each electorate that has one.
+ * - The verdict on the total.
  * - A warning for each electorate whose description differs.
  * - A note for each electorate whose result or paper ballots are missing from the total.
  */
@@ -57,12 +54,13 @@ export function pollRows(poll: CertifiedPoll): readonly (readonly string[])[] {
   const electorates = poll.electorates.map((one) => ({ ...one, name: labelOf(one) }))
   const counted = electorates.filter(({ result }) => result !== undefined)
   const figures = publishedPollFigures(poll)
-  const all = figures === undefined ? [] : rowsOf(figures, hasPaperBallots(pollFigures(poll) ?? {}))
+  const total = figures === undefined ? [] : [decide(figures)]
   return [
-    ...all.map((row) => ['', ...row]),
-    ...counted.flatMap(({ name, read, result = [] }) =>
-      resultRows(read.record, result).map((row) => [name, ...row]),
+    ...total.flatMap(rowsOf).map((row) => ['', ...row]),
+    ...counted.flatMap(({ name, read }) =>
+      rowsOf(decide(recordFigures(read.record))).map((row) => [name, ...row]),
     ),
+    ...total.flatMap(verdictRows).map((row) => ['', ...row]),
     ...poll.electorates
       .filter(({ name }) => otherDescriptions.includes(name))
       .map((one) => [labelOf(one), '', OTHER_DESCRIPTION, '', '', '']),
@@ -85,20 +83,30 @@ function gapRows({ name, read, result, paper }: Electorate): readonly (readonly 
 }
 
 /**
- * Returns a row for each answer, followed by rows with the number of ballots and the number of voters. If
- * `hasPaper` is true, no winners are named for ranked or graded questions.
+ * Returns a row for each sentence of the verdict, if the election has rules. These rows have no question and
+ * no numbers, so that no program takes them for answers.
  */
-function rowsOf(figures: Figures, hasPaper = hasPaperBallots(figures)): readonly (readonly string[])[] {
-  const { questions, turnout } = resultModel(figures)
+function verdictRows(decision: Decision): readonly (readonly string[])[] {
+  if (decision.rules === undefined) return []
+  return resultView(decision, ENGLISH_VERDICTS).questions.flatMap(({ headline, reasons }, i) =>
+    [...headline, ...reasons].map((line) => ['', `verdict ${i + 1}: ${line}`, '', '', '']),
+  )
+}
+
+/** Returns a row for each answer, followed by rows with the number of ballots and the number of voters. */
+function rowsOf(decision: Decision): readonly (readonly string[])[] {
+  const { questions, turnout } = decision
+  const views = resultView(decision, ENGLISH_VERDICTS).questions
+  const hasPaper = (turnout.ballots.paper ?? 0n) > 0n
   const cells = ({ electronic, paper, sum }: Amounts): readonly string[] => [
     `${electronic}`,
     `${paper ?? ''}`,
     `${sum}`,
   ]
   return [
-    ...questions.flatMap((one) =>
+    ...questions.flatMap((one, i) =>
       one.kind === 'numbers'
-        ? numberRows(one, hasPaper)
+        ? numberRows(one, views[i]!, hasPaper)
         : inChoiceOrder(one.rows).map((row) => [
             one.question.question,
             rowName(row, '(blank)'),
@@ -110,18 +118,25 @@ function rowsOf(figures: Figures, hasPaper = hasPaperBallots(figures)): readonly
   ]
 }
 
-/** Returns a row for each number in the tables that explain the result of a ranked or graded question. */
-function numberRows({ question, ballots }: NumbersResult, hasPaper: boolean): readonly (readonly string[])[] {
-  const { texts } = PLAIN_ENGLISH
-  return explainNumbers(question, ballots, PLAIN_ENGLISH, hasPaper).flatMap((part) => {
-    if (hasPaper && part.kind === 'text' && part.isResult === true)
-      return [[question.question, '', '', '', '', part.lines.join(' ')]]
+/**
+ * Returns a row for each number in the tables that explain the result of a ranked or graded question. If the
+ * numbers include paper ballots, they are in the column `sum` instead of `electronic`.
+ */
+function numberRows(
+  one: DecidedNumbers,
+  { question, headline, details }: QuestionView,
+  hasPaper: boolean,
+): readonly (readonly string[])[] {
+  const isSum = hasPaper && one.hasPaper !== true
+  const cells = (figure: string): readonly string[] => (isSum ? ['', '', figure] : [figure, '', ''])
+  const rows = details.flatMap((part) => {
     if (part.kind !== 'table') return []
-    const at = part.head.indexOf(texts.answer)
+    const at = part.head.indexOf(ENGLISH_VERDICTS.counting.answer)
     return part.rows.flatMap((row) =>
       row.flatMap((figure, i) =>
-        i === at ? [] : [[question.question, row[at]!, figure, '', '', `${part.caption}: ${part.head[i]}`]],
+        i === at ? [] : [[question, row[at]!, ...cells(figure), `${part.caption}: ${part.head[i]}`]],
       ),
     )
   })
+  return one.verdict.kind === 'withheld' ? [[question, '', '', '', '', headline.join(' ')], ...rows] : rows
 }

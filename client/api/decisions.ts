@@ -1,0 +1,89 @@
+/**
+ * The types of a decision for programs: `--json`, the HTTP API and `psephos/client` share them. Releases may
+ * add fields and values, but never remove one. docs/decision-json.md has an example.
+ */
+
+/** The decision of a tallied election, or of all electorates of a poll together. */
+export interface ElectionDecision {
+  readonly questions: readonly QuestionDecision[]
+  /** Missing if the rules have no quorum, or if the verdict is withheld. */
+  readonly quorum?: {
+    readonly counts: 'people' | 'weights'
+    readonly needed: number
+    readonly reached: number
+    readonly isReached: boolean
+  }
+  /** The numbers of people. `voted` includes `onPaper`. */
+  readonly turnout: {
+    readonly eligible?: number
+    readonly voted: number
+    readonly onPaper: number
+    readonly sentences: readonly string[]
+  }
+  /** True for an archive, whose decision holds only if nobody voted on paper. */
+  readonly mayLackPaper: boolean
+}
+
+/** An answer, list or candidate. Numbers begin at 0 in the draft's order, and the blank vote has none. */
+export interface NamedAnswer {
+  readonly number: number
+  readonly name: string
+}
+
+export interface QuestionDecision {
+  readonly question: string
+  /** `none` if the question has no rule. `tied` if a tie leaves a seat or a project undecided. */
+  readonly status:
+    | 'carried'
+    | 'failed'
+    | 'elected'
+    | 'funded'
+    | 'tied'
+    | 'nobody'
+    | 'no-quorum'
+    | 'withheld'
+    | 'none'
+  /** The reason for the status `withheld`, such as `paper`. */
+  readonly reason?: string
+  /** The verdict and its reasons in English. The wording may change. */
+  readonly sentences: readonly string[]
+  /** The elected answers, the funded projects, the lists with seats, or the "yes" of a carried motion. */
+  readonly winners: readonly NamedAnswer[]
+  readonly ties: readonly DecidedTie[]
+  /** The votes of each answer or list, paper included, most first. Missing for rankings and grades. */
+  readonly answers?: readonly (NamedAnswer & { readonly votes: number })[]
+  /** The votes of which shares are computed, if their number is known. */
+  readonly base?: { readonly name: string; readonly votes: number }
+  /** For each majority or threshold, the fewest `votes` that reach it, and the votes `of` its base. */
+  readonly needed?: readonly { readonly votes: number; readonly base: string; readonly of: number }[]
+  readonly seats?: { readonly all: number; readonly undecided: number; readonly empty: number }
+  readonly lists?: readonly DecidedList[]
+  /** The amounts of a budget, in whole units of the currency. */
+  readonly money?: {
+    readonly currency: string
+    readonly budget: number
+    readonly spent: number
+    readonly left: number
+  }
+  /** The projects that the count has not reached, because an open tie stopped it. */
+  readonly undecided?: readonly NamedAnswer[]
+}
+
+export interface DecidedTie {
+  readonly answers: readonly NamedAnswer[]
+  /** The number of seats for which the answers are tied. */
+  readonly seats?: number
+  /** For rankings and grades, the step of the count in which the tie occurred. */
+  readonly about?: string
+  /** The answers that the rule for ties chose; in an exclusion they drop out. Missing in an open tie. */
+  readonly chosen?: readonly NamedAnswer[]
+}
+
+/** The seats of a list. Its candidates are numbered within the list. */
+export interface DecidedList extends NamedAnswer {
+  readonly seats: number
+  readonly elected: readonly NamedAnswer[]
+  /** The other candidates, in the order in which they move up. */
+  readonly substitutes: readonly NamedAnswer[]
+  readonly ties: readonly DecidedTie[]
+}

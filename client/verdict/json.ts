@@ -1,0 +1,194 @@
+/** Turns a decision into data for programs. */
+import { exchangeIn } from '../../core/election/internal.ts'
+import type { Hurdle, ListsVerdict, SeatsVerdict } from '../../core/election/verdict/index.ts'
+import type { DecidedList, DecidedTie, ElectionDecision, NamedAnswer, QuestionDecision } from '../api.ts'
+import { blankIn, type Counted, countNumbers } from '../counting/counted.ts'
+import { countView } from '../counting/view.ts'
+import { answerNames, baseName } from '../rules/index.ts'
+import { answerRows, candidateNames } from './rows.ts'
+import type { DecidedNumbers, DecidedQuestion, DecidedVotes, Decision } from './types.ts'
+import { resultView } from './view.ts'
+import { ENGLISH_VERDICTS } from './words.ts'
+
+type Fields = Partial<QuestionDecision>
+
+interface NumberedTie extends Pick<DecidedTie, 'seats' | 'about'> {
+  readonly answers: readonly number[]
+  readonly chosen?: readonly number[]
+}
+
+/** Returns the decision of a tallied election as plain data. */
+export function decisionJson(decision: Decision): ElectionDecision {
+  const { quorum, turnout, mayLackPaper } = decision
+  const view = resultView(decision, ENGLISH_VERDICTS)
+  return {
+    questions: decision.questions.map((one, i) => {
+      const { question, headline, reasons } = view.questions[i]!
+      return {
+        question,
+        status: one.verdict.status,
+        sentences: [...headline, ...reasons],
+        winners: [],
+        ties: [],
+        ...(one.kind === 'votes' && votesFields(one)),
+        ...verdictFields(one),
+      }
+    }),
+    ...(quorum && {
+      quorum: {
+        counts: quorum.counts,
+        needed: Number(quorum.needed),
+        reached: Number(quorum.reached),
+        isReached: quorum.reached >= quorum.needed,
+      },
+    }),
+    turnout: {
+      ...(turnout.eligible !== undefined && { eligible: turnout.eligible }),
+      voted: Number(turnout.voters.sum),
+      onPaper: Number(turnout.voters.paper ?? 0n),
+      sentences: view.turnout,
+    },
+    mayLackPaper,
+  }
+}
+
+export interface DecisionField {
+  readonly decision?: ElectionDecision
+}
+
+/** Returns the field `decision`. An exchange has none, and neither has an election before its tally. */
+export function decisionField(decision: Decision): DecisionField {
+  return decision.isTallied && !isExchange(decision) ? { decision: decisionJson(decision) } : {}
+}
+
+/** Whether the figures are those of an exchange of credentials, in which nobody votes. */
+export function isExchange({ questions }: Decision): boolean {
+  return exchangeIn(questions.map(({ question }) => question)) !== undefined
+}
+
+function votesFields(one: DecidedVotes): Fields {
+  const { question, rule, verdict, base } = one
+  const names = answerNames(question)
+  const answers = answerRows(one).map(({ sum }, number) => ({
+    number,
+    name: names[number]!,
+    votes: Number(sum),
+  }))
+  const hurdles: readonly Hurdle[] = 'hurdles' in verdict ? verdict.hurdles : []
+  const needed = hurdles.map((hurdle) => ({
+    votes: Number(hurdle.needed),
+    base: baseName(rule.kind, hurdle.base),
+    of: Number(hurdle.of),
+  }))
+  return {
+    answers: answers.sort((first, second) => second.votes - first.votes),
+    ...(base && { base: { name: base.name, votes: Number(base.votes) } }),
+    ...(needed.length > 0 && { needed }),
+  }
+}
+
+function verdictFields(one: DecidedQuestion): Fields {
+  const { rule, verdict } = one
+  const names = answerNames(one.question)
+  switch (verdict.kind) {
+    case 'withheld':
+      return { reason: verdict.gap }
+    case 'no-quorum':
+      return {}
+    case 'none':
+      return { ties: namedTies(verdict.equal, names) }
+    case 'motion':
+      return verdict.status === 'carried' && rule.kind === 'motion'
+        ? { winners: named([rule.yes], names) }
+        : {}
+    case 'seats':
+      return { winners: named(verdict.elected, names), ...seatFields(one, verdict) }
+    case 'lists': {
+      const lists = listsOf(one, verdict)
+      const winners = lists.filter(({ seats }) => seats > 0).map(({ number, name }) => ({ number, name }))
+      return { winners, ...seatFields(one, verdict), lists }
+    }
+    case 'budget': {
+      const { funded, ties, spent, left, undecided } = verdict
+      return {
+        winners: named(funded, names),
+        ties: namedTies(ties, names),
+        ...(rule.kind === 'budget' && {
+          money: { currency: rule.currency, budget: rule.amount, spent, left },
+        }),
+        undecided: named(undecided, names),
+      }
+    }
+    case 'count': {
+      const { winners, ties, seats } = verdict.counted.outcome
+      return {
+        winners: named(winners, names),
+        ties: namedTies(ties, names),
+        seats: { all: seats, undecided: 0, empty: seats - winners.length },
+      }
+    }
+  }
+}
+
+function seatFields({ question, rule }: DecidedQuestion, verdict: SeatsVerdict | ListsVerdict): Fields {
+  const { status, tie, emptySeats } = verdict
+  const undecided = status === 'tied' ? tie!.seats : 0
+  return {
+    ties: namedTies(tie === undefined ? [] : [tie], answerNames(question)),
+    ...('seats' in rule && { seats: { all: rule.seats, undecided, empty: emptySeats } }),
+  }
+}
+
+function listsOf({ question }: DecidedQuestion, { lists }: ListsVerdict): readonly DecidedList[] {
+  return answerNames(question).map((name, number) => {
+    const { seats, elected, substitutes, tie } = lists[number]!
+    const candidates = candidateNames(question, number)
+    return {
+      number,
+      name,
+      seats,
+      elected: named(elected, candidates),
+      substitutes: named(substitutes, candidates),
+      ties: namedTies(tie === undefined ? [] : [tie], candidates),
+    }
+  })
+}
+
+function named(numbers: readonly number[], names: readonly string[]): readonly NamedAnswer[] {
+  return numbers.map((number) => ({ number, name: names[number]! }))
+}
+
+function namedTies(ties: readonly NumberedTie[], names: readonly string[]): readonly DecidedTie[] {
+  return ties.map(({ answers, seats, about, chosen }) => ({
+    answers: named(answers, names),
+    ...(seats !== undefined && { seats }),
+    ...(about !== undefined && { about }),
+    ...(chosen && { chosen: named(chosen, names) }),
+  }))
+}
+
+/**
+ * Returns the count of a ranked or graded question; undefined if its method is unknown. Without a verdict,
+ * the count elects nobody, but keeps the tables that programs expect.
+ */
+export function publishedCount({ question, ballots, rule, verdict }: DecidedNumbers): Counted | undefined {
+  if (verdict.kind === 'count') return verdict.counted
+  const counted = countNumbers(question, ballots, rule.kind === 'ranked' ? { mistakes: rule.mistakes } : {})
+  if (counted === undefined) return undefined
+  const outcome = { ...counted.outcome, winners: [] }
+  if (outcome.kind !== 'rounds') return { ...counted, outcome }
+  const rounds = outcome.rounds.map((round) => ({ ...round, elected: [], remaining: [] }))
+  return { ...counted, outcome: { ...outcome, rounds } }
+}
+
+/** Returns {@link publishedCount} as JSON. An exchange or an unknown method has only numbers of ballots. */
+export function countJson(one: DecidedNumbers): object {
+  const { question, ballots } = one
+  if (exchangeIn([question]) !== undefined) return { exchanged: ballots.length }
+  const counted = publishedCount(one)
+  const view =
+    counted === undefined
+      ? { answers: question.answers, ballots: { all: ballots.length, blank: blankIn(ballots) } }
+      : countView(counted)
+  return one.hasPaper === true ? { ...view, lacksPaperBallots: true } : view
+}

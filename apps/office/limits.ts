@@ -118,3 +118,9 @@ export const PAGE_FILES_AT_ONCE = 6
 export const SITES_IN_TURN_MAX = 5
 /** Maximum total size of the files in a zip. Above 4 GiB, zips need a format that not every program opens. */
 export const ZIP_BYTES_MAX: number = 4 * 1024 * 1024 * 1024 - 1024 * 1024
+
+/** Maximum length of a typed time. The longest usual forms, with weekday and zone, have about half of it. */
+export const TIME_LENGTH_MAX = 200
+
+/** Maximum number of voters or lines that one warning names. It counts the others. */
+export const NAMED_IN_WARNING_MAX = 50

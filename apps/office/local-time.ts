@@ -20,6 +20,17 @@ export function isTimeZone(name: string): boolean {
 
 /** Formats a time for people to read: `Sunday 2 May 2027, 08:00 (Europe/Athens)`. */
 export function localTimeText(ms: number, timeZone: string, language = 'en-GB'): string {
+  const clock = new Intl.DateTimeFormat(language, {
+    timeZone,
+    hour: '2-digit',
+    minute: '2-digit',
+    hourCycle: 'h23',
+  })
+  return `${localDateText(ms, timeZone, language)}, ${clock.format(calendarTime(ms))} (${timeZone})`
+}
+
+/** Formats a day for people to read: `Sunday 2 May 2027`. */
+export function localDateText(ms: number, timeZone: string, language = 'en-GB'): string {
   const date = new Intl.DateTimeFormat(language, {
     timeZone,
     weekday: 'long',
@@ -27,13 +38,20 @@ export function localTimeText(ms: number, timeZone: string, language = 'en-GB'):
     month: 'long',
     year: 'numeric',
   })
-  const clock = new Intl.DateTimeFormat(language, {
-    timeZone,
-    hour: '2-digit',
-    minute: '2-digit',
-    hourCycle: 'h23',
-  })
-  return `${date.format(calendarTime(ms))}, ${clock.format(calendarTime(ms))} (${timeZone})`
+  return date.format(calendarTime(ms))
+}
+
+/** Whether a day begins at this moment in a time zone. */
+export function isMidnight(ms: number, timeZone: string): boolean {
+  return clockAt(calendarTime(ms), timeZone) % DAY_MS === 0
+}
+
+/**
+ * Returns the time that letters and e-mails give as the end of voting. Midnight becomes 23:59, because
+ * "Monday, 0:00" makes people come on Monday.
+ */
+export function announcedEnd(closesAt: number, timeZone: string): number {
+  return isMidnight(closesAt, timeZone) ? closesAt - 60_000 : closesAt
 }
 
 /** Formats a time for people to read, in this machine's time zone. */

@@ -1,5 +1,6 @@
 /** Warns about opening and closing times that a draft may have, but that are often a mistake. */
 import { calendarTime } from '../../../core/base/index.ts'
+import { isMidnight } from '../../office/local-time.ts'
 import { readTime } from '../../office/reading/times.ts'
 import type { DraftContent } from './content.ts'
 
@@ -11,7 +12,14 @@ const PREPARATION_DAYS = 10
  */
 const LETTER_DAYS = 4
 
-export type DraftWarning = 'weekend' | 'night' | 'clock-change' | 'short' | 'soon' | 'letters-late'
+export type DraftWarning =
+  | 'weekend'
+  | 'night'
+  | 'midnight'
+  | 'clock-change'
+  | 'short'
+  | 'soon'
+  | 'letters-late'
 
 /** Returns the warnings about a draft's opening and closing times; none if a time is invalid. */
 export function warningsOf(
@@ -22,9 +30,11 @@ export function warningsOf(
   if (!opens?.ok || !closes?.ok || closes.value <= opens.value) return []
   const [begin, end] = [clockAt(opens.value, timeZone), clockAt(closes.value, timeZone)]
   const days = (opens.value - now) / DAY_MS
+  const isAtMidnight = isMidnight(closes.value, timeZone)
   const found: readonly (readonly [DraftWarning, boolean])[] = [
     ['weekend', [begin, end].some(({ day }) => day === 'Sat' || day === 'Sun')],
-    ['night', begin.hour < 6 || end.hour < 6],
+    ['night', begin.hour < 6 || (end.hour < 6 && !isAtMidnight)],
+    ['midnight', isAtMidnight],
     ['clock-change', begin.offset !== end.offset],
     ['short', closes.value - opens.value < DAY_MS],
     ['letters-late', exchange === undefined && days < LETTER_DAYS],

@@ -10,8 +10,10 @@ import { LANGUAGES } from '../../locales/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { replaceFile } from '../../office/files.ts'
 import { foreign, type Html, html } from '../../office/html.ts'
+import { OWN_COLUMNS } from '../../office/letters/address-doubts.ts'
 import { lettersOf, type ReadyLetters } from '../../office/letters/letters.ts'
 import { CONTACT_LENGTH_MAX, LETTERS_IN_FILE_MAX } from '../../office/limits.ts'
+import { type Message, textOf as messageText } from '../../office/message.ts'
 import { electionJson } from '../../office/records/election-text.ts'
 import { toJson } from '../../office/text.ts'
 import { nameKey } from '../../office/voters/names.ts'
@@ -38,6 +40,7 @@ import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit 
 import { tasksOf } from '../tasks/index.ts'
 import { outdatedListHtml } from '../voters/outdated-list.ts'
 import { keptLetters } from './kept.ts'
+import { votersZone } from './zone.ts'
 
 export const lettersPage: Page = electionPage({
   path: 'letters',
@@ -73,10 +76,11 @@ export const lettersFilePage: Page = electionPage({
 /** The file with the election's data for the letters, as `psephos election show --json` prints it. */
 const ELECTION_FILE = 'election.json'
 
-async function lettersIn({ texts }: Visit, { folder, journal }: ElectionVisit): Promise<ReadyLetters> {
+async function lettersIn({ texts }: Visit, election: ElectionVisit): Promise<ReadyLetters> {
+  const { folder, journal } = election
   const { letters } = journal
   if (letters === undefined) throw new OfficeError('no-letters', texts.letters.settings)
-  const { timeZone } = await folder.draft.read()
+  const timeZone = await votersZone(election)
   const { language, contact, page } = letters
   const isPage = parsePageAddress(page).ok
   const ready = await keptLetters(folder.credentials, {
@@ -126,6 +130,8 @@ async function screenOf(
     body: [
       outdated,
       paragraph(t.story),
+      paragraph(t.zone({ zone: await votersZone(election) })),
+      (await doubtsIn(visit, election)).map((doubt) => panel(messageText(doubt, texts.tag))),
       batches(visit, election),
       heading(t.again),
       paragraph(t.againStory),
@@ -136,6 +142,16 @@ async function screenOf(
       more.found,
       details(t.change, editing, more.sent !== undefined),
     ],
+  }
+}
+
+/** Returns the warnings about addresses. If the letters cannot be made, opening a batch shows the reason. */
+async function doubtsIn(visit: Visit, election: ElectionVisit): Promise<readonly Message[]> {
+  try {
+    return (await lettersIn(visit, election)).doubts
+  } catch (error) {
+    if (error instanceof OfficeError) return []
+    throw error
   }
 }
 
@@ -246,7 +262,7 @@ async function find(visit: Visit, election: ElectionVisit, sent: Form): Promise<
   )
   const rows = matches.slice(0, FOUND_MAX).map(({ voter, letter }) => {
     const about = Object.entries(voter.columns ?? {}).flatMap(([column, cell]) =>
-      ['name', 'credential', 'weight', 'voting link'].includes(column) || cell === '' ? [] : [cell],
+      OWN_COLUMNS.includes(column) || cell === '' ? [] : [cell],
     )
     return withDetail(
       link(linkTo('letters-file', { election: election.uuid, letter }), foreign(voter.name), NEW_TAB),

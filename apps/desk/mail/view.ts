@@ -4,6 +4,7 @@
  */
 
 import { parsePageAddress } from '../../../client/index.ts'
+import { announcedEnd } from '../../office/local-time.ts'
 import { type Recipient, readRecipients } from '../../office/mail/recipients.ts'
 import type { MailRecord } from '../../office/mail/record.ts'
 import {
@@ -17,6 +18,7 @@ import {
 import type { ElectionVisit } from '../elections/situation.ts'
 import { formatOf } from '../format.ts'
 import { votersTexts } from '../languages.ts'
+import { votersZone } from '../letters/zone.ts'
 import type { Visit } from '../page.ts'
 import { type Obstacle, tasksOf } from '../tasks/index.ts'
 import { bookOf, type MailSettings, mailFile, type ServerSettings, serverFile } from './store.ts'
@@ -105,14 +107,14 @@ export async function textOf(visit: Visit, mails: MailVisit, mailing: Mailing): 
   const written = settings.texts[mailing]
   if (written !== undefined) return written
   const draft = election.reading.value?.record.draft
-  const { timeZone } = await election.folder.draft.read()
+  const timeZone = await votersZone(election)
   const texts = await votersTexts(visit, election.journal.letters)
   const time = (ms = 0): string => formatOf(texts).timeInZone(ms, timeZone)
   const [safePage, safeContact] = [withoutFields(page), withoutFields(contact)]
   const facts = {
     election: quotedName(election.name),
     opens: time(draft?.opensAt),
-    closes: time(draft?.closesAt),
+    closes: time(draft && announcedEnd(draft.closesAt, timeZone)),
     page: safePage,
     hasPage: safePage !== '',
     contact: safeContact,

@@ -9,6 +9,7 @@ import { templateIn } from '../../office/letters/letters.ts'
 import { LETTERS_END, type LetterContent, letter, lettersHead } from '../../office/letters/page.ts'
 import { readTemplate, withoutLinesOf } from '../../office/letters/template.ts'
 import { readPages } from '../../office/letters/voters-page.ts'
+import { announcedEnd } from '../../office/local-time.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { Journal } from '../folder/election.ts'
 import { votersTexts } from '../languages.ts'
@@ -56,7 +57,7 @@ async function contentOf(
     where: '',
     template: contact === '' ? withoutLinesOf(template, 'contact') : template,
     opens: writeTime(opensAt),
-    closes: writeTime(closesAt),
+    closes: writeTime(announcedEnd(closesAt, timeZone)),
     pages: readPages([`${address}${VOTERS_PAGE}`]),
     ...(contact !== '' && { contact }),
     trial: texts.trial.mark,

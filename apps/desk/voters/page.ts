@@ -11,6 +11,7 @@ import { weightsWithoutExchange } from '../../office/exchange/weights.ts'
 import { foreign, type Html, html, type Part } from '../../office/html.ts'
 import { textOf } from '../../office/message.ts'
 import { optionOf } from '../../office/reading/unclear.ts'
+import { doubtsOf, postalDoubtsOf } from '../../office/voters/doubts.ts'
 import { mayFixRegister } from '../../office/voters/fixed-registers.ts'
 import type { VoterList } from '../../office/voters/voter-list.ts'
 import { weightReport, weightWarning } from '../../office/voters/weight-report.ts'
@@ -212,6 +213,7 @@ function understood(
     ]),
     firstRows(visit, list),
     foreignNames.length > 0 && panel(t.spelling({ names: formatOf(texts).names(foreignNames) })),
+    [...doubtsOf(list), ...postalDoubtsOf(list)].map((doubt) => panel(textOf(doubt, texts.tag))),
     warning !== undefined && panel(textOf(warning, texts.tag)),
     left.length > 0 && panel(texts.enrolment.noExchange({ votes: left.join(', ') })),
     electionForm('voters', election.uuid, [

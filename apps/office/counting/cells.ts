@@ -1,5 +1,6 @@
 /** Reads places, grades, points and marks as people and scanners write them in cells. */
 import { normalised } from '../../../core/base/index.ts'
+import { asciiDigits } from '../reading/numbers.ts'
 
 /** Matches the words that can accompany the number of a place, as in "1st choice" or "Rang 2". */
 const CHOICE =
@@ -32,8 +33,7 @@ const OVERVOTE = /^[([<]?over[ _-]?vot(?:es?|ed)[)\]>]?$/
  * digits.
  */
 export function wordKey(text: string): string {
-  return normalised(text, 'NFKC')
-    .replace(/[٠-٩۰-۹]/g, (digit) => String(digit.charCodeAt(0) % 16))
+  return asciiDigits(normalised(text, 'NFKC'))
     .toLowerCase()
     .replace(/\p{Cf}/gu, '')
     .replace(/["“”‘’]/g, "'")

@@ -37,13 +37,9 @@ export function readRankings(
   const { text, encoding } = decoded.value
   const format = text.startsWith(`"${OWN_HEADING}"`) ? undefined : FORMATS.find(({ is }) => is(text))
   if (format !== undefined) return refusing(() => format.read(text, options))
-  const rows = readDelimited(/^sep=/i.test(text) ? text : `sep=${separatorOf(text)}\n${text}`)
+  const rows = readDelimited(text, separatorOf(text))
   if (!rows.ok) return rows
-  const added = Number(!/^sep=/i.test(text))
-  const sheets =
-    rows.value.length === 0
-      ? []
-      : [{ rows: rows.value.map((row) => ({ ...row, number: row.number - added })) }]
+  const sheets = rows.value.length === 0 ? [] : [{ rows: rows.value }]
   return refusing(() => tableRankings({ sheets, ...(encoding !== 'utf-8' && { encoding }) }, options))
 }
 

@@ -10,7 +10,7 @@ import { systemRandom } from '../../../node/random.ts'
 import { OfficeError, ofFile, orFail, usageError } from '../error.ts'
 import { readBytesAs } from '../files.ts'
 import { DRAFT_BYTES_MAX } from '../limits.ts'
-import { machineTimeZone } from '../local-time.ts'
+import { isMidnight, localDateText, machineTimeZone } from '../local-time.ts'
 import { type OfficeOptions, withOffice } from '../offices.ts'
 import type { Prompter } from '../prompter.ts'
 import { readStructured } from '../reading/structured.ts'
@@ -71,7 +71,9 @@ export async function draftFromFile(
   options: DraftOptions,
   prompter: Prompter,
 ): Promise<Drafted | undefined> {
-  const json = await readBytesAs(file, DRAFT_BYTES_MAX, readStructured)
+  const json = await readBytesAs(file, DRAFT_BYTES_MAX, (bytes) =>
+    readStructured(bytes, (line) => prompter.warn(`${file}: ${oneLine(line)}`)),
+  )
   const { draft: content, exchange, ofElectorates } = ofFile(file, withoutExchange(json))
   const list = options.voters === undefined ? undefined : await votersIn(options.voters, options, prompter)
   const weights = list && { weights: warnOfWeights(list.voters, prompter) }
@@ -86,6 +88,7 @@ export async function draftFromFile(
     drafts: readonly ElectionDraft[],
     more: readonly string[] = [],
   ): Promise<boolean> => {
+    warnOfMidnight(drafts[0]!, timeZone, prompter)
     const lines = [...draftPreview(drafts[0]!, timeZone), ...more, ...custodyPreview(drafts, custody)]
     if (options.dryRun === true) {
       for (const line of lines) prompter.progress(line)
@@ -166,4 +169,12 @@ function custodyPreview(
   const texts = drafts.map((draft) => custodyText(custody(draft)))
   if (new Set(texts.map((lines) => lines.join('\n'))).size === 1) return ['', ...texts[0]!]
   return drafts.flatMap(({ name }, i) => ['', `${oneLine(name)}:`, ...texts[i]!])
+}
+
+function warnOfMidnight({ closesAt }: ElectionDraft, timeZone: string, prompter: Prompter): void {
+  if (isMidnight(closesAt, timeZone))
+    prompter.warn(
+      `voting ends at midnight, so nobody can vote on ${localDateText(closesAt, timeZone)}. ` +
+        'To include that day, close at 23:59 on it',
+    )
 }

@@ -1,10 +1,21 @@
 /** Builds a voter's postal address from the columns of the list of voters. */
-import { headingKey } from '../reading/headings.ts'
+import { HOUSE_NUMBER_MARK, headingKey, kindOf } from '../reading/headings.ts'
+import type { Row } from '../reading/table.ts'
 
-type AddressPart = 'whole' | 'extra' | 'street' | 'number' | 'postcode' | 'city' | 'region' | 'country'
+export type AddressPart =
+  | 'whole'
+  | 'apartment'
+  | 'box'
+  | 'extra'
+  | 'street'
+  | 'number'
+  | 'postcode'
+  | 'city'
+  | 'region'
+  | 'country'
 
 const WORDS: Readonly<Record<AddressPart, string>> = {
-  whole: `address postaladdress mailingaddress adresse postadresse anschrift postanschrift direccion
+  whole: `address adresse anschrift direccion
     domicilio indirizzo endereco morada adres adress osoite adresa cim lakcim adrese aadress адрес
     адреса διεύθυνση 住所 住所1 地址 通讯地址 주소 כתובת العنوان آدرس`,
   extra:
@@ -12,14 +23,18 @@ const WORDS: Readonly<Record<AddressPart, string>> = {
   street: `street streetaddress address1 addressline1 strasse strassehausnummer strasseundhausnummer
     strassenr strasseundnr rue voie calle via rua straat gade gate gata katu ulica ulice utca улица
     вулиця οδός 街道 番地 町名 町名番地 丁目番地`,
-  number: 'housenumber houseno hausnummer hausnr numeroderue huisnummer husnummer numerocivico дом',
+  number: `housenumber houseno streetnumber streetno hausnummer hausnr hnr numeroderue numerodecasa
+    huisnummer husnummer numerocivico дом 住居番号 رقمالمنزل`,
+  apartment:
+    'apt aptno aptsuite aptunit apartment apartmentnumber flat suite appartement piso квартира кв 部屋番号',
+  box: 'pobox postbox postfach boitepostale apartado postbus',
   postcode: `postcode postalcode zip zipcode plz postleitzahl codepostal cp codigopostal cap
     codicepostale cep postnummer postnr postinumero kodpocztowy psc iranyitoszam индекс почтовыйиндекс
     індекс ταχυδρομικόςκώδικας τκ 郵便番号 邮编 邮政编码 우편번호 מיקוד الرمزالبريدي`,
   city: `city town place ort stadt wohnort ville commune ciudad localidad poblacion citta comune cidade
     localidade plaats woonplaats by stad ort kaupunki miasto miejscowosc mesto obec varos telepules
     город місто πόλη 市 市区町村 城市 도시 עיר المدينة شهر`,
-  region: '都道府県 都道府県名',
+  region: 'state province stateprovince provincia область 都道府県 都道府県名',
   country: 'country land pays pais paese kraj maa страна країна χώρα 国 国家 국가 מדינה البلد کشور',
 }
 
@@ -29,44 +44,121 @@ const PARTS: ReadonlyMap<string, AddressPart> = new Map(
   ),
 )
 
+/** A part of the home address, or of a separate address for mail. */
+type Role = AddressPart | `mailing ${AddressPart}`
+
+const MAILING =
+  /^(?:mailing|mail|postal|post|correspondence|versand|zustell|почтовый|送付先)|(?:mailing|postale?|decorrespondance|decorrespondencia)$/
+const HOME = /^(?:home|residential|residence|wohn)/
+
+function roleOf(heading: string): Role | undefined {
+  if (heading.endsWith(HOUSE_NUMBER_MARK)) return 'number'
+  if (kindOf(heading) === 'email') return undefined
+  // Try the words in brackets first, as in "Address (mailing)".
+  for (const text of [heading.replace(/[()]/g, ''), heading]) {
+    const key = headingKey(text).replace(/[_/]/g, '')
+    const home = PARTS.get(key) ?? PARTS.get(key.replace(HOME, ''))
+    if (home !== undefined) return home
+    const mailing = PARTS.get(key.replace(MAILING, ''))
+    if (mailing !== undefined) return `mailing ${mailing}`
+  }
+  return undefined
+}
+
+/** Whether a column holds a part of a postal address. */
+export function isAddressHeading(heading: string): boolean {
+  return roleOf(heading) !== undefined
+}
+
+/**
+ * Finds a column such as "No." that has house numbers, not voter numbers. It must directly follow the street,
+ * and most streets must lack a number of their own.
+ */
+export function houseNumberColumn(headings: readonly string[], rows: readonly Row[]): number | undefined {
+  if (headings.some((heading) => roleOf(heading) === 'number')) return undefined
+  const column = headings.findIndex(
+    (heading, i) =>
+      /^(?:n[or°]?|num|number|numm?er|numero|cislo|broj|номер|#)$/.test(headingKey(heading) || heading) &&
+      ['street', 'whole'].includes(roleOf(headings[i - 1] ?? '') ?? ''),
+  )
+  if (column === -1) return undefined
+  const streets = rows.map(({ cells }) => cells[column - 1] ?? '').filter((cell) => cell !== '')
+  const numbered = streets.filter((street) => /\d\p{L}?(?:$|[\s,])/u.test(street))
+  return 2 * numbered.length < streets.length ? column : undefined
+}
+
 /** Maps each part of an address to the heading of its column. */
-export type AddressColumns = ReadonlyMap<AddressPart, string>
+export type AddressColumns = ReadonlyMap<Role, string>
 
 /**
  * Finds the columns that hold the address. Returns undefined if they do not give enough of an address to
  * deliver a letter.
  */
 export function addressColumns(headings: readonly string[]): AddressColumns | undefined {
-  const columns = new Map<AddressPart, string>()
+  const columns = new Map<Role, string>()
   for (const heading of headings) {
-    const part = PARTS.get(headingKey(heading))
-    if (part !== undefined && !columns.has(part)) columns.set(part, heading)
+    const role = roleOf(heading)
+    if (role !== undefined && !columns.has(role)) columns.set(role, heading)
   }
-  return columns.has('whole') || (columns.has('street') && columns.has('city')) ? columns : undefined
+  const has = (part: AddressPart): boolean => columns.has(part) || columns.has(`mailing ${part}`)
+  return has('whole') || ((has('street') || has('box')) && has('city')) ? columns : undefined
+}
+
+/**
+ * Returns the columns that one voter's letter prints. A mailing address replaces the home address. If the
+ * voter has no street at home, columns such as "City" belong to the mailing address.
+ */
+export function columnsFor(
+  columns: AddressColumns,
+  cells: Readonly<Record<string, string>>,
+): ReadonlyMap<AddressPart, string> {
+  const isFilled = (role: Role): boolean => columns.has(role) && (cells[columns.get(role)!] ?? '') !== ''
+  const hasMailing = isFilled('mailing whole') || isFilled('mailing street') || isFilled('mailing box')
+  const hasHome = isFilled('whole') || isFilled('street')
+  const chosen = new Map<AddressPart, string>()
+  for (const [role, heading] of columns) {
+    const part = role.replace('mailing ', '') as AddressPart
+    const isReplaced = hasMailing && (hasHome || columns.has(`mailing ${part}`))
+    if (role === part ? !isReplaced : hasMailing) chosen.set(part, heading)
+  }
+  return chosen
 }
 
 /** Returns the voter's name and address as lines, in the usual order for the language. */
 export function addressLines(
   name: string,
-  columns: AddressColumns,
+  address: AddressColumns,
   cells: Readonly<Record<string, string>>,
   language: string,
 ): readonly string[] {
-  const cell = (part: AddressPart): string => cells[columns.get(part) ?? ''] ?? ''
+  const columns = columnsFor(address, cells)
+  const cell = (part: AddressPart): string => (columns.has(part) ? (cells[columns.get(part)!] ?? '') : '')
+  // A bare "4B" or "9" needs its heading, as in "Apt 4B" and "PO Box 9".
+  const labelled = (part: AddressPart): string =>
+    /^$|\p{L}{2}|#/u.test(cell(part)) ? cell(part) : `${columns.get(part)} ${cell(part)}`
   if (/^ja\b/.test(language)) return japaneseLines(name, [...columns.keys()], cell)
-  const order = (first: string, second: string, isSwapped: boolean): string =>
-    (isSwapped ? [second, first] : [first, second]).filter((text) => text !== '').join(' ')
-  const isEnglish = /^en\b/.test(language)
-  const isRussian = /^ru\b/.test(language)
+  const [whole, street] = cell('street') === '' ? ['', cell('whole')] : [cell('whole'), cell('street')]
+  const house = joined(/^(?:en|fr)\b/.test(language) ? [cell('number'), street] : [street, cell('number')])
   return [
     name,
     cell('extra'),
-    ...cell('whole').split(/\r?\n/),
-    order(cell('street'), cell('number'), isEnglish || /^fr\b/.test(language)),
-    ...(isRussian ? [cell('city'), cell('postcode')] : [order(cell('postcode'), cell('city'), isEnglish)]),
-    cell('region'),
+    whole,
+    joined([house, labelled('apartment')], ', '),
+    labelled('box'),
+    ...placeLines(cell('postcode'), cell('city'), cell('region'), language),
     cell('country'),
-  ].filter((line) => line !== '')
+  ]
+    .flatMap((text) => text.split(/\r?\n/))
+    .filter((line) => line !== '')
+}
+
+function placeLines(postcode: string, city: string, region: string, language: string): readonly string[] {
+  if (/^en\b/.test(language)) return [joined([city, region, postcode])]
+  return /^ru\b/.test(language) ? [city, region, postcode] : [joined([postcode, city]), region]
+}
+
+function joined(texts: readonly string[], separator = ' '): string {
+  return texts.filter((text) => text !== '').join(separator)
 }
 
 /**
@@ -79,11 +171,14 @@ function japaneseLines(
   cell: (part: AddressPart) => string,
 ): readonly string[] {
   const postcode = cell('postcode').replace(/^(\d{3})(\d{4})$/, '$1-$2')
-  const place = parts.filter((part) => !['postcode', 'extra', 'country'].includes(part)).map(cell)
+  const place = parts
+    .filter((part) => !['postcode', 'extra', 'apartment', 'box', 'country'].includes(part))
+    .map(cell)
   return [
     postcode === '' || postcode.startsWith('〒') ? postcode : `〒${postcode}`,
     ...place.join(/\p{Script=Han}/u.test(place.join('')) ? '' : ' ').split(/\r?\n/),
-    cell('extra'),
+    joined([cell('extra'), cell('apartment')]),
+    cell('box'),
     cell('country'),
     `${name} 様`,
   ].filter((line) => line !== '')

@@ -21,16 +21,19 @@ import { readTime } from '../drafts/draft-file.ts'
 import { OfficeError, orFail, usageError } from '../error.ts'
 import { readAs, readBytesAs, requireFree, writeStacks } from '../files.ts'
 import * as limits from '../limits.ts'
+import { announcedEnd, machineTimeZone } from '../local-time.ts'
+import { type Message, warn } from '../message.ts'
 import type { Prompter } from '../prompter.ts'
 import { headingKey } from '../reading/headings.ts'
 import { readStructured } from '../reading/structured.ts'
 import { credentialsIn, type PrivateCredential, readCredentials } from '../voters/credentials-file.ts'
 import { isRollOf } from '../voters/roll-forms.ts'
 import { addressColumns } from './address.ts'
+import { addressDoubts, isPlaced } from './address-doubts.ts'
 import { type Field, LATER_FIELDS } from './fields.ts'
 import { type Language, readLanguage, timeWriter } from './language.ts'
 import { LETTERS_END, type LetterContent, letter, lettersHead } from './page.ts'
-import { type Block, hasField, readTemplate, withoutLinesOf } from './template.ts'
+import { type Block, columnsIn, hasField, readTemplate, withoutLinesOf } from './template.ts'
 import { readPages } from './voters-page.ts'
 
 export interface LettersOptions {
@@ -52,6 +55,10 @@ export interface ReadyLetters {
   readonly content: LetterContent
   readonly voters: readonly PrivateCredential[]
   readonly roll: FlatRoll
+  /** The warnings about the addresses. */
+  readonly doubts: readonly Message[]
+  /** This machine's time zone, if the letters use it because no other is known. */
+  readonly assumedZone: string | undefined
 }
 
 /** Reads the credentials and the roll from a directory, and prepares the content of the letters. */
@@ -64,7 +71,8 @@ export async function readLetters(
     limits.CREDENTIALS_BYTES_MAX,
     readCredentials,
   )
-  const { acceptedRoll, ...content } = await readContent(options, Object.keys(voters[0]?.columns ?? {}))
+  const columns = Object.keys(voters[0]?.columns ?? {})
+  const { acceptedRoll, assumedZone, ...content } = await readContent(options, columns)
   const rollFile = join(directory, 'roll.json')
   const roll = await readAs(rollFile, limits.ROLL_BYTES_MAX, (text) => {
     if (acceptedRoll !== undefined && !isRollOf(text, acceptedRoll))
@@ -74,7 +82,8 @@ export async function readLetters(
       )
     return parseRoll(utf8(text))
   })
-  return { content, voters, roll }
+  const doubts = addressDoubts(voters, addressColumns(columns), columnsIn(content.template))
+  return { content, voters, roll, doubts, assumedZone }
 }
 
 /**
@@ -97,6 +106,12 @@ export async function writeLetters(
     0o600,
   )
   warnOfAddress(content, prompter)
+  for (const doubt of ready.doubts) warn(prompter, doubt)
+  if (ready.assumedZone !== undefined)
+    prompter.warn(
+      `${options.draft} names no time zone, so the letters use this machine's, ${ready.assumedZone}. ` +
+        'If the voters live in another one, write the letters again with --time-zone',
+    )
   if (voters.length < roll.voters)
     prompter.warn(`the roll has ${roll.voters} voters, but only ${voters.length} of them got a letter`)
   return { ...content, letters: voters.length, files }
@@ -123,29 +138,29 @@ export function templateIn({ tag, text, pageText, exchangeText }: Language, kind
 async function readContent(
   options: Omit<LettersOptions, 'out'>,
   columns: readonly string[],
-): Promise<LetterContent & AcceptedRoll> {
+): Promise<LetterContent & AcceptedRoll & Pick<ReadyLetters, 'assumedZone'>> {
   const language = readLanguage(options.language)
   const pages = options.page && readPages(options.page)
   const { opensAt, closesAt, timeZone, isExchange, ...election } = await readElection(options.draft)
   const template = await templateFor(options, language, columns, isExchange)
-  const writeTime = timeWriter(language, options.timeZone ?? timeZone)
+  const knownZone = options.timeZone ?? timeZone
+  const zone = knownZone ?? machineTimeZone()
+  const writeTime = timeWriter(language, zone)
   const where = textOf(options, 'where') ?? ''
   const contact = textOf(options, 'contact')
   requireFields(options, template)
   const address = addressColumns(columns)
-  const isPlaced = template.some(({ lines }) =>
-    lines.flat().some((part) => 'column' in part && [...(address?.values() ?? [])].includes(part.column)),
-  )
   return {
     language,
     template,
     ...election,
     where,
     opens: writeTime(opensAt),
-    closes: writeTime(closesAt),
+    closes: writeTime(announcedEnd(closesAt, zone)),
+    assumedZone: knownZone === undefined ? zone : undefined,
     ...(pages && { pages }),
     ...(contact !== undefined && { contact }),
-    ...(address && !isPlaced && { address }),
+    ...(address && !isPlaced(address, columnsIn(template)) && { address }),
   }
 }
 

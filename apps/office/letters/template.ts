@@ -50,6 +50,13 @@ export function hasField(blocks: readonly Block[], field: Field): boolean {
   return blocks.some(({ lines }) => lines.flat().some((part) => 'field' in part && part.field === field))
 }
 
+/** Returns the headings of the columns that the template prints. */
+export function columnsIn(blocks: readonly Block[]): readonly string[] {
+  return blocks
+    .flatMap(({ lines }) => lines.flat())
+    .flatMap((part) => ('column' in part ? [part.column] : []))
+}
+
 /** Removes every line that contains this field. */
 export function withoutLinesOf(blocks: readonly Block[], field: Field): readonly Block[] {
   return blocks

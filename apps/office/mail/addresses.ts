@@ -31,10 +31,11 @@ export function addressesIn(text: string): ReadonlySet<string> {
   const whole = text.replace(/=\r?\n/g, '')
   // Split the text into words first, which is always fast. A regular expression for whole addresses can be
   // very slow on some texts.
-  const words = whole.split(/[\s<>()[\]\\,;:"']+/).filter((word) => word.includes('@'))
+  const words = whole.split(/[\s<>()[\]\\,;:"“”«»]+/).filter((word) => word.includes('@'))
   return new Set(
     words.flatMap((word) => {
-      const address = addressIn(word.replace(/[.?!]{1,3}$/, ''))
+      // An apostrophe at either end is a quotation mark. Inside, it belongs to the address.
+      const address = addressIn(word.replace(/^(?:\w+=)?['‘`]|['’`.?!]{1,4}$/g, ''))
       return address === undefined ? [] : [addressKey(address)]
     }),
   )

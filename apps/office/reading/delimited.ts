@@ -16,14 +16,17 @@ type Separator = (typeof SEPARATORS)[number]
 /** Maximum number of lines that are read to find the separator. */
 const SAMPLE_LINES = 60
 
-/** Parses the text into rows, and skips empty ones. An error includes the line number. */
-export function readDelimited(text: string): Result<readonly Row[], Refusal<'csv-malformed'>> {
+/** Parses the rows that are not empty. A `sep=` line overrides `separator`. Errors name the line. */
+export function readDelimited(
+  text: string,
+  separator?: Separator,
+): Result<readonly Row[], Refusal<'csv-malformed'>> {
   const [marked, given] = /^sep=([\t;,|])\r?\n/i.exec(text) ?? []
   if (marked !== undefined) {
     const rows = split(text.slice(marked.length), given as Separator)
     return rows.ok ? ok(rows.value.map((row) => ({ ...row, number: row.number + 1 }))) : rows
   }
-  return split(text, separatorOf(text))
+  return split(text, separator ?? separatorOf(text))
 }
 
 function separatorOf(text: string): Separator | undefined {

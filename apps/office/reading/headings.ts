@@ -75,9 +75,15 @@ export function headingKey(heading: string): string {
     .replace(/[^\p{L}\p{M}\p{N}№°/_]/gu, '')
 }
 
+/**
+ * Follows a heading such as "No." if its place in the list shows that it has house numbers. The file of
+ * credentials needs the mark, because it has the columns in another order.
+ */
+export const HOUSE_NUMBER_MARK = ' (house number)'
+
 /** Returns the kind of a column by its heading; undefined if the heading is unknown. */
 export function kindOf(heading: string): ColumnKind | undefined {
-  return KINDS.get(headingKey(heading))
+  return heading.endsWith(HOUSE_NUMBER_MARK) ? undefined : KINDS.get(headingKey(heading))
 }
 
 /**

@@ -1,4 +1,4 @@
-/** Converts the numeric cells of a workbook to text. */
+/** Converts the numeric cells of a workbook to text, and digits to ASCII. */
 
 const DAY_MS = 86_400_000
 /**
@@ -41,4 +41,20 @@ function timeText(days: number, hasDate: boolean, hasTime: boolean, is1904: bool
   if (Number.isNaN(time.getTime())) return String(days)
   const [date = '', clock = ''] = time.toISOString().split('T')
   return [...(hasDate ? [date] : []), ...(hasTime ? [clock.slice(0, 5)] : [])].join(' ')
+}
+
+/** Replaces the digits of all scripts by 0 to 9. */
+export function asciiDigits(text: string): string {
+  return text.replace(/\p{Nd}/gu, asciiDigit)
+}
+
+/**
+ * Converts a digit of any script to ASCII. Unicode stores each script's digits in order from 0 to 9, so a
+ * digit's value is its distance from that script's zero.
+ */
+function asciiDigit(digit: string): string {
+  if (digit >= '0' && digit <= '9') return digit
+  let zero = digit.codePointAt(0)!
+  while (/^\p{Nd}$/u.test(String.fromCodePoint(zero - 1)) && digit.codePointAt(0)! - zero < 9) zero--
+  return String(digit.codePointAt(0)! - zero)
 }

@@ -2,6 +2,7 @@
 import { isNode, isScalar, type Scalar, visit } from 'yaml'
 import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
 import { parseYaml } from '../../../node/home/yaml-file.ts'
+import { cutsIn } from './cut-texts.ts'
 import { readTextBytes } from './text.ts'
 
 type FieldsRefusal = Refusal<'file-malformed' | 'file-unreadable'>
@@ -24,12 +25,23 @@ const NO_TEXTS: ReadonlySet<string> = new Set([
   'exchange',
 ])
 
-/** Parses a YAML or JSON file. A syntax error names the line. */
-export function readStructured(bytes: Uint8Array): Result<unknown, FieldsRefusal> {
+/**
+ * Parses a YAML or JSON file. An error names the line. A text that YAML cuts short is refused, or reported to
+ * `warn` if the author may have meant it so.
+ */
+export function readStructured(
+  bytes: Uint8Array,
+  warn?: (line: string) => void,
+): Result<unknown, FieldsRefusal> {
   const text = readTextBytes(bytes)
   if (!text.ok) return text
-  const { document, fault } = parseYaml(withPlainQuotes(text.value.text))
+  const { document, fault, lineAt } = parseYaml(withPlainQuotes(text.value.text))
   if (fault !== undefined) return refuse('file-malformed', `line ${fault.line}: ${fault.reason}`)
+  for (const { offset, reason, isPlausible } of cutsIn(document)) {
+    const detail = `line ${lineAt(offset)}: ${reason}`
+    if (!isPlausible) return refuse('file-malformed', detail)
+    warn?.(detail)
+  }
   visit(document, {
     Pair(_, { key, value }) {
       // `extra` holds arbitrary JSON for Belenios, so leave it as it is.

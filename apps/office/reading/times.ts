@@ -1,155 +1,192 @@
 /**
  * Reads dates and times as people type them: "2027-05-02 08:00", "2 May 2027, 8 am", "2.5.2027 8:00",
- * "2027年5月2日 8時". A text that can be read in two ways is refused, and the error shows both readings.
+ * "2027年5月2日 8時". Each step takes its part out of the text, and a text with a word left over is refused. A
+ * text that can be read in two ways is refused, too, and the error shows both readings.
  */
-import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
-import { isTimeZone, localTimeText, momentsOf } from '../local-time.ts'
+import { normalised, ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
+import { TIME_LENGTH_MAX } from '../limits.ts'
+import { isTimeZone, localDateText, momentsOf } from '../local-time.ts'
+import { asciiDigits } from './numbers.ts'
+import {
+  ANTE_MERIDIEM,
+  type DayPart,
+  isNameOfZone,
+  monthsCalled,
+  PARTS_AFTER,
+  PARTS_BEFORE,
+  weekdaysCalled,
+  wordsOf,
+} from './time-words.ts'
 
-type TimeRefusal = Refusal<'time-unclear'>
+/** A number of milliseconds, or what is wrong with the text. */
+type Reading = number | string
 
-/** The languages in which the names of months and weekdays are recognised. */
-const LANGUAGES = [
-  'en',
-  'de',
-  'fr',
-  'es',
-  'it',
-  'pt',
-  'nl',
-  'pl',
-  'cs',
-  'ru',
-  'uk',
-  'tr',
-  'el',
-  'sv',
-  'da',
-  'fi',
-  'hu',
-  'ro',
-  'ar',
-  'he',
-  'fa',
-]
+/** Removes the first match of a pattern from the unread text, and returns it. Leaves `mark` in its place. */
+type Take = (pattern: RegExp, mark?: string) => readonly (string | undefined)[]
 
-const UNIT_MS: Readonly<Record<string, number>> = { s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 }
+const UNIT_MS = { s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 } as const
+const NO_TIME = 'is not a date and time; write for example 2027-05-02 08:00'
 
 /**
  * Parses a time and returns it in milliseconds since 1970. A relative time such as `+10m` counts from `now`.
- * An ISO 8601 time with an offset needs no time zone. All other times need `timeZone`; the zone is never
- * guessed.
+ * A time that names an offset or a zone uses it. All other times need `timeZone`; the zone is never guessed.
  */
-export function readTime(text: string, now: number, timeZone?: string): Result<number, TimeRefusal> {
-  const unclear = (detail: string): Result<never, TimeRefusal> =>
-    refuse('time-unclear', `${JSON.stringify(text)} ${detail}`)
-  const relative = /^\+([0-9]{1,6})([smhd])$/.exec(text.trim())
-  if (relative !== null) return ok(now + Number(relative[1]) * (UNIT_MS[relative[2]!] ?? 0))
-  const plain = text.normalize('NFKC').replace(/\s+/g, ' ').trim()
-  const iso =
-    /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d(?::\d\d(?:[.,]\d{1,9})?)?) ?(?:(Z|UTC)|([+-]\d\d):?(\d\d)?)$/i.exec(
-      plain,
-    )
-  const days = dateIn(iso?.[1] ?? plain)
-  if (typeof days === 'string') return unclear(days)
-  if (iso !== null) {
-    const [, date, clock = '', , hours, minutes = '00'] = iso
-    const offset = hours === undefined ? 'Z' : `${hours}:${minutes}`
-    const time = Date.parse(`${date}T${clock.replace(/[.,](\d{1,3})\d*$/, '.$1')}${offset}`)
-    return Number.isNaN(time) ? unclear('has no such time of day') : ok(time)
-  }
-  const clock = clockIn(plain)
-  if (typeof clock === 'string') return unclear(clock)
-  if (timeZone === undefined)
-    return unclear('does not say in which time zone; add for example "timeZone": "Europe/Athens" to the file')
-  if (!isTimeZone(timeZone))
-    return refuse(
-      'time-unclear',
-      `there is no time zone ${JSON.stringify(timeZone)}; write for example Europe/Athens or Asia/Tokyo`,
-    )
-  const [moment, second] = momentsOf(days + clock, timeZone)
-  if (moment === undefined)
-    return unclear(`does not exist in ${timeZone}: the clocks skip this hour when summer time begins`)
-  if (second !== undefined)
-    return unclear(
-      `happens twice in ${timeZone}, because summer time ends; write ${new Date(moment).toISOString()} ` +
-        `for the first, or ${new Date(second).toISOString()} for the second`,
-    )
-  return ok(moment)
+export function readTime(
+  text: string,
+  now: number,
+  timeZone?: string,
+): Result<number, Refusal<'time-unclear'>> {
+  if (text.length > TIME_LENGTH_MAX)
+    return refuse('time-unclear', `a text of more than ${TIME_LENGTH_MAX} characters ${NO_TIME}`)
+  const [, amount, unit] = /^\+([0-9]{1,6})([smhd])$/.exec(text.trim()) ?? []
+  if (unit !== undefined) return ok(now + Number(amount) * UNIT_MS[unit as keyof typeof UNIT_MS])
+  const plain = asciiDigits(normalised(text, 'NFKC'))
+    .replace(/\p{Cf}/gu, '')
+    .replace(/[\s|]+/g, ' ')
+    .replaceAll('’', "'")
+    .replace(/[−‐]/g, '-')
+  const time = timeIn(plain.trim(), timeZone)
+  return typeof time === 'number' ? ok(time) : refuse('time-unclear', `${JSON.stringify(text)} ${time}`)
 }
 
-/** Returns midnight (UTC) of the date in `text` as milliseconds since 1970, or an error message. */
-function dateIn(text: string): number | string {
-  const numbers = /(?<!\d)(\d{1,4})\s?([-/.年년])\s?(\d{1,2})\s?(?:\2|[月월])\s?(\d{1,4})(?!\d)/.exec(text)
-  if (numbers !== null) {
-    const [, a = '', sign, b = '', c = ''] = numbers
-    if (a.length === 4) return dateOf(Number(a), Number(b), Number(c))
-    if (c.length !== 4) return 'has a year of two digits; write all four'
-    // If dots separate the numbers and the year is last, the day always comes first. With other separators,
-    // the month can come first.
-    if (sign === '.' || a === b || Number(a) > 12) return dateOf(Number(c), Number(b), Number(a))
-    if (Number(b) > 12) return dateOf(Number(c), Number(a), Number(b))
-    const readings = [dateOf(Number(c), Number(b), Number(a)), dateOf(Number(c), Number(a), Number(b))]
+const ZONE = /\b[a-z]{3,}(?:\/[a-z][\w+-]*)+/i
+const DATE =
+  /(?<![\d:])(\d{1,4}) ?([-/.年년]) ?(\d{1,2}) ?(?:\2|[月월]) ?(\d{1,4})(?![\d:])(?:T(?=\d)| ?[日일号])?/i
+
+function timeIn(text: string, timeZone: string | undefined): Reading {
+  let unread = text
+  const take: Take = (pattern, mark = ' ') => {
+    const match = pattern.exec(unread) ?? []
+    unread = unread.replace(pattern, mark)
+    return match
+  }
+  const [named] = take(ZONE)
+  const numbers = take(DATE)
+  const clock = takeClock(take)
+  const offset = takeOffset(take, /^\d{4}-\d\d-\d\d[T ]\d\d:/i.test(text))
+  const date = numbers.length > 0 ? dateInNumbers(numbers) : takeDateInWords(take, wordsOf(unread))
+  if (typeof date === 'string') return date
+  if (typeof clock === 'string') return clock
+  if (typeof offset === 'string') return offset
+  const rest = wordsOf(unread).filter((word) => !weekdaysCalled(word).includes(new Date(date).getUTCDay()))
+  if (rest.length > 0 && rest.every((word) => weekdaysCalled(word).length > 0))
+    return `names another day of the week with "${rest.join(' ')}": it is a ${localDateText(date, 'UTC')}`
+  if (offset !== undefined && named === undefined && rest.length === 0) return date + clock - offset
+  return momentIn(named ?? timeZone, date + clock, offset, rest)
+}
+
+/** Returns the moment at which a zone has the time `local`. The offset and the words must fit this zone. */
+function momentIn(
+  zone: string | undefined,
+  local: number,
+  offset: number | undefined,
+  words: readonly string[],
+): Reading {
+  if (zone === undefined)
+    return 'does not say in which time zone; add for example "timeZone": "Europe/Athens" to the file'
+  if (!isTimeZone(zone))
+    return `cannot be read: there is no time zone ${JSON.stringify(zone)}; write for example Europe/Athens`
+  const moments = momentsOf(local, zone)
+  if (moments.length === 0)
+    return `does not exist in ${zone}: the clocks skip this hour when summer time begins`
+  const fitting = moments.filter((ms) => words.length === 0 || isNameOfZone(words, zone, ms))
+  if (fitting.length === 0)
     return (
-      'can be ' +
-      `${readings.map((date) => localTimeText(Number(date), 'UTC').replace(/, \d\d:.*/, '')).join(' or ')}` +
-      '; write the month as a word'
+      `has "${words.join(' ')}", which psephos cannot read as a part of a time in ${zone} on that day; ` +
+      'write for example 2027-05-02 20:00, and for another zone add UTC, +09:00 or Asia/Tokyo'
     )
-  }
-  const words = text.toLowerCase().match(/\p{L}[\p{L}\p{M}'’]*/gu) ?? []
-  const month = words.map((word) => MONTHS.get(word)).find((found) => found !== undefined)
-  const year = /(?<!\d)\d{4}(?!\d)/.exec(text)?.[0]
-  const day = /(?<![\d:.])(\d{1,2})(?!\d|:|\.\d| ?(?:am|pm|a\.m|p\.m|h\b|uhr))/i.exec(text)?.[1]
-  if (month === undefined || year === undefined || day === undefined)
-    return 'is not a date and time; write for example 2027-05-02 08:00'
-  const date = dateOf(Number(year), month, Number(day))
-  const weekday = words.map((word) => WEEKDAYS.get(word)).find((found) => found !== undefined)
-  if (typeof date === 'string' || weekday === undefined || new Date(date).getUTCDay() === weekday) return date
-  return `names another day of the week: it is a ${localTimeText(date, 'UTC').split(',')[0]}`
+  const [moment, second] = fitting.filter((ms) => offset === undefined || ms === local - offset)
+  if (moment === undefined)
+    return `names an offset that ${zone} does not have on that day; name only one zone`
+  if (second === undefined) return moment
+  return (
+    `happens twice in ${zone}, because summer time ends; write ${new Date(moment).toISOString()} ` +
+    `for the first, or ${new Date(second).toISOString()} for the second`
+  )
 }
 
-function dateOf(year: number, month: number, day: number): number | string {
+/** Returns midnight (UTC) of a date that matches {@link DATE}. */
+function dateInNumbers([, a = '', sign, b = '', c = '']: ReturnType<Take>): Reading {
+  if (a.length === 4) return dateOf(Number(a), Number(b), Number(c))
+  if (c.length !== 4) return 'has a year of two digits; write all four'
+  const [first, second, year] = [Number(a), Number(b), Number(c)]
+  const [dayFirst, monthFirst] = [dateOf(year, second, first), dateOf(year, first, second)]
+  // If dots separate the numbers, the day always comes first.
+  if (sign === '.' || first === second || first > 12) return dayFirst
+  if (typeof dayFirst === 'string' || typeof monthFirst === 'string') return monthFirst
+  return `can be ${localDateText(dayFirst, 'UTC')} or ${localDateText(monthFirst, 'UTC')}; write the month as a word`
+}
+
+/** Takes a date whose month is one of `words`, and returns its midnight (UTC). */
+function takeDateInWords(take: Take, words: readonly string[]): Reading {
+  const names = words.filter((word) => monthsCalled(word).length > 0)
+  // "mar." is March only if no other word is a month, because it is also Tuesday.
+  const name = names.find((word) => weekdaysCalled(word).length === 0) ?? names[0]
+  const [year] = take(/(?<!\d)[1-9]\d{3}(?!\d)/)
+  const [, day] = take(/(?<!\d)(\d{1,2})(?!\d)(?:(?:st|nd|rd|th|er|°|-?го)(?!\p{L}))?/iu)
+  if (name === undefined || year === undefined || day === undefined) return NO_TIME
+  take(new RegExp(`(?<!\\p{L})${name}(?!\\p{L})`, 'iu'))
+  const [month, other] = monthsCalled(name)
+  if (other !== undefined)
+    return `has "${name}", which can be month ${month} or ${other}; write the whole name`
+  return dateOf(Number(year), month!, Number(day))
+}
+
+function dateOf(year: number, month: number, day: number): Reading {
   const date = new Date(Date.UTC(year, month - 1, day))
-  if (date.getUTCMonth() === month - 1 && date.getUTCDate() === day && month >= 1) return date.getTime()
+  if (date.getUTCMonth() === month - 1 && date.getUTCDate() === day) return date.getTime()
   return `has no such day: there is no ${day} in month ${month} of ${year}`
 }
 
-/** Returns the time of day in `text` as milliseconds since midnight, or an error message. */
-function clockIn(text: string): number | string {
-  const [, hour, minute = '0', second = '0', half] =
-    /(?<![\d.])(\d{1,2})(?:[:.h時시](?=\d\d)(\d\d)(?!\d|\.)(?::(\d\d))?|(?= ?(?:[ap]\.?m|h\b|uhr|時|시|点)))(?: ?([ap])\.?m\b)?/iu.exec(
-      text.replace(/\d{1,4}[-/.年년] ?\d{1,2}[-/.月월] ?\d{1,4}[日일]?/, ' '),
-    ) ?? []
-  if (hour === undefined) return 'has no time of day; add it, for example 08:00'
-  const hours =
-    half === undefined ? Number(hour) : (Number(hour) % 12) + (half.toLowerCase() === 'p' ? 12 : 0)
-  const isEndOfDay = hours === 24 && Number(minute) === 0
-  if ((hours > 23 && !isEndOfDay) || Number(minute) > 59 || (half !== undefined && Number(hour) > 12))
-    return 'has no such time of day'
-  return hours * UNIT_MS.h! + Number(minute) * UNIT_MS.m! + Number(second) * 1000
+const HOUR_WORD = "(?:h|heures?|horas?|hrs|uhr|uur|o'clock|ч|часа?|часов)(?!\\p{L})"
+
+/** The ways to write a time of day. The groups are hour, minute, second and the fraction of a second. */
+const CLOCK = new RegExp(
+  `(?<![\\d:+])(\\d{1,2})(?:${[
+    `[:.](\\d\\d)(?:[:.](\\d\\d)(?:[.,](\\d{1,9}))?)?(?!\\d)(?: ?${HOUR_WORD})?`,
+    ' ?[時时시点點](?: ?(\\d{1,2}|半|반)[分분]?(?: ?(\\d{1,2})[秒초])?)?',
+    ` ?${HOUR_WORD}(?: ?(\\d\\d)(?!\\d|.*\\d{4})(?: ?(?:min|мин)\\p{L}*)?|(\\d\\d)(?!\\d))?`,
+    `(?= ?(?:${PARTS_AFTER.map(([names]) => names).join('|')})(?!\\p{L}))`,
+  ].join('|')})`,
+  'iu',
+)
+
+/** Takes the time of day, and returns the time since midnight. Leaves "|" in its place. */
+function takeClock(take: Take): Reading {
+  // In "20 Uhr am 5. Mai", the German "am" means "on".
+  take(/(?<=uhr) am\b/i)
+  const [, written, minutes = '0', seconds = '0', fraction = ''] = take(CLOCK, '|').filter(
+    (group) => group !== undefined,
+  )
+  if (written === undefined) return 'has no time of day; add it, for example 08:00'
+  const isTaken = (pattern: string): boolean => take(new RegExp(pattern, 'iu'), '|').length > 0
+  const part =
+    PARTS_BEFORE.find(([names]) => isTaken(`(?:${names}) ?\\|`)) ??
+    PARTS_AFTER.find(([names]) => isTaken(`\\|[ ,(]*(?:${names})(?![\\p{L}\\p{M}])\\.?`))
+  const hour = part === undefined ? Number(written) : hourIn(part, Number(written))
+  const minute = /\d/.test(minutes) ? Number(minutes) : 30
+  const ms = Number(seconds) * UNIT_MS.s + Number(fraction.padEnd(3, '0').slice(0, 3))
+  const clock = (hour ?? 0) * UNIT_MS.h + minute * UNIT_MS.m + ms
+  if (hour === undefined || minute > 59 || ms >= UNIT_MS.m || clock > UNIT_MS.d)
+    return 'has no such time of day; write one from 00:00 to 24:00'
+  return clock
 }
 
-/** Maps the names of months or weekdays in all `LANGUAGES` to their numbers, which start at `first`. */
-function namesOf(count: number, first: number, part: 'month' | 'weekday'): ReadonlyMap<string, number> {
-  const names = new Map<string, number>()
-  // Format each month with and without a day, because some languages inflect the month's name beside a day.
-  // Skip the short names of weekdays, such as "h" or "mar", because they also have other meanings.
-  for (const language of LANGUAGES)
-    for (const width of part === 'month' ? (['long', 'short'] as const) : (['long'] as const))
-      for (const day of [undefined, 'numeric'] as const) {
-        const format = new Intl.DateTimeFormat(language, {
-          timeZone: 'UTC',
-          [part]: width,
-          ...(day && { day }),
-        })
-        for (let i = 0; i < count; i++) {
-          const ms = part === 'month' ? Date.UTC(2027, i, 15) : Date.UTC(2027, 0, 3 + i)
-          const name = format.formatToParts(ms).find(({ type }) => type === part)?.value
-          const key = name?.toLowerCase().replace(/\.$/, '')
-          if (key !== undefined && /^\p{L}/u.test(key) && !names.has(key)) names.set(key, i + first)
-        }
-      }
-  return names
+function hourIn(part: DayPart, hour: number): number | undefined {
+  const [, first, last] = part
+  if (part === ANTE_MERIDIEM && hour === 12) return 0
+  return [hour, hour + 12].find((one) => one >= first && one <= last)
 }
 
-const MONTHS = namesOf(12, 1, 'month')
-const WEEKDAYS = namesOf(7, 0, 'weekday')
+/** Takes "UTC" or an offset after the time of day, and returns how far the clocks are ahead of UTC. */
+function takeOffset(take: Take, isIso: boolean): Reading | undefined {
+  // Except in ISO 8601, "8:00-12:00" is a period, so a minus needs a blank before it.
+  const before = `(?:(?:UTC|GMT) ?|\\|[ ,(]+|\\|${isIso ? '' : '(?=\\+)'})`
+  const [, sign, hours, minutes = '0'] = take(
+    new RegExp(`${before}([+-])(\\d\\d?)(?::?([0-5]\\d))?(?!\\d)`, 'i'),
+  )
+  if (sign === undefined) return take(/\b(?:UTC|GMT)\b|\| ?Z\b/i).length > 0 ? 0 : undefined
+  if (Number(hours) > (sign === '+' ? 14 : 12))
+    return 'has an offset that no time zone has; write only one time'
+  return Number(`${sign}1`) * (Number(hours) * UNIT_MS.h + Number(minutes) * UNIT_MS.m)
+}

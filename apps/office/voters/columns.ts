@@ -3,7 +3,8 @@
  * addresses.
  */
 import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
-import { type ColumnKind, headingKey, isHeading, kindOf } from '../reading/headings.ts'
+import { houseNumberColumn } from '../letters/address.ts'
+import { type ColumnKind, HOUSE_NUMBER_MARK, headingKey, isHeading, kindOf } from '../reading/headings.ts'
 import type { List } from '../reading/read.ts'
 import type { Row, Sheet } from '../reading/table.ts'
 import { unclear } from '../reading/unclear.ts'
@@ -29,6 +30,8 @@ export interface Columns {
   readonly weight?: number
   readonly id?: number
   readonly email?: number
+  /** A column such as "No." after the street. It is one of `others`. */
+  readonly houseNumber?: number
   /** All remaining columns, by heading. Their values can be inserted into letters and e-mails to voters. */
   readonly others: ReadonlyMap<string, number>
 }
@@ -61,7 +64,9 @@ export function layoutOf(list: List, options: ColumnOptions): Result<Layout, Lay
   )
     return refuse('voters-invalid', `line ${first.number}: there are votes, but no column with names`)
   const columns =
-    heading === undefined ? columnsWithout(sheet.value.rows, options) : columnsOf(heading, options)
+    heading === undefined
+      ? columnsWithout(sheet.value.rows, options)
+      : columnsOf(heading, sheet.value.rows, options)
   return columns.ok
     ? ok({ sheet: sheet.value, ...(heading && { heading }), columns: columns.value })
     : columns
@@ -103,9 +108,15 @@ function headingOf(rows: readonly Row[], { nameColumn, weightColumn }: ColumnOpt
   return best
 }
 
-function columnsOf({ number, cells }: Row, options: ColumnOptions): Result<Columns, LayoutRefusal> {
+function columnsOf(
+  { number, cells }: Row,
+  rows: readonly Row[],
+  options: ColumnOptions,
+): Result<Columns, LayoutRefusal> {
+  const below = rows.filter((row) => row.number > number)
+  const houseNumber = houseNumberColumn(cells, below)
   const at = (kind: ColumnKind): readonly number[] =>
-    cells.flatMap((cell, i) => (kindOf(cell) === kind ? [i] : []))
+    cells.flatMap((cell, i) => (kindOf(cell) === kind && i !== houseNumber ? [i] : []))
   const chosen = (given: string | undefined): Result<number | undefined, LayoutRefusal> => {
     if (given === undefined) return ok(undefined)
     const column = columnNamed(given, cells)
@@ -141,14 +152,19 @@ function columnsOf({ number, cells }: Row, options: ColumnOptions): Result<Colum
   const used = new Set([...names, ...weights])
   const id = ids.find((i) => !used.has(i))
   const email = emails.find((i) => !used.has(i))
+  const others = new Map<string, number>()
+  for (const [i, cell] of cells.entries()) {
+    if (cell === '' || used.has(i) || i === id || i === email) continue
+    const heading = i === houseNumber ? `${cell}${HOUSE_NUMBER_MARK}` : cell
+    others.set(others.has(heading) ? `${heading} (column ${i + 1})` : heading, i)
+  }
   return ok({
     name: names,
     ...(weights[0] !== undefined && { weight: weights[0] }),
     ...(id !== undefined && { id }),
     ...(email !== undefined && { email }),
-    others: new Map(
-      cells.flatMap((cell, i) => (cell === '' || used.has(i) || i === id || i === email ? [] : [[cell, i]])),
-    ),
+    ...(houseNumber !== undefined && { houseNumber }),
+    others,
   })
 }
 

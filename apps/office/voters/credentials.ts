@@ -18,10 +18,12 @@ import { usageError } from '../error.ts'
 import { fileName, makePrivateDirectory, writeNewFile } from '../files.ts'
 import { readPages } from '../letters/voters-page.ts'
 import { LETTERS_MAX } from '../limits.ts'
+import { warn } from '../message.ts'
 import { type Prompter, slowProgress } from '../prompter.ts'
 import { kindOf } from '../reading/headings.ts'
 import { writeTable } from '../spreadsheet.ts'
 import type { TableFormat } from '../table-format.ts'
+import { postalDoubtsOf } from './doubts.ts'
 import { issueHere, issueOnThreads, type NewCredentials, POINT_BYTES, pointsFor } from './issue.ts'
 import { warnOfWeights } from './roll.ts'
 import { SEAL_COLUMN, sealCell, sealedLine } from './seal.ts'
@@ -125,7 +127,9 @@ export function linksFor({ page, election }: CredentialsOptions): LinkOf | undef
 }
 
 async function tableIn(options: CredentialsOptions, prompter: Prompter): Promise<VoterTable> {
-  return tableOf(await votersIn(options.voters, options, prompter))
+  const list = await votersIn(options.voters, options, prompter)
+  for (const doubt of postalDoubtsOf(list)) warn(prompter, doubt)
+  return tableOf(list)
 }
 
 /**

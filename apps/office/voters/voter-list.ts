@@ -70,9 +70,13 @@ export function readVoterList(
   if (!list.ok) return list
   const layout = layoutOf(list.value, options)
   if (!layout.ok) return layout
-  const { columns, heading } = layout.value
+  return votersOf(layout.value, options, list.value.encoding)
+}
+
+function votersOf(layout: Layout, options: VoterOptions, encoding?: string): Result<VoterList, VoterRefusal> {
+  const { columns, heading } = layout
   const leftOut: LeftOut[] = []
-  const rows = votersAmong(layout.value, options.hiddenRows, leftOut)
+  const rows = votersAmong(layout, options.hiddenRows, leftOut)
   if (!rows.ok) return rows
   const voters: Voter[] = []
   for (const row of rows.value) {
@@ -87,14 +91,17 @@ export function readVoterList(
   const fault = faultOfAll(voters)
   if (fault !== undefined) return refuse('voters-invalid', fault)
   const double = twice(voters, lines, columns)
+  // If nothing else tells two people of one name apart, their house numbers do.
+  if (double !== undefined && columns.id === undefined && columns.houseNumber !== undefined)
+    return votersOf({ ...layout, columns: { ...columns, id: columns.houseNumber } }, options, encoding)
   if (double !== undefined) return double
   return ok({
     voters,
     lines,
     isWeighted: columns.weight !== undefined,
     otherColumns: [...columns.others.keys()],
-    layout: { ...layout.value, ...(heading && { heading }) },
-    ...(list.value.encoding !== undefined && { encoding: list.value.encoding }),
+    layout,
+    ...(encoding !== undefined && { encoding }),
     leftOut,
   })
 }
@@ -218,6 +225,8 @@ function voterOf(
   if (name === '') return refuse('name-missing', 'the name is missing')
   const fault = faultOfName(name) ?? faultOfCell(name)
   if (fault !== undefined) return refuse('cell-unclear', fault)
+  if (name.indexOf('@') !== name.lastIndexOf('@'))
+    return refuse('cell-unclear', `"${name}" has several e-mail addresses; write one voter on each line`)
   const unnamed = cells.slice(last + 1).findIndex((cell) => readVotes(cell).ok)
   if (hasHeading && unnamed !== -1)
     return refuse(

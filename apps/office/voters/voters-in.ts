@@ -3,17 +3,20 @@
 import { OfficeError } from '../error.ts'
 import { readBytesAs } from '../files.ts'
 import { VOTERS_BYTES_MAX } from '../limits.ts'
+import { warn } from '../message.ts'
 import type { Prompter } from '../prompter.ts'
 import { accountOf } from './account.ts'
+import { doubtsOf } from './doubts.ts'
 import { readVoterList, type VoterList, type VoterOptions } from './voter-list.ts'
 
 /** Returns the voters in a file. Throws if the file is ambiguous, or if the user says that it was misread. */
 export async function votersIn(
   path: string,
   options: VoterOptions,
-  prompter: Pick<Prompter, 'confirms'>,
+  prompter: Pick<Prompter, 'confirms' | 'warn'>,
 ): Promise<VoterList> {
   const list = await readBytesAs(path, VOTERS_BYTES_MAX, (bytes) => readVoterList(bytes, options))
+  for (const doubt of doubtsOf(list)) warn(prompter, doubt)
   if (await prompter.confirms([`${path}:`, ...accountOf(list).map((line) => `  ${line}`)])) return list
   throw new OfficeError(
     'not-confirmed',

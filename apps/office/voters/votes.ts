@@ -1,5 +1,6 @@
 /** Parses a voter's number of votes, in the various notations that people and spreadsheets use. */
 import { normalised, ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
+import { asciiDigits } from '../reading/numbers.ts'
 
 /**
  * Converts scientific notation, such as 2E+00 or 1.001E+03, to a plain number. Spreadsheets sometimes write
@@ -14,11 +15,7 @@ export function withoutExponent(text: string): string | undefined {
 /** Parses a positive whole number of votes, or says what is wrong with the text. */
 export function readVotes(text: string): Result<bigint, Refusal<'votes-unclear'>> {
   const wrong = (detail: string): Result<never, Refusal<'votes-unclear'>> => refuse('votes-unclear', detail)
-  const plain = normalised(text, 'NFKC')
-    .replace(/\p{Nd}/gu, asciiDigit)
-    .replace(/[٬']/g, "'")
-    .replace(/٫/g, '.')
-    .trim()
+  const plain = asciiDigits(normalised(text, 'NFKC')).replace(/[٬']/g, "'").replace(/٫/g, '.').trim()
   if (plain === '') return wrong('the number of votes is missing')
   // First expand scientific notation. Then remove spaces and apostrophes that serve as thousands separators.
   const exact = withoutExponent(plain)
@@ -38,15 +35,4 @@ export function readVotes(text: string): Result<bigint, Refusal<'votes-unclear'>
   if (whole.length > 15) return wrong(`"${text}" is too large`)
   const votes = BigInt(whole)
   return votes === 0n ? wrong('0 votes: delete the line of a voter who has none') : ok(votes)
-}
-
-/**
- * Converts a digit of any script to ASCII. Unicode stores each script's digits in order from 0 to 9, so a
- * digit's value is its distance from that script's zero.
- */
-function asciiDigit(digit: string): string {
-  if (digit >= '0' && digit <= '9') return digit
-  let zero = digit.codePointAt(0)!
-  while (/^\p{Nd}$/u.test(String.fromCodePoint(zero - 1)) && digit.codePointAt(0)! - zero < 9) zero--
-  return String(digit.codePointAt(0)! - zero)
 }

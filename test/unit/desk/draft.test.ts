@@ -35,7 +35,11 @@ describe('a draft', () => {
       warningsOf({ ...DRAFT, opensAt, closesAt }, NOW)
     assert.deepEqual(warnings(DRAFT.opensAt, DRAFT.closesAt), [])
     assert.deepEqual(warnings('2027-03-24 08:00', '2027-03-30 18:00'), ['clock-change'])
-    assert.deepEqual(warnings('2027-03-03 08:00', '2027-03-07 00:00'), ['weekend', 'night', 'letters-late'])
+    assert.deepEqual(warnings('2027-03-03 08:00', '2027-03-07 00:00'), [
+      'weekend',
+      'midnight',
+      'letters-late',
+    ])
     assert.deepEqual(warnings('2027-05-03 08:00', '2027-05-03 18:00'), ['short'])
     assert.deepEqual(warnings('2027-05-03 08:00', '2027-05-08 18:00'), ['weekend'])
     assert.deepEqual(warnings('2027-03-08 08:00', '2027-03-12 18:00'), ['soon'])

@@ -1,0 +1,78 @@
+/** Finds texts for voters that YAML cuts short, because they have a sign such as # and no quotation marks. */
+import { type Document, isPair, isScalar, type Scalar, visit, type YAMLSeq } from 'yaml'
+
+export interface Cut {
+  /** The place of the text in the file. */
+  readonly offset: number
+  readonly reason: string
+  /** Whether the author may well have meant what YAML reads. */
+  readonly isPlausible: boolean
+}
+
+/** The fields whose texts voters read. */
+const TEXTS =
+  /^(?:name|description|question|answers|grades|lists|electorates|administrator|credentialAuthority)$/
+
+const QUOTE = 'put the whole text in quotation marks'
+
+/** Returns the places at which a comment, a comma, a tag or an anchor may have taken a part of a text. */
+export function cutsIn(document: Document): readonly Cut[] {
+  const cuts: Cut[] = []
+  const isText = (path: readonly unknown[]): boolean => {
+    const fields = path.filter(isPair).map(({ key }) => String(key))
+    return TEXTS.test(fields.at(-1) ?? '') || fields.includes('lists')
+  }
+  visit(document, {
+    Scalar(key, node, path) {
+      if (key !== 'key' && isText(path)) cuts.push(...cutsOfText(node))
+    },
+    Seq(_, node, path) {
+      if (node.flow && isText(path)) for (const cut of cutsOfList(node)) cuts.push(cut)
+    },
+    Map(_, { flow, items }) {
+      for (const { key, value } of items)
+        if (flow && value === null && isPlain(key))
+          cuts.push(cutAt(key, `"${key.source}" is no field; if a comma has cut it off a text, ${QUOTE}`))
+    },
+  })
+  return cuts
+}
+
+function cutsOfText(node: Scalar): readonly Cut[] {
+  if (!isPlain(node)) return []
+  const { anchor, tag, source } = node
+  const mark = anchor === undefined ? tag : `&${anchor}`
+  if (/^[&!]/.test(mark ?? '')) return [cutAt(node, `YAML drops "${mark}" before "${source}"; ${QUOTE}`)]
+  const comment = node.comment?.split('\n')[0]
+  if (comment === undefined) return []
+  const reason =
+    `"#${comment}" is a comment, so voters would read only "${source}"; ` +
+    `${QUOTE}, and leave a real comment outside them`
+  return [cutAt(node, reason, /^\s+[^\s\p{Nd}]/u.test(comment))]
+}
+
+function cutsOfList({ items }: YAMLSeq): readonly Cut[] {
+  const pairs = items.flatMap((next, i) => {
+    const one = items[i - 1]
+    if (!isPlain(one) || !isPlain(next)) return []
+    return [{ one, a: one.source ?? '', b: next.source ?? '', isTight: next.range![0] === one.range![1] + 1 }]
+  })
+  // Lists such as [1,2,3] and [100,200,300] are clear, but [1,200,2,500] is not.
+  const isOfNumbers = pairs.every(
+    ({ a, b, isTight }) =>
+      isTight && /^\d+,(?!0\d)\d+$/.test(`${a},${b}`) && !(a.length < 3 && b.length === 3),
+  )
+  return pairs.flatMap(({ one, a, b, isTight }) => {
+    const reason = `a comma makes two entries of "${a}" and "${b}"; put each entry in quotation marks`
+    if (isTight && !isOfNumbers && /\p{Nd},[\p{Nd}-]/u.test(`${a},${b}`)) return [cutAt(one, reason)]
+    return /^\p{Lu}/u.test(a) && /^\p{Ll}/u.test(b) ? [cutAt(one, reason, true)] : []
+  })
+}
+
+function isPlain(node: unknown): node is Scalar & { readonly type: 'PLAIN' } {
+  return isScalar(node) && node.type === 'PLAIN'
+}
+
+function cutAt({ range }: Scalar, reason: string, isPlausible = false): Cut {
+  return { offset: range?.[0] ?? 0, reason, isPlausible }
+}

@@ -1,0 +1,90 @@
+/** Finds the lines of a list of voters that can be read, but that the clerk should check. */
+import { addressColumns, isAddressHeading } from '../letters/address.ts'
+import { addressDoubts } from '../letters/address-doubts.ts'
+import { addressIn, addressKey } from '../mail/addresses.ts'
+import { type Message, someOf } from '../message.ts'
+import { type ColumnKind, headingKey, kindOf } from '../reading/headings.ts'
+import { asciiDigits } from '../reading/numbers.ts'
+import { nameKey } from './names.ts'
+import type { VoterList } from './voter-list.ts'
+
+/** Returns warnings about numbers and e-mail addresses on several lines, and about broken e-mail addresses. */
+export function doubtsOf(list: VoterList): readonly Message[] {
+  const emails = columnsOf(list, 'email')
+  const broken = emails.flatMap((cells) =>
+    cells.flatMap((text, i) => (text === '' || addressIn(text) ? [] : [{ text, lines: [list.lines[i]!] }])),
+  )
+  const found = {
+    sameNumber: columnsOf(list, 'id').flatMap((cells) => repeated(list, cells, numberKey)),
+    sameEmail: emails.flatMap((cells) => repeated(list, cells, (cell) => addressKey(addressIn(cell) ?? ''))),
+    brokenEmail: broken,
+  }
+  return (['sameNumber', 'sameEmail', 'brokenEmail'] as const)
+    .filter((kind) => found[kind].length > 0)
+    .map((kind) => (t) => {
+      const place = ({ text, lines }: Place): string =>
+        t.list.place({ text, isOne: lines.length === 1, lines: someOf(t, lines, String) })
+      return t.list[kind]({ places: someOf(t, found[kind], place) })
+    })
+}
+
+/** Returns the warnings that letters to these voters would cause; none if the list is not meant for post. */
+export function postalDoubtsOf({ voters, otherColumns }: VoterList): readonly Message[] {
+  if (!otherColumns.some(isAddressHeading)) return []
+  function* addressees() {
+    for (const { name, others = [] } of voters)
+      yield { name, columns: Object.fromEntries(otherColumns.map((one, i) => [one, others[i] ?? ''])) }
+  }
+  return addressDoubts(addressees(), addressColumns(otherColumns))
+}
+
+interface Place {
+  readonly text: string
+  readonly lines: readonly number[]
+}
+
+/** Returns the cells of each column of a kind. A list can have several, such as a row and a member number. */
+function columnsOf(
+  { voters, otherColumns, layout }: VoterList,
+  kind: 'id' | 'email',
+): readonly (readonly string[])[] {
+  const { columns, heading } = layout
+  const isInNames = kindOf(heading?.cells[columns.name[0]!] ?? '') === kind
+  const isOfHouses = kind === 'id' && columns.id === columns.houseNumber
+  return [
+    isOfHouses ? [] : voters.map((voter) => voter[kind] ?? ''),
+    voters.map(({ name }) => (isInNames || (kind === 'email' && name.includes('@')) ? name : '')),
+    ...otherColumns.flatMap((one, i) =>
+      likelyKindOf(one) === kind ? [voters.map(({ others }) => others?.[i] ?? '')] : [],
+    ),
+  ]
+}
+
+/** Accepts more spellings than `kindOf`, which also decides what the seal of a register covers. */
+function likelyKindOf(heading: string): ColumnKind | undefined {
+  if (isAddressHeading(heading)) return undefined
+  return kindOf(headingKey(heading.replace('#', 'no')).replace(/_|(?<=member)ship|\d$/g, ''))
+}
+
+/** Returns the same key for 1041, 01041 and 1041.0, and an empty key for a placeholder such as "-". */
+function numberKey(cell: string): string {
+  return asciiDigits(nameKey(cell)).replace(/^0+(?=\d)|[.,]00?$|^-+$/g, '')
+}
+
+function repeated(
+  { lines }: VoterList,
+  cells: readonly string[],
+  keyOf: (cell: string) => string,
+): readonly Place[] {
+  const firsts = new Map<string, number>()
+  const places = new Map<number, { readonly text: string; readonly lines: number[] }>()
+  for (const [i, cell] of cells.entries()) {
+    const key = cell === '' ? '' : keyOf(cell)
+    if (key === '') continue
+    const first = firsts.get(key)
+    if (first === undefined) firsts.set(key, i)
+    else if (places.has(first)) places.get(first)!.lines.push(lines[i]!)
+    else places.set(first, { text: cells[first]!, lines: [lines[first]!, lines[i]!] })
+  }
+  return [...places.values()]
+}

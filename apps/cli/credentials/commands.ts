@@ -119,7 +119,8 @@ when to vote, and how to check the vote. With --page, a telephone that scans the
 page, and the credential is already there. The address must begin with https, and stands in the letter for
 people who type it. The command first compares each credential with roll.json, so that no voter gets a
 credential that cannot vote. If the list of voters has addresses (a column "address", or street, postcode and
-city), each letter begins with one, where a window envelope shows it.
+city), each letter begins with one, where a window envelope shows it. Warnings name the columns that are left
+out, and the voters whose address is missing or incomplete. An end at midnight is written as 23:59.
 
 The text comes in Arabic, English, French, German, Japanese, Russian and Spanish. For another text or another
 language, change the output of \`psephos credentials template\`, and give the file with --template.`)

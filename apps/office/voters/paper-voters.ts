@@ -97,7 +97,11 @@ export async function readPaperVoters(
       ]),
     )
   }
-  const list = await votersIn(file, options, prompter)
+  // This list gives nobody a code, so the warnings about shared numbers and addresses do not apply.
+  const list = await votersIn(file, options, {
+    confirms: (lines) => prompter.confirms(lines),
+    warn: () => {},
+  })
   const people = await readRegisters(uuid, registers)
   const holderOf = holdersAmong(people)
   const all = await listedVoters(registers, options)

@@ -50,6 +50,14 @@ function publish({ chain }: DeskScene): ReturnType<typeof aPreparation> {
 }
 
 describe('the list of voters at the desk', () => {
+  it('names doubtful lines before the clerk agrees', () =>
+    atADesk(async (scene) => {
+      publish(scene)
+      const { text } = await bring(scene.browser, 'No;Name;Email;Address\n7;Ada;<b>;Hill 3\n7;Ben;;\n')
+      assert.match(text, /same number.*lines 2, 3.*No e-mail.*no postal address: Ben.*Import 2 voters/s)
+      assert.doesNotMatch(text, /<b>/)
+    }))
+
   it('is shown as it was understood, and taken over when the clerk agrees @long', () =>
     atADesk(async (scene) => {
       publish(scene)

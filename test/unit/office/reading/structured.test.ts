@@ -36,6 +36,46 @@ describe('a file with fields', () => {
     }
   })
 
+  it('is refused if a sign cuts a text for voters', () => {
+    for (const text of [
+      'question: Shall motion #4 pass?',
+      'question: Shall motion # 4 pass?',
+      'question: Shall motion\n  #4 pass?',
+      'description: #1 priority',
+      'answers:\n  - Yes, with #metoo\n  - No',
+      'name: !Urgent vote',
+      'name: &more seats',
+      'answers: [1,200 dollars, 2,500 dollars]',
+      'answers: [1,200,2,500]',
+      'answers: [1,5, 2,5]',
+      'lists: { Red: [$1,200] }',
+      'q: { question: Build, or not }',
+    ]) {
+      const refused = read(`min: 1\n${text}`)
+      assert.match(refused.ok ? 'accepted' : refused.error.detail, /^line [23]: .*quotation marks/, text)
+    }
+  })
+
+  it('warns only of comments and commas that may belong to a text', () => {
+    const warnings = (text: string): number => {
+      const lines: string[] = []
+      unwrap(readStructured(Buffer.from(text), (line) => lines.push(line)))
+      return lines.length
+    }
+    for (const text of ['question: Raise the # of seats?', 'answers: [Yes, with changes, No]'])
+      assert.equal(warnings(text), 1, text)
+    for (const text of [
+      'name: "Motion #4" #draft',
+      'name: C# club\n#old\nmin: 1 #one',
+      'answers:\n  - Yes\n  #- Maybe\n  - No\n  #- Never',
+      'answers: [1,2,10]',
+      'answers: [100,200]',
+      'answers: [50, 100]',
+      'result: [[1,200]]',
+    ])
+      assert.equal(warnings(text), 0, text)
+  })
+
   it('may be typed and pasted in the usual ways', () => {
     const value = { name: 'Pool', questions: [{ answers: ['Yes', 'No'], blank: true, min: 1 }] }
     const yaml = 'name: Pool\nquestions:\n  - answers: [Yes, No]\n    blank: yes\n    min: "1"\n'

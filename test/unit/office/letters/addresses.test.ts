@@ -1,0 +1,95 @@
+/** Addresses and times on their way from the list of voters and the draft to the letters. */
+import { strict as assert } from 'node:assert'
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
+import { runCommand } from '../../cli/command-line.ts'
+
+const DRAFT = {
+  uuid: 'TheBridgeVote27',
+  name: 'Bridge',
+  opensAt: '2037-03-20T08:00Z',
+  closesAt: '2037-03-29T22:00Z',
+}
+
+interface Printed {
+  readonly page: string
+  readonly addresses: readonly string[]
+  readonly warnings: string
+}
+
+function lettersFor(list: string, { language = 'en', draft = {}, template = '' } = {}): Promise<Printed> {
+  return inTemporaryDirectory(async (directory) => {
+    const file = (name: string, content: string): string => {
+      writeFileSync(join(directory, name), content)
+      return join(directory, name)
+    }
+    const [codes, out] = [join(directory, 'codes'), join(directory, 'letters.html')]
+    const voters = ['--voters', file('voters.csv', list), '--name-column', 'Name']
+    await runCommand(['credentials', 'generate', ...voters, '--election', DRAFT.uuid, '--out', codes])
+    const { stderr, exitCode } = await runCommand([
+      ...['credentials', 'letters', codes, '--out', out, '--language', language, '--json'],
+      ...['--draft', file('draft.json', JSON.stringify({ ...DRAFT, ...draft }))],
+      ...(template === '' ? ['--where', 'Hall'] : ['--template', file('letter.txt', template)]),
+    ])
+    assert.equal(exitCode, 0, stderr)
+    const page = readFileSync(out, 'utf8')
+      .replace(/<\/?bdi>/g, '')
+      .replaceAll('<br>', ' / ')
+    return { page, addresses: page.match(/(?<=<address>).*(?=<\/address>)/g) ?? [], warnings: stderr }
+  })
+}
+
+describe('the address on a letter', () => {
+  it('has the number after the street, and never the voter number', async () => {
+    for (const [list, address] of [
+      ['Name;Straße;Nr.;Ort\nPia;Ring;12a;Ulm', 'Pia / Ring 12a / Ulm'],
+      ['Nr.;Name;Straße;Nr.;Ort\n77;Pia;Ring;12a;Ulm', 'Pia / Ring 12a / Ulm'],
+      ['Name;Straße;Nr.;Ort\nPia;Ring 12a;77;Ulm', 'Pia / Ring 12a / Ulm'],
+    ] as const)
+      assert.deepEqual((await lettersFor(list, { language: 'de' })).addresses, [address], list)
+    const { addresses, warnings } = await lettersFor('Name;Nr.;Straße;Ort\nPia;77;Ring;Ulm')
+    assert.deepEqual(addresses, ['Pia / Ring / Ulm'])
+    assert.match(warnings, /columns: "Nr\.".*house number is missing for: Pia/s)
+  })
+
+  it('has apartment and state, and other columns are named', async () => {
+    const { addresses, warnings } = await lettersFor(
+      'Name,Address,Apt,City,State,ZIP,Wing,Address\nPia,12 Elm St,4B,Salem,OR,97477,East,Rear',
+    )
+    assert.deepEqual(addresses, ['Pia / 12 Elm St, Apt 4B / Salem OR 97477'])
+    assert.match(warnings, /columns: "Wing", "Address \(column 8\)"\./)
+  })
+
+  it('is the mailing address of a voter who has one, without parts of the home address', async () => {
+    for (const mailing of ['Mailing address,Mailing city', 'Address (mailing),mail_city']) {
+      const { addresses } = await lettersFor(
+        `Name,Address,Apt,City,${mailing}\nPia,12 Elm St,4B,Salem,PO Box 9,Eugene\nBo,3 Oak St,,Salem,,`,
+      )
+      assert.deepEqual(addresses, ['Pia / PO Box 9 / Eugene', 'Bo / 3 Oak St / Salem'])
+    }
+    const { addresses } = await lettersFor('Name,Mailing address,City\nPia,PO Box 9,Eugene')
+    assert.deepEqual(addresses, ['Pia / PO Box 9 / Eugene'])
+  })
+
+  it('is named if the list has none, or if a template prints only a part', async () => {
+    assert.match((await lettersFor('Name\nPia')).warnings, /letters have no postal address/)
+    const { page, warnings } = await lettersFor('Name;Straße;Nr.;Ort\nPia;Ring;12a;Ulm', {
+      template: '{Straße} {Nr.} {credential}',
+    })
+    assert.match(page, /Ring 12a/)
+    assert.match(warnings, /columns: "Ort"\./)
+  })
+})
+
+describe('the end of voting on a letter', () => {
+  it("is the last minute of the day if it is midnight in the draft's zone", async () => {
+    const { page, warnings } = await lettersFor('Name\nPia', { draft: { timeZone: 'Europe/Berlin' } })
+    assert.match(page, /It ends: Sunday, March 29, 2037 at 11:59\sPM/)
+    assert.doesNotMatch(warnings, /time zone/)
+  })
+
+  it('comes with a warning if no zone is known', async () => {
+    assert.match((await lettersFor('Name\nPia')).warnings, /names no time zone.*--time-zone/)
+  })
+})

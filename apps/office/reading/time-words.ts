@@ -5,7 +5,7 @@ const LANGUAGES = 'en en-GB de fr es it pt nl pl cs ru uk tr el sv da fi hu ro a
 /** Words that only join the parts of a time, such as "at" and "o'clock". */
 const JOINING: ReadonlySet<string> = new Set(
   `at on the of o'clock hours hrs time am um den dem der uhr zeit le à a h heure heures el de del la las
-  hora horas hs il alle ore às as em om op uur o r roku godz godzina v ve hod в г год года ч час часа часов
+  hora horas hs il alle ore às as om op uur o r roku godz godzina v ve hod в г год года ч час часа часов
   по времени о об р року saat στις ώρα kl klo d ora في الساعة يوم בשעה ساعت`.split(/\s+/),
 )
 
@@ -19,21 +19,22 @@ export function wordsOf(text: string): readonly string[] {
 export type DayPart = readonly [names: string, first: number, last: number]
 
 /** The only part of the day in which 12 o'clock means 0:00. */
-export const ANTE_MERIDIEM: DayPart = ['a\\.? ?m|π\\.? ?μ|ص', 0, 11]
+export const ANTE_MERIDIEM: DayPart = ['a\\.? ?m|π\\.? ?μ|ص|fm|ap|dop|дп', 0, 11]
 
 /** The parts of the day whose names follow the time. */
 export const PARTS_AFTER: readonly DayPart[] = [
   ANTE_MERIDIEM,
-  ['p\\.? ?m|μ\\.? ?μ|م', 12, 23],
+  ['p\\.? ?m|μ\\.? ?μ|م|ip|odp|пп', 12, 23],
   ['in the morning|morgens|vormittags|früh|du matin|de la mañana|da manhã|утра|صباحًا|صباحاً|صباحا', 0, 11],
   ['noon|midday|mittags|midi|del mediodía', 12, 14],
   ["in the afternoon|nachmittags|de l'après-midi|de la tarde|da tarde|дня", 12, 21],
   ['in the evening|abends|du soir|de la noche|da noite|di sera|вечера|مساءً|مساء', 17, 23],
 ]
 
-/** The parts of the day whose names precede the time. People disagree on what 12 o'clock means with these. */
+/** The parts of the day whose names precede the time. With most of them, 12 o'clock is ambiguous. */
 export const PARTS_BEFORE: readonly DayPart[] = [
-  ['午前|朝|上午|早上|오전', 0, 11],
+  ['午前|朝|上午|早上|오전|öö|\\bam', 0, 11],
+  ['ös|\\bpm', 12, 23],
   ['午後|下午|오후', 13, 23],
   ['夜|晚上|저녁', 17, 23],
 ]

@@ -87,7 +87,7 @@ export function actOf(transaction: ActTransaction, id: string, height: number, r
     case 'ceremonyDealing':
       return step('revealed its part of the election key, and dealt every trustee an encrypted share')
     case 'ceremonyKey':
-      return step('found its shares good, and published its public key share')
+      return step('accepted its shares, and published its public key share')
     case 'trusteeKey':
       return step('revealed its public key')
     case 'ceremonyComplaint': {

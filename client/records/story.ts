@@ -91,7 +91,7 @@ export function storyOf(read: CertifiedElection, all: readonly Act[], turns: Tur
     add(
       'tallied',
       'Enough trustees had decrypted: ' +
-        `${isExchange ? `${counted(voted, 'credential')} were exchanged` : 'the result was there'}`,
+        `${isExchange ? `${counted(voted, 'credential')} were exchanged` : 'the result was known'}`,
       lastDecryption,
     )
   if (phase === 'abandoned') {

@@ -4,6 +4,7 @@
  */
 import { join } from 'node:path'
 import { build } from 'esbuild'
+import { WITH_RESULT_STYLE } from './result-style.ts'
 import { bundledIn, ROOT } from './settings.ts'
 
 /** Builds `dist/desk/`, and returns the paths of the bundled source files. */
@@ -24,6 +25,7 @@ export async function buildDesk(): Promise<readonly string[]> {
     format: 'esm',
     platform: 'browser',
     target: ['es2022', 'safari16.4', 'chrome110'],
+    plugins: [WITH_RESULT_STYLE],
     metafile: true,
     logLevel: 'warning',
   })

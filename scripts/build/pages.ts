@@ -11,6 +11,7 @@ import { promisify } from 'node:util'
 import { brotliCompress } from 'node:zlib'
 import { build, type Metafile, type Plugin } from 'esbuild'
 import { fewFiles } from './few-files.ts'
+import { WITH_RESULT_STYLE } from './result-style.ts'
 import { bundledIn, ROOT } from './settings.ts'
 
 const TARGET = join(ROOT, 'dist/pages')
@@ -45,7 +46,7 @@ const PAGES = [
     scripts: { results: 'apps/pages/results/main.ts', observing: 'apps/pages/results/observing.ts' },
     styles: { style: 'apps/pages/style.css', observers: 'apps/pages/results/style.css' },
     title: 'Elections',
-    plugins: [],
+    plugins: [WITH_RESULT_STYLE],
   },
 ]
 const ICON = { icon: 'apps/pages/icon.svg' }

@@ -2,7 +2,9 @@
 
 import { join } from 'node:path'
 import * as z from 'zod'
-import { isoTime } from '../../../core/base/index.ts'
+import { type Figures, recordFigures } from '../../../client/index.ts'
+import { isoTime, toHex } from '../../../core/base/index.ts'
+import { sha256 } from '../../../core/crypto/index.ts'
 import { agreedTotals, type ElectionRecord } from '../../../core/ledger/index.ts'
 import type { ElectionFolder } from '../folder/election.ts'
 import { JsonFile } from '../folder/json-file.ts'
@@ -16,6 +18,8 @@ export interface KeptRecord {
   readonly ballots: number
   /** The fault that the recount found, if any. */
   readonly problem?: string | undefined
+  /** The language of the report. */
+  readonly language?: string | undefined
 }
 
 /** The content of `afterwards.json`. Times are in milliseconds since 1970. */
@@ -34,7 +38,14 @@ export interface Afterwards {
 
 const AFTERWARDS = z.looseObject({
   version: z.literal(1),
-  record: z.object({ state: z.string(), ballots: z.int(), problem: z.string().optional() }).optional(),
+  record: z
+    .object({
+      state: z.string(),
+      ballots: z.int(),
+      problem: z.string().optional(),
+      language: z.string().optional(),
+    })
+    .optional(),
   contestUntil: z.iso.date().optional(),
   archivedAt: z.int().optional(),
   destroyed: z.record(z.string(), z.int()).default({}),
@@ -50,7 +61,17 @@ export function afterwardsFile({ path }: ElectionFolder): JsonFile<Afterwards> {
  */
 export function stateOf(record: ElectionRecord): string {
   const agreed = agreedTotals(record)
-  return agreed === undefined ? record.phase : `${record.phase} ${agreed.ballots}:${agreed.counts.join('|')}`
+  if (agreed === undefined) return record.phase
+  const state = `${record.phase} ${agreed.ballots}:${agreed.counts.join('|')}`
+  if (agreed.details === undefined) return state
+  const { weight, invalid, numbers } = agreed.details
+  return `${state} ${weight}:${invalid}:${toHex(sha256(JSON.stringify(numbers)))}`
+}
+
+/** Returns an election's figures. They give no verdict if the desk's last recount has found a fault. */
+export async function checkedFigures(folder: ElectionFolder, record: ElectionRecord): Promise<Figures> {
+  const after = await afterwardsFile(folder).read()
+  return { ...recordFigures(record), ...(after.record?.problem !== undefined && { gap: 'unverified' }) }
 }
 
 /**

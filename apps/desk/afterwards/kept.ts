@@ -2,15 +2,16 @@
 import { createReadStream } from 'node:fs'
 import { stat } from 'node:fs/promises'
 import { join } from 'node:path'
-import { recordFigures } from '../../../client/index.ts'
 import { toHex, utf8 } from '../../../core/base/index.ts'
 import { exists } from '../../../node/home/home.ts'
+import { companionPath } from '../../office/audit/companion.ts'
 import { proofsPath } from '../../office/audit/proofs.ts'
 import { ZIP_BYTES_MAX } from '../../office/limits.ts'
 import { type ZippedFile, zipOf } from '../../office/zip.ts'
 import { type ElectionVisit, rollHash } from '../elections/situation.ts'
 import type { ElectionFolder } from '../folder/election.ts'
 import type { Visit } from '../page.ts'
+import { checkedFigures } from './journal.ts'
 import { resultTable } from './tables.ts'
 
 /** Returns the paths of the public record and the report. */
@@ -18,7 +19,7 @@ export function recordFiles({ path }: ElectionFolder): { readonly report: string
   return { report: join(path, 'report.html'), archive: join(path, 'election.bel') }
 }
 
-export const KEPT = ['record', 'proofs', 'report', 'table', 'roll', 'network'] as const
+export const KEPT = ['record', 'proofs', 'companion', 'report', 'table', 'roll', 'network'] as const
 export type KeptId = (typeof KEPT)[number]
 
 export interface KeptFile extends ZippedFile {
@@ -35,12 +36,14 @@ export async function keptFiles(
   { folder, reading }: ElectionVisit,
 ): Promise<readonly KeptFile[]> {
   const { report, archive } = recordFiles(folder)
-  const table = reading.value && (await resultTable(texts, recordFigures(reading.value.record)))
+  const table =
+    reading.value && (await resultTable(texts, await checkedFigures(folder, reading.value.record)))
   const accepted = reading.value?.record.roll
   const roll = accepted && (await rollFile(folder, toHex(accepted.hash)))
   const files: readonly (KeptFile | undefined)[] = await Promise.all([
     onDisk('record', 'election.bel', archive),
     onDisk('proofs', 'election.proofs', proofsPath(archive)),
+    onDisk('companion', 'election.companion', companionPath(archive)),
     onDisk('report', 'report.html', report),
     table && { id: 'table' as const, name: 'result.xlsx', bytes: table.length, content: [table] },
     roll === undefined ? undefined : onDisk('roll', 'roll.json', roll),

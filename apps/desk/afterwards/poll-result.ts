@@ -1,9 +1,10 @@
 /** The page that adds up the results of several groups of voters who answered the same questions. */
 
-import { type CertifiedPoll, lacksPaperTotals, pollFigures, recordFigures } from '../../../client/index.ts'
+import { addFigures, type CertifiedPoll, lacksPaperTotals, recordFigures } from '../../../client/index.ts'
 import { isPollId } from '../../../core/ledger/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
 import { unknownElection } from '../elections/election-page.ts'
+import { ElectionFolder } from '../folder/election.ts'
 import { formatOf } from '../format.ts'
 import { heading, linkButton, panel, paragraph } from '../frame/components.ts'
 import { readyText } from '../frame/fields.ts'
@@ -11,6 +12,8 @@ import { textLanguageForm } from '../frame/language.ts'
 import { votersTexts } from '../languages.ts'
 import { type Answer, linkTo, type Page, type Visit } from '../page.ts'
 import { problemHtml } from '../problem.ts'
+import { checkedFigures } from './journal.ts'
+import { recountDownload, recountFilesHtml } from './recount-files.ts'
 import { noticeText, resultHtml, resultTable } from './tables.ts'
 
 export const pollResultPage: Page = { path: 'poll-result', show }
@@ -46,15 +49,20 @@ async function show(visit: Visit): Promise<Answer> {
   const { value: poll, problem } = await network!.poll(id)
   const back = [linkTo('election', { election: id }), poll?.name ?? texts.elections.title] as const
   if (poll === undefined) return { title: t.ofAll, back, body: problemHtml(texts, problem) }
-  const sum = pollFigures(poll)
+  const parts = poll.electorates.map(({ read: { record } }) =>
+    checkedFigures(new ElectionFolder(visit.folder, record.draft.uuid), record),
+  )
+  const sum = addFigures(await Promise.all(parts))
   if (sum === undefined) return { title: t.ofAll, back, body: panel(t.notYet) }
-  const figures = { ...sum, name: poll.name }
+  const figures = { ...sum, uuid: id, name: poll.name }
   if (query.file === 'table')
     return {
       content: await resultTable(texts, figures, gapsOf(texts, poll)),
       type: 'application/octet-stream',
       saveAs: 'result.xlsx',
     }
+  const download = recountDownload(figures, query.file)
+  if (download !== undefined) return download
   const { page } = await visit.folder.settings.read()
   const own = await votersTexts(visit)
   const notice = await noticeText(
@@ -70,6 +78,7 @@ async function show(visit: Visit): Promise<Answer> {
       gapsOf(texts, poll).map((text) => panel(text)),
       await resultHtml(texts, figures),
       paragraph(linkButton(linkTo('poll-result', { poll: id, file: 'table' }), t.saveTable, 'secondary')),
+      recountFilesHtml(texts, figures, (file) => linkTo('poll-result', { poll: id, file })),
       heading(t.announce),
       readyText(texts, 'notice', t.notice, [notice, ...gapsOf(own, poll)].join('\n\n')),
       textLanguageForm(texts, own, { page: 'poll-result', id: 'notice', query: { poll: id } }),

@@ -66,7 +66,7 @@ export const keptPage: Page = electionPage({
     const file = files.find(({ id }) => id === query.file)
     if (file === undefined) return unknownElection(visit)
     const { content, name } = file
-    return query.open === undefined
+    return query.open === undefined || file.id !== 'report'
       ? { content: piecesOf(content), type: 'application/octet-stream', saveAs: name }
       : { content: piecesOf(content), type: 'text/html; charset=utf-8', policy: REPORT_POLICY }
   },

@@ -3,7 +3,7 @@
  * the public record. Until there is a result, the page lists the trustees who still have to decrypt.
  */
 
-import { factorProofsOf, recordFigures } from '../../../client/index.ts'
+import { factorProofsOf } from '../../../client/index.ts'
 import { isNumbers } from '../../../core/election/index.ts'
 import { agreedTotals, type ElectionRecord, votersOnPaper } from '../../../core/ledger/index.ts'
 import { makePrivateDirectory } from '../../office/files.ts'
@@ -31,16 +31,17 @@ import { button, electionForm, readyText } from '../frame/fields.ts'
 import { textLanguageForm } from '../frame/language.ts'
 import { workReport } from '../frame/working.ts'
 import { votersTexts } from '../languages.ts'
-import { type Answer, linkTo, type Page, type Screen, type Visit } from '../page.ts'
+import { type Answer, linkTo, type Page, type Visit } from '../page.ts'
 import { areTotalsDue } from '../tasks/after.ts'
 import { tasksOf } from '../tasks/index.ts'
-import { type Afterwards, afterwardsFile, stateOf } from './journal.ts'
+import { type Afterwards, afterwardsFile, checkedFigures, stateOf } from './journal.ts'
 import { recordFiles } from './kept.ts'
+import { recountDownload, recountFilesHtml } from './recount-files.ts'
 import { noticeText, resultHtml } from './tables.ts'
 
-export const resultPage: Page = electionPage({ path: 'result', show: screenOf, take })
+export const resultPage: Page = electionPage({ path: 'result', show, take })
 
-async function screenOf(visit: Visit, election: ElectionVisit): Promise<Screen> {
+async function show(visit: Visit, election: ElectionVisit): Promise<Answer> {
   const { texts } = visit
   const { uuid, reading, situation, folder } = election
   const t = texts.afterwards.result
@@ -63,7 +64,9 @@ async function screenOf(visit: Visit, election: ElectionVisit): Promise<Screen> 
   const totals = tasksOf(situation).find(({ id }) => id === 'totals')
   const agreed = agreedTotals(record)
   const struck = votersOnPaper(record)
-  const figures = recordFigures(record)
+  const figures = await checkedFigures(folder, record)
+  const download = recountDownload(figures, visit.query.file)
+  if (download !== undefined) return download
   const isPaperMissing = totals !== undefined && totals.state !== 'done'
   const whyMissing = areTotalsDue(record, situation) ? t.paperMissing : t.paperNotAgreed
   const totalsLink = link(linkTo('totals', { election: uuid }), texts.elections.tasks.totals)
@@ -79,6 +82,7 @@ async function screenOf(visit: Visit, election: ElectionVisit): Promise<Screen> 
       paragraph(linkButton(linkTo('kept', { election: uuid, file: 'table' }), t.saveTable, 'secondary')),
       heading(t.recount),
       recordHtml(visit, uuid, record, after),
+      recountFilesHtml(texts, figures, (file) => linkTo('result', { election: uuid, file })),
       heading(t.announce),
       readyText(
         texts,
@@ -121,9 +125,15 @@ export function recordHtml({ texts }: Visit, uuid: string, record: ElectionRecor
     ),
     saving('record', t.saveRecord),
     proven > 0 && saving('proofs', t.saveProofs),
+    record.companion !== undefined && saving('companion', t.saveCompanion),
   ])
   const verdict = (isUnproven ? t.isUnproven : t.isSound)({ ballots: formatOf(texts).number(kept.ballots) })
-  if (kept.problem === undefined) return stack([panel(verdict), links])
+  if (kept.problem === undefined)
+    return stack([
+      panel(verdict),
+      links,
+      kept.language !== texts.tag && recounting(t.inThisLanguage, 'secondary'),
+    ])
   return stack([
     section({ class: 'mistakes' }, [
       subheading(t.isNotSound),
@@ -146,7 +156,12 @@ async function take(visit: Visit, election: ElectionVisit): Promise<Answer> {
     const { chain, board, problem } = await withNetwork(network!.options, prompter, (connection) =>
       keepRecord(uuid, recordFiles(folder), connection, prompter, visit.texts.tag),
     )
-    const record = { state: stateOf(chain.records.read.record), ballots: board?.audit.ballots ?? 0, problem }
+    const record = {
+      state: stateOf(chain.records.read.record),
+      ballots: board?.audit.ballots ?? 0,
+      problem,
+      language: visit.texts.tag,
+    }
     await afterwardsFile(folder).change((after) => ({ ...after, record }))
     // The recount may have fetched a newer record than the cached one.
     network!.forget(uuid)

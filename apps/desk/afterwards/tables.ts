@@ -1,92 +1,50 @@
 /** Draws the result of an election or a poll: as tables on a page, as a workbook, and as a public notice. */
 
-import { type CountWords, explainResult, winnerLines } from '../../../client/counting/index.ts'
+import { drawQuestion, paragraphs } from '../../../client/drawing/index.ts'
 import {
   type Amounts,
-  type ElectionResult,
   type Figures,
   inChoiceOrder,
   lacksPaperTotals,
-  type QuestionResult,
   type ResultTurnout,
-  resultModel,
-  rowCells,
   rowName,
-  type VotesResult,
 } from '../../../client/index.ts'
+import {
+  type Decision,
+  decide,
+  type ResultView,
+  resultView,
+  type VotesTable,
+} from '../../../client/verdict/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
+import { loadVerdictTexts } from '../../locales/verdict-texts.ts'
 import { foreign, type Html, html } from '../../office/html.ts'
-import { partsHtml } from '../../office/report/count.ts'
-import { labelHtml } from '../../office/report/result.ts'
+import { drawingHtml } from '../../office/report/drawing.ts'
+import { isolated } from '../../office/report/words.ts'
 import { workbook } from '../../office/spreadsheet.ts'
 import { formatOf } from '../format.ts'
-import { facts } from '../frame/components.ts'
-import { countWords } from './counted.ts'
+import { heading } from '../frame/components.ts'
 
-type TableRow = readonly [name: string | Html, ...cells: readonly string[]]
-
-/**
- * Draws a result table in the style of the observers' page. In a narrow window, the numbers appear below
- * their row's name.
- */
-function table(
-  caption: string | Html,
-  first: string,
-  columns: readonly string[],
-  rows: readonly TableRow[],
-): Html {
-  const layout = columns.length > 1 ? 'result wide' : 'result'
-  const heads = columns.map((name) => html`<th scope="col" class="number">${name}</th>`)
-  const cell = (text: string, i: number): Html =>
-    html`<td class="number" data-column="${columns[i]}">${text}</td>`
-  const body = rows.map(([name, ...cells]) => html`<tr><th scope="row">${name}</th>${cells.map(cell)}</tr>`)
-  return html`<table class="${layout}"><caption>${caption}</caption>
-<thead><tr><th scope="col">${first}</th>${heads}</tr></thead>
-<tbody>${body}</tbody></table>
-`
+async function viewOf(texts: Texts, decision: Decision, name: (name: string) => string): Promise<ResultView> {
+  return resultView(decision, { ...(await loadVerdictTexts(texts.tag)), format: formatOf(texts), name })
 }
 
-/** Draws each question's result, as a table or as an explanation of the counting, and then the turnout. */
+/** Draws each question's verdict and figures, and then the turnout. */
 export async function resultHtml(texts: Texts, figures: Figures): Promise<Html> {
-  const result = resultModel(figures)
-  const words = await countWords(texts)
-  const questions = result.questions.map((one) => {
-    if (one.kind === 'votes') return votesTable(texts, one, result)
-    return html`<h2>${foreign(one.question.question)}</h2>${partsHtml(explainResult(one, words))}`
-  })
-  return html`${questions}\n${turnoutHtml(texts, result.turnout)}`
+  const view = await viewOf(texts, decide(figures), isolated)
+  const questions = view.questions.map(
+    (one) => html`<h2>${foreign(one.question)}</h2>${drawingHtml(drawQuestion(one))}`,
+  )
+  return html`${questions}${heading(texts.afterwards.result.turnout)}${drawingHtml(paragraphs(view.turnout))}`
 }
 
-function votesTable(texts: Texts, { question, rows }: VotesResult, { columns, base }: ElectionResult): Html {
-  const t = texts.afterwards.result
-  const format = formatOf(texts)
-  const headings = [...columns.map((column) => t[column]), ...(base === undefined ? [] : [t.share])]
-  const lines = rows.map((row): TableRow => {
-    const numbers = rowCells(row).map((votes) => format.number(votes))
-    const share = base === undefined ? [] : [format.share(row.sum, base.votes)]
-    return [labelHtml(row, texts.paperTotals.blank), ...numbers, ...share]
-  })
-  return table(foreign(question.question), t.answer, headings, lines)
-}
-
-function turnoutHtml(texts: Texts, turnout: ResultTurnout): Html {
-  const t = texts.afterwards.result
-  const { number } = formatOf(texts)
-  const people = peopleOf(texts, turnout)
-  const ofRoll = [
-    [t.voters, number(turnout.roll ?? 0)],
-    [t.turnout, turnoutShare(texts, turnout)],
-  ] as const
-  if (turnout.voters.paper === undefined)
-    return facts([...people.map(([name, { sum }]) => [name, number(sum)] as const), ...ofRoll])
-  const rows = people.map(([name, { electronic, paper, sum }]): TableRow => {
-    return [name, number(electronic), paper === undefined ? '–' : number(paper), number(sum)]
-  })
-  return html`${table(t.turnout, t.people, [t.electronic, t.paper, t.sum], rows)}\n${facts(ofRoll)}`
+/** Removes direction marks and line breaks, so that a name cannot pose as another line of the result. */
+function oneLine(text: string): string {
+  return text.replace(/\p{Bidi_Control}/gu, '').replace(/[\n\r\u2028\u2029]+/g, ' ')
 }
 
 /**
- * Returns two labelled rows for the turnout table: the number of ballots, and the number of people who voted.
+ * Returns two labelled rows for the workbook: the number of ballots, and the number of people who voted.
  */
 function peopleOf(texts: Texts, { ballots, voters }: ResultTurnout): readonly (readonly [string, Amounts])[] {
   const t = texts.afterwards.result
@@ -94,10 +52,6 @@ function peopleOf(texts: Texts, { ballots, voters }: ResultTurnout): readonly (r
     [t.ballots, ballots],
     [t.voted, voters],
   ]
-}
-
-function turnoutShare(texts: Texts, { voters, roll = 0 }: ResultTurnout): string {
-  return formatOf(texts).share(voters.sum, roll)
 }
 
 /** Returns a warning if the result does not include the paper ballots. */
@@ -114,30 +68,32 @@ export async function resultTable(
   notes: readonly string[] = paperNotes(texts, figures),
 ): Promise<Uint8Array> {
   const t = texts.afterwards.result
-  const { questions, turnout } = resultModel(figures)
-  const words = await countWords(texts)
+  const decision = decide(figures)
+  const { turnout } = decision
+  const view = await viewOf(texts, decision, oneLine)
   const cells = ({ electronic, paper, sum }: Amounts): readonly (string | number)[] => [
     Number(electronic),
     paper === undefined ? '' : Number(paper),
     Number(sum),
   ]
-  const votes = questions.flatMap((one) => {
-    const { question } = one.question
-    if (one.kind === 'numbers')
-      return winnerLines(explainResult(one, words)).map((line) => [question, line, '', '', ''])
-    return inChoiceOrder(one.rows).map((row) => [
-      question,
-      rowName(row, texts.paperTotals.blank),
-      ...cells(row),
-    ])
+  const votes = decision.questions.flatMap((one, i) => {
+    const { question, headline, reasons } = view.questions[i]!
+    const rows = one.kind === 'votes' ? inChoiceOrder(one.rows) : []
+    return [
+      ...[...headline, ...reasons].map((line) => [question, line, '', '', '']),
+      ...rows.map((row) => [question, rowName(row, texts.paperTotals.blank), ...cells(row)]),
+    ]
   })
+  const { eligible = 0 } = turnout
+  const needs = decision.rules?.quorum?.needs
+  const share = formatOf(texts).share(turnout.voters.sum, eligible, typeof needs === 'object' ? [needs] : [])
   return workbook(
     [t.question, t.answer, t.electronic, t.paper, t.sum],
     [
       ...votes,
       ...peopleOf(texts, turnout).map(([name, amounts]) => ['', name, ...cells(amounts)]),
-      ['', t.voters, '', '', turnout.roll ?? 0],
-      ['', t.turnout, '', '', turnoutShare(texts, turnout)],
+      ['', t.voters, '', '', eligible],
+      ['', t.turnout, '', '', share],
       ...notes.map((note) => [note, '', '', '', '']),
     ],
   )
@@ -154,38 +110,33 @@ export async function noticeText(
   page?: string,
 ): Promise<string> {
   const t = texts.afterwards.result
-  const { number } = formatOf(texts)
-  const { questions, base, turnout } = resultModel(figures)
-  const words = await countWords(texts)
-  const paragraphs = questions.map((one) => {
-    const lines = noticeLines(texts, words, one, base?.votes)
-    return [one.question.question, ...lines.map((line) => `  ${line}`)].join('\n')
-  })
-  const people = t.noticeTurnout({
-    voted: number(turnout.voters.sum),
-    voters: number(turnout.roll ?? 0),
-    share: turnoutShare(texts, turnout),
+  const decision = decide(figures)
+  const view = await viewOf(texts, decision, oneLine)
+  const questions = view.questions.map(({ question, headline, reasons, table }) => {
+    const votes = table === undefined ? [] : noticeLines(texts, table, decision.columns.length - 1)
+    return [question, ...headline, ...reasons, ...votes].map(oneLine).join('\n')
   })
   return [
     t.noticeBegin({ election: figures.name, ended }),
     ...paperNotes(texts, figures),
-    ...paragraphs,
-    people,
+    ...questions,
+    view.turnout.join('\n'),
     t.noticeEnd,
     ...(page === undefined ? [] : [t.noticeRecount({ address: new URL('results.html', page).href })]),
   ].join('\n\n')
 }
 
 /**
- * Returns the lines of the public notice for one question. A question with rankings or grades gets its
- * winners, and any other question gets the votes for each answer. Candidates are indented below their list.
+ * Writes a table as lines such as `Ada: 12 (Share: 40.0%, elected)`. `sum` is the column of all votes; the
+ * columns before it are left out. Candidates are indented below their list.
  */
-function noticeLines(texts: Texts, words: CountWords, one: QuestionResult, whole = 0n): readonly string[] {
-  if (one.kind === 'numbers') return winnerLines(explainResult(one, words))
-  const format = formatOf(texts)
-  return one.rows.map((row) => {
-    const margin = row.kind === 'candidate' ? '  ' : ''
-    const share = whole === 0n ? '' : ` (${format.share(row.sum, whole)})`
-    return `${margin}${rowName(row, texts.paperTotals.blank)}: ${format.number(row.sum)}${share}`
+function noticeLines(texts: Texts, { columns, rows, notes }: VotesTable, sum: number): readonly string[] {
+  const lines = rows.map(({ kind, name, cells, mark }) => {
+    const more = cells.flatMap((cell, i) => (i > sum && cell !== '' ? [`${columns[i]}: ${cell}`] : []))
+    if (mark !== undefined) more.push(mark)
+    const margin = kind === 'candidate' ? '    ' : '  '
+    const line = `${margin}${name}: ${cells[sum]}`
+    return more.length === 0 ? line : `${line} (${formatOf(texts).names(more)})`
   })
+  return [...lines, ...notes]
 }

@@ -65,7 +65,13 @@ export async function auditFile(
   const audit = await timedAudit(archive, prompter, late, undefined, { hints: helping, proofs, companion })
   if (html !== undefined) {
     const { writeReport } = await import('../report/page.ts')
-    await writeReport(html, sourceOfShared(archive), audit.report, options.language)
+    await writeReport(
+      html,
+      sourceOfShared(archive),
+      audit.report,
+      options.language,
+      audit.companion.companion,
+    )
     prompter.progress(`the report is in ${html}; open or print it in any browser`)
   }
   return audit

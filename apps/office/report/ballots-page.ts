@@ -3,7 +3,10 @@
  * Instructions come first, then each ballot on its own page. As in reports, a content security policy
  * prevents the file from loading anything.
  */
-import type { Method } from '../../../core/election/counting/index.ts'
+
+import { COUNT_TEXTS } from '../../../client/counting/index.ts'
+import type { Method, Mistakes } from '../../../core/election/counting/index.ts'
+import { mistakesOf } from '../counting/kinds.ts'
 import type { Rankings } from '../counting/rankings.ts'
 import { foreign, type Html, html, listed, pageHead } from '../html.ts'
 import { count } from '../text.ts'
@@ -22,6 +25,8 @@ export interface BallotsContent extends Pick<Rankings, 'answers' | 'ballots' | '
    * printed ballots show the raw numbers that the voters entered.
    */
   readonly method?: Method
+  /** The election's rule for mistakes in a ranking, if it has one. */
+  readonly mistakes?: Mistakes
   /** SHA-256 of the election's archive, in hexadecimal. */
   readonly record: string
 }
@@ -38,10 +43,13 @@ export function* ballotsFile(content: BallotsContent, from: number, upTo: number
   yield '</main>\n</body>\n</html>\n'
 }
 
-function instructions({ election, uuid, question, number, method, ballots, record }: BallotsContent): Html {
+function instructions(content: BallotsContent): Html {
+  const { election, uuid, question, number, method, ballots, record } = content
+  const mistakes = method && mistakesOf(method, content.mistakes)
   const all = ENGLISH.format.number(ballots.length)
   const steps = [
     `Check that there are ${all} pages with ballots, numbered from 1.`,
+    ...(mistakes === undefined ? [] : [`${COUNT_TEXTS.mistakes[mistakes]} ${ASIDE}`]),
     ...(method === undefined ? [] : COUNT_BY_HAND[method]),
   ]
   return html`<header><p class="kind">Ballots to count by hand</p><h1>${foreign(election)}</h1>
@@ -58,9 +66,8 @@ psephos count election.bel${number === undefined ? undefined : ` --question ${nu
 `
 }
 
-const PILES = 'Sort the ballots into a pile for each answer, by the first place. Count each pile.'
-const INVALID =
-  'Put ballots aside that are empty, have two answers in one place, or leave a place out between others.'
+const PILES = 'Sort the ballots into a pile for each answer, by the first place that counts. Count each pile.'
+const ASIDE = 'Put ballots aside that count for no answer.'
 const SUM = 'Read out each ballot, and write its points down for each answer. The greatest sum wins.'
 const GRADES =
   'For each answer, count how often it has each grade. Go from the best grade to the worse ones until half of the ballots are counted: that is its middle grade. The best one wins.'
@@ -70,13 +77,12 @@ const ROUNDS =
 /** The instructions for counting by hand, as a list of steps for each method. */
 const COUNT_BY_HAND: Readonly<Record<Method, readonly string[]>> = {
   'instant-runoff': [
-    INVALID,
     PILES,
     'If a pile has more than half of all ballots in the piles, its answer wins.',
     'Otherwise take the smallest pile away, and put each of its ballots on the pile of the next answer that still has one. Put ballots without such an answer aside. Then look again.',
   ],
-  stv: [INVALID, PILES, ROUNDS],
-  'scottish-stv': ['Put ballots without a first place aside, or with several.', PILES, ROUNDS],
+  stv: [PILES, ROUNDS],
+  'scottish-stv': [PILES, ROUNDS],
   schulze: [
     'For each pair of answers, sort the ballots into two piles, by the answer that has the better place. An answer without a place is behind all others. Count both piles.',
     'An answer that wins all its pairs is elected. If there is none, psephos count explains what decides.',

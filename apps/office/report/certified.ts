@@ -11,6 +11,7 @@ import {
 } from '../../../client/index.ts'
 import type { ByteSource } from '../../../core/election/index.ts'
 import type { Language } from '../../locales/index.ts'
+import { writeCompanion } from '../audit/companion.ts'
 import { fetchArchive } from '../audit/export.ts'
 import { sourceOfShared } from '../audit/file-source.ts'
 import { writeProofs } from '../audit/proofs.ts'
@@ -49,7 +50,7 @@ export async function reportElection(
   return content
 }
 
-/** Writes the report of an election, its archive and the archive's proofs. Replaces existing files. */
+/** Writes the report of an election, its archive, proofs and companion. Replaces existing files. */
 export async function keepRecord(
   uuid: string,
   files: { readonly report: string; readonly archive: string },
@@ -59,6 +60,7 @@ export async function keepRecord(
 ): Promise<CertifiedContent> {
   const content = await contentOf(uuid, network, prompter, (archive) => copyTo(files.archive, archive))
   await writeProofs(files.archive, proofsFileOf(content.chain.records.read.record))
+  await writeCompanion(files.archive, content.chain.records.read.record)
   await replaceFile(files.report, reportPage(content, await loadWords(language)))
   return content
 }

@@ -17,5 +17,5 @@ export function custodyHtml(custody: Custody, words: CustodyWords = ENGLISH_CUST
  * Otherwise the `html` template would show the marks as U+FFFD.
  */
 export function lineHtml(line: string): Html {
-  return html`${line.split(/[\u2068\u2069]/).map((part, i) => (i % 2 === 1 ? foreign(part) : part))}`
+  return html`${line.split(/\u2068+|\u2069+/).map((part, i) => (i % 2 === 1 ? foreign(part) : part))}`
 }

@@ -1,13 +1,14 @@
 /** Defines the content of a report, which comes either from the network's records or from an archive. */
 import {
-  claimedResult,
+  auditFigures,
   type ElectionRecords,
   type Figures,
   recordFigures,
-  splitVotes,
   type Trust,
 } from '../../../client/index.ts'
+import { assert } from '../../../core/base/index.ts'
 import type { AuditReport } from '../../../core/election/audit/index.ts'
+import type { Companion } from '../../../core/election/rules/index.ts'
 import { type Html, html } from '../html.ts'
 import type { ArchiveFacts } from './archive.ts'
 import type { Words } from './words.ts'
@@ -19,6 +20,8 @@ export interface ReportContent {
   readonly chain?: { readonly records: ElectionRecords; readonly trust: Trust }
   /** The content of the archive, and its audit. Undefined before the election opens. */
   readonly board?: { readonly facts: ArchiveFacts; readonly audit: AuditReport }
+  /** The checked companion of the archive, if the report is made from an archive alone. */
+  readonly companion?: Companion | undefined
   /**
    * Describes the first problem found, if any. Some problems cannot be seen in the archive alone, such as a
    * mismatch between the archive and the certified record.
@@ -28,23 +31,18 @@ export interface ReportContent {
 
 /**
  * Returns the figures that the validators certified. If the report is made from an archive alone, returns the
- * archive's figures.
+ * archive's figures. They give no verdict if the report has found a problem.
  */
-export function figuresOf({ chain, board }: ReportContent, { texts }: Words): Figures {
+export function figuresOf(content: ReportContent, { texts }: Words): Figures {
+  const figures = claimedFigures(content)
+  const isSound = content.problem === undefined && content.board?.audit.ok !== false
+  return { ...figures, name: figures.name || texts.unreadable, ...(!isSound && { gap: 'unverified' }) }
+}
+
+function claimedFigures({ chain, board, companion }: ReportContent): Figures {
   if (chain !== undefined) return recordFigures(chain.records.read.record)
-  const { audit, facts } = board ?? {}
-  const questions = audit?.outcomes.map(({ question }) => question) ?? []
-  return {
-    uuid: audit?.election ?? '',
-    name: audit?.name || texts.unreadable,
-    description: facts?.election?.description ?? '',
-    questions,
-    ...splitVotes(questions, audit && claimedResult(audit)),
-    ...(facts?.roll && { roll: facts.roll }),
-    ballots: audit?.ballots ?? 0,
-    voted: audit?.counted ?? 0,
-    ...(facts?.talliedWeight !== undefined && { votedWeight: facts.talliedWeight }),
-  }
+  assert(board !== undefined, 'a report is made from the chain or from an archive')
+  return auditFigures(board.audit, companion)
 }
 
 export function pair(name: string, value: Html | string | readonly Html[]): Html {

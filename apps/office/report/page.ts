@@ -3,9 +3,10 @@
  * external fonts or external images, and its content security policy forbids them. It prints on A4 and Letter
  * in black and white, with page numbers and repeated headings.
  */
-import { type Figures, resultModel } from '../../../client/index.ts'
+import type { Figures } from '../../../client/index.ts'
 import type { AuditReport } from '../../../core/election/audit/index.ts'
 import { type ByteSource, isUuid } from '../../../core/election/index.ts'
+import type { Companion } from '../../../core/election/rules/index.ts'
 import { LANGUAGES, type Language } from '../../locales/index.ts'
 import { writeNewFile } from '../files.ts'
 import { foreign, type Html, html, pageHead } from '../html.ts'
@@ -14,7 +15,7 @@ import { checksSection, outcomeText, problemHtml } from './checks.ts'
 import { courseSection, trusteesSection } from './course.ts'
 import { evidenceSection } from './evidence.ts'
 import { figuresOf, type ReportContent } from './figures.ts'
-import { questionSection, turnoutSection } from './result.ts'
+import { resultSections } from './result.ts'
 import { placeAndTime, rulesSection, standingHtml } from './rules.ts'
 import { styleOf } from './style.ts'
 import { ENGLISH, loadWords, type Words } from './words.ts'
@@ -23,12 +24,11 @@ export function reportPage(content: ReportContent, words: Words = ENGLISH): stri
   const { texts } = words
   const { chain, board } = content
   const figures = figuresOf(content, words)
-  const result = resultModel(figures, chain === undefined ? 'archive' : 'network')
-  const paper = chain === undefined ? 'unknown' : figures.paper
+  const { questions, turnout } = resultSections(figures, words, chain === undefined ? 'archive' : 'network')
   const isReadable = figures.uuid !== ''
   const sections: readonly (readonly [string, Html | undefined])[] = [
-    [texts.result[questionTitle(content, figures)], isReadable ? questionSection(result, words) : undefined],
-    [texts.turnout.title, isReadable ? turnoutSection(result.turnout, paper, words) : undefined],
+    [texts.result[questionTitle(figures)], isReadable ? questions : undefined],
+    [texts.turnout.title, isReadable ? turnout : undefined],
     [texts.checks.title, board && checksSection(board.audit, words)],
     [texts.rules.title, isReadable ? rulesSection(content, figures, words) : undefined],
     [texts.key.title, chain && trusteesSection(chain.records, words)],
@@ -83,12 +83,9 @@ ${sections}
   return page.text.replace(/[ \t]+$/gm, '')
 }
 
-function questionTitle(
-  { board, problem }: ReportContent,
-  { result }: Figures,
-): 'questions' | 'title' | 'claimed' {
+function questionTitle({ result, gap }: Figures): 'questions' | 'title' | 'claimed' {
   if (result === undefined) return 'questions'
-  return problem === undefined && board?.audit.ok !== false ? 'title' : 'claimed'
+  return gap === 'unverified' ? 'claimed' : 'title'
 }
 
 /**
@@ -108,7 +105,12 @@ export async function writeReport(
   archive: ByteSource,
   audit: AuditReport,
   language?: Language,
+  companion?: Companion,
 ): Promise<void> {
   const words = await loadWords(language)
-  await writeNewFile(file, reportPage({ board: { facts: archiveFacts(archive), audit } }, words), 0o644)
+  await writeNewFile(
+    file,
+    reportPage({ board: { facts: archiveFacts(archive), audit }, companion }, words),
+    0o644,
+  )
 }

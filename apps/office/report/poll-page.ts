@@ -3,14 +3,14 @@
  * electorate. Like the report in `page.ts`, it is one self-contained HTML file.
  */
 
-import { addFigures, custodyOf, type Figures, lacksPaperTotals, resultModel } from '../../../client/index.ts'
+import { addFigures, custodyOf, type Figures, lacksPaperTotals } from '../../../client/index.ts'
 import { assert } from '../../../core/base/index.ts'
 import { foreign, type Html, html } from '../html.ts'
 import { outcomeText, problemHtml } from './checks.ts'
 import { custodyHtml, lineHtml } from './custody.ts'
 import { figuresOf, pair, type ReportContent } from './figures.ts'
 import { reportFile } from './page.ts'
-import { questionSection, turnoutSection } from './result.ts'
+import { resultSections } from './result.ts'
 import { standingHtml } from './rules.ts'
 import { isolated, type Words } from './words.ts'
 
@@ -64,7 +64,9 @@ ${description}${electorateSection(content, own, words)}</section>`
       isVaried
         ? html`<p class="panel"><strong>${naming(t.otherDescriptions, otherDescriptions)}</strong></p>`
         : undefined,
-      sum && html`<section><h2>${heading}</h2>${lacking}${figuresHtml(sum, words)}</section>`,
+      sum === undefined
+        ? html`<section><h2>${texts.result.questions}</h2>${resultSections(first, words).questions}</section>`
+        : html`<section><h2>${heading}</h2>${lacking}${figuresHtml(sum, words)}</section>`,
       ...electorates,
       html`<section><h2>${texts.evidence.how}</h2>
 <p>${t.story}</p>
@@ -78,8 +80,8 @@ psephos records IDENTIFIER --html report.html --genesis genesis.json --peer ADDR
 
 /** Renders the result, if there is one, and the turnout. */
 function figuresHtml(figures: Figures, words: Words): Html {
-  const result = resultModel(figures)
-  return html`${result.isTallied ? questionSection(result, words) : undefined}${turnoutSection(result.turnout, figures.paper, words)}`
+  const { questions, turnout } = resultSections(figures, words)
+  return html`${figures.result && questions}${turnout}`
 }
 
 function standing(counted: number, electorates: number, { texts }: Words): string {

@@ -3,9 +3,11 @@
  * election's archive, which is audited first.
  */
 import { auditFile } from '../audit/audit-file.ts'
+import { companionNote } from '../audit/companion.ts'
 import { requireSound } from '../audit/sound.ts'
 import { readArchivedRankings } from '../counting/archive.ts'
-import { ofFile } from '../error.ts'
+import { mistakesOf } from '../counting/kinds.ts'
+import { OfficeError, ofFile } from '../error.ts'
 import { readInput, requireFree, writeStacks } from '../files.ts'
 import { ARCHIVE_BYTES_MAX, BALLOTS_IN_FILE_MAX } from '../limits.ts'
 import type { Prompter } from '../prompter.ts'
@@ -29,10 +31,15 @@ export async function printBallots(
   prompter: Prompter,
 ): Promise<PrintedBallots> {
   await requireFree(out)
-  const { report } = await auditFile(file, {}, prompter)
+  const { report, companion: checked } = await auditFile(file, {}, prompter)
   requireSound(file, report)
   const bytes = await readInput(file, ARCHIVE_BYTES_MAX)
-  const { title = '', answers, ballots, grades, method } = ofFile(file, readArchivedRankings(bytes, question))
+  const read = ofFile(file, readArchivedRankings(bytes, question))
+  const { title = '', answers, ballots, grades, method, archived } = read
+  const note = companionNote(checked.status)
+  if (note !== undefined && method !== undefined && mistakesOf(method) !== undefined)
+    throw new OfficeError('rankings-invalid', `${file}: ${note}`)
+  const rule = archived && checked.companion?.rules?.questions[archived.index]
   const content: BallotsContent = {
     election: report.name,
     uuid: report.election,
@@ -42,6 +49,7 @@ export async function printBallots(
     ...(question !== undefined && { number: question }),
     ...(grades !== undefined && { grades }),
     ...(method !== undefined && { method }),
+    ...(rule?.kind === 'ranked' && { mistakes: rule.mistakes }),
     record: archiveFacts(bytes).hash,
   }
   const size = { pages: ballots.length, most: BALLOTS_IN_FILE_MAX }

@@ -24,14 +24,14 @@ export function rulesSection({ chain, board }: ReportContent, { uuid }: Figures,
   const t = words.texts.rules
   const rows = chain === undefined ? archiveRows(board?.facts ?? {}, words) : chainRows(chain, words)
   return html`<p>${t.story}</p>
-    <table class="pairs"><tbody>${pair(t.identifier, html`<code>${uuid}</code>`)}${rows}</tbody></table>`
+    <table class="pairs"><tbody>${pair(t.identifier, html`<code>${uuid}</code>`)}${rows}</tbody></table>
+    ${chain && signersTable(chain.records, words)}`
 }
 
 function chainRows({ records, trust }: NonNullable<ReportContent['chain']>, words: Words): readonly Part[] {
   const t = words.texts.rules
   const { read, genesis } = records
   const { draft, administrator, roll } = read.record
-  const { validators } = genesis.at(read.height)
   const named = (office: Office, keys: readonly Uint8Array[]): Html => listed(namesOf(genesis, office, keys))
   return [
     pair(t.network, foreign(trust.genesis.network)),
@@ -41,9 +41,18 @@ function chainRows({ records, trust }: NonNullable<ReportContent['chain']>, word
     pair(t.mustSign, t.someOf({ needed: draft.registrarThreshold, all: draft.registrars.length })),
     roll && pair(t.signed, named('registrar', roll.signers)),
     pair(t.needed, foreign(neededText(records, words))),
+  ]
+}
+
+/** Names the institutions that certify the record. Unlike the rules, they can change. */
+function signersTable({ read, genesis }: ElectionRecords, words: Words): Html {
+  const t = words.texts.rules
+  const { validators } = genesis.at(read.height)
+  const rows = [
     pair(t.institutions, listed(validators.map(({ name }) => name))),
     pair(t.certified, t.atHeight({ height: read.height, time: timeText(words, read.time) })),
   ]
+  return html`<h3>${t.now}</h3><table class="pairs"><tbody>${rows}</tbody></table>`
 }
 
 /** Says which trustees are needed to decrypt. English reports use the same sentence as the commands. */

@@ -2,6 +2,8 @@
  * Defines the style sheet for reports. It is designed for paper, with dark text on white and lines instead of
  * colours, so that nothing is lost on a black-and-white printer.
  */
+
+import { RESULT_STYLE } from '../../../client/drawing/index.ts'
 import type { Texts } from '../../locales/compiled/report.ts'
 
 /** The base CSS that all printed documents share. */
@@ -37,35 +39,29 @@ p { margin: .6em 0 }
 .note, small { font-size: 9pt; color: #333 }
 table { width: 100%; border-collapse: collapse; margin: .8em 0 1.4em }
 caption { text-align: start; font-weight: bold; padding: .2em 0 .4em }
-caption small { font-weight: normal }
+h3 small { font-weight: normal }
 th, td { text-align: start; vertical-align: top; padding: .32em 0; padding-inline-end: .7em; border-bottom: .5pt solid #999 }
 thead th { border-bottom: 1pt solid #111; vertical-align: bottom; overflow-wrap: normal }
 thead td { border-bottom: 1pt solid #111 }
 tbody th { font-weight: normal }
-tr, svg { break-inside: avoid }
+tr { break-inside: avoid }
 thead, tbody tr:first-child { break-after: avoid }
 tbody tr:first-child { break-before: avoid }
 .pairs th { width: 45% }
 .hashes th { width: 30% }
 .hashes th, .people th { min-width: 7em }
 .number { text-align: end; white-space: nowrap; font-variant-numeric: tabular-nums }
-.bar { width: 35%; padding-inline-end: 0 }
-svg { display: block; margin-top: .35em; border-left: 1pt solid #111 }
-rect { fill: #444 }
-.count td, .count th { padding-inline-end: .9em }
-.count .bar { width: 60% }
-.grades text { font-size: 8pt; text-anchor: middle }
-.grades line { stroke: #111; stroke-width: 2 }
 .short { white-space: nowrap; font-variant-numeric: tabular-nums }
 code { font: 8pt/1.4 "Liberation Mono", Consolas, monospace; overflow-wrap: anywhere }
-pre, svg { direction: ltr }
+pre { direction: ltr }
 [dir=rtl] .short { unicode-bidi: plaintext }
 pre { margin: .2em 0; white-space: pre-wrap }
 li { margin: .7em 0; break-inside: avoid }
-@media (min-width: 40em) { tbody th, .people td:not(:last-child), .count td:first-child {
+@media (min-width: 40em) { tbody th, .people td:not(:last-child) {
   overflow-wrap: break-word; max-width: 14em } }
 @media print { main { max-width: none; padding: 0 } h2 { margin-top: 1.8em } }
-`
+:root { --paper: #fff; --ink: #111; --accent: #111; --quiet: #333; --border: #888; --line: #999 }
+${RESULT_STYLE}`
 }
 
 /** Quotes a text as a CSS string. Characters that could end the string or the style sheet become spaces. */

@@ -1,12 +1,13 @@
 /** Provides the texts and formats that a report needs in one language. */
-import { type CountWords, PLAIN_ENGLISH } from '../../../client/counting/index.ts'
+
 import { type CustodyWords, ENGLISH_CUSTODY } from '../../../client/custody/index.ts'
 import { createFormat, type Format } from '../../../client/format/index.ts'
-import { loadTexts as loadCounting } from '../../locales/compiled/counting.ts'
+import { ENGLISH_VERDICTS, type VerdictWords } from '../../../client/verdict/index.ts'
 import { loadTexts as loadCustody } from '../../locales/compiled/custody.ts'
 import { loadTexts, TEXTS, type Texts } from '../../locales/compiled/report.ts'
 import { loadTexts as loadResults, TEXTS as RESULTS } from '../../locales/compiled/results.ts'
 import { type Language, localeOf } from '../../locales/index.ts'
+import { loadVerdictTexts } from '../../locales/verdict-texts.ts'
 import { type Html, html, visible } from '../html.ts'
 import { localTimeText, machineTimeZone } from '../local-time.ts'
 
@@ -15,7 +16,7 @@ export interface Words {
   /** The texts that a report shares with the observers' pages. */
   readonly results: typeof RESULTS
   readonly format: Format
-  readonly counting: CountWords
+  readonly verdicts: VerdictWords
   readonly custody: CustodyWords
 }
 
@@ -25,20 +26,19 @@ export const ENGLISH: Words = {
   texts: TEXTS,
   results: RESULTS,
   format,
-  counting: { ...PLAIN_ENGLISH, number: format.number },
+  verdicts: { ...ENGLISH_VERDICTS, format, name: isolated },
   custody: ENGLISH_CUSTODY,
 }
 
 export async function loadWords(language: Language = 'en'): Promise<Words> {
   if (language === 'en') return ENGLISH
   const format = createFormat(language)
-  const { number, names: all } = format
   return {
     texts: await loadTexts(language),
     results: await loadResults(language),
     format,
-    counting: { texts: await loadCounting(language), number, name: (name) => name, all },
-    custody: { texts: await loadCustody(language), number: String, name: isolated, all },
+    verdicts: { ...(await loadVerdictTexts(language)), format, name: isolated },
+    custody: { texts: await loadCustody(language), number: String, name: isolated, all: format.names },
   }
 }
 

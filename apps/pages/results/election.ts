@@ -8,17 +8,18 @@ import {
   type CertifiedElection,
   type CertifiedGenesis,
   custodyOf,
+  type Figures,
   keyHolder,
   lacksPaperVotes,
   readDescription,
   recordFigures,
-  resultModel,
   ticketSteps,
   trusteeViews,
 } from '../../../client/index.ts'
 import { equalBytes } from '../../../core/base/index.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../../../core/election/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
+import type { QuestionRule } from '../../../core/election/rules/index.ts'
 import {
   agreedTotals,
   allTrustees,
@@ -30,9 +31,9 @@ import {
 import { rangeValues } from '../../locales/index.ts'
 import { type Child, element, foreign } from '../parts/element.ts'
 import type { Screen } from '../parts/frame.ts'
-import { countOf } from './counting/place.ts'
-import { resultTables, turnoutTable } from './result.ts'
 import { translationsSection } from './translations.ts'
+import { turnoutParts } from './turnout.ts'
+import { drawnLater } from './verdict/place.ts'
 import { section, table, votingAddress, type Words, ways } from './words.ts'
 
 /**
@@ -51,7 +52,6 @@ export function electionScreen(words: Words, view: ElectionView): Screen {
   const { draft, phase, reason } = read.record
   const isMixing = phase === 'decrypting' && read.record.mixing !== undefined
   const figures = recordFigures(read.record)
-  const result = resultModel(figures)
   const description = readDescription(draft.description).text
   const exchange = exchangeIn(draft.questions)
   const isPartial = phase === 'tallied' && lacksPaperVotes(figures)
@@ -72,13 +72,17 @@ export function electionScreen(words: Words, view: ElectionView): Screen {
       exchange && element('p', {}, element('a', { href: `#${exchange.election}` }, texts.toElection)),
       reason !== undefined && element('p', {}, texts.reason({ reason })),
       section(texts.awaited, ...awaitedOf(words, view)),
-      figures.result && section(texts.result, ...resultTables(words, result)),
+      figures.result &&
+        section(
+          texts.result,
+          drawnLater(words, (drawer) => drawer.result(figures)),
+        ),
       actionsOf(words, read.record, exchange !== undefined),
       section(
         texts.turnout,
-        turnoutTable(words, result.turnout, exchange === undefined && read.record.board !== undefined),
+        ...turnoutParts(words, figures, exchange === undefined && read.record.board !== undefined),
       ),
-      figures.result === undefined && questionsSection(words, draft.questions),
+      figures.result === undefined && questionsSection(words, figures),
       exchange === undefined && translationsSection(words, read.record),
       section(
         texts.dates,
@@ -187,29 +191,33 @@ function awaitedOf({ texts, format, custody }: Words, { read, genesis }: Electio
   return lines.length === 0 ? [] : [element('ul', {}, ...lines.map((line) => element('li', {}, line)))]
 }
 
-/** Lists the questions and their possible answers. Used for an election that has no result. */
-export function questionsSection(words: Words, questions: readonly AnyQuestion[]): HTMLElement | undefined {
+/** Lists the questions with their rules and answers. Used for an election that has no result. */
+export function questionsSection(words: Words, { questions, rules }: Figures): HTMLElement | undefined {
   const { texts } = words
-  const [first] = questions
-  if (first !== undefined && isNumbers(first) && exchangeIn(questions) !== undefined)
-    return countOf(words, first)
-  const ruleOf = (question: AnyQuestion): Child => {
-    if (isNumbers(question)) return countOf(words, question)
-    return (
-      !isLists(question) &&
-      element(
-        'p',
-        {},
-        texts.rule({ ...rangeValues(question.min, question.max), isBlankAllowed: question.blank }),
-      )
-    )
+  if (exchangeIn(questions) !== undefined) return drawnLater(words, (drawer) => drawer.rule(questions[0]!))
+  const choiceOf = (question: AnyQuestion): Child => {
+    if (isNumbers(question) || isLists(question)) return undefined
+    const { min, max, blank } = question
+    return element('p', {}, texts.rule({ ...rangeValues(min, max), isBlankAllowed: blank }))
   }
-  const parts = questions.flatMap((question) => [
+  const parts = questions.flatMap((question, i) => [
     element('h3', {}, foreign(question.question)),
-    ruleOf(question),
-    element('ul', {}, ...question.answers.flat().map((answer) => element('li', {}, foreign(answer)))),
+    choiceOf(question),
+    (isNumbers(question) || rules !== undefined) &&
+      drawnLater(words, (drawer) => drawer.rule(question, rules?.questions[i])),
+    element(
+      'ul',
+      {},
+      ...question.answers.flat().map((answer, at) => answerItem(words, answer, at, rules?.questions[i])),
+    ),
   ])
   return section(texts.questions, ...parts)
+}
+
+/** Draws an answer, with its cost if it is a project of a budget. */
+function answerItem({ format }: Words, answer: string, at: number, rule: QuestionRule | undefined): Child {
+  const cost = rule?.kind === 'budget' && ` (${format.number(rule.costs[at]!)} ${rule.currency})`
+  return element('li', {}, foreign(answer), cost)
 }
 
 function keyHolders({ texts, custody }: Words, { read, genesis }: ElectionView): readonly Child[] {
@@ -254,7 +262,10 @@ function committee(
     all: format.number(names.length),
     isAll: draft.registrarThreshold === names.length,
   })
-  return [element('p', {}, rule), table([texts.registrar, texts.signature], rows)]
+  return [
+    element('p', {}, names.length === 1 ? texts.oneRegistrar : rule),
+    table([texts.registrar, texts.signature], rows),
+  ]
 }
 
 function registrarNames(keys: readonly Uint8Array[], genesis: CertifiedGenesis): readonly string[] {

@@ -9,15 +9,14 @@ import {
   custodyOf,
   isPaperMissing,
   pollFigures,
-  readDescription,
   recordFigures,
-  resultModel,
   turnoutOf,
 } from '../../../client/index.ts'
 import { element, foreign } from '../parts/element.ts'
 import type { Screen } from '../parts/frame.ts'
 import { questionsSection } from './election.ts'
-import { resultTables, turnoutTable } from './result.ts'
+import { quorumPart, turnoutParts } from './turnout.ts'
+import { drawnLater } from './verdict/place.ts'
 import { section, table, type Words, ways } from './words.ts'
 
 /** Draws the page of a poll. */
@@ -25,8 +24,8 @@ export function pollScreen(words: Words, poll: CertifiedPoll, genesis: Certified
   const { texts, format } = words
   const { name, electorates, isComplete, otherDescriptions } = poll
   const { record } = electorates[0]!.read
-  const figures = pollFigures(poll)
-  const sum = figures && resultModel(figures)
+  const first = recordFigures(record)
+  const sum = pollFigures(poll)
   const missing = electorates.filter((one) => one.result === undefined || isPaperMissing(one))
   const rows = electorates.map(({ name, read }) => {
     const { draft, phase, roll, board } = read.record
@@ -46,8 +45,7 @@ export function pollScreen(words: Words, poll: CertifiedPoll, genesis: Certified
   return {
     title: name,
     body: [
-      record.draft.description !== '' &&
-        element('p', { class: 'description' }, foreign(readDescription(record.draft.description).text)),
+      first.description !== '' && element('p', { class: 'description' }, foreign(first.description)),
       element('p', {}, texts.pollStory({ count: format.number(electorates.length) })),
       otherDescriptions &&
         element(
@@ -62,11 +60,14 @@ export function pollScreen(words: Words, poll: CertifiedPoll, genesis: Certified
             isComplete ? texts.pollResult : texts.partialResult,
             !isComplete &&
               element('p', {}, texts.withoutSome({ names: format.all(missing.map((one) => one.name)) })),
-            ...resultTables(words, sum),
-            turnoutTable(words, sum.turnout, true),
+            drawnLater(words, (drawer) => drawer.result(sum)),
           ),
+      section(
+        texts.turnout,
+        ...(sum === undefined ? [quorumPart(words, first)] : turnoutParts(words, sum, true)),
+      ),
       section(texts.electoratesHeading, table([texts.electorate, texts.phase, texts.turnout], rows)),
-      sum === undefined && questionsSection(words, record.draft.questions),
+      sum === undefined && questionsSection(words, first),
       ways(words),
     ],
   }

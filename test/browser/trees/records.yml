@@ -6,7 +6,7 @@
     - listitem: node-1 (trustee) registered its keys for the key ceremony.
     - listitem: node-1 (trustee) committed itself to its part of the election key.
     - listitem: node-1 (trustee) revealed its part of the election key, and dealt every trustee an encrypted share.
-    - listitem: node-1 (trustee) found its shares good, and published its public key share.
+    - listitem: node-1 (trustee) accepted its shares, and published its public key share.
     - listitem: The election key was made of the trustees’ parts.
     - listitem: registrar-1 (registrar) published a roll, with 4 voters.
     - listitem: registrar-1 (registrar) signed the roll.
@@ -18,7 +18,7 @@
     - listitem: registrar-2 (registrar) struck off 2 voters who voted on paper.
     - listitem: The voting ended with 2 ballots, of which 1 count; their encrypted sum was fixed.
     - listitem: node-1 (trustee) decrypted its part of the sum of all ballots.
-    - listitem: "Enough trustees had decrypted: the result was there."
+    - listitem: "Enough trustees had decrypted: the result was known."
     - listitem: registrar-1 (registrar) stated the count of 2 paper ballots.
     - listitem: registrar-2 (registrar) stated the count of 2 paper ballots.
   - group: Signatures, for experts

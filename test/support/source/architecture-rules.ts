@@ -84,6 +84,7 @@ const EXCEPTIONS: Readonly<Record<string, readonly string[]>> = {
 export const SECOND_DOORS: readonly string[] = [
   'client/counting/index.ts',
   'client/custody/index.ts',
+  'client/drawing/index.ts',
   'client/format/index.ts',
   'client/result/index.ts',
   'client/rules/index.ts',

@@ -1,14 +1,14 @@
 import { strict as assert } from 'node:assert'
 import { readCandidates, readChoice } from '../../../apps/cli/voting/typed-answers.ts'
 import { setLanguage, setTranslations } from '../../../apps/pages/parts/original.ts'
-import { countElements } from '../../../apps/pages/results/counting/elements.ts'
-import type { Words } from '../../../apps/pages/results/words.ts'
 import { COUNT_TEXTS } from '../../../client/counting/index.ts'
 import { createFormat } from '../../../client/format/index.ts'
 import { createChallenge, verifyChallenge } from '../../../client/voting/challenge.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import { recorded } from '../../../core/election/index.ts'
 import { createAnyElection, encryptAnyBallot, type NumbersQuestion } from '../../../core/election/internal.ts'
+import { observersHtml } from '../../support/client/observers-html.ts'
+import { figuresWith } from '../../support/client/sample-results.ts'
 import { seededRandom } from '../../support/ledger/ledger-builders.ts'
 import { aVotersElection, challengeOf, madeBallot } from '../../support/ledger/voters-election.ts'
 
@@ -37,25 +37,15 @@ describe('a device that encrypts an answer which the count leaves out', () => {
 })
 
 describe('an administrator who writes misleading texts', () => {
-  it('cannot rename the winner on the page of results by a translation', () => {
-    const texts: unknown[] = []
-    const node = { setAttribute: () => {}, append: (...all: readonly unknown[]) => texts.push(...all) }
-    Object.assign(globalThis, { document: { createElement: () => node } })
+  it('cannot rename the winner on the page of results by a translation', async () => {
     setTranslations({ en: { Ada: 'Ben', Ben: 'Ada' } })
     setLanguage('en')
     try {
-      const words = { format: createFormat('en') } as Words
-      countElements(words, COUNT_TEXTS, {
-        kind: 'numbers',
-        question: APPROVAL,
-        ballots: [[1, 0]],
-        hasPaper: false,
-      })
+      const page = await observersHtml(figuresWith(APPROVAL, { result: [[]], numbers: [[[1, 0]]] }))
+      assert.match(page, /Winner[^<]*Ada/)
     } finally {
-      Reflect.deleteProperty(globalThis, 'document')
       setTranslations({})
     }
-    assert.match(texts.map(String).find((text) => text.startsWith('Winner')) ?? '', /Ada/)
   })
 
   it('does not get the votes that are typed for a namesake', () => {

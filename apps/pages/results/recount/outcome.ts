@@ -12,16 +12,14 @@ import type { Screen } from '../../parts/frame.ts'
 import { pairs, table, type Words, ways } from '../words.ts'
 import type { Recounted } from './orders.ts'
 import { checkWords } from './running.ts'
-import { recountedVotes } from './votes.ts'
+import { recountedVotes, type Sources } from './votes.ts'
 
-/** The download links for the archive and its proofs, keyed by file extension. */
-export type Downloads = { readonly bel: string; readonly proofs?: string }
+/** The download links for the archive and the files beside it, keyed by file extension. */
+export type Downloads = { readonly bel: string; readonly proofs?: string; readonly companion?: string }
 
 /** The findings of a recount, and the certified record to compare them with. */
-export interface Outcome extends Recounted {
+export interface Outcome extends Recounted, Sources {
   readonly seconds: number
-  /** The certified record of the election, if the network has answered. */
-  readonly record?: ElectionRecord | undefined
   /**
    * Whether the only ballots missing from the archive are those of people who voted on paper. Undefined if
    * this was not checked.
@@ -43,12 +41,15 @@ export function outcomeScreen(words: Words, outcome: Outcome, again: () => void)
   const isOver = report.result !== undefined
   const counting = [recount.counting, format.number(counted)] as const
   const leftOut = record?.paper?.leftOut ?? 0
+  const saving = (ending: keyof Downloads, text: string): Child =>
+    download?.[ending] !== undefined &&
+    element('p', {}, element('a', { href: download[ending], download: `${election}.${ending}` }, text))
   return {
     title: name === '' ? recount.title : recount.titleOf({ election: name }),
     body: [
       verdictOf(words, outcome),
       ...limitsOf(words, report),
-      ...recountedVotes(words, report, record),
+      ...recountedVotes(words, outcome, isCertified(outcome)),
       ballots > 0 &&
         pairs([
           [recount.checked, format.number(ballots)],
@@ -64,14 +65,9 @@ export function outcomeScreen(words: Words, outcome: Outcome, again: () => void)
           isWhole && ` ${recount.noOther}`,
         ),
       checksOf(words, report),
-      download !== undefined &&
-        element('p', {}, element('a', { href: download.bel, download: `${election}.bel` }, recount.save)),
-      download?.proofs !== undefined &&
-        element(
-          'p',
-          {},
-          element('a', { href: download.proofs, download: `${election}.proofs` }, recount.saveProofs),
-        ),
+      saving('bel', recount.save),
+      saving('proofs', recount.saveProofs),
+      saving('companion', recount.saveCompanion),
       element('p', {}, element('a', { href: 'https://www.belenios.org/' }, recount.tool)),
       element('p', { class: 'actions' }, button(recount.again, again, { class: 'secondary' })),
       record !== undefined && element('p', {}, element('a', { href: `#${record.draft.uuid}` }, recount.back)),
@@ -80,7 +76,15 @@ export function outcomeScreen(words: Words, outcome: Outcome, again: () => void)
   }
 }
 
-function verdictOf({ texts: { recount } }: Words, { report, record, head }: Outcome): HTMLElement {
+/** Whether the archive is sound, and is exactly the one that the network has certified. */
+function isCertified({ report, record, head }: Outcome): boolean {
+  return (
+    report.ok && record !== undefined && differenceOf(record, report) === undefined && isLast(record, head)
+  )
+}
+
+function verdictOf({ texts: { recount } }: Words, outcome: Outcome): HTMLElement {
+  const { report, record } = outcome
   const panel = (isGood: boolean, title: string, ...more: readonly Child[]): HTMLElement =>
     element('section', { class: isGood ? 'panel' : 'mistakes' }, element('h2', {}, title), ...more)
   const isOver = report.result !== undefined
@@ -91,15 +95,15 @@ function verdictOf({ texts: { recount } }: Words, { report, record, head }: Outc
   const sound = report.unproven === undefined ? recount.sound : recount.soundUnproven
   if (record === undefined)
     return panel(true, isOver ? sound : recount.soundSoFar, element('p', {}, recount.alone))
-  const difference = differenceOf(record, report) ?? (isLast(record, head) ? undefined : '')
-  if (difference === undefined) return panel(true, isOver ? recount.agrees : recount.agreesSoFar)
+  if (isCertified(outcome)) return panel(true, isOver ? recount.agrees : recount.agreesSoFar)
+  const difference = differenceOf(record, report)
   // While voting is open, a file without a result might differ from the certified board simply because the
   // file is older.
   const isOpen = record.phase === 'open' && !isOver
   return panel(
     isOpen,
     recount.different,
-    difference !== '' && exact(difference),
+    difference !== undefined && exact(difference),
     isOpen && element('p', {}, recount.earlier),
   )
 }

@@ -2,6 +2,7 @@
  * Leads a visitor through a recount: choosing the archive, watching the progress, and reading the outcome.
  */
 import { isUuid } from '../../../../core/election/index.ts'
+import { MAX_COMPANION_BYTES } from '../../../../core/election/rules/index.ts'
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
 import { element } from '../../parts/element.ts'
 import type { Frame, Screen } from '../../parts/frame.ts'
@@ -94,9 +95,12 @@ export function openRecount({ words, frame, network, problem, record }: RecountP
       show({ ...recounted, download, isWhole, record: certified.record })
     })
 
-  const recountFile = (archive: File, extraFiles: ExtraFiles): Promise<void> =>
+  const recountFile = (archive: File, { companion, ...extraFiles }: ExtraFiles): Promise<void> =>
     runWithProgress(async (onProgress, signal) => {
-      const recounted = await timed(recount(archive, { onProgress, signal, ...extraFiles }))
+      const recounted = {
+        ...(await timed(recount(archive, { onProgress, signal, ...extraFiles }))),
+        companion: companion && (await readCompanion(companion)),
+      }
       const { election } = recounted.report
       const asking = isUuid(election) ? certifiedRecord(election) : undefined
       const early = await Promise.race([asking, waited(RECORD_WAIT_MS)])
@@ -130,8 +134,20 @@ export function openRecount({ words, frame, network, problem, record }: RecountP
   return leave
 }
 
-function downloadsOf({ archive, proofs }: Loaded): Downloads {
-  return { bel: URL.createObjectURL(archive), ...(proofs && { proofs: URL.createObjectURL(proofs) }) }
+function downloadsOf({ archive, proofs, certified }: Loaded): Downloads {
+  const { companion } = certified.record
+  return {
+    bel: URL.createObjectURL(archive),
+    ...(proofs && { proofs: URL.createObjectURL(proofs) }),
+    ...(companion !== undefined && {
+      companion: URL.createObjectURL(new Blob([companion], { type: 'application/octet-stream' })),
+    }),
+  }
+}
+
+/** Reads a companion's file. A file that is too large is cut off, and then fails the check of its hash. */
+async function readCompanion(file: Blob): Promise<Uint8Array> {
+  return new Uint8Array(await file.slice(0, MAX_COMPANION_BYTES + 1).arrayBuffer())
 }
 
 /** Awaits a recount, and adds its duration in seconds to the result. */

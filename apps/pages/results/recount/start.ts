@@ -16,7 +16,7 @@ export function titleOf({ texts: { recount } }: Words, record: ElectionRecord | 
 }
 
 /** The optional files that can accompany an archive. */
-export type ExtraFiles = Pick<RecountOptions, 'hints' | 'proofs'>
+export type ExtraFiles = Pick<RecountOptions, 'hints' | 'proofs'> & { readonly companion?: Blob | undefined }
 
 /** The state and the actions of the first screen. */
 export interface Start {
@@ -37,15 +37,16 @@ export function startScreen(
   const { texts, format } = words
   const { recount } = texts
   /**
-   * Finds the archive among the chosen files and recounts it. Also uses the hints and proofs files if the
-   * visitor chose them.
+   * Finds the archive among the chosen files and recounts it. Also uses the hints, proofs and companion if
+   * the visitor chose them.
    */
   const take = (files: FileList | null | undefined): void => {
     const all = [...(files ?? [])]
     const hints = all.find(({ name }) => name.endsWith('.hints'))
     const proofs = all.find(({ name }) => /proofs(\.json)?$/.test(name))
-    const archive = all.find((file) => file !== hints && file !== proofs) ?? all[0]
-    if (archive !== undefined) void recountFile(archive, { hints, proofs })
+    const companion = all.find(({ name }) => /companion(\.json)?$/.test(name))
+    const archive = all.find((file) => ![hints, proofs, companion].includes(file)) ?? all[0]
+    if (archive !== undefined) void recountFile(archive, { hints, proofs, companion })
   }
   const choose = (event: Event): void => take((event.target as HTMLInputElement).files)
   const drop = (event: DragEvent): void => {

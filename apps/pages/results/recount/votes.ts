@@ -1,45 +1,61 @@
-/** Draws the votes that a recount found, for questions of any type. */
-import {
-  claimedResult,
-  hasPaperBallots,
-  recordFigures,
-  splitVotes,
-  voteRows,
-} from '../../../../client/index.ts'
+/** Draws the result that a recount found, and its votes beside the certified ones. */
+import { auditFigures, checkCompanion, type Figures, recordFigures } from '../../../../client/index.ts'
 import type { AuditReport } from '../../../../core/election/audit/index.ts'
 import { isNumbers } from '../../../../core/election/index.ts'
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
-import { countPlace } from '../counting/place.ts'
-import { type Column, voteTable } from '../result.ts'
-import type { Words } from '../words.ts'
+import { type Child, element } from '../../parts/element.ts'
+import { drawnLater } from '../verdict/place.ts'
+import { section, type Words } from '../words.ts'
+
+/** The sources of a recount's figures. */
+export interface Sources {
+  readonly report: AuditReport
+  /** The certified record of the election, if the network has answered. */
+  readonly record?: ElectionRecord | undefined
+  /** The content of the companion's file, if the visitor chose one. */
+  readonly companion?: Uint8Array | undefined
+}
 
 /**
- * Draws a table for each question, with the recounted votes next to the certified ones. For a question with
- * rankings or grades, draws an explanation of the count instead, based on the ballots that the recount found.
+ * Draws the result of a recount. `isCertified` says that the archive is sound and is that of the record. Only
+ * then does the result use the record's rules and paper ballots.
  */
-export function recountedVotes(
-  words: Words,
-  report: AuditReport,
-  record: ElectionRecord | undefined,
-): readonly HTMLElement[] {
-  const certified = record?.result
-  const hasPaper = record && hasPaperBallots(recordFigures(record))
-  const { recount } = words.texts
+export function recountedVotes(words: Words, sources: Sources, isCertified: boolean): readonly Child[] {
+  const { texts } = words
+  const { record } = sources
+  const found = archiveFigures(sources)
+  const certified = record && recordFigures(record)
+  let shown = found
+  if (certified !== undefined) shown = isCertified ? certified : { ...found, gap: 'unverified' }
+  return [
+    shown.result &&
+      section(
+        texts.result,
+        shown.gap === 'rules' && !isCertified && element('p', {}, texts.recount.companionMissing),
+        drawnLater(words, (drawer) => drawer.result(shown, isCertified ? 'network' : 'archive')),
+        drawnLater(words, (drawer) => drawer.turnout(shown)),
+        shown.paper?.totals && element('p', {}, texts.paperUnchecked),
+      ),
+    certified?.result && section(texts.recount.comparison, ...comparisons(words, found, certified)),
+  ]
+}
+
+function archiveFigures({ report, companion: file }: Sources): Figures {
   const questions = report.outcomes.map(({ question }) => question)
-  const { result, numbers } = splitVotes(questions, claimedResult(report))
+  const { companion } = checkCompanion({ description: report.description ?? '', questions }, file)
+  return auditFigures(report, companion)
+}
+
+function comparisons(words: Words, found: Figures, certified: Figures): readonly Child[] {
+  const { recount } = words.texts
   const counts = [
-    [recount.recounted, result],
-    [recount.certified, certified],
+    [recount.recounted, found.result],
+    [recount.certified, certified.result],
   ] as const
-  if (result === undefined && certified === undefined) return []
-  return questions.flatMap((question, i) => {
-    if (isNumbers(question)) {
-      const ballots = numbers?.[i]
-      return ballots === undefined ? [] : countPlace(words, { kind: 'numbers', question, ballots, hasPaper })
-    }
-    const columns = counts.flatMap(([heading, votes]): Column | [] =>
-      votes === undefined ? [] : { heading, votesOf: ({ choice }) => votes[i]?.[choice] ?? 0n },
+  return found.questions.map((question, i) => {
+    const columns = counts.flatMap(([heading, result]) =>
+      result ? [{ heading, votes: result[i] ?? [] }] : [],
     )
-    return voteTable(words, { kind: 'votes', question, rows: voteRows(question) }, columns)
+    return !isNumbers(question) && drawnLater(words, (drawer) => drawer.comparison(question, columns))
   })
 }

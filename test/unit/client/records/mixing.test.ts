@@ -130,7 +130,7 @@ describe('an election whose ballots are shuffled', () => {
         'trustee 1 shuffled the ballots',
         'trustee 1 decrypted its part of the shuffled ballots',
         'trustee 2 decrypted its part of the shuffled ballots',
-        'Enough trustees had decrypted: the result was there',
+        'Enough trustees had decrypted: the result was known',
       ],
     )
     assert.deepEqual(

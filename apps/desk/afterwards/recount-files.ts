@@ -1,0 +1,80 @@
+/** Offers the files with which other programs can count rankings, grades and budgets again. */
+import type { Figures } from '../../../client/index.ts'
+import { type DecidedQuestion, type Decision, decide } from '../../../client/verdict/index.ts'
+import { utf8 } from '../../../core/base/index.ts'
+import type { Texts } from '../../locales/compiled/desk.ts'
+import { electionPabulib } from '../../office/budgets/write.ts'
+import { KINDS } from '../../office/counting/kinds.ts'
+import { ballotsBlt, ballotsCsv } from '../../office/counting/write.ts'
+import { foreign, type Html, html } from '../../office/html.ts'
+import { link, list, paragraph, stack } from '../frame/components.ts'
+import type { Answer } from '../page.ts'
+
+interface RecountFile {
+  readonly name: string
+  readonly question: string
+  readonly write: () => string
+}
+
+/** Lists the files as links; undefined if there are none. `addressOf` gets the name of a file. */
+export function recountFilesHtml(
+  texts: Texts,
+  figures: Figures,
+  addressOf: (name: string) => string,
+): Html | undefined {
+  const links = recountFiles(figures).map(
+    ({ name, question }) => html`${link(addressOf(name), name)} (${foreign(question)})`,
+  )
+  return links.length === 0
+    ? undefined
+    : stack([paragraph(texts.afterwards.result.otherPrograms), list(links)])
+}
+
+/** Returns the download of a file; undefined if the result has no file of this name. */
+export function recountDownload(figures: Figures, name: string | undefined): Answer | undefined {
+  if (name === undefined) return undefined
+  const file = recountFiles(figures).find((one) => one.name === name)
+  return file && { content: utf8(file.write()), type: 'application/octet-stream', saveAs: file.name }
+}
+
+function recountFiles(figures: Figures): readonly RecountFile[] {
+  const decision = decide(figures)
+  return decision.questions.flatMap((one, i) =>
+    Object.entries(writersOf(one, decision, figures)).map(([ending, write]) => ({
+      name: `question-${i + 1}.${ending}`,
+      question: one.question.question,
+      write,
+    })),
+  )
+}
+
+/**
+ * Returns the writers of a question's files, by their endings. A question without a verdict has none, because
+ * another program would name winners from them.
+ */
+function writersOf(
+  one: DecidedQuestion,
+  { turnout }: Decision,
+  { uuid, voted }: Figures,
+): Readonly<Record<string, RecountFile['write']>> {
+  const { rule, verdict } = one
+  const title = one.question.question
+  if (one.kind === 'numbers') {
+    if (verdict.kind !== 'count') return {}
+    const content = { ...verdict.counted, ballots: one.ballots, title }
+    const isRanked = KINDS[content.method] === 'places'
+    return { ...(isRanked && { blt: () => ballotsBlt(content)! }), csv: () => ballotsCsv(content) }
+  }
+  if (rule.kind !== 'budget' || verdict.kind !== 'budget') return {}
+  const budget = {
+    title,
+    election: uuid,
+    answers: one.question.answers.flat(),
+    rule,
+    votes: one.rows.filter(({ kind }) => kind !== 'blank').map(({ sum }) => sum),
+    ballots: voted + Number(turnout.ballots.paper ?? 0n),
+    isWeighted: turnout.weights !== undefined,
+    verdict,
+  }
+  return { pb: () => electionPabulib(budget) }
+}

@@ -1,0 +1,14 @@
+/** Writes the drawing of a result as HTML, for reports and for the clerk's desk. */
+import type { Drawing } from '../../../client/drawing/index.ts'
+import { foreign, type Html, html } from '../html.ts'
+import { lineHtml } from './custody.ts'
+
+/** Writes a drawing. Escapes all texts and all values of attributes. */
+export function drawingHtml(drawing: Drawing): Html {
+  if (typeof drawing === 'string') return lineHtml(drawing)
+  if ('foreign' in drawing) return foreign(drawing.foreign)
+  if (!('tag' in drawing)) return html`${drawing.map(drawingHtml)}`
+  const { tag, attributes, children } = drawing
+  const written = Object.entries(attributes).map(([name, value]) => html` ${name}="${value}"`)
+  return html`<${tag}${written}>${drawingHtml(children)}</${tag}>`
+}

@@ -1,0 +1,37 @@
+/** Draws the turnout of an election or a poll. */
+import { type Figures, turnoutOf } from '../../../client/index.ts'
+import type { Child } from '../parts/element.ts'
+import { drawnLater } from './verdict/place.ts'
+import { pairs, type Words } from './words.ts'
+
+/**
+ * Draws the turnout and the quorum as sentences, and then the numbers behind them. `isOpened` says whether
+ * voting has begun.
+ */
+export function turnoutParts(words: Words, figures: Figures, isOpened: boolean): readonly Child[] {
+  const { texts, format } = words
+  const { roll, voters, ballots, cast } = turnoutOf(figures)
+  if (roll === undefined) return [quorumPart(words, figures)]
+  const people = (count: bigint): string => (count === 0n ? texts.nobody : format.number(count))
+  const { electronic, paper = 0n, sum } = voters
+  const rows: (readonly [string, Child])[] = [[texts.voters, format.number(roll)]]
+  if (isOpened)
+    rows.push(
+      [texts.voted, people(sum)],
+      [texts.votedElectronically, paper > 0n && people(electronic)],
+      [texts.votedOnPaper, paper > 0n && people(paper)],
+      [texts.paperBallots, ballots.paper !== undefined && format.number(ballots.paper)],
+      [texts.ballots, cast > electronic && format.number(cast)],
+    )
+  const hasTurnout = isOpened && sum > 0n
+  return [
+    hasTurnout ? drawnLater(words, (drawer) => drawer.turnout(figures)) : quorumPart(words, figures),
+    pairs(rows),
+  ]
+}
+
+/** States the quorum and the number of eligible voters, if the rules have them. */
+export function quorumPart(words: Words, { rules }: Figures): Child {
+  if (rules?.quorum === undefined && rules?.eligible === undefined) return undefined
+  return drawnLater(words, (drawer) => drawer.quorum(rules))
+}

@@ -1,0 +1,138 @@
+/** Draws rules and results as DOM nodes. */
+import { methodText, tieRules } from '../../../../client/counting/index.ts'
+import { type Drawing, drawQuestion, drawVotes, paragraphs } from '../../../../client/drawing/index.ts'
+import { type Figures, rowName, type VotesResult, voteRows } from '../../../../client/result/index.ts'
+import { quorumLines, ruleLines } from '../../../../client/rules/index.ts'
+import {
+  countWordsOf,
+  decide,
+  type ResultView,
+  resultView,
+  type VerdictWords,
+} from '../../../../client/verdict/index.ts'
+import { type AnyQuestion, isNumbers } from '../../../../core/election/index.ts'
+import type { QuestionRule, Rules } from '../../../../core/election/rules/index.ts'
+import { loadVerdictTexts } from '../../../locales/verdict-texts.ts'
+import { element, foreign, inOrder } from '../../parts/element.ts'
+import { translationOf } from '../../parts/original.ts'
+import type { Words } from '../words.ts'
+
+export type Nodes = readonly (Node | string)[]
+
+/** A column of a question's votes, in the order of the tally. */
+export interface Column {
+  readonly heading: string
+  readonly votes: readonly bigint[]
+}
+
+/** Draws in one language. */
+export interface Drawer {
+  /** Draws each question with its verdict and its figures. */
+  result(figures: Figures, source?: 'network' | 'archive'): Nodes
+  /** Says how many people voted, and how many the quorum needs. */
+  turnout(figures: Figures): Nodes
+  /** Says how a question will be counted and decided. */
+  rule(question: AnyQuestion, rule?: QuestionRule): Nodes
+  quorum(rules: Rules): Nodes
+  /** Draws several counts of one question side by side, in the order of the ballot. */
+  comparison(question: VotesResult['question'], columns: readonly Column[]): Nodes
+}
+
+/** Loads the texts of a language, and returns its drawer. */
+export async function loadDrawer({ language, format }: Pick<Words, 'language' | 'format'>): Promise<Drawer> {
+  const words: VerdictWords = { ...(await loadVerdictTexts(language)), format, name: translated }
+  // Counting rankings can take seconds, so the turnout uses the view that was made for the result.
+  const views = new WeakMap<Figures, ResultView>()
+  return {
+    result: (figures, source) => {
+      const view = resultView(decide(figures, source), words)
+      views.set(figures, view)
+      return view.questions.flatMap((one) => headed(one.question, drawQuestion(one)))
+    },
+    turnout: (figures) => {
+      const view = views.get(figures) ?? resultView(decide(figures), words)
+      return nodesOf(paragraphs(view.turnout))
+    },
+    rule: (question, rule) =>
+      nodesOf(paragraphs([...methodLines(question, words), ...ruleLines(question, rule, words)])),
+    quorum: (rules) => nodesOf(paragraphs(quorumLines(rules, words))),
+    comparison: (question, columns) => headed(question.question, drawComparison(question, columns, words)),
+  }
+}
+
+function headed(question: string, drawing: Drawing): Nodes {
+  return [element('h3', {}, foreign(question)), ...nodesOf(drawing)]
+}
+
+function methodLines(question: AnyQuestion, words: VerdictWords): readonly string[] {
+  if (!isNumbers(question)) return []
+  const counting = countWordsOf(words)
+  return [methodText(question, counting) ?? words.counting.noMethod, ...tieRules(question, counting)]
+}
+
+function drawComparison(
+  question: VotesResult['question'],
+  columns: readonly Column[],
+  { verdict: t, format }: VerdictWords,
+): Drawing {
+  return drawVotes(question.question, {
+    heading: t.columns.answer,
+    columns: columns.map(({ heading }) => heading),
+    rows: voteRows(question).map((row) => ({
+      kind: row.kind,
+      name: rowName(row, t.blank),
+      isWinner: false,
+      cells: columns.map(({ votes }) => format.number(votes[row.choice] ?? 0n)),
+    })),
+    lines: [],
+  })
+}
+
+const HTML = 'http://www.w3.org/1999/xhtml'
+const SVG = 'http://www.w3.org/2000/svg'
+
+/**
+ * The roles of a table's parts, by tag or scope. Without them, Safari 16 no longer presents a table to screen
+ * readers once the style for narrow windows has changed its layout.
+ */
+const ROLES: Readonly<Record<string, string>> = {
+  table: 'table',
+  thead: 'rowgroup',
+  tbody: 'rowgroup',
+  tr: 'row',
+  td: 'cell',
+  col: 'columnheader',
+  row: 'rowheader',
+}
+
+function nodesOf(drawing: Drawing, outer: string = HTML): Nodes {
+  if (typeof drawing === 'string') return [drawing]
+  if ('foreign' in drawing) return [foreign(drawing.foreign)]
+  if (!('tag' in drawing)) return drawing.flatMap((part) => nodesOf(part, outer))
+  const { tag, attributes, children } = drawing
+  const namespace = tag === 'svg' ? SVG : outer
+  const made = document.createElementNS(namespace, tag)
+  const role = ROLES[attributes.scope ?? tag]
+  if (role !== undefined) made.setAttribute('role', role)
+  for (const [name, value] of Object.entries(attributes)) made.setAttribute(name, value)
+  made.append(...nodesOf(children, namespace))
+  return [made]
+}
+
+/**
+ * Formats a name for display. A name that has a translation appears as "translation (name)". Unicode isolates
+ * preserve the writing direction of each part.
+ */
+function translated(name: string): string {
+  const translation = translationOf(name)?.text
+  if (translation !== undefined) return `${isolated(translation)} (${isolated(name)})`
+  return /^\d+$/.test(name) ? name : isolated(name)
+}
+
+/**
+ * Wraps a text in Unicode bidirectional isolates. Also removes direction marks from the text, because those
+ * marks could reorder the names that follow.
+ */
+function isolated(text: string): string {
+  return `\u2068${inOrder(text).replace(/[\n\x85\u2029]/g, ' ')}\u2069`
+}

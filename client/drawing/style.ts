@@ -1,0 +1,92 @@
+/**
+ * Defines the style sheet of drawings. Reports embed it, and the build adds it to the styles of the desk and
+ * the observers' page. Each of them defines the colours that it uses. No meaning depends on a colour alone.
+ */
+
+const TEXT = `
+.decision { margin-block-end: 2.5em }
+.decision p { margin-block: 0 .5em; overflow-wrap: anywhere }
+.headline { margin-block: .6em .8em; padding-inline-start: .7em; border-inline-start: .3em solid var(--accent);
+  font-size: 1.2em; line-height: 1.3; break-inside: avoid; break-after: avoid }
+.headline p { margin-block: .25em }
+.headline:lang(ja) { word-break: auto-phrase }
+.small-print { margin-block-start: 1em; font-size: .85em; color: var(--quiet) }
+.small-print p { margin-block-end: .2em }
+.outcome { display: inline-block; padding-inline: .45em; border: 1px dashed; border-radius: .3em;
+  font-size: .78em; font-weight: 400 }
+.is-winner .outcome { border-style: solid; color: var(--accent); font-weight: 600 }
+`
+
+const TABLES = `
+.votes { margin-block: .8em .6em }
+.votes tr { break-inside: avoid }
+.votes :is(th, td) { padding-block: .45em; padding-inline: 0 }
+.votes thead th { font-size: .85em; vertical-align: bottom }
+.votes tbody th { inline-size: 100%; min-inline-size: 8em; max-inline-size: none; overflow-wrap: anywhere }
+.votes .number { padding-inline-start: .9rem; white-space: nowrap }
+.votes thead .number { white-space: normal; word-break: keep-all }
+.votes :is(.is-winner, .is-list) th { font-weight: 600 }
+.votes .is-candidate th { padding-inline-start: 1.2em }
+.votes :is(.is-blank, .is-invalid) { color: var(--quiet) }
+.scrolled { overflow-x: auto; margin-block: 1em }
+.scrolled table { margin: 0; font-size: .9em }
+.scrolled caption { max-inline-size: calc(100vw - 2.5rem) }
+.scrolled :is(th, td) { padding-inline-end: .9em; overflow-wrap: break-word; max-inline-size: 12em;
+  white-space: normal; word-break: keep-all }
+@media print { .scrolled { overflow: visible } .scrolled th { overflow-wrap: anywhere } }
+`
+
+/**
+ * In a narrow window, a row's numbers move below its bar, each with its column's heading. The second
+ * `content` hides that copy from screen readers.
+ */
+const NARROW = `
+@media screen and (max-width: 44em) {
+  .votes, .votes tbody { display: block }
+  .votes thead { position: absolute; inline-size: 1px; block-size: 1px; overflow: hidden; clip-path: inset(50%) }
+  .votes tbody tr { display: flex; flex-wrap: wrap; gap: 0 1em; padding-block: .55em;
+    border-block-end: 1px solid var(--line) }
+  .votes tbody tr :is(th, td.number) { padding: 0; border: 0; white-space: normal }
+  .votes tbody .is-candidate { padding-inline-start: 1.2em }
+  .votes td:empty { position: absolute }
+  .votes td:not(:empty)::before { content: attr(data-column); content: attr(data-column) / "";
+    margin-inline-end: .4em; font-size: .8em; color: var(--quiet) }
+}
+`
+
+const PICTURES = `
+.decision figure { margin: 1.2em 0 }
+.decision figcaption { margin-block-end: .5em; font-weight: 600; break-after: avoid }
+.decision svg { display: block; inline-size: 100%; block-size: 1.1em; overflow: visible; direction: ltr }
+.decision line { stroke: var(--ink); stroke-width: 2 }
+.decision .halo { stroke: var(--paper); stroke-width: 4 }
+.bar { color: var(--border) }
+.is-winner .bar { color: var(--accent) }
+[dir=rtl] .bar { transform: scaleX(-1) }
+.bar .track { fill: var(--line); fill-opacity: .3 }
+.bar .filled { fill: currentColor }
+.bar .gained { fill: var(--paper); stroke: currentColor }
+.line-key { padding-inline-start: .5em; border-inline-start: 2px solid; font-size: .85em; line-height: 1.3;
+  break-before: avoid }
+.seats { display: flex; flex-wrap: wrap; gap: .8em 1.6em; margin-block: 1.2em; font-size: .85em }
+.seats > div { max-inline-size: min(100%, 26.1em); overflow-wrap: anywhere; break-inside: avoid }
+.dots { display: flex; flex-wrap: wrap; gap: .2em; margin-block-end: .2em }
+.dots span { inline-size: 1.1em; block-size: 1.1em; border: 1px solid; border-radius: 50% }
+.is-won .dots span { border: .55em solid var(--accent); background: var(--accent); print-color-adjust: exact }
+.is-undecided .dots span { border: 2px dashed }
+.rounds { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(100%, 17em), 1fr)); gap: 1em 2em;
+  font-size: .9em }
+.rounds > div, .runner { break-inside: avoid }
+.round { border-block-end: 1px solid var(--line); font-weight: 600 }
+.runner { display: grid; grid-template-columns: minmax(0, 1fr) auto; column-gap: 1em; margin-block-end: .5em;
+  overflow-wrap: anywhere }
+.runner :is(svg, small) { grid-column: 1 / -1 }
+.decision .grades { block-size: 1.6em }
+.grades rect { fill: var(--accent); stroke: var(--paper) }
+.grades text { fill: var(--ink); font-size: .85em; text-anchor: middle }
+@media (forced-colors: active) {
+  .decision { --ink: CanvasText; --accent: CanvasText; --border: GrayText; --paper: Canvas }
+}
+`
+
+export const RESULT_STYLE: string = TEXT + TABLES + NARROW + PICTURES

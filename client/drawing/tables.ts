@@ -1,0 +1,74 @@
+/** Draws the tables of a result. */
+import type { TablePart } from '../counting/parts.ts'
+import type { VotesRow, VotesTable } from '../verdict/index.ts'
+import { drawBar, drawLineKey } from './pictures.ts'
+import { type Drawing, draw } from './tree.ts'
+
+/** Maximum number of numeric columns that fit on a sheet of paper. */
+const MAX_COLUMNS = 8
+
+/** Draws the votes of a question, with a bar below each name. Screen readers name the table by `question`. */
+export function drawVotes(question: string, table: Omit<VotesTable, 'notes'>): Drawing {
+  const { heading, columns, rows, lines } = table
+  const places = lines.map(({ percent }) => percent)
+  const body = rows.map((row) =>
+    draw(
+      'tr',
+      { class: row.isWinner ? `is-${row.kind} is-winner` : `is-${row.kind}` },
+      nameCell(row, places),
+      row.cells.map((cell, i) => draw('td', { class: 'number', 'data-column': columns[i]! }, cell)),
+    ),
+  )
+  return [
+    draw(
+      'table',
+      { class: 'votes', 'aria-label': question },
+      drawHead([heading], columns),
+      draw('tbody', {}, body),
+    ),
+    [...lines].sort((one, other) => one.percent - other.percent).map(({ label }) => drawLineKey(label)),
+  ]
+}
+
+function nameCell({ kind, name, mark, bar }: VotesRow, lines: readonly number[]): Drawing {
+  const isChoice = kind !== 'blank' && kind !== 'invalid'
+  return draw(
+    'th',
+    { scope: 'row' },
+    isChoice ? { foreign: name } : name,
+    mark !== undefined && [' ', draw('span', { class: 'outcome' }, mark)],
+    bar !== undefined && drawBar(bar, isChoice ? lines : []),
+  )
+}
+
+function drawHead(texts: readonly string[], numbers: readonly string[]): Drawing {
+  const cells = [
+    texts.map((name) => draw('th', { scope: 'col' }, name)),
+    numbers.map((name) => draw('th', { scope: 'col', class: 'number' }, name)),
+  ]
+  return draw('thead', {}, draw('tr', {}, cells))
+}
+
+/**
+ * Draws a table of a count. If it is too wide for paper, it becomes several tables that repeat the text
+ * columns. In a narrow window each one scrolls sideways, also by keyboard.
+ */
+export function drawCountTable({ caption, head, rows, texts }: TablePart): Drawing {
+  const tables: Drawing[] = []
+  for (let from = texts; from < head.length || tables.length === 0; from += MAX_COLUMNS) {
+    const body = rows.map((row) =>
+      draw(
+        'tr',
+        {},
+        row.slice(0, texts).map((cell) => draw('th', { scope: 'row' }, cell)),
+        row.slice(from, from + MAX_COLUMNS).map((cell) => draw('td', { class: 'number' }, cell)),
+      ),
+    )
+    const heads = drawHead(head.slice(0, texts), head.slice(from, from + MAX_COLUMNS))
+    const table = draw('table', {}, draw('caption', {}, caption), heads, draw('tbody', {}, body))
+    tables.push(
+      draw('div', { class: 'scrolled', tabindex: '0', role: 'group', 'aria-label': caption }, table),
+    )
+  }
+  return tables
+}

@@ -1,0 +1,25 @@
+/** Draws a result with the code of the observers' page, without a browser. */
+import { loadDrawer } from '../../../apps/pages/results/verdict/drawer.ts'
+import { createFormat } from '../../../client/format/index.ts'
+import type { Figures } from '../../../client/index.ts'
+
+function anElement(tag: string): object {
+  const children: unknown[] = []
+  return {
+    setAttribute: () => {},
+    append: (...more: unknown[]) => children.push(...more),
+    toString: () => `<${tag}>${children.join('')}</${tag}>`,
+  }
+}
+
+/** Returns the result and the turnout in English, as HTML without attributes. */
+export async function observersHtml(figures: Figures): Promise<string> {
+  const drawer = await loadDrawer({ language: 'en', format: createFormat('en') })
+  const createElementNS = (_: string, tag: string): object => anElement(tag)
+  Object.assign(globalThis, { document: { createElement: anElement, createElementNS } })
+  try {
+    return [...drawer.result(figures), ...drawer.turnout(figures)].join('')
+  } finally {
+    Reflect.deleteProperty(globalThis, 'document')
+  }
+}

@@ -1,0 +1,119 @@
+/** The verdict at the desk, in its notice and files, in the report and on the observers' page. */
+import assert from 'node:assert/strict'
+import { stateOf } from '../../../../apps/desk/afterwards/journal.ts'
+import { recountDownload } from '../../../../apps/desk/afterwards/recount-files.ts'
+import { noticeText, resultHtml, resultTable } from '../../../../apps/desk/afterwards/tables.ts'
+import { TEXTS } from '../../../../apps/locales/compiled/desk.ts'
+import { readList } from '../../../../apps/office/reading/read.ts'
+import { figuresOf, type ReportContent } from '../../../../apps/office/report/figures.ts'
+import { resultSections } from '../../../../apps/office/report/result.ts'
+import { ENGLISH } from '../../../../apps/office/report/words.ts'
+import type { Figures } from '../../../../client/index.ts'
+import { fromUtf8, unwrap } from '../../../../core/base/index.ts'
+import type { ElectionRecord, PaperPile } from '../../../../core/ledger/index.ts'
+import { observersHtml } from '../../../support/client/observers-html.ts'
+import { aRunoff, SAMPLES } from '../../../support/client/sample-results.ts'
+import { aTalliedStage, stageRecord } from '../../../support/ledger/ceremony-stage.ts'
+import { DETAILED_TOTALS } from '../../../support/ledger/companions.ts'
+
+function textOf(html: string): string {
+  return html.replace(/<\/?(?:bdi|span)[^>]*>|[\u2068\u2069]/g, '').replace(/(?:<[^>]*>|\s)+/g, ' ')
+}
+
+async function screensOf(figures: Figures): Promise<readonly string[]> {
+  const { questions, turnout } = resultSections(figures)
+  const desk = await resultHtml(TEXTS, figures)
+  const notice = await noticeText(TEXTS, figures, 'May')
+  return [desk.text, notice, questions.text + turnout.text, await observersHtml(figures)].map(textOf)
+}
+
+function download(figures: Figures, name: string): string | undefined {
+  const answer = recountDownload(figures, name) as { readonly content: Uint8Array } | undefined
+  return answer && fromUtf8(answer.content)
+}
+
+describe('the screens of a result', () => {
+  const expected = [
+    ['tie', /Ada and Ben are elected\..*Cy and ليلى are tied for 1 seat.*250.*190.*120.*120.*30/],
+    ['motion', /The motion is carried\..*exactly 2\/3/],
+    ['quorum', /the quorum was not reached.*Turnout: 300 of 600 eligible voters \(50\.0%\)/],
+    ['lists', /Red wins 83 seats.*131.*97.*61.*11/],
+    ['budget', /Funded: Park and Library\..*Left: 750,000 EUR.*210.*Turnout: 340 of 500/],
+    ['ranking', /Winner: Ben.*Paper ballots in this count: 40/],
+  ] as const
+  for (const [name, pattern] of expected)
+    it(`all say the verdict and then its figures: ${name}`, async () => {
+      for (const text of await screensOf(SAMPLES[name])) assert.match(text, pattern)
+    })
+
+  it('name no winner and offer no file if the record has failed a check', async () => {
+    for (const sample of Object.values(SAMPLES)) {
+      const figures = { ...sample, gap: 'unverified' } as const
+      for (const text of await screensOf(figures)) {
+        assert.match(text, /the record has failed a check/)
+        assert.doesNotMatch(text, /Ben are elected|Winner|is carried\.|Red wins|Funded:/)
+      }
+      for (const ending of ['blt', 'csv', 'pb'])
+        assert.equal(download(figures, `question-1.${ending}`), undefined)
+    }
+    const content = {
+      chain: { records: { read: { record: stageRecord(aTalliedStage()) } } },
+    } as ReportContent
+    assert.equal(figuresOf(content, ENGLISH).gap, undefined)
+    assert.equal(figuresOf({ ...content, problem: 'another board' }, ENGLISH).gap, 'unverified')
+  })
+
+  it('draw a dot for each seat, the line of a majority, and names as text', async () => {
+    assert.equal((await resultHtml(TEXTS, SAMPLES.lists)).text.match(/<span><\/span>/g)?.length, 183)
+    assert.match((await resultHtml(TEXTS, SAMPLES.motion)).text, /width="66\.6%".*?<line x1="66\.6%"/)
+    assert.match((await resultHtml(TEXTS, SAMPLES.budget)).text, /for the &lt;old&gt; town/)
+  })
+
+  it('picture at most eight rounds, and have all rounds in tables of eight columns', async () => {
+    for (const [length, pictured, tables] of [
+      [9, '12345678', 1],
+      [10, '13456789', 2],
+    ] as const) {
+      const answers = Array.from({ length }, (_, i) => `Answer ${i}`)
+      const piles = answers.map((_, i) => ({
+        numbers: answers.map((_, at) => Number(at === i)),
+        count: 20 + i,
+      }))
+      const { text } = await resultHtml(TEXTS, aRunoff(answers, piles))
+      assert.equal(text.match(/(?<=class="round">Round )\d+/g)?.join(''), pictured)
+      assert.equal(text.match(/<table>/g)?.length, tables)
+    }
+  })
+
+  it('show rules, costs and the quorum in a report before there is a result', () => {
+    const { result: _, ...budget } = SAMPLES.budget
+    const text = textOf(resultSections(budget).questions.text)
+    assert.match(text, /2,000,000 EUR.*Park \(1,200,000 EUR\)/)
+    assert.doesNotMatch(text, /Funded:|No project/)
+    const { result: __, roll: ___, ...draft } = SAMPLES.quorum
+    assert.match(resultSections(draft).turnout.text, /301/)
+  })
+})
+
+describe('the files of a result at the desk', () => {
+  it('have the verdict in the first row of the workbook', async () => {
+    const [sheet] = unwrap(readList(await resultTable(TEXTS, SAMPLES.motion))).sheets
+    assert.equal(sheet!.rows[1]!.cells[1], 'The motion is carried.')
+  })
+
+  it('include paper in rankings and budgets', () => {
+    assert.match(download(SAMPLES.ranking, 'question-1.blt')!, /^4 1\n145 1 0\n85 2 0\n40 2 3 0\n/)
+    assert.match(download(SAMPLES.ranking, 'question-1.csv')!, /\n340,,1,2,\r\n$/)
+    assert.match(download(SAMPLES.budget, 'question-1.pb')!, /num_votes;340.*1;1200000;210;Park;1/s)
+  })
+
+  it('are out of date when only the paper rankings change', () => {
+    const record = stageRecord(aTalliedStage())
+    const stateWith = (pile: PaperPile): string => {
+      const totals = { ...DETAILED_TOTALS, details: { ...DETAILED_TOTALS.details, numbers: [[pile]] } }
+      const paper = { totals: record.draft.registrars.map((_, registrar) => ({ registrar, totals })) }
+      return stateOf({ ...record, paper } as unknown as ElectionRecord)
+    }
+    assert.notEqual(stateWith({ numbers: [1, 2], count: 3 }), stateWith({ numbers: [2, 1], count: 3 }))
+  })
+})

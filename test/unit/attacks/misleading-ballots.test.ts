@@ -1,8 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { readCandidates, readChoice } from '../../../apps/cli/voting/typed-answers.ts'
 import { setLanguage, setTranslations } from '../../../apps/pages/parts/original.ts'
-import { COUNT_TEXTS } from '../../../client/counting/index.ts'
-import { createFormat } from '../../../client/format/index.ts'
 import { createChallenge, verifyChallenge } from '../../../client/voting/challenge.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import { recorded } from '../../../core/election/index.ts'

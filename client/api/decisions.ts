@@ -1,6 +1,6 @@
 /**
  * The types of a decision for programs: `--json`, the HTTP API and `psephos/client` share them. Releases may
- * add fields and values, but never remove one. docs/decision-json.md has an example.
+ * add fields and values, but never remove one. docs/decision-json.md describes them.
  */
 
 /** The decision of a tallied election, or of all electorates of a poll together. */

@@ -114,17 +114,17 @@ describe('a ranking with paper ballots', () => {
       assert.match(verified, /only the electronic votes/)
       for (const text of [result, verified, (await run('election', 'show', uuid)).stdout, ...files]) {
         assert.doesNotMatch(text, NAMES_WINNERS)
-        assert.match(text, NAMES_NONE)
+        assert.match(text, /the count of the paper ballots is missing/)
       }
       assert.match(files[1]!, /this result lacks the rankings and grades on paper/)
-      assert.match(result, /3 of 4 voters voted: 2 on paper, and 1 electronically/)
+      assert.match(result, /Turnout: 3 of 4 .*\nOf these, 2 voted on paper/)
     })
   })
 
-  it('tells programs that the winners lack the paper ballots', async () => {
+  it('gives programs no winners, and says that the paper ballots are missing', async () => {
     await withChainCommands(made.chain, async ({ run }) => {
       const { counts } = JSON.parse((await run('election', 'result', made.uuid, '--json')).stdout)
-      assert.deepEqual([counts[0].winners, counts[0].lacksPaperBallots], [['Red'], true])
+      assert.deepEqual([counts[0].winners, counts[0].lacksPaperBallots], [[], true])
       const { results } = JSON.parse((await run('verify', made.uuid, '--json')).stdout)
       assert.equal(results[0].lacksPaperBallots, true)
     })

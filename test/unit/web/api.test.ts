@@ -19,6 +19,7 @@ import type { Answerer } from '../../../network/index.ts'
 import { type Api, createApi } from '../../../node/web/api/addresses.ts'
 import { openReading } from '../../../node/web/api/reading.ts'
 import { aPeer, viewOf } from '../../support/client/certified-peers.ts'
+import { aRuledElection, COMPANION } from '../../support/ledger/companions.ts'
 import {
   aChain,
   aDraft,
@@ -250,5 +251,22 @@ describe('the address of factor proofs', () => {
       else
         assert.equal(await textOf(api, address), Buffer.from(proofsFileOf(recordOf(chain, uuid))!).toString())
     }
+  })
+})
+
+describe('the addresses of an election with rules and paper rankings', () => {
+  it('have its rules, its companion, and the same winner in every field and row', async () => {
+    const { chain, uuid } = aRuledElection(true)
+    const { api } = await anApi(chain)
+    const read = (rest: string): Promise<string> => textOf(api, `elections/${uuid}${rest}`)
+    const { rules, description } = JSON.parse(await read('.json'))
+    assert.deepEqual([rules, description], [COMPANION.rules, aDraft().description])
+    assert.equal(await read('/companion.json'), recordOf(chain, uuid).companion)
+    const { decision, questions } = JSON.parse(await read('/result.json'))
+    assert.deepEqual(decision.questions[2].winners, [{ number: 1, name: 'Green' }])
+    assert.deepEqual(questions[2].count.winners, ['Green'])
+    assert.deepEqual(questions[0].blank.paper, 1)
+    const rows = /^[^\n]*\n[^\n]*,\(blank\),.*,Green,,,2,.*\n,voters,3,4,7\n.*,"verdict 3: Winner: Green"/s
+    assert.match(await read('/result.csv'), rows)
   })
 })

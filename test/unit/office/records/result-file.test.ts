@@ -1,0 +1,62 @@
+/** The files that `election result --save` writes. */
+import { strict as assert } from 'node:assert'
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { readList } from '../../../../apps/office/reading/read.ts'
+import { resultFileOf, type SaveOptions, saveResult } from '../../../../apps/office/records/result-file.ts'
+import { unwrap } from '../../../../core/base/index.ts'
+import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
+import { figuresWithoutPaper, ruledFigures } from '../../../support/client/ruled-figures.ts'
+
+const TABLE = [['question'], ['Build it?']]
+
+function saved(name: string, options: SaveOptions = {}, figures = ruledFigures()): Promise<Buffer> {
+  return inTemporaryDirectory(async (directory) => {
+    const save = join(directory, name)
+    await saveResult((await resultFileOf({ ...options, save }))!, figures, TABLE)
+    return readFileSync(save)
+  })
+}
+
+describe('a saved result', () => {
+  it('begins a workbook with the verdict, keeps names as text, and has the table in a second sheet', async () => {
+    const { sheets } = unwrap(readList(await saved('result.xlsx')))
+    const [cover = [], table] = sheets.map(({ rows }) => rows.map(({ cells }) => cells))
+    const text = cover.map((cells) => cells.join('|')).join('\n')
+    assert.match(
+      text,
+      /The motion is carried.*\nAda\|3\|.*\n007\|2\|.*\n=1\+1\|2\|.*Winner: Red.*Turnout: 7/s,
+    )
+    assert.deepEqual(table, TABLE)
+  })
+
+  it('has rankings as far as they count in BLT, and unchanged in CSV', async () => {
+    assert.match(String(await saved('ballots.blt')), /^4 1 0\r?$/m)
+    assert.match(String(await saved('ballots.csv', { ballots: true })), /Red,Green,Blue\r\n1,1,2,2\r\n/)
+  })
+
+  it('marks the funded projects only if the quorum is reached', async () => {
+    assert.match(String(await saved('budget.pb')), /2;600;4;Park;1\s+1;500;2;Pool;0/)
+    assert.match(String(await saved('budget.pb', {}, ruledFigures(8))), /2;600;4;Park\s/)
+  })
+
+  it('is not written for a recount while paper ballots are missing', async () => {
+    for (const name of ['ballots.blt', 'budget.pb'])
+      await assert.rejects(saved(name, {}, figuresWithoutPaper()), /not written.*paper ballots is missing/)
+  })
+
+  it('refuses options that do not fit the file or the election', async () => {
+    const figures = ruledFigures()
+    const twice = { ...figures, questions: [...figures.questions, figures.questions[4]!] }
+    await assert.rejects(saved('a.blt', {}, twice), /--question 5 or 6/)
+    await assert.rejects(saved('a.pb', { question: 1 }), /--question 4/)
+    await assert.rejects(
+      saved('a.pb', {}, { ...figures, rules: { questions: [] } }),
+      /no question has a budget/,
+    )
+    await assert.rejects(saved('a.csv', { question: 1 }), /the table has all questions/)
+    await assert.rejects(saved('a.xlsx', { ballots: true }), /must end in \.csv or \.blt/)
+    await assert.rejects(saved('a.txt'), /must end in/)
+    await assert.rejects(resultFileOf({ ballots: true }), /need --save/)
+  })
+})

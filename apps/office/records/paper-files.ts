@@ -80,7 +80,7 @@ export const PAPER_NUMBER_MAX = 255
 /** Reads a ballot file for the ranked or graded question with this index, by its method and rule. */
 export function readPaperRankings(
   bytes: Uint8Array,
-  record: ElectionRecord,
+  record: Pick<ElectionRecord, 'draft' | 'companion'>,
   index: number,
 ): Result<PaperRankings, Refusal> {
   const question = record.draft.questions[index] as NumbersQuestion

@@ -21,7 +21,7 @@ import { identifiedDrafts, readPollDraft } from '../../../apps/office/drafts/pol
 import { OfficeError } from '../../../apps/office/error.ts'
 import { readLanguage } from '../../../apps/office/letters/language.ts'
 import { readTemplate } from '../../../apps/office/letters/template.ts'
-import { readPaperCount } from '../../../apps/office/records/paper-files.ts'
+import { readPaperCount, readPaperRankings } from '../../../apps/office/records/paper-files.ts'
 import { readCredentials } from '../../../apps/office/voters/credentials-file.ts'
 import { enrolmentLine, readEnrolments } from '../../../apps/office/voters/enrolments-file.ts'
 import { openSeal, sealCell } from '../../../apps/office/voters/seal.ts'
@@ -37,6 +37,7 @@ import { openKey } from '../../../node/keys/keys.ts'
 import { decodeKeystore, encodeFile } from '../../../node/keys/keystore.ts'
 import { decodeBackup } from '../../../node/keys/trustee-backup.ts'
 import { parseHttpListen } from '../../../node/web/index.ts'
+import { MAYOR, MAYOR_CSV } from '../../support/desk/paper-ballots.ts'
 import {
   aBallot,
   aChain,
@@ -307,6 +308,15 @@ export function commandFiles(): readonly Target[] {
         ],
       },
       (text) => readPaperCount(utf8(text)),
+    ),
+    ofText(
+      {
+        name: 'rankings on paper',
+        covers: 'apps/office/records/paper-files.ts readPaperRankings',
+        form: 'text',
+        samples: [MAYOR_CSV],
+      },
+      (text) => readPaperRankings(utf8(text), { draft: aDraft({ questions: [MAYOR] }) }, 0),
     ),
     ofText(
       {

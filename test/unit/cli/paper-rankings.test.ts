@@ -6,7 +6,7 @@ import { readPaperRankings } from '../../../apps/office/records/paper-files.ts'
 import { revealsVotes } from '../../../apps/office/records/paper-standing.ts'
 import { rankingsText } from '../../../apps/office/records/paper-text.ts'
 import { utf8 } from '../../../core/base/index.ts'
-import { agreedTotals, type ElectionRecord, maxPaperPiles } from '../../../core/ledger/index.ts'
+import { agreedTotals, maxPaperPiles } from '../../../core/ledger/index.ts'
 import { saveKey } from '../../../node/keys/keys.ts'
 import { atADesk } from '../../support/desk/desk.ts'
 import { aPaperElection, MAYOR, MAYOR_CSV, MAYOR_TOTALS } from '../../support/desk/paper-ballots.ts'
@@ -90,6 +90,14 @@ describe('psephos election paper, with details', () => {
     })
   })
 
+  it('reads and shows grades by their names @long', () => {
+    const extra = '{"type":"ScoreVoting","method":"MajorityJudgment","grades":["Good","Poor"]}'
+    return counting({ draft: { questions: [{ ...MAYOR, extra }] } }, async (state) => {
+      const { stdout, stderr } = await state(MAYOR_COUNT, `Ben,Ada,<Cy>\n${'Poor,Good,Poor\n'.repeat(4)}`)
+      assert.match(stdout + stderr, /4 x Ada: Good, Ben: Poor, <Cy>: Poor/)
+    })
+  })
+
   it('says that a network before version 4 takes no rankings @long', () =>
     counting(
       {},
@@ -103,7 +111,7 @@ describe('psephos election paper, with details', () => {
 
 describe('paper rankings', () => {
   it('are read up to the number of piles and the number in a box that the ledger takes @long', () => {
-    const record = { draft: b.aDraft({ questions: [MAYOR] }) } as ElectionRecord
+    const record = { draft: b.aDraft({ questions: [MAYOR] }) }
     const isRead = (rows: readonly string[]): boolean =>
       readPaperRankings(utf8(`Ada,Ben,<Cy>\n${rows.join('\n')}`), record, 0).ok
     const rows = Array.from({ length: maxPaperPiles(MAYOR) + 1 }, (_, i) => `${i % 256},${i >> 8},1`)

@@ -154,6 +154,7 @@ export const READERS: Readonly<Record<string, string>> = {
   'apps/pages/vote/enrolment/enrolment.ts openEnrolment': "nothing: the page's own texts",
   'apps/pages/vote/enrolment/keys.ts openKeys': 'nothing: what the page itself has stored in this browser',
   'apps/pages/vote/flow.ts readElection': 'readElection of client/reads.ts',
+  'apps/pages/vote/rules.ts openRules': "nothing: the page's own texts",
   'apps/pages/vote/kinds/kinds.ts openKinds': "nothing: the page's own texts",
 }
 

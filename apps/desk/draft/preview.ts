@@ -42,13 +42,19 @@ export function questionsHtml(
         gradesHtml(question),
         blankHtml(texts, question),
         answersHtml(words, question, rules?.questions[i]),
-        sentences(ruleLines(question, rules?.questions[i], words)),
+        sentences([...statedSeats(words, question), ...ruleLines(question, rules?.questions[i], words)]),
         rules?.questions[i]?.kind === 'budget' && remark(texts.decision.unlimited),
         isNumbers(question) && remark(t.counted.published),
       ]),
     ),
     sentences(quorumLines(rules, words)),
   ])
+}
+
+/** Says how many seats a question with rankings or grades fills, if they are several. */
+function statedSeats({ rules }: RuleWords, question: AnyQuestion): readonly string[] {
+  const count = (isNumbers(question) && statedMethod(question)?.settings.seats) || 1
+  return count > 1 ? [rules.seats({ count })] : []
 }
 
 function sentences(lines: readonly string[]): Html | undefined {

@@ -4,7 +4,7 @@
  * screen's data is gone, for example after a reload, an earlier screen is shown instead.
  */
 
-import type { Election } from '../../../client/pages.ts'
+import type { Election, Question } from '../../../client/pages.ts'
 import type { Companion } from '../../../core/election/rules/index.ts'
 import type { Screen } from '../parts/frame.ts'
 import { laterPart } from '../parts/opening.ts'
@@ -155,7 +155,9 @@ export async function readElection(visit: Visit, voter: VotersClient, uuid: stri
   const election: Election & Companion =
     named.exchangeFor === undefined ? named : await voter.election(named.exchangeFor)
   const { questions } = election
-  if (election.rules !== undefined) visit.rules ??= await (await loadRules()).openRules(visit)
+  const seatsOf = (question: Question): number => voter.methodOf(question)?.settings.seats ?? 1
+  if (election.rules !== undefined || questions.some((question) => seatsOf(question) > 1))
+    visit.rules ??= await (await loadRules()).openRules(visit, seatsOf)
   if (questions.every(({ kind }) => kind === undefined)) return election
   visit.kinds ??= await (await loadKinds()).openKinds(visit.addTexts, voter.methodOf)
   return { ...election, questions: questions.map(visit.kinds.allowed) }

@@ -1,6 +1,6 @@
 /**
  * Shows voters the rules of an election, and what the projects of a budget cost. The page loads this file
- * only if an election has rules.
+ * only if an election has rules, or a ranking for several seats.
  */
 import { createFormat } from '../../../client/format/index.ts'
 import type { Question } from '../../../client/pages.ts'
@@ -20,8 +20,8 @@ import { electionOf, type ShownRules, type Visit } from './visit.ts'
 /** Maximum length of a sentence that is shown unfolded. An order for ties can name hundreds of answers. */
 const UNFOLDED_LENGTH_MAX = 200
 
-/** Loads the texts of rules in the page's language. */
-export async function openRules(visit: Visit): Promise<ShownRules> {
+/** Loads the texts of rules in the page's language. `seatsOf` returns the seats that a ranking states. */
+export async function openRules(visit: Visit, seatsOf: (question: Question) => number): Promise<ShownRules> {
   const [rules, texts] = await Promise.all([
     visit.addTexts(RULES, loadRules),
     visit.addTexts(TEXTS, loadTexts),
@@ -31,7 +31,8 @@ export async function openRules(visit: Visit): Promise<ShownRules> {
     const rule = electionOf(visit).rules?.questions[place]
     return rule?.kind === 'budget' ? rule : undefined
   }
-  const amount = (value: number, rule: BudgetRule): string => amountText(value, rule, words())
+  const amount = (value: number, rule: BudgetRule): string =>
+    amountText(value, rule, words()).replace(' ', '\u00a0')
   const drawn = (lines: readonly string[]): Child => {
     if (lines.length === 0) return undefined
     const long = lines.filter((line) => line.length > UNFOLDED_LENGTH_MAX)
@@ -50,7 +51,9 @@ export async function openRules(visit: Visit): Promise<ShownRules> {
     of: (place) => {
       const election = electionOf(visit)
       const question = election.questions[place]!
-      return drawn(ruleLines({ answers: rowsOf(question) }, election.rules?.questions[place], words()))
+      const count = seatsOf(question)
+      const lines = ruleLines({ answers: rowsOf(question) }, election.rules?.questions[place], words())
+      return drawn(count > 1 ? [rules().seats({ count }), ...lines] : lines)
     },
     cost: (place, answer) => {
       const rule = budgetAt(place)

@@ -38,6 +38,7 @@ const TOWN = {
       max: 2,
       seats: 2,
     },
+    { question: 'Who shall audit them?', answers: ['Di', 'Ed', 'Flo', 'Gus'], method: 'stv', seats: 3 },
   ],
 }
 
@@ -94,6 +95,10 @@ describe("the voters' page of an election with rules", () => {
       await next.click()
       await page.getByRole('checkbox', { name: 'Ada' }).check()
       assert.match(await textOf(page, '#rules'), /^2 seats\./)
+      await next.click()
+      await atHeading(page, 'Who shall audit them?')
+      assert.equal(await textOf(page, '#rules'), '3 seats.')
+      await page.getByRole('checkbox', { name: 'Gus' }).check()
       await next.click()
       await atHeading(page, 'Check your choices, then cast your ballot')
       assert.match(

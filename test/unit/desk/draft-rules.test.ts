@@ -128,6 +128,26 @@ describe("the rules in a draft's form", () => {
         { protocolVersion: 4 },
       ))
 
+  it('are published with a poll, shown on the page of each group, and copied to a new draft @long', () =>
+    atADesk(
+      async ({ browser }) => {
+        const poll = await published(browser, {
+          lists: 'several',
+          groups: 'North\nSouth',
+          quorum: 'half',
+          eligible: '40',
+        })
+        const [, from = ''] = /election\?election=(\w{30})"/.exec(poll) ?? []
+        assert.match(
+          (await browser.open(`draft?election=${from}`)).text,
+          /is published.*motion needs.*Quorum/s,
+        )
+        const copy = allFields((await browser.send('new', { election: 'a'.repeat(14), from })).text)
+        assert.deepEqual([copy['decides-1'], copy.quorum, copy.eligible], ['motion', 'half', ''])
+      },
+      { protocolVersion: 4 },
+    ))
+
   it('are not offered on an older network, and the form says why @long', () =>
     atADesk(
       async ({ browser }) => {

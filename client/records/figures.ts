@@ -75,7 +75,9 @@ function paperFigures(record: ElectionRecord): PaperFigures | undefined {
   const totals = agreedTotals(record)
   const isUnsorted = phase === 'open' || phase === 'sorting'
   const leftOut = (isUnsorted ? paper?.withdrawn : paper?.leftOut) ?? 0
-  return { struck, undecided: undecidedStrikes(record), leftOut, ...(totals && { totals }) }
+  const offRoll = record.tickets?.absent ?? 0
+  const undecided = undecidedStrikes(record)
+  return { struck, ...(offRoll > 0 && { offRoll }), undecided, leftOut, ...(totals && { totals }) }
 }
 
 /**
@@ -148,9 +150,11 @@ function addPaper(all: readonly Figures[]): PaperFigures {
   const papers = all.flatMap(({ paper }) => (paper === undefined ? [] : [paper]))
   const totals = papers.flatMap((paper) => (paper.totals === undefined ? [] : [paper.totals]))
   const [first] = totals
+  const offRoll = papers.reduce((sum, paper) => sum + (paper.offRoll ?? 0), 0)
   const details = all.some(lacksPaperTotals) ? undefined : addDetails(totals)
   return {
     struck: papers.reduce((sum, { struck }) => sum + struck, 0),
+    ...(offRoll > 0 && { offRoll }),
     undecided: papers.reduce((sum, { undecided }) => sum + undecided, 0),
     leftOut: papers.reduce((sum, { leftOut }) => sum + leftOut, 0),
     ...(first && {

@@ -37,6 +37,7 @@ export interface Figures {
  * The reason why a verdict is withheld:
  * - `paper`: the count of the paper ballots is missing.
  * - `paper-turnout`: paper ballots and struck-off voters differ in number, and the quorum depends on that.
+ * - `paper-weight`: paper and electronic ballots together weigh more than all eligible voters.
  * - `rules`: the election names a companion, but the companion is missing.
  * - `part-of-poll`: the figures are those of one electorate of a poll.
  * - `electorates`: an electorate of the poll has no result.
@@ -46,6 +47,7 @@ export interface Figures {
 export type Gap =
   | 'paper'
   | 'paper-turnout'
+  | 'paper-weight'
   | 'rules'
   | 'part-of-poll'
   | 'electorates'
@@ -56,6 +58,8 @@ export type Gap =
 export interface PaperFigures {
   /** Voters who voted on paper. */
   readonly struck: number
+  /** Those of them who are not on the roll, because they never exchanged their tickets. Missing if 0. */
+  readonly offRoll?: number
   /**
    * Number of voters whom some registrars have struck off, but not enough registrars to reach the threshold.
    * These voters' electronic ballots count.

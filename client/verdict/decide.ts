@@ -24,7 +24,7 @@ import {
   resultModel,
   type VotesResult,
 } from '../result/index.ts'
-import { baseName, majoritiesOf } from '../rules/index.ts'
+import { baseName, dependsOnEligible, majoritiesOf } from '../rules/index.ts'
 import { answerRows, candidateRows } from './rows.ts'
 import type { DecidedNumbers, DecidedVotes, Decision, NoDecision, NoVerdict, QuorumFigures } from './types.ts'
 
@@ -65,6 +65,8 @@ export function decide(figures: Figures, source: 'network' | 'archive' = 'networ
     ...(rules && { rules }),
     ...(result.isTallied && gap === undefined && quorum && { quorum }),
     mayLackPaper: source === 'archive',
+    offRoll: BigInt(paper?.offRoll ?? 0),
+    isWeightUnderstated: gap === undefined && isWeightUnderstated(figures),
   }
 }
 
@@ -72,6 +74,15 @@ function eligibleWeight({ roll, rules, gap }: Figures): bigint {
   const onRoll = roll?.totalWeight ?? 0n
   const stated = gap === 'part-of-poll' ? 0n : BigInt(rules?.eligible?.weight ?? 0)
   return stated > onRoll ? stated : onRoll
+}
+
+function isWeightUnderstated({ roll, rules }: Figures): boolean {
+  if (roll === undefined || rules?.eligible === undefined) return false
+  const { quorum, questions, eligible } = rules
+  const isNeeded = dependsOnEligible({ questions, ...(quorum?.counts === 'weights' && { quorum }) })
+  // Each eligible voter who is not on the roll weighs at least 1.
+  const others = BigInt(eligible.people - roll.voters)
+  return isNeeded && others > 0n && BigInt(eligible.weight) < roll.totalWeight + others
 }
 
 function quorumFigures(
@@ -93,11 +104,26 @@ function gapOf(figures: Figures, result: ElectionResult, quorum: QuorumFigures |
   if (figures.rules === undefined) return undefined
   if (lacksPaperDetails(figures)) return 'paper'
   if (figures.roll === undefined || result.base === undefined) return 'unverified'
-  if (quorum?.counts !== 'people') return undefined
-  const { voters, ballots } = result.turnout
-  const isMetByVoters = quorum.reached >= quorum.needed
-  const isMetByBallots = voters.electronic + (ballots.paper ?? 0n) >= quorum.needed
-  return isMetByVoters === isMetByBallots ? undefined : 'paper-turnout'
+  if (isOverweight(figures, result.base.votes)) return 'paper-weight'
+  return quorum !== undefined && isQuorumInDoubt(quorum, figures) ? 'paper-turnout' : undefined
+}
+
+/** Whether the ballots weigh more than all voters. This is unknown if some voters are not on the roll. */
+function isOverweight(figures: Figures, cast: bigint): boolean {
+  const { roll, paper } = figures
+  return roll?.isWeighted === true && paper?.offRoll === undefined && cast > eligibleWeight(figures)
+}
+
+/** Whether the quorum depends on counting either the paper ballots or the struck-off voters. */
+function isQuorumInDoubt({ counts, needed, reached }: QuorumFigures, { paper }: Figures): boolean {
+  if (paper?.totals === undefined) return false
+  const { ballots, details } = paper.totals
+  const surplus = BigInt(ballots - paper.struck)
+  // The record lacks the weight of struck-off voters, but each surplus or missing ballot weighs at least 1.
+  const surplusWeight = paper.struck === 0 ? (details?.weight ?? 0n) : surplus
+  const other = counts === 'people' ? reached + surplus : reached - surplusWeight
+  const isReached = reached >= needed
+  return isReached ? other < needed : other >= needed
 }
 
 function obstacleOf(gap: Gap | undefined, quorum: QuorumFigures | undefined): NoDecision | undefined {

@@ -17,6 +17,10 @@ export interface Decision extends ElectionResult {
   readonly quorum?: QuorumFigures
   /** Whether the figures come from an archive, which cannot show that people voted on paper. */
   readonly mayLackPaper: boolean
+  /** The voters on paper who are not on the roll. */
+  readonly offRoll: bigint
+  /** Whether the verdict relies on a stated weight of the eligible voters that the roll contradicts. */
+  readonly isWeightUnderstated: boolean
 }
 
 export interface QuorumFigures {

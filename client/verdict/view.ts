@@ -24,6 +24,7 @@ function questionView(one: DecidedQuestion, decision: Decision, words: VerdictWo
   const { kind } = one.verdict
   const reasons = [...content.reasons, ...(content.headline.length > 0 ? paperDoubts(decision, words) : [])]
   if (kind === 'no-quorum') reasons.push(...quorumFigureLines(decision, words))
+  if (decision.isWeightUnderstated && kind !== 'none') reasons.push(words.verdict.weightUnderstated)
   if (decision.mayLackPaper && kind !== 'none' && kind !== 'withheld')
     reasons.unshift(words.counting.paperUnknown)
   return {
@@ -93,16 +94,20 @@ function turnoutLines(decision: Decision, words: VerdictWords): readonly string[
   const { roll, eligible, voters } = decision.turnout
   if (eligible === undefined) return []
   const needs = decision.rules?.quorum?.needs
+  const isStated = eligible !== roll
+  const offRoll = isStated ? 0n : decision.offRoll
+  const voted = voters.sum - offRoll
   const lines = [
     t.turnout({
-      voted: format.number(voters.sum),
+      voted: format.number(voted),
       eligible: format.number(eligible),
-      isStated: eligible !== roll,
-      share: format.share(voters.sum, eligible, typeof needs === 'object' ? [needs] : []),
+      isStated,
+      share: format.share(voted, eligible, typeof needs === 'object' ? [needs] : []),
     }),
   ]
-  const { paper = 0n } = voters
+  const paper = (voters.paper ?? 0n) - offRoll
   if (paper > 0n) lines.push(t.ofWhomOnPaper({ voters: format.number(paper) }))
+  if (offRoll > 0n) lines.push(t.offRoll({ voters: format.number(offRoll) }))
   lines.push(...paperDoubts(decision, words))
   if (decision.mayLackPaper) lines.push(t.onlyElectronic)
   return [...lines, ...quorumLines(decision.rules, words), ...quorumFigureLines(decision, words)]

@@ -131,8 +131,9 @@ function budgetOf(json: unknown, where: string, question: Question): BudgetRule 
 }
 
 /**
- * Matches the characters of a currency. It excludes digits, spaces and direction marks, which could change
- * the amount beside it. The ranges are spelled out, because Unicode's classes differ between engines.
+ * Matches the characters of a currency. It excludes Latin and Arabic digits, spaces and direction marks,
+ * which could change the amount beside it. The ranges are spelled out, because Unicode's classes differ
+ * between engines.
  */
 const CURRENCY =
   /^[A-Za-z$.\u00a2-\u00a5\u00c0-\u02af\u0370-\u05ff\u0620-\u064a\u0900-\u0e4f\u20a0-\u20cf\u3041-\ud7a3\uffe0-\uffe6]+$/

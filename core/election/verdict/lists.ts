@@ -10,11 +10,11 @@ import { type Hurdle, hurdleOf, sumOf } from './shares.ts'
 import {
   compareVotes,
   groupsByVotes,
-  undecidedSeats,
   type Seated,
   type SeatTie,
   seatGroups,
   statusOf,
+  undecidedSeats,
 } from './ties.ts'
 
 export interface ListVotes {
@@ -28,7 +28,10 @@ export interface ListSeats {
   /** The seats that the list has won, including those that stay empty because it lacks candidates. */
   readonly seats: number
   readonly elected: readonly number[]
-  /** The other candidates, in the order in which they move up. Empty if the list has no seat. */
+  /**
+   * The other candidates, in the order in which they move up. Empty if the list has no seat, or is in an open
+   * tie, which may still elect one of them.
+   */
   readonly substitutes: readonly number[]
   /** A tie of personal votes for the list's last seat. The order of the list decides it. */
   readonly tie?: SeatTie
@@ -56,10 +59,14 @@ export function apportionSeats(rule: ListsRule, lists: readonly ListVotes[]): Li
     rule.unfilled === 'pass-on' ? apportionUpTo(rule, admitted, sizes) : apportion(rule, admitted)
   const seats = seatsByList(outcome, lists.length)
   const filled = seats.reduce((sum, won, list) => sum + Math.min(won, sizes[list]!), 0)
+  const tied = undecidedSeats(outcome.tie) > 0 ? outcome.tie!.answers : []
   return {
     kind: 'lists',
     status: statusOf(outcome),
-    lists: lists.map(({ candidates = [] }, list) => seatCandidates(rule, candidates, seats[list]!)),
+    lists: lists.map(({ candidates = [] }, list) => ({
+      ...seatCandidates(rule, candidates, seats[list]!),
+      ...(tied.includes(list) && { substitutes: [] }),
+    })),
     ...(outcome.tie && { tie: outcome.tie }),
     emptySeats: rule.seats - filled - undecidedSeats(outcome.tie),
     hurdles: hurdle === undefined ? [] : [hurdle],

@@ -170,6 +170,8 @@ describe('the verdict on lists', () => {
       'Cy 2 elected',
       'Ben 1 substitute 1',
     ])
+    const tied = { ...of({}), result: [[5n, 5n, 5n, 1n, 2n, 3n]] }
+    assert.deepEqual(rowsOf(tied).slice(2), ['Blue 5 50.0% 1 tied', 'Di 3', 'Cy 2', 'Ben 1 elected'])
   })
 })
 
@@ -213,6 +215,37 @@ describe('a quorum', () => {
     assert.equal(said(withPaper(figures, 1, totalsOf(1, 46n))), 'Ada is elected.')
   })
 
+  it('of weights gives no verdict if the paper figures disagree about it', () => {
+    const figures = anElection(ONE_SEAT, [5], { quorum: { counts: 'weights', needs: 10 } })
+    const weighted = { ...figures, roll: { voters: 9, totalWeight: 100n, isWeighted: true } }
+    assert.match(said(withPaper(figures, 4, totalsOf(5))), /^No decision: .* differ/)
+    assert.match(said(withPaper(figures, 5, totalsOf(4))), /^No decision: .* differ/)
+    assert.match(said(withPaper(weighted, 0, totalsOf(1, 50n))), /^No decision: .* differ/)
+    assert.equal(said(withPaper(figures, 5, totalsOf(6))), 'Ada is elected.')
+  })
+
+  it('is not reached with more weight than all voters have', () => {
+    const figures = {
+      ...anElection(ONE_SEAT, [5], { quorum: { counts: 'weights', needs: HALF } }),
+      roll: { voters: 6, totalWeight: 100n, isWeighted: true },
+    }
+    assert.equal(said(withPaper(figures, 1, totalsOf(1, 95n))), 'Ada is elected.')
+    assert.match(said(withPaper(figures, 1, totalsOf(1, 96n))), /^No decision: with the stated weight/)
+    const paper = { struck: 1, offRoll: 1, undecided: 0, leftOut: 0, totals: totalsOf(1, 96n) }
+    assert.equal(said({ ...figures, paper }), 'Ada is elected.')
+  })
+
+  it('of weights comes with a warning if the roll contradicts the stated weight', () => {
+    const reasons = (counts: Quorum['counts'], weight: number): string =>
+      viewOf({
+        ...anElection(ONE_SEAT, [60]),
+        roll: { voters: 70, totalWeight: 100n, isWeighted: true },
+        rules: { questions: [ONE_SEAT], quorum: { counts, needs: HALF }, eligible: { people: 80, weight } },
+      }).reasons.join()
+    assert.match(reasons('weights', 109), /do not fit the roll/)
+    assert.deepEqual([reasons('weights', 110), reasons('people', 80)], ['', ''])
+  })
+
   it('cannot be lowered by stating fewer eligible voters than the roll has', () => {
     const of = (voted: number, people: number): Figures => ({
       ...anElection(ONE_SEAT, [voted]),
@@ -225,6 +258,18 @@ describe('a quorum', () => {
     assert.match(said(of(2000, 10)), /quorum was not reached/)
     assert.match(said(of(2001, 10)), /elected/)
     assert.match(said(of(2001, 5000)), /quorum was not reached/)
+  })
+})
+
+describe('the turnout', () => {
+  it('of the roll leaves out paper voters who never exchanged their tickets, also in a poll', () => {
+    const paper = { struck: 600, offRoll: 500, undecided: 0, leftOut: 0 }
+    const part = { ...anElection(ONE_SEAT, [3700]), paper }
+    assert.deepEqual(resultView(decide(addFigures([part, part])!), ENGLISH_VERDICTS).turnout, [
+      'Turnout: 7600 of 8000 on the roll (95.0%).',
+      'Of these, 200 voted on paper.',
+      'Further voters on paper, who are not on the roll: 1000.',
+    ])
   })
 })
 

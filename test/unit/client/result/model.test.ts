@@ -62,6 +62,7 @@ describe('the model of a result', () => {
   it('counts a voter who is struck off only on paper', () => {
     assert.deepEqual(resultModel(someFigures({ paper: COUNTED })).turnout, {
       roll: 20,
+      eligible: 20,
       voters: { electronic: 7n, paper: 3n, sum: 10n },
       ballots: { electronic: 9n, paper: 4n, sum: 13n },
       cast: 10,

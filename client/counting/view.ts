@@ -1,6 +1,6 @@
 /**
  * Converts a count to JSON, for other programs to read. Answers that win, tie or drop out are identified by
- * name. Lists of numbers are in the same order as `answers`.
+ * name. Lists of numbers are in the same order as `answers`, which has no withdrawn answers.
  */
 
 import { decimalText, type Fraction, type MethodOutcome } from '../../core/election/counting/index.ts'
@@ -13,9 +13,10 @@ export function countView({ answers, method, outcome, grades, settings }: Counte
   const namesOf = (some: readonly number[]): readonly string[] => some.map((answer) => answers[answer]!)
   const { seats, valid, blank, invalid, winners, ties } = outcome
   const { withdrawn = [], mistakes } = settings
+  const standing = <T>(all: readonly T[]): readonly T[] => all.filter((_, i) => !withdrawn.includes(i))
   return {
     method,
-    answers,
+    answers: standing(answers),
     ...(withdrawn.length > 0 && { withdrawn: namesOf(withdrawn) }),
     ...(mistakes !== undefined && outcome.kind === 'rounds' && { mistakes }),
     ballots: { all: valid + blank + invalid.length, valid, blank, invalid: invalid.length },
@@ -23,13 +24,14 @@ export function countView({ answers, method, outcome, grades, settings }: Counte
     winners: namesOf(winners),
     ties: ties.map((tie) => ({ ...tie, answers: namesOf(tie.answers), chosen: namesOf(tie.chosen) })),
     ...('ranking' in outcome && { ranking: outcome.ranking.map(namesOf) }),
-    ...tablesOf(outcome, namesOf, grades),
+    ...tablesOf(outcome, namesOf, standing, grades),
   }
 }
 
 function tablesOf(
   outcome: MethodOutcome,
   namesOf: (some: readonly number[]) => readonly string[],
+  standing: <T>(all: readonly T[]) => readonly T[],
   grades: readonly string[],
 ): object {
   switch (outcome.kind) {
@@ -37,29 +39,29 @@ function tablesOf(
       return {
         quota: outcome.quota,
         rounds: outcome.rounds.map(({ votes, majority, elected, remaining, excluded, transfer }) => ({
-          votes: votes.map((one) => (one === undefined ? null : numberOf(one))),
+          votes: standing(votes).map((one) => (one === undefined ? null : numberOf(one))),
           ...(majority !== undefined && { majority }),
           elected: namesOf([...elected, ...remaining]),
           ...(excluded !== undefined && { excluded: namesOf([excluded])[0] }),
           ...(transfer !== undefined && {
             transfer: {
               from: namesOf([transfer.from])[0],
-              votes: transfer.votes.map(numberOf),
+              votes: standing(transfer.votes).map(numberOf),
               ended: numberOf(transfer.ended),
             },
           }),
         })),
       }
     case 'pairs':
-      return { pairs: outcome.pairs, chains: outcome.chains }
+      return { pairs: standing(outcome.pairs).map(standing), chains: standing(outcome.chains).map(standing) }
     case 'grades':
       return {
         grades,
-        counts: outcome.grades,
-        middles: outcome.middles.map((grade) => grades[grade - 1] ?? null),
+        counts: standing(outcome.grades),
+        middles: standing(outcome.middles).map((grade) => grades[grade - 1] ?? null),
       }
     case 'points':
-      return { points: outcome.points.map(numberOf) }
+      return { points: standing(outcome.points).map(numberOf) }
   }
 }
 

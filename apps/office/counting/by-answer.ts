@@ -4,11 +4,11 @@
  */
 import type { Ballot } from '../../../core/election/counting/index.ts'
 import { kindOf } from '../reading/headings.ts'
-import { isAmong, isMark, isStamp } from './cells.ts'
+import { canBePlace, isAmong, isMark, isStamp, placeIn, remembering } from './cells.ts'
 import { listText } from './figures.ts'
 import { subjectOf } from './headings.ts'
 import { isStrictRanking, KINDS } from './kinds.ts'
-import { type Column, columnText, leaveOutText, rowText, type Table } from './layout.ts'
+import { type Column, columnText, leaveOutText, numbersRows, rowText, type Table } from './layout.ts'
 import { ballotsOf, fault, numbered, quote, type RankingOptions, type Rankings } from './rankings.ts'
 
 /** Reads the columns of answers, and returns them in `used`. Row `i` stands for `counts[i]` ballots. */
@@ -18,7 +18,7 @@ export function byAnswer(
   options: RankingOptions,
 ): Rankings & { readonly used: readonly Column[] } {
   const { hasHeading, rows, columns, number } = table
-  if (!hasHeading && options.answers === undefined)
+  if (!hasHeading && options.answers === undefined && needsHeading(table, options))
     fault(
       'it has no heading, so its numbers can be places or the numbers of answers; name the answers of the ' +
         'columns with --answers "Ann, Bob", or the columns of the places with --places "1, 2"',
@@ -34,29 +34,56 @@ export function byAnswer(
         number(cells[column.at] ?? '') ??
         fault(
           `line ${line}: ${quote(cells[column.at]!)} for ${answers[i]} ` +
-            'is neither a whole number nor a mark; ' +
+            (options.grades ? 'is none of the grades; ' : 'is neither a whole number nor a mark; ') +
             `correct the cell, give ${leaveOutText(column)}, or name the words for grades, best first: ` +
             '--grades "Good, Fair, Poor"',
         ),
     ),
   )
+  refuseCrosses(table, used)
+  const sums = hasSumRow(ballots, options) ? [`${rowText(rows.at(-1)!)} adds up the other rows`] : []
   if (options.answers === undefined) {
     refuseUnclear(table, used, ballots, options)
-    refuseSum(table, ballots, options)
+    if (sums.length > 0) fault(`${sums[0]}; delete it. If it is a ballot, name all answers with --answers`)
   }
+  const hasOrdinals = options.grades === undefined && used.some(({ texts }) => texts.some(placeIn))
   const unmarked = answers.filter((_, i) => ballots.every((ballot) => ballot[i] === 0))
   const isWord = (text: string): boolean => isAmong(text, options.grades) && !/^\d+$/.test(text)
   const entries = ballots.map((ballot, i) => ({ ballot, line: rows[i]!.number, count: counts[i]! }))
   return {
     ...ballotsOf(entries, answers),
     ...(used.some(({ texts }) => texts.some(isWord)) && { kind: 'grades', grades: options.grades ?? [] }),
+    ...(hasOrdinals && { kind: 'places' }),
     used,
     isUnnamed: !hasHeading,
     account: [`a row for each ballot, a column for each answer: ${listText(answers)}`],
     warnings:
       unmarked.length === 0 || options.answers !== undefined
-        ? []
+        ? sums.map((text) => `${text}, but counts as a ballot`)
         : [`no ballot marks ${listText(unmarked)}. If a column is no answer, name it with --leave-out`],
+  }
+}
+
+/** Whether the numbers of a list without a heading can be those of answers, in all rows or in the first. */
+function needsHeading({ columns, number }: Table, { method = 'stv' }: RankingOptions): boolean {
+  if (columns.some((column, i) => column.at !== i || numbersRows(column))) return true
+  // A first row such as "Yes, No" above crosses is no ballot.
+  const below = new Set(columns.flatMap(({ cells }) => cells.slice(1)))
+  if (columns.every(({ cells: [top = ''] }) => /\p{L}/u.test(top) && !below.has(top))) return true
+  if (!columns.some(({ texts }) => texts.some((text) => /\p{Nd}/u.test(text) && number(text)! > 1)))
+    return false
+  const first = columns.map(({ cells }) => Number(cells[0]))
+  return ['places', 'marks'].includes(KINDS[method]) || first.every((one, i) => one > (first[i - 1] ?? 0))
+}
+
+/** Refuses a cross beside a tick or a first place. There, it can mean "no". */
+function refuseCrosses({ rows, number }: Table, used: readonly Column[]): void {
+  const isCross = (cell: string): boolean => /^[x×]$/i.test(cell)
+  if (!used.some(({ texts }) => texts.some(isCross))) return
+  for (const row of rows) {
+    const marks = used.map(({ at }) => row.cells[at] ?? '').filter((cell) => number(cell) === 1)
+    if (marks.some(isCross) && !marks.every(isCross))
+      fault(`${rowText(row)} has a cross that can mean yes or no; write 1 for yes, and nothing for no`)
   }
 }
 
@@ -67,13 +94,15 @@ export function canBeAnswer(column: Column, table: Table, options: RankingOption
   const subject = subjectIn(column, table)
   const numbers = texts.map(table.number)
   if (subject !== undefined && options.answers !== undefined) return false
-  if (numbers.every((number) => number === 0)) return subject === undefined
+  if (numbers.every((number) => number === 0)) return subject === undefined && kindOf(heading) !== 'name'
   if (numbers.every((number) => number !== undefined)) return !isSerial(column, table, options)
   if (texts.every(isStamp)) return false
   // The other texts can be places, points or grades that are mistyped, or written in words.
   const numeric = texts.filter((text) => table.number(text) || SHORT.test(text)).length
   if (subject !== undefined || kindOf(heading) !== undefined)
     return subject !== 'id' && numeric * 2 >= texts.length
+  const namesVoters = column.at === 0 && texts.length === table.rows.length && texts.length > 2
+  if (namesVoters && hasPlaces(options)) return numeric > 0
   const hasWords = options.grades !== undefined || texts.every((text) => /^\p{L}+$/u.test(text))
   return numeric > 0 || (hasWords && options.answers === undefined)
 }
@@ -96,6 +125,7 @@ function isSerial(column: Column, table: Table, options: RankingOptions): boolea
   const isDistinct = numbers.length === table.rows.length
   const isRunning = isDistinct && numbers.at(-1)! - numbers[0]! === numbers.length - 1
   if (subject === 'id' && isDistinct && (isRunning || numbers.at(-1)! > USUAL_POINTS_MAX)) return true
+  if (table.hasHeading && column.at === 0 && !hasPlaces(options) && numbersRows(column)) return true
   if (table.hasHeading && column.heading === '' && column.at === 0) return isRunning
   const median = numbers[numbers.length >> 1]!
   const isNoPlace = isRunning ? numbers.length > table.columns.length : median > table.columns.length
@@ -113,6 +143,10 @@ function refuseUnclear(
   ballots: readonly Ballot[],
   options: RankingOptions,
 ): void {
+  if (hasPlaces(options) && used.every(({ heading }) => canBePlace(heading)))
+    fault(
+      `${columnText(used[0]!)} can be a place or an answer; name all such columns with --places or --answers`,
+    )
   const strictShare = (some: readonly Ballot[]): number => some.filter(isStrictRanking).length / some.length
   const share = strictShare(ballots)
   const numbersOf = (i: number): Ballot => ballots.map((ballot) => ballot[i]!)
@@ -121,17 +155,23 @@ function refuseUnclear(
     const without = (): number => strictShare(ballots.map((ballot) => ballot.filter((_, at) => at !== i)))
     // A candidate can be called Ward. Then the places of the other answers have gaps without the column.
     const isNeeded = (): boolean => hasPlaces(options) && without() < share
+    // A number such as 99 that other columns have, too, stands for the last place.
+    const isOwn = remembering(
+      (one: number) => used.filter(({ texts }) => texts.includes(`${one}`)).length < 2,
+    )
     const isBeyond = (): boolean =>
-      numbersOf(i).filter((one) => one > used.length).length * 2 > ballots.length
+      numbersOf(i).filter((one) => one > used.length && isOwn(one)).length * 2 > ballots.length
+    const isComputed = !hasPlaces(options) && (numbersRows(column) || isSumColumn(ballots, i))
     const isInTheWay = share <= 0.5 && hasPlaces(options) && (without() > NEARLY_ALL || isBeyond())
     const isLikeItsCells = column.texts.includes(column.heading) && !isMark(column.heading)
-    if (isInTheWay || isLikeItsCells || (subjectIn(column, table) !== undefined && !isNeeded()))
+    if (isInTheWay || isComputed || isLikeItsCells || (subjectIn(column, table) !== undefined && !isNeeded()))
       fault(
         `${columnText(column)} can be an answer or something else; give ${leaveOutText(column)}, ` +
           'or name all answers with --answers',
       )
   }
-  if (used.length === 1)
+  const isJudged = options.grades !== undefined || used[0]!.texts.every((text) => /^[x0-]$/i.test(text))
+  if (used.length === 1 && !isJudged)
     fault(
       `${columnText(used[0]!)} is its only answer; ` +
         'confirm that with --answers, or give --places if its cells are answers',
@@ -154,15 +194,21 @@ function refuseUnclear(
 /** The share of the rows that must be rankings, with or without a column, to cast doubt on that column. */
 const NEARLY_ALL = 0.8
 
-/** Refuses a last row that has the sums of the other rows. */
-function refuseSum(table: Table, ballots: readonly Ballot[], options: RankingOptions): void {
+/** Whether a column has the sum of the other columns in every row. */
+function isSumColumn(ballots: readonly Ballot[], at: number): boolean {
+  return (
+    ballots.length > 1 &&
+    ballots.every((ballot) => ballot.reduce((sum, one) => sum + one, 0) === 2 * ballot[at]!) &&
+    ballots.some((ballot) => ballot.filter((one) => one > 0).length > 2)
+  )
+}
+
+/** Whether the last row has the sums of the other rows. */
+function hasSumRow(ballots: readonly Ballot[], options: RankingOptions): boolean {
   const last = ballots.at(-1)!
   const isSum = last.every((sum, i) => ballots.reduce((all, one) => all + one[i]!, 0) === 2 * sum)
   const most = ballots.slice(0, -1).reduce((found, ballot) => Math.max(found, ...ballot), 0)
-  if (isSum && Math.max(...last) > most && !(hasPlaces(options) && isStrictRanking(last)))
-    fault(
-      `${rowText(table.rows.at(-1)!)} adds up the other rows; delete it, or name all answers with --answers`,
-    )
+  return isSum && Math.max(...last) > most && !(hasPlaces(options) && isStrictRanking(last))
 }
 
 export const TURNED: string =

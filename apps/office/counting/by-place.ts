@@ -4,7 +4,7 @@
  */
 import { kindOf } from '../reading/headings.ts'
 import { canBeAnswer, TURNED } from './by-answer.ts'
-import { isAmong, isEmptyPlace, isStamp, placeIn, remembering, wordKey } from './cells.ts'
+import { isAmong, isEmptyPlace, isStamp, numberedHeading, placeIn, remembering, wordKey } from './cells.ts'
 import { isRankingHeading, subjectOf } from './headings.ts'
 import { type Column, columnNamed, columnText, leaveOutText, type Table } from './layout.ts'
 import { namedBallots } from './names.ts'
@@ -43,7 +43,8 @@ export function placeColumns(table: Table, options: RankingOptions): readonly Co
         `or ${NAME_THEM}. A column that says how many ballots a row stands for needs the heading "ballots"`,
     )
   const empty = columns.find((column) => column.texts.length === 0 && !isAboutVoter(column))
-  if (open.length === 1 && empty !== undefined)
+  const hasLists = open[0]!.texts.some((text) => /[>;]/.test(text))
+  if (open.length === 1 && empty !== undefined && !hasLists)
     fault(`${columnText(empty)} is empty, so the headings can be answers; write marks as x, or ${NAME_THEM}`)
   if (open.length === 1) return open
   if (lists.length === 1 && table.hasHeading) return lists
@@ -73,12 +74,16 @@ function headedPlaces(
   if (stray !== undefined)
     fault(`${columnText(stray)} names answers, but no place; give ${leaveOutText(stray)}, or ${NAME_THEM}`)
   const counting = all.find((one) => isSuspect(one) && isCounts(one))
-  if (counting !== undefined)
-    fault(
-      `${columnText(counting)} has numbers. If they say how many ballots a row stands for, head it ` +
-        `"ballots"; otherwise give ${leaveOutText(counting)}`,
-    )
+  if (counting !== undefined) unclearCopies(counting)
   return inOrder(headed, placeIn)
+}
+
+/** Refuses a column that may or may not have the number of equal ballots. */
+export function unclearCopies(column: Column): never {
+  return fault(
+    `${columnText(column)} has numbers. If they say how many ballots a row stands for, head it ` +
+      `"ballots"; otherwise give ${leaveOutText(column)}`,
+  )
 }
 
 /** Whether a column has numbers, other than the numbers of the rows. */
@@ -101,10 +106,9 @@ function unheadedPlaces(open: readonly Column[], table: Table, options: RankingO
     return table.columns.filter(
       (column) => open.includes(column) || (column.heading === '' && column.texts.every(isEmptyPlace)),
     )
-  return inOrder(open, (heading) => {
-    const [, before, digits, after] = /^(.*?)(\d{1,3})(\D*)$/.exec(wordKey(heading)) ?? []
-    return digits === undefined ? undefined : { place: Number(digits), rest: `${before} ${after}` }
-  })
+  if (/\bpoint|punkt|punto|\bpts?\b|балл|点/i.test(open[0]!.heading))
+    fault(`${columnText(open[0]!)} seems to give points, so the highest number can be best; ${NAME_THEM}`)
+  return inOrder(open, numberedHeading)
 }
 
 function inOrder(columns: readonly Column[], read: typeof placeIn): readonly Column[] {
@@ -113,7 +117,10 @@ function inOrder(columns: readonly Column[], read: typeof placeIn): readonly Col
     .sort((one, other) => one.place - other.place)
   if (sorted.some(({ place, rest }, i) => place !== i + 1 || rest !== sorted[0]!.rest)) {
     const headings = someOf(columns.map(({ heading }) => quote(heading)))
-    fault(`the headings ${headings} are not the places 1, 2 and so on of one ranking; ${NAME_THEM}`)
+    fault(
+      `the headings ${headings} are not the places 1, 2 and so on of one ranking; ${NAME_THEM}. ` +
+        'If that row is a ballot, name all answers with --answers',
+    )
   }
   return sorted.map(({ column }) => column)
 }

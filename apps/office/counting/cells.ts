@@ -50,9 +50,14 @@ export function numberIn(cell: string, grades: readonly string[] = []): number |
   const grade = grades.findIndex((word) => wordKey(word) === key)
   if (grade !== -1) return grade + 1
   if (EMPTY.test(key) || NO_MARK.test(key)) return 0
-  if (MARK.test(key)) return 1
+  if (MARK.test(key)) return grades.length === 0 ? 1 : undefined
   const [, digits] = NUMBER.exec(withDigits(key)) ?? []
-  return digits === undefined ? undefined : Number(digits)
+  if (digits === undefined) return undefined
+  // If the grades are numbers such as 5, 4 and 3, a number is the name of a grade and not its position.
+  const number = Number(digits)
+  const named = grades.indexOf(String(number))
+  if (named !== -1) return named + 1
+  return /^\d+$/.test(grades[number - 1] ?? '') ? undefined : number
 }
 
 /** Returns the place that a heading such as "2nd choice" names, and the rest of the heading. */
@@ -63,6 +68,39 @@ export function placeIn(heading: string): { readonly place: number; readonly res
   if (found === null) return undefined
   const rest = (before + key.replace(found[0], '')).replace(/\([^()]*\)|[^\p{L}]/gu, '')
   return { place: Number(found[1] ?? found[2] ?? found[3]), rest }
+}
+
+/** Ordinals that only put headings in order, because they also occur in the names of answers. */
+const HEADING_ORDINALS = [
+  'перв(?:ый|ое|ая)|一|الأولى?|eerste|primeir[ao]|first',
+  'втор(?:ой|ое|ая)|二|الثانية?|tweede|segund[ao]|second',
+  'трет(?:ий|ье|ья)|三|الثالثة?|derde|terceir[ao]|third',
+  'четв[её]рт(?:ый|ое|ая)|四|الرابعة?|vierde|quart[ao]|fourth',
+  'пят(?:ый|ое|ая)|五|الخامسة?|vijfde|quint[ao]|fifth',
+].map((words) => new RegExp(words))
+
+/** Returns the last number in any heading, and the rest of the heading. */
+export function numberedHeading(heading: string): ReturnType<typeof placeIn> {
+  const key = wordKey(heading)
+  const text = /\d/.test(key)
+    ? key
+    : HEADING_ORDINALS.reduce((all, word, i) => all.replace(word, `${i + 1}`), key)
+  const [, before, digits, after] = /^(.*?)(\d{1,3})(?:st|nd|rd|th|[rdt][ao])?(\D*)$/.exec(text) ?? []
+  return digits === undefined ? undefined : { place: Number(digits), rest: `${before} ${after}` }
+}
+
+const PLACE_WORD = new RegExp(`${CHOICE}|priori|приоритет|stimme|vot[eo]|vœu|voeu|escolha|خيار|اختيار`)
+
+/** Whether a heading such as "Priority 2" can stand for a place. */
+export function canBePlace(heading: string): boolean {
+  return PLACE_WORD.test(numberedHeading(heading)?.rest ?? '')
+}
+
+/** Whether a text is a clerk's word for an invalid ballot. */
+export function isInvalidWord(text: string): boolean {
+  return /^(?:invalid[eo]?|spoil(?:ed|t)|void|rejected|ungültig|nul|nulo|недействител\S+|無効票?|باطلة?)$/.test(
+    wordKey(text),
+  )
 }
 
 function withDigits(key: string): string {

@@ -40,7 +40,10 @@ export async function countFiles(
     ...(most !== undefined && { points: most }),
   }
   const files = read.map((one) => {
-    const ballots = refusing(() => prepared(one, known))
+    const { seats = settings.seats } = one
+    const note =
+      seats === settings.seats ? [] : [`seats: the file states ${seats}, this count has ${settings.seats}`]
+    const ballots = refusing(() => prepared({ ...one, account: [...one.account, ...note] }, known))
     return { ...ofFile(one.file, ballots), file: one.file }
   })
   const ballots = files.flatMap((file) => file.ballots)

@@ -10,9 +10,9 @@ const IDS =
 const REMARKS = wordsOf(`precinct ward district station polling batch box tabulator scanner style type group
   region county zip postcode age year class department time timestamp date start completion comment comments
   note notes remarks overvote undervote duplicate skipped valid invalid spoiled status username login
-  total sum score contest portion position bezirk
+  total sum score contest portion position modified zeitpunkt änderung bezirk
   wahlbezirk wahlkreis urne zeitstempel bemerkung bureau distrito mesa участок 投票区`)
-const FILLERS = wordsOf('has is of cast vote rank name code your')
+const FILLERS = wordsOf('has is of cast vote rank name code your last der letzten')
 
 /** Says whether a heading stands for something that identifies a ballot or voter, or for another remark. */
 export function subjectOf(heading: string): 'id' | 'remark' | undefined {
@@ -34,6 +34,8 @@ export function isCopiesHeading(heading: string): boolean {
 
 /** Whether a heading asks for a ranking. */
 export function isRankingHeading(heading: string): boolean {
+  if (/\b(?:any|no|particular|beliebiger?|cualquier) (?:order|reihenfolge|orden)|in order to/i.test(heading))
+    return false
   return /\b(?:rank(?:ings?|ed)?|order|preferences?|rangfolge|reihenfolge|classement|orden)\b/i.test(heading)
 }
 

@@ -31,7 +31,9 @@ const TITLE_ROWS_MAX = 20
 
 /** Divides rows into title, heading and ballots. Only a list with a heading can have a title. */
 export function tableOf(all: readonly Row[], options: RankingOptions): Table {
-  const number = remembering((cell: string) => numberIn(cell, options.grades))
+  // A list that psephos wrote has the position of each grade, whatever the grades are called.
+  const grades = all[0]?.cells[0] === OWN_HEADING ? [] : options.grades
+  const number = remembering((cell: string) => numberIn(cell, grades))
   const top = headingIndex(all, number, options)
   const heading = all[top]?.cells ?? []
   const isRepeated = ({ cells }: Row): boolean =>
@@ -69,7 +71,7 @@ function headingIndex(rows: readonly Row[], number: Table['number'], options: Ra
   if (isAmong(text, options.answers)) return -1
   if (isBallotHeading(text)) return 0
   return fault(
-    `${rowText(first)} can be a title or a ballot; delete the line, or name all answers with --answers`,
+    `${rowText(first)} can be a title or a ballot; delete a title. For a ballot, name all answers with --answers`,
   )
 }
 
@@ -96,7 +98,7 @@ function isHeading(
   })
   const isNamed = cells.every((cell) => isAmong(cell, options.answers))
   if (cells.every((cell) => formOf(cell) === 'digits') && !isNamed && namesAgain(row, below)) return false
-  if (below.length > 0 && below.every((one) => one.cells.every(isNumber)))
+  if ((below.length > 0 || cells.every(isNumber)) && below.every((one) => one.cells.every(isNumber)))
     return standsOut || !cells.every(isNumber) || (isNamed && options.places === undefined)
   return standsOut || (!isNamed && !namesAgain(row, below))
 }
@@ -111,6 +113,14 @@ function namesAgain({ cells }: Row, below: readonly Row[]): boolean {
 
 function filled(cells: readonly string[]): readonly string[] {
   return cells.filter((cell) => cell !== '')
+}
+
+/** Minimum number of rows from which 1, 2, 3 and so on in a column is no coincidence. */
+const NUMBERED_ROWS_MIN = 5
+
+/** Whether a column counts the rows. */
+export function numbersRows({ cells }: Column): boolean {
+  return cells.length >= NUMBERED_ROWS_MIN && cells.every((cell, i) => Number(cell) === Number(cells[0]) + i)
 }
 
 /** Names a row and quotes it. */

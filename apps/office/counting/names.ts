@@ -1,5 +1,5 @@
 /** Reads ballots that name their answers, from the first place to the last. */
-import { isEmptyPlace, isOvervote, placeIn, remembering, wordKey } from './cells.ts'
+import { isEmptyPlace, isInvalidWord, isOvervote, placeIn, remembering, wordKey } from './cells.ts'
 import { listText } from './figures.ts'
 import { ballotsOf, checkSize, fault, type Place, quote, type Rankings } from './rankings.ts'
 
@@ -13,7 +13,14 @@ export interface NamedEntry {
 const NAME_THEM = 'correct it, or name all answers with --answers'
 
 /** Matches a name that has a part of another notation in it: a comment, a separator, a count or a weight. */
-const NOTATION = /^[#`]|^\/\/|[>;]|(?!\n)\p{Cc}|[*^] ?\d|^\d+ ?[:*×]/u
+const NOTATION = /^[#`]|^\/\/|[>;＞；→]|\s-$|(?!\n)\p{Cc}|[*^] ?\d|^\d+ ?[:*×]/u
+
+/** Matches words for an empty place that are not certain, because some people have such a name. */
+const BLANK =
+  /^(?:leer|(?:vote )?blanc|(?:en )?blanco|пусто|白票|فارغة?|empty|no (?:preference|choice|vote))$/i
+
+/** Matches words that are answers in some elections, and no answers in others. */
+const NOBODY = /^(?:none|abstain|abstention|abstención|enthaltung|棄権|write[ -]?ins?)$/i
 
 /** Reads the ballots. Without `known` answers, each name is an answer, in the order of the alphabet. */
 export function namedBallots(entries: readonly NamedEntry[], known?: readonly string[]): Rankings {
@@ -35,7 +42,11 @@ export function namedBallots(entries: readonly NamedEntry[], known?: readonly st
         const best = before !== undefined && before.place <= place ? before : { name, line, place }
         found.set(key(name), { ...best, times: (before?.times ?? 0) + count })
       }
-  if (known === undefined) refuseUnclear([...found.values()], entries.length)
+  const guessed = known === undefined ? [...found.values()] : []
+  if (known === undefined) {
+    refuseUnclear(guessed, entries.length)
+    refuseSurnames(entries)
+  }
   const answers = known ?? [...found.keys()].sort().map((one) => found.get(one)!.name)
   const numbers = new Map(answers.map((name, answer) => [key(name), answer]))
   const placeOf = remembering((cell: string): Place => {
@@ -43,13 +54,13 @@ export function namedBallots(entries: readonly NamedEntry[], known?: readonly st
     return names === 'overvote' ? names : names.map((name) => numbers.get(key(name))!)
   })
   const rankings = entries.map(({ line, count, cells }) => ({ line, count, places: cells.map(placeOf) }))
-  const rare = known === undefined ? [...found.values()].filter(({ times }) => times === 1) : []
   return {
     ...ballotsOf(rankings, answers),
     account: [`${answers.length} different answers: ${listText(answers)}`],
-    warnings: rare.map(
-      ({ name, line }) => `only line ${line} names ${quote(name)}, which counts as an answer`,
-    ),
+    warnings: guessed.flatMap(({ name, line, times }) => {
+      if (NOBODY.test(name)) return `${quote(name)} counts as an answer. If it is none, give --withdraw`
+      return times === 1 ? `only line ${line} names ${quote(name)}, which counts as an answer` : []
+    }),
     // A misspelled name would count as a separate answer.
     isDoubtful: known === undefined,
   }
@@ -72,13 +83,39 @@ function refuseUnclear(found: readonly Found[], rows: number): void {
     fault('nearly every row has other texts, so these are no rankings; psephos count --help shows a list')
   checkSize(found.length)
   const letters = found.map(({ name }) => lettersOf(name))
+  const words = found.map(({ name }) =>
+    name
+      .split(/[\s、]+/)
+      .map(lettersOf)
+      .sort()
+      .join(),
+  )
   for (const [i, { name, line }] of found.entries()) {
     if (NOTATION.test(name) || placeIn(name)?.rest === '')
       fault(`line ${line}: ${quote(name)} does not look like the name of an answer; ${NAME_THEM}`)
+    if (BLANK.test(name) || isInvalidWord(name))
+      fault(
+        `line ${line}: ${quote(name)} would count as an answer; write - for an empty place, and delete ` +
+          'invalid ballots. If it is an answer, name all answers with --answers',
+      )
+    const last = lettersOf(name.split(/[,/<、，،]/).at(-1)!)
+    if (last !== letters[i] && letters.includes(last))
+      fault(`line ${line}: ${quote(name)} can be one name or several; ${NAME_THEM}`)
     const bare = letters[i]!.replace(/^\d+x?|x?\d+$/, '')
-    const twin = found.find((_, j) => j !== i && [letters[i], bare].includes(letters[j]))
+    const twin = found.find(
+      (_, j) => j !== i && ([letters[i], bare].includes(letters[j]) || words[i] === words[j]),
+    )
     if (twin !== undefined)
       fault(`line ${line}: ${quote(name)} can be the same answer as ${quote(twin.name)}; ${NAME_THEM}`)
+  }
+}
+
+/** Refuses a word for an empty place that is written like a surname and ranked above an answer. */
+function refuseSurnames(entries: readonly NamedEntry[]): void {
+  for (const { line, cells } of entries) {
+    const at = cells.findIndex((cell) => /^\s*(?:Blank|Null)\s*$/.test(cell))
+    if (at !== -1 && !cells.slice(at).every(isEmptyPlace))
+      fault(`line ${line}: ${quote(cells[at]!)} can be a name or an empty place; ${NAME_THEM}`)
   }
 }
 

@@ -47,7 +47,8 @@ export function planOf(files: readonly LoadedFile[], options: CountOptions): Cou
   // grade.
   if (KINDS[method] === 'grades' && grades.length === 0)
     throw usageError('name the grades, best first: --grades "Excellent, Good, Fair, Poor"')
-  const seats = options.seats ?? agreed(files, '--seats', (file) => file.seats) ?? 1
+  const seats =
+    options.seats ?? (method === 'instant-runoff' ? 1 : agreed(files, '--seats', (file) => file.seats)) ?? 1
   if ((options.seats ?? 0) > answers.length)
     throw usageError(`--seats: there are only ${answers.length} answers: ${answers.join(', ')}`)
   if (method === 'instant-runoff' && seats > 1)

@@ -10,10 +10,19 @@ import type { List } from '../reading/read.ts'
 import type { Row } from '../reading/table.ts'
 import { count } from '../text.ts'
 import { byAnswer } from './by-answer.ts'
-import { byPlace, placeColumns } from './by-place.ts'
-import { isAmong, wordKey } from './cells.ts'
+import { byPlace, placeColumns, unclearCopies } from './by-place.ts'
+import { isAmong, isInvalidWord, wordKey } from './cells.ts'
 import { isCopiesHeading, subjectOf } from './headings.ts'
-import { type Column, columnNamed, columnText, leaveOutText, rowText, type Table, tableOf } from './layout.ts'
+import {
+  type Column,
+  columnNamed,
+  columnText,
+  leaveOutText,
+  numbersRows,
+  rowText,
+  type Table,
+  tableOf,
+} from './layout.ts'
 import { fault, quote, type RankingOptions, type Rankings, someOf } from './rankings.ts'
 import { OWN_HEADING } from './write.ts'
 
@@ -33,6 +42,10 @@ export function tableRankings(list: List, options: RankingOptions): Rankings {
   const { used, ...read } =
     places === undefined ? byAnswer(table, counts, given) : byPlace(table, places, counts, given)
   const others = whole.columns.slice(isOwn ? 1 : 0).filter((one) => one !== copies && !used.includes(one))
+  for (const column of others.filter((one) => !unwanted.includes(one))) {
+    refuseInvalid(column, table)
+    if (copies === undefined) refuseCopies(column, used)
+  }
   const hidden = table.rows.filter(({ isHidden }) => isHidden).length
   const remarks = [
     ...(list.encoding === undefined ? [] : [`encoding ${list.encoding}`]),
@@ -72,7 +85,37 @@ function copiesColumn(columns: readonly Column[], { answers }: RankingOptions): 
   )
   if (other !== undefined)
     fault(`"${copies!.heading}" and "${other.heading}" both count ballots; name one with --leave-out`)
+  if (copies !== undefined && wordKey(copies.heading) !== 'ballots' && numbersRows(copies))
+    unclearCopies(copies)
   return copies
+}
+
+/** Matches headings that can stand for the number of a ballot, or for a number of ballots. */
+const AMOUNT = /^(?:#|no\.?|number|total|sum|nombre|n[uú]mero|stimmzettel)$/i
+
+/** Refuses to leave out a column that can say how often each of the different ballots was cast. */
+function refuseCopies(column: Column, used: readonly Column[]): void {
+  const { heading, cells } = column
+  if (!AMOUNT.test(heading) || !cells.every((cell) => /^\d+$/.test(cell))) return
+  const numbers = cells.map(Number).sort((one, other) => one - other)
+  const ballots = new Set(cells.map((_, row) => used.map((one) => one.cells[row]).join('\n')))
+  if (ballots.size === cells.length && numbers.some((one, i) => one !== numbers[0]! + i))
+    unclearCopies(column)
+}
+
+/** Refuses to leave out a column that calls ballots invalid, because they would count. */
+function refuseInvalid(column: Column, { rows, number }: Table): void {
+  const { heading, cells, texts } = column
+  const asksInvalid = isInvalidWord(heading.replace('?', ''))
+  const asksValid = /^(?:v[aá]lid[eo]?|gültig)\??$/i.test(heading)
+  const word = texts.find(
+    (text) => isInvalidWord(text) || (asksInvalid && number(text) !== 0) || (asksValid && number(text) === 0),
+  )
+  if (word !== undefined)
+    fault(
+      `line ${rows[cells.indexOf(word)]!.number}: ${columnText(column)} calls the ballot invalid; ` +
+        `delete such rows, or count them with ${leaveOutText(column)}`,
+    )
 }
 
 function copiesIn({ number: line, cells }: Row, column: Column, { number }: Table): number {

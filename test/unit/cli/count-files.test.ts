@@ -63,6 +63,18 @@ describe('psephos count with several files and options', () => {
     assert.deepEqual((await count(files, 'a.bel --mistakes invalid')).winners, ['Ann'])
   })
 
+  it('gives programs the same lists as if a withdrawn answer had never stood', async () => {
+    const files = {
+      'with.blt': '3 2\n-2\n3 2 1 3 0\n2 3 1 0\n0\nAnn\nBob\nCy\nChair',
+      'without.blt': '2 2\n3 1 2 0\n2 2 1 0\n0\nAnn\nCy\nChair',
+    }
+    for (const method of ['instant-runoff', 'stv', 'schulze', 'borda']) {
+      const json = await count(files, `with.blt --method ${method}`)
+      const plain = await count(files, `without.blt --method ${method}`)
+      assert.deepEqual(json, { ...plain, withdrawn: ['Bob'], files: json.files })
+    }
+  })
+
   it('writes the ballots for a recount', async () => {
     const blt = await count(FILES, 'a.bel --mistakes skip-empty --withdraw Bob --out all.blt')
     assert.equal(blt.written, '3 1\n-3\n2 1 2 0\n1 2 0\n0\n"Cy"\n"Ann"\n"Bob"\n"Chair"\n')

@@ -155,6 +155,73 @@ describe('a list whose cells name answers', () => {
   })
 })
 
+describe("a clerk's own list", () => {
+  it('needs no heading for marks or points', () => {
+    reads('x, / x,x', 'answer 1|answer 2: 10 11', APPROVAL)
+    reads('5,0 / 4,4', 'answer 1|answer 2: 50 44', SCORE)
+    refuses('2030,2031 / 5,0 / 4,4', /no heading/, SCORE)
+    refuses('Yes,No / x, / ,x', /--answers/, APPROVAL)
+    reads('Yes,No / x, / ,x', 'Yes|No: 10 01', { ...APPROVAL, answers: ['Yes', 'No'] })
+  })
+
+  it('can have a high number for the last place', () => {
+    reads('Ann,Bob,Cy / 1,2,9 / 2,1,9 / 1,9,2', 'Ann|Bob|Cy: 129 219 192', { method: 'schulze' })
+  })
+
+  it('has no answer that numbers the rows, adds them up, or names voters', () => {
+    const rows = 'Ann,Bob / 1,5,0 / 2,5,0 / 3,0,4 / 4,3,3 / 5,0,4'
+    reads(`Folio,${rows}`, 'Ann|Bob: 50 50 04 33 04', SCORE)
+    refuses(`Vote,${rows}`, /head it "ballots"/, SCORE)
+    refuses('Ann,Bob,Summe / 5,3,8 / 4,1,5', /--leave-out "Summe"/, SCORE)
+    reads('Who,Name,Last modified time,Ann,Bob / Pia,,,1,2 / Quin,,,2,1 / Ray,,,1,', 'Ann|Bob: 12 21 10')
+    assert.match(
+      reading('A,B / 5,3 / 4,4 / 9,7', { ...SCORE, answers: ['A', 'B'] }),
+      /but counts as a ballot/,
+    )
+  })
+
+  it('is refused if another column can say how often a row counts', () => {
+    for (const [heading, one, other] of [
+      ['Number', 40, 7],
+      ['Status', 'ok', 'spoiled'],
+      ['Invalid', '', 'x'],
+      ['Valid', 'yes', 'no'],
+    ] as const) {
+      const text = `${heading},1st,2nd / ${one},Ann,Bob / ${other},Bob,Ann`
+      refuses(text, new RegExp(`--leave-out "${heading}"`))
+      reads(text, 'Ann|Bob: 12 21', { leaveOut: [heading] })
+    }
+  })
+
+  it('can number its places in other words', () => {
+    for (const places of ['Priority 2,Priority 1', 'Второй выбор,Первый выбор', '第二希望,第一希望']) {
+      reads(`${places} / Bob,Ann / Ann,Cy`, 'Ann|Bob|Cy: 120 201')
+      refuses(`${places} / 1,2 / 2,1`, /a place or an answer/)
+    }
+    refuses('2 pts,1 pts / Bob,Ann / Ann,Cy', /seems to give points/)
+  })
+
+  it('is refused if a name may be none, until the answers are given', () => {
+    for (const name of ['ungültig', 'Blanc', 'Blank', 'Lee Ann', 'Cy/Bob', 'Cy＞Di']) {
+      const text = `1st,2nd / ${name},Bob / Bob,Ann Lee`
+      refuses(text, /--answers/)
+      reads(text, `${name}|Bob|Ann Lee: 120 012`, { answers: [name, 'Bob', 'Ann Lee'] })
+    }
+    assert.match(reading('1st / none / none / Bob'), /"none" counts as an answer/)
+  })
+
+  it('never has a bad mark taken for a good one', () => {
+    const graded = { method: 'majority-judgment', grades: ['4', '3', '2'] } as const
+    refuses('Ann,Bob / ✓,x', /yes or no/, APPROVAL)
+    refuses('Ann,Bob / 1st,2nd', /it has places/, { ...SCORE, points: 2 })
+    refuses('Time,Tick in any order / 9:10,Ann;Bob / 9:11,Bob', /it has marks/)
+    for (const cell of ['1', 'x'])
+      refuses(`Ann,Bob / 4,3 / 3,3 / 4,${cell}`, /line 4: .*none of the grades/, graded)
+    reads('Ann,Bob / 4.0,2.0', 'Ann|Bob: 13', graded)
+    reads('"psephos ballot",Ann,Bob / 1,1,3', 'Ann|Bob: 13', graded)
+  })
+})
+
 const PREFLIB = '# ALTERNATIVE NAME 2: Bob / # ALTERNATIVE NAME 1: Ann / # ALTERNATIVE NAME 3: Cy'
 const CAT = `# CATEGORY NAME 1: No / # CATEGORY NAME 2: Yes / ${PREFLIB} / 1: {1,3},2`
 

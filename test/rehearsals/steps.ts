@@ -145,6 +145,7 @@ export async function countPaper(
   for (const person of ['first', 'second']) {
     await clerk.type(/^Paper ballots in the box/, `${ballots}`)
     for (const [answer, number] of Object.entries(votes)) await clerk.type(answer, `${number}`)
+    for (const field of await clerk.page.getByLabel(/invalid ballots$/i).all()) await field.fill('0')
     await clerk.click(`The ${person} person is done`)
   }
   await clerk.type('Passphrase of your key', PASSPHRASE)

@@ -5,7 +5,6 @@
  */
 
 import type { Election, Question } from '../../../client/pages.ts'
-import type { Companion } from '../../../core/election/rules/index.ts'
 import type { Screen } from '../parts/frame.ts'
 import { laterPart } from '../parts/opening.ts'
 import { codeOf } from '../parts/problem.ts'
@@ -152,8 +151,7 @@ const loadRules = laterPart(() => import('./rules.ts'))
  */
 export async function readElection(visit: Visit, voter: VotersClient, uuid: string): Promise<Election> {
   const named = await voter.election(uuid)
-  const election: Election & Companion =
-    named.exchangeFor === undefined ? named : await voter.election(named.exchangeFor)
+  const election = named.exchangeFor === undefined ? named : await voter.election(named.exchangeFor)
   const { questions } = election
   const seatsOf = (question: Question): number => voter.methodOf(question)?.settings.seats ?? 1
   if (election.rules !== undefined || questions.some((question) => seatsOf(question) > 1))

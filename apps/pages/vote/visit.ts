@@ -4,7 +4,6 @@
  */
 
 import type { Election, ListedElection, PreparedBallot, Voter } from '../../../client/pages.ts'
-import type { Companion } from '../../../core/election/rules/index.ts'
 import type { Texts as CommonTexts } from '../../locales/compiled/pages.ts'
 import type { Texts } from '../../locales/compiled/vote.ts'
 import type { Language } from '../../locales/index.ts'
@@ -159,7 +158,7 @@ export function ownBallot({ ownBallots, election, owner }: Visit): OwnBallot | u
 }
 
 /** Returns the visit's election. Throws if called before an election has been chosen. */
-export function electionOf({ election }: Visit): Election & Companion {
+export function electionOf({ election }: Visit): Election {
   if (election === undefined) throw new Error('no election is chosen yet')
   return election
 }

@@ -18,6 +18,8 @@ export interface ElectionDecision {
     readonly eligible?: number
     readonly voted: number
     readonly onPaper: number
+    /** The voters on paper who are not on the roll. With them, `voted` can exceed `eligible`. */
+    readonly offRoll: number
     readonly sentences: readonly string[]
   }
   /** True for an archive, whose decision holds only if nobody voted on paper. */

@@ -11,7 +11,6 @@ import {
   type NumbersQuestion,
   statedMethod,
 } from '../../core/election/internal.ts'
-import type { NumbersResult } from '../result/index.ts'
 import { blankIn, type Counted, countNumbers, type Numbers } from './counted.ts'
 import { type CountPart, type TextPart, textPart } from './parts.ts'
 import { gradesParts, pairsParts, pointsParts } from './rankings.ts'
@@ -77,16 +76,13 @@ export function tieRules(question: AnyQuestion, { texts, name, all }: CountWords
 }
 
 /**
- * Explains the result of a question, using the counting method that the question specifies. In two cases it
- * names no winners, and only shows how often each answer got each rank or grade:
- * - The counting method is unknown.
- * - `hasPaper` is true. Winners computed without the paper ballots would be misleading.
+ * Explains the result of a question, using the counting method that the question specifies. If the method
+ * is unknown, it names no winners, and only shows how often each answer got each rank or grade.
  */
 export function explainNumbers(
   question: NumbersQuestion,
   ballots: Numbers,
   words: CountWords,
-  hasPaper = false,
 ): readonly CountPart[] {
   const { texts, number } = words
   // An exchange's decrypted credentials look like ranks or grades, but it would be meaningless to count them.
@@ -100,28 +96,9 @@ export function explainNumbers(
     all: number(ballots.length),
     blank: number(blankIn(ballots)),
   })
-  if (hasPaper)
-    return [
-      { kind: 'text', lines: [texts.onPaper], isResult: true },
-      ...textPart(methodText(question, words) ?? texts.noMethod, all),
-      givenNumbers(question, ballots, words),
-    ]
   const counted = countNumbers(question, ballots)
   if (counted !== undefined) return explainCount(counted, words)
   return [...textPart(all, texts.noMethod), givenNumbers(question, ballots, words)]
-}
-
-/**
- * Explains the result of a ranked or graded question. Adds a warning if it is not known whether any voters
- * voted on paper.
- */
-export function explainResult(
-  { question, ballots, hasPaper }: NumbersResult,
-  words: CountWords,
-): readonly CountPart[] {
-  const parts = explainNumbers(question, ballots, words, hasPaper)
-  const mayLackPaper = hasPaper === undefined && exchangeIn([question]) === undefined
-  return mayLackPaper ? [...parts, ...textPart(words.texts.paperUnknown)] : parts
 }
 
 function winnersPart({ answers, outcome: { winners, seats } }: Counted, words: CountWords): TextPart {

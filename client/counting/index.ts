@@ -6,8 +6,6 @@ export { blankIn, type Counted, countNumbers, type Numbers } from './counted.ts'
 export {
   explainCount,
   explainDetails,
-  explainNumbers,
-  explainResult,
   methodText,
   tieRules,
 } from './explain.ts'

@@ -48,11 +48,8 @@ export interface NumbersResult {
   readonly question: NumbersQuestion
   /** The electronic ballots, then the paper ballots that registrars have stated. */
   readonly ballots: Numbers
-  /**
-   * Whether there are paper ballots that `ballots` lacks. Undefined if the figures come from an archive,
-   * which has no data on paper votes.
-   */
-  readonly hasPaper: boolean | undefined
+  /** Whether paper ballots are known to exist that `ballots` lacks. */
+  readonly lacksPaper: boolean
 }
 
 /** The denominator of percentages: a row's percentage is its `sum` divided by `votes`. */
@@ -92,11 +89,11 @@ export interface ResultTurnout {
  */
 export function resultModel(figures: Figures, source: 'network' | 'archive' = 'network'): ElectionResult {
   const { result, paper } = figures
-  const hasPaper = source === 'archive' ? undefined : lacksPaperDetails(figures)
+  const lacksPaper = lacksPaperDetails(figures)
   const paperCounts = paper?.totals?.counts
   const questions = figures.questions.map((question, i): QuestionResult => {
     if ('type' in question && question.type === 'NonHomomorphic')
-      return { kind: 'numbers', question, ballots: allNumbers(figures, i), hasPaper }
+      return { kind: 'numbers', question, ballots: allNumbers(figures, i), lacksPaper }
     const rows = voteRows(question, result?.[i], paperCounts && (paperCounts[i] ?? []))
     return { kind: 'votes', question, rows }
   })
@@ -138,7 +135,7 @@ function baseVotes({ voted, votedWeight, roll, paper }: Figures): bigint | undef
 /** Computes the turnout, at any phase of an election. */
 export function turnoutOf({ roll, ballots, voted, votedWeight, paper, rules, gap }: Figures): ResultTurnout {
   // The rules of a poll state the eligible voters of all its electorates together.
-  const stated = gap === 'part-of-poll' ? 0 : (rules?.eligible?.people ?? 0)
+  const stated = gap === 'part-of-poll' || gap === 'electorates' ? 0 : (rules?.eligible?.people ?? 0)
   const { struck = 0, leftOut = 0, totals } = paper ?? {}
   const hasWeights = roll?.isWeighted === true && votedWeight !== undefined
   return {

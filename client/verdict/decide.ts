@@ -193,10 +193,10 @@ function decideNumbers(result: NumbersResult, setting: Setting): DecidedNumbers 
 }
 
 function countVerdict(
-  { question, ballots, hasPaper }: NumbersResult,
+  { question, ballots, lacksPaper }: NumbersResult,
   { rule, invalid = 0n }: Setting,
 ): DecidedNumbers['verdict'] {
-  if (hasPaper === true) return withheld('paper')
+  if (lacksPaper) return withheld('paper')
   const counted = countNumbers(question, ballots, rule.kind === 'ranked' ? { mistakes: rule.mistakes } : {})
   if (counted === undefined) return NO_VERDICT
   // Paper ballots that registrars stated as invalid have no content. They are numbered after all others.

@@ -46,6 +46,7 @@ export function decisionJson(decision: Decision): ElectionDecision {
       ...(turnout.eligible !== undefined && { eligible: turnout.eligible }),
       voted: Number(turnout.voters.sum),
       onPaper: Number(turnout.voters.paper ?? 0n),
+      offRoll: Number(decision.offRoll),
       sentences: view.turnout,
     },
     mayLackPaper,
@@ -190,5 +191,5 @@ export function countJson(one: DecidedNumbers): object {
     counted === undefined
       ? { answers: question.answers, ballots: { all: ballots.length, blank: blankIn(ballots) } }
       : countView(counted)
-  return one.hasPaper === true ? { ...view, lacksPaperBallots: true } : view
+  return one.lacksPaper ? { ...view, lacksPaperBallots: true } : view
 }

@@ -127,7 +127,7 @@ function numberRows(
   { question, headline, details }: QuestionView,
   hasPaper: boolean,
 ): readonly (readonly string[])[] {
-  const isSum = hasPaper && one.hasPaper !== true
+  const isSum = hasPaper && !one.lacksPaper
   const cells = (figure: string): readonly string[] => (isSum ? ['', '', figure] : [figure, '', ''])
   const rows = details.flatMap((part) => {
     if (part.kind !== 'table') return []

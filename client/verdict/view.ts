@@ -45,12 +45,12 @@ function votesContent(one: DecidedVotes, decision: Decision, words: VerdictWords
 }
 
 function numbersContent(one: DecidedNumbers, { turnout }: Decision, words: VerdictWords): Content {
-  const { question, rule, verdict, ballots, hasPaper } = one
+  const { question, rule, verdict, ballots, lacksPaper } = one
   const { verdict: t, format } = words
   const countWords = countWordsOf(words)
   const { paper = 0n } = turnout.ballots
   const withPaper = paper > 0n ? [t.withPaper({ ballots: format.number(paper) })] : []
-  const sources = hasPaper === true ? [t.onlyElectronic] : withPaper
+  const sources = lacksPaper ? [t.onlyElectronic] : withPaper
   if (verdict.kind === 'withheld' || verdict.kind === 'no-quorum') {
     // The rounds or the ranking would name winners.
     const details = [givenNumbers(question, ballots, countWords), ...textPart(...sources)]

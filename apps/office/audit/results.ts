@@ -100,6 +100,6 @@ function countSummary(one: DecidedNumbers): CountSummary {
     ballots: { all: valid + blank + invalid.length, blank, valid, invalid: invalid.length },
     method: counted.method,
     winners: winners.map((answer) => question.answers[answer]!),
-    ...(one.hasPaper === true && { lacksPaperBallots: true }),
+    ...(one.lacksPaper && { lacksPaperBallots: true }),
   }
 }

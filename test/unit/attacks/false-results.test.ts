@@ -33,7 +33,7 @@ import {
 } from '../../support/ledger/ticket-builders.ts'
 
 const NAMES_WINNERS = /Winners?:|elected in|Enough votes for a seat|More ballots prefer/
-const NAMES_NONE = /No winner can be named from these ballots alone/
+const NAMES_NONE = /the count of the paper ballots is missing/
 
 /** One of four voters ranks electronically, and two on paper. */
 function aRankingWithPaper(): { readonly chain: TestChain; readonly uuid: string } {
@@ -114,7 +114,7 @@ describe('a ranking with paper ballots', () => {
       assert.match(verified, /only the electronic votes/)
       for (const text of [result, verified, (await run('election', 'show', uuid)).stdout, ...files]) {
         assert.doesNotMatch(text, NAMES_WINNERS)
-        assert.match(text, /the count of the paper ballots is missing/)
+        assert.match(text, NAMES_NONE)
       }
       assert.match(files[1]!, /this result lacks the rankings and grades on paper/)
       assert.match(result, /Turnout: 3 of 4 .*\nOf these, 2 voted on paper/)

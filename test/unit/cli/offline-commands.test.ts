@@ -240,6 +240,7 @@ describe('psephos audit', () => {
       'checks',
       'unproven',
       'results',
+      'decision',
       'seconds',
       'ballotsPerSecond',
     ])

@@ -78,8 +78,8 @@ describe('the model of a result', () => {
     ]
     const rankings = results.flatMap(({ questions }) => questions.filter((one) => one.kind === 'numbers'))
     assert.deepEqual(
-      rankings.map(({ hasPaper }) => hasPaper),
-      [false, true, undefined],
+      rankings.map(({ lacksPaper }) => lacksPaper),
+      [false, true, false],
     )
   })
 })

@@ -3,6 +3,8 @@
  * the observers' page. Each of them defines the colours that it uses. No meaning depends on a colour alone.
  */
 
+const ONLY_FOR_SCREEN_READERS = 'position: absolute; inline-size: 1px; block-size: 1px; overflow: hidden; clip-path: inset(50%)'
+
 const TEXT = `
 .decision { margin-block-end: 2.5em }
 .decision p { margin-block: 0 .5em; overflow-wrap: anywhere }
@@ -19,6 +21,7 @@ const TEXT = `
 
 const TABLES = `
 .votes { margin-block: .8em .6em }
+.votes caption { ${ONLY_FOR_SCREEN_READERS} }
 .votes tr { break-inside: avoid }
 .votes :is(th, td) { padding-block: .45em; padding-inline: 0 }
 .votes thead th { font-size: .85em; vertical-align: bottom }
@@ -43,7 +46,7 @@ const TABLES = `
 const NARROW = `
 @media screen and (max-width: 44em) {
   .votes, .votes tbody { display: block }
-  .votes thead { position: absolute; inline-size: 1px; block-size: 1px; overflow: hidden; clip-path: inset(50%) }
+  .votes thead { ${ONLY_FOR_SCREEN_READERS} }
   .votes tbody tr { display: flex; flex-wrap: wrap; gap: 0 1em; padding-block: .55em;
     border-block-end: 1px solid var(--line) }
   .votes tbody tr :is(th, td.number) { padding: 0; border: 0; white-space: normal }

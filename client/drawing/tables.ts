@@ -22,7 +22,8 @@ export function drawVotes(question: string, table: Omit<VotesTable, 'notes'>): D
   return [
     draw(
       'table',
-      { class: 'votes', 'aria-label': question },
+      { class: 'votes' },
+draw('caption', {}, { foreign: question }),
       drawHead([heading], columns),
       draw('tbody', {}, body),
     ),

@@ -75,9 +75,10 @@ async function readIn(browser: Browser, file: string, demo: Demo): Promise<void>
 
   const numbersOf = async (selector: string): Promise<readonly number[]> =>
     (await page.locator(selector).allInnerTexts()).map((text) => Number.parseInt(text, 10))
-  const counts = await numbersOf('.result td:nth-child(2)')
-  // The report shows blank votes last, and the tally has them first.
-  assert.deepEqual([[counts.at(-1), ...counts.slice(0, -1)]], demo.result)
+  const counts = await numbersOf('.votes td:nth-child(2)')
+  // The tally has blank votes first. The report sorts the answers by votes, and shows blank votes last.
+  const [blank, ...votes] = demo.result[0]!
+  assert.deepEqual(counts, [...votes.sort((one, other) => other - one), blank])
   const turnout = await numbersOf('section:nth-of-type(2) td')
   assert.deepEqual(turnout, [demo.voters, demo.voters, demo.ballots, demo.ballots - demo.voters])
   assert.match(await page.locator('.verdict').innerText(), /its result is final\. All 18 checks passed\.$/)

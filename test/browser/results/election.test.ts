@@ -61,7 +61,7 @@ describe('the observers’ pages of an election', () => {
     await page.goto('about:blank')
     await page.goto(`${town.pages[0]}results.html${address}`)
     await page.getByRole('heading', { level: 1, name: heading, exact: true }).waitFor({ timeout: 60_000 })
-    await page.locator('.waiting').waitFor({ state: 'detached', timeout: 60_000 })
+    await page.locator('.waiting').first().waitFor({ state: 'detached', timeout: 60_000 })
     await assertTree(page, tree)
     await assertEveryLanguage(page, tree)
     return page.locator('main').innerText()
@@ -137,13 +137,15 @@ describe('the observers’ pages of an election', () => {
       ])
     const text = await textOf(`#${uuid}`, 'Town vote', 'result')
     assert.match(text, /Answer\s+Electronic\s+On paper\s+Sum\s+Share\s+Yes\s+1\s+2\s+3\s+100\.0%/)
-    assert.match(text, /Voters who voted electronically\s+1 \(25\.0%\)\s+Voters who voted on paper\s+2/)
+    assert.match(text, /Voters who voted electronically\s+1\s+Voters who voted on paper\s+2/)
+assert.match(text, /Turnout: 3 of 4 on the roll \(75\.0%\)/)
   })
 
   it('recount an election from its nodes, and save a record that anybody can recount', async () => {
     await textOf(`#${short.uuid}/recount`, 'Recount: Town vote', 'recount-of-election')
     await page.getByRole('button', { name: 'Recount here' }).click()
     await page.getByText('The recount gives the certified result.').waitFor({ timeout: 60_000 })
+    await page.locator('.waiting').first().waitFor({ state: 'detached' })
     const text = await page.locator('main').innerText()
     assert.match(text, /Answer\s+Recounted\s+Certified\s+Yes\s+1\s+1\s+No\s+0\s+0/)
     assert.match(

@@ -3,10 +3,8 @@
  * from a test's chain.
  */
 import assert from 'node:assert/strict'
+import { servePages } from './chain-site.ts'
 import type { Browser, Page } from 'playwright-core'
-import { toHex } from '../../../core/base/index.ts'
-import { genesisFile } from '../../../core/ledger/index.ts'
-import { siteFiles } from '../../../node/web/index.ts'
 import { viewOf } from '../../support/client/certified-peers.ts'
 import { aWebPeer, type WebPeer } from '../../support/client/web-peers.ts'
 import {
@@ -16,22 +14,9 @@ import {
   openExchange,
   type TestExchanges,
 } from '../../support/ledger/exchanges.ts'
-import { aChain, aGenesis, type TestChain } from '../../support/ledger/ledger-builders.ts'
+import { aChain, aGenesis } from '../../support/ledger/ledger-builders.ts'
 import { requireChromium, startChromium } from '../chromium.ts'
-import { type Site, serve } from '../site.ts'
-
-/** Serves the built pages of the chain's network. */
-async function servePages({ networkId, genesis }: TestChain, peers: readonly WebPeer[]): Promise<Site> {
-  const site = { network: toHex(networkId), hosts: peers.map(({ address }) => address) }
-  const files = await siteFiles({ site, genesis: genesisFile(genesis) })
-  const served = [...files.values()].map(({ name, content, headers }) => {
-    return [`/${name}`, { type: headers['content-type'] ?? '', content }] as const
-  })
-  return serve(
-    Object.fromEntries(served),
-    files.get('results.html')?.headers['content-security-policy'] ?? '',
-  )
-}
+import type { Site } from '../site.ts'
 
 describe('the pages of a network with an exchange', () => {
   const chain = aChain(aGenesis({ protocolVersion: 2 }))

@@ -1,5 +1,6 @@
 /** Draws the result that a recount found, and its votes beside the certified ones. */
 import { auditFigures, checkCompanion, type Figures, recordFigures } from '../../../../client/index.ts'
+import { exchangeIn } from '../../../../core/election/internal.ts'
 import type { AuditReport } from '../../../../core/election/audit/index.ts'
 import { isNumbers } from '../../../../core/election/index.ts'
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
@@ -33,7 +34,7 @@ export function recountedVotes(words: Words, sources: Sources, isCertified: bool
         texts.result,
         shown.gap === 'rules' && !isCertified && element('p', {}, texts.recount.companionMissing),
         drawnLater(words, (drawer) => drawer.result(shown, isCertified ? 'network' : 'archive')),
-        drawnLater(words, (drawer) => drawer.turnout(shown)),
+        exchangeIn(shown.questions) === undefined && drawnLater(words, (drawer) => drawer.turnout(shown)),
         shown.paper?.totals && element('p', {}, texts.paperUnchecked),
       ),
     certified?.result && section(texts.recount.comparison, ...comparisons(words, found, certified)),

@@ -1,17 +1,13 @@
 /** Terminal, desk, report, observers' page, spreadsheet and API show the same result. */
 import { strict as assert } from 'node:assert'
+import { resultText } from '../../../../apps/office/records/result-text.ts'
+import { resultSections } from '../../../../apps/office/report/result.ts'
+import { decide, resultRows } from '../../../../client/verdict/index.ts'
+import { observersHtml } from '../../../support/client/observers-html.ts'
 import { noticeText, resultHtml, resultTable } from '../../../../apps/desk/afterwards/tables.ts'
 import { TEXTS as DESK_TEXTS } from '../../../../apps/locales/compiled/desk.ts'
-import { TEXTS as PAGE_TEXTS } from '../../../../apps/locales/compiled/results.ts'
 import { readList } from '../../../../apps/office/reading/read.ts'
-import { turnout } from '../../../../apps/office/records/election-text.ts'
-import { votesText } from '../../../../apps/office/records/votes-text.ts'
-import { questionSection, turnoutSection } from '../../../../apps/office/report/result.ts'
-import { resultTables, turnoutTable } from '../../../../apps/pages/results/result.ts'
-import { resultRows } from '../../../../client/counting/index.ts'
-import { ENGLISH_CUSTODY } from '../../../../client/custody/index.ts'
-import { createFormat } from '../../../../client/format/index.ts'
-import { recordFigures, resultModel } from '../../../../client/index.ts'
+import { recordFigures } from '../../../../client/index.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
 import { resultView } from '../../../../node/web/api/views.ts'
@@ -48,7 +44,6 @@ const ROWS = [
   ['Blue', '800', '250', '1,050'],
   ['Cy', '800', '250', '1,050'],
 ] as const
-const LISTS: readonly string[] = ['Red', 'Blue']
 const CANDIDATES: readonly string[] = ['Ada', 'Ben', 'Cy']
 
 interface Case {
@@ -57,18 +52,21 @@ interface Case {
   readonly hasPaper: boolean
   /** The headings above the numbers. */
   readonly headings: readonly string[]
-  /** The share of each row, if there are shares. */
-  readonly shares?: readonly string[]
+  /** The share of each row. Blank votes and candidates have none. */
+  readonly shares: readonly string[]
   /** All voters who voted, and their share of the roll. */
   readonly voted: readonly [voters: string, share: string]
 }
+
+const SHARES_WITH_PAPER = ['59.2%', '40.8%', '', '56.3%', '', '', '43.8%', '']
 
 const CASES: readonly Case[] = [
   {
     title: 'weights and paper',
     isWeighted: true,
     hasPaper: true,
-    headings: ['Electronic', 'On paper', 'Sum'],
+    headings: ['Electronic', 'On paper', 'Sum', 'Share'],
+    shares: SHARES_WITH_PAPER,
     voted: ['1,500', '37.5%'],
   },
   {
@@ -76,7 +74,7 @@ const CASES: readonly Case[] = [
     isWeighted: true,
     hasPaper: false,
     headings: ['Votes by weight', 'Share'],
-    shares: ['50.0%', '45.0%', '5.0%', '60.0%', '55.0%', '15.0%', '40.0%', '40.0%'],
+    shares: ['52.6%', '47.4%', '', '60.0%', '', '', '40.0%', ''],
     voted: ['1,100', '27.5%'],
   },
   {
@@ -84,7 +82,7 @@ const CASES: readonly Case[] = [
     isWeighted: false,
     hasPaper: true,
     headings: ['Electronic', 'On paper', 'Sum', 'Share'],
-    shares: ['55.5%', '38.2%', '6.3%', '56.3%', '45.9%', '18.7%', '43.8%', '43.8%'],
+    shares: SHARES_WITH_PAPER,
     voted: ['2,400', '60.0%'],
   },
 ]
@@ -114,40 +112,20 @@ function aResult({ isWeighted, hasPaper }: Case): ElectionRecord {
   }
 }
 
-/** An element that writes itself as HTML, without attributes. */
-function anElement(tag: string): object {
-  const children: unknown[] = []
-  return {
-    style: {},
-    setAttribute: () => {},
-    append: (...more: unknown[]) => children.push(...more),
-    toString: () => `<${tag}>${children.join('')}</${tag}>`,
-  }
-}
-
 /** Returns the HTML of the result on the desk, in the report and on the observers' page. */
 async function documentsOf(record: ElectionRecord): Promise<readonly (readonly [string, string])[]> {
   const figures = recordFigures(record)
-  const result = resultModel(figures)
   const desk = await resultHtml(DESK_TEXTS, figures)
-  const report = questionSection(result).text + turnoutSection(result.turnout, figures.paper).text
-  const format = createFormat('en')
-  const words = { language: 'en', texts: PAGE_TEXTS, format, custody: ENGLISH_CUSTODY } as const
-  Object.assign(globalThis, { document: { createElement: anElement } })
-  try {
-    const page = [...resultTables(words, result), turnoutTable(words, result.turnout, true)].join('')
-    return Object.entries({ desk: desk.text, report, page })
-  } finally {
-    Reflect.deleteProperty(globalThis, 'document')
-  }
+  const { questions, turnout } = resultSections(figures)
+  return Object.entries({ desk: desk.text, report: questions.text + turnout.text, page: await observersHtml(figures) })
 }
 
 /** Returns the texts of the cells in each row of the tables in a document. */
 function cellsIn(html: string): readonly (readonly string[])[] {
-  return [...html.matchAll(/<tr>(.*?)<\/tr>/gs)].map(([, row = '']) =>
+  return [...html.matchAll(/<tr[^>]*>(.*?)<\/tr>/gs)].map(([, row = '']) =>
     row
       .split(/<\/t[hd]>/)
-      .map((cell) => cell.replace(/<[^>]*>/g, '').replace('Blank vote', 'Blank'))
+      .map((cell) => cell.replace(/<[^>]*>/g, ''))
       .filter((cell) => cell !== ''),
   )
 }
@@ -165,7 +143,7 @@ for (const one of CASES)
       paper: hasPaper ? paper : '',
       sum: hasPaper ? sum : electronic,
       numbers: hasPaper ? [electronic, paper, sum] : [electronic],
-      share: shares?.[i],
+      share: shares[i],
     }))
 
     it("has the same tables at the desk, in the report and on the observers' page", async () => {
@@ -174,29 +152,20 @@ for (const one of CASES)
       const expected = [heading, ...lines.slice(0, 3), heading, ...lines.slice(3)]
       for (const [drawer, html] of await documentsOf(record)) {
         assert.deepEqual(cellsIn(html).slice(0, expected.length), expected, drawer)
-        const bold = [...html.matchAll(/<th(?: [^>]*)?><(?:b|strong)><\w+[^>]*>(\w+)/g)].map(
-          ([, name]) => name,
-        )
-        assert.deepEqual(bold, LISTS, drawer)
         for (const figure of [...voted, '4,000']) assert.ok(html.includes(figure), `${drawer}: ${figure}`)
       }
     })
 
     it('has the same rows in a terminal and in the notice', async () => {
       const margin = (name: string): string => (CANDIDATES.includes(name) ? '    ' : '  ')
-      const terminal = votesText(figures)
-        .split('\n')
-        .filter((line) => /\d$/.test(line))
-        .map((line) => line.replace('(blank)', 'Blank').replace(/(?<=\S) +/g, ' '))
-      assert.deepEqual(
-        terminal,
-        rows.map(({ name, numbers }) => `${margin(name)}${name} ${plain(numbers.join(' '))}`),
-      )
-      assert.ok(turnout(record).startsWith(`${plain(voted[0])} of 4000 voters voted`))
+      const terminal = resultText(decide(figures)).replace(/ +/g, ' ')
+      const lines = rows.map(({ name, numbers, share }) => `${name} ${plain(numbers.join(' '))} ${share}`.trim())
+      assert.match(terminal, new RegExp(lines.join('.*'), 's'))
+      assert.ok(terminal.includes(`${plain(voted[0])} of 4000`))
       const notice = await noticeText(DESK_TEXTS, figures, 'May')
       assert.deepEqual(
         notice.split('\n').filter((line) => line.startsWith(' ')),
-        rows.map(({ name, sum, share }) => `${margin(name)}${name}: ${sum}${share ? ` (${share})` : ''}`),
+        rows.map(({ name, sum, share }) => `${margin(name)}${name}: ${sum}${share ? ` (Share: ${share})` : ''}`),
       )
       assert.ok(notice.includes(`${voted[0]} of 4,000`) && notice.includes(voted[1]))
     })

@@ -108,7 +108,7 @@ describe('the files of a result at the desk', () => {
   })
 
   it('are out of date when only the paper rankings change', () => {
-    const record = stageRecord(aTalliedStage())
+    const { safeguards: _, ...record } = stageRecord(aTalliedStage())
     const stateWith = (pile: PaperPile): string => {
       const totals = { ...DETAILED_TOTALS, details: { ...DETAILED_TOTALS.details, numbers: [[pile]] } }
       const paper = { totals: record.draft.registrars.map((_, registrar) => ({ registrar, totals })) }

@@ -27,7 +27,7 @@ function upright(at: number): Drawing {
   return [draw('line', { class: 'halo', ...ends }), draw('line', ends)]
 }
 
-/** Draws a bar that `lines` cross. Its last part, `gained`, is hollow. All numbers are from 0 to 100. */
+/** Draws a bar that `lines` cross. Its last part, `gained`, is lighter. All numbers are from 0 to 100. */
 export function drawBar(length: number, lines: readonly number[], gained = 0): Drawing {
   return draw(
     'svg',

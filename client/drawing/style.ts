@@ -3,10 +3,12 @@
  * the observers' page. Each of them defines the colours that it uses. No meaning depends on a colour alone.
  */
 
-const ONLY_FOR_SCREEN_READERS = 'position: absolute; inline-size: 1px; block-size: 1px; overflow: hidden; clip-path: inset(50%)'
+const ONLY_FOR_SCREEN_READERS =
+  'position: absolute; inline-size: 1px; block-size: 1px; overflow: hidden; clip-path: inset(50%)'
 
 const TEXT = `
 .decision { margin-block-end: 2.5em }
+.decision:not(:has(figure, tr:nth-child(7))) { break-inside: avoid }
 .decision p { margin-block: 0 .5em; overflow-wrap: anywhere }
 .headline { margin-block: .6em .8em; padding-inline-start: .7em; border-inline-start: .3em solid var(--accent);
   font-size: 1.2em; line-height: 1.3; break-inside: avoid; break-after: avoid }
@@ -32,11 +34,13 @@ const TABLES = `
 .votes .is-candidate th { padding-inline-start: 1.2em }
 .votes :is(.is-blank, .is-invalid) { color: var(--quiet) }
 .scrolled { overflow-x: auto; margin-block: 1em }
-.scrolled table { margin: 0; font-size: .9em }
+.scrolled table { margin: 0; font-size: .85em }
 .scrolled caption { max-inline-size: calc(100vw - 2.5rem) }
-.scrolled :is(th, td) { padding-inline-end: .9em; overflow-wrap: break-word; max-inline-size: 12em;
+.scrolled :is(th, td) { padding-inline: 0 .8em; overflow-wrap: break-word; max-inline-size: 12em;
   white-space: normal; word-break: keep-all }
-@media print { .scrolled { overflow: visible } .scrolled th { overflow-wrap: anywhere } }
+.scrolled tr > :last-child { padding-inline-end: 0 }
+.scrolled .long { min-inline-size: 7em; overflow-wrap: anywhere }
+@media print { .scrolled { overflow: visible } }
 `
 
 /**
@@ -68,7 +72,7 @@ const PICTURES = `
 [dir=rtl] .bar { transform: scaleX(-1) }
 .bar .track { fill: var(--line); fill-opacity: .3 }
 .bar .filled { fill: currentColor }
-.bar .gained { fill: var(--paper); stroke: currentColor }
+.bar .gained { fill: var(--paper); fill-opacity: .55; stroke: currentColor }
 .line-key { padding-inline-start: .5em; border-inline-start: 2px solid; font-size: .85em; line-height: 1.3;
   break-before: avoid }
 .seats { display: flex; flex-wrap: wrap; gap: .8em 1.6em; margin-block: 1.2em; font-size: .85em }
@@ -79,8 +83,8 @@ const PICTURES = `
 .is-undecided .dots span { border: 2px dashed }
 .rounds { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(100%, 17em), 1fr)); gap: 1em 2em;
   font-size: .9em }
-.rounds > div, .runner { break-inside: avoid }
-.round { border-block-end: 1px solid var(--line); font-weight: 600 }
+.rounds > div:not(:has(> :nth-child(12))), .runner { break-inside: avoid }
+.round { border-block-end: 1px solid var(--line); font-weight: 600; break-after: avoid }
 .runner { display: grid; grid-template-columns: minmax(0, 1fr) auto; column-gap: 1em; margin-block-end: .5em;
   overflow-wrap: anywhere }
 .runner :is(svg, small) { grid-column: 1 / -1 }

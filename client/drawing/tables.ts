@@ -7,6 +7,9 @@ import { type Drawing, draw } from './tree.ts'
 /** Maximum number of numeric columns that fit on a sheet of paper. */
 const MAX_COLUMNS = 8
 
+/** Maximum length of a text that may widen its column. A longer text may break inside a word. */
+const MAX_UNBROKEN_LENGTH = 16
+
 /** Draws the votes of a question, with a bar below each name. Screen readers name the table by `question`. */
 export function drawVotes(question: string, table: Omit<VotesTable, 'notes'>): Drawing {
   const { heading, columns, rows, lines } = table
@@ -23,7 +26,7 @@ export function drawVotes(question: string, table: Omit<VotesTable, 'notes'>): D
     draw(
       'table',
       { class: 'votes' },
-draw('caption', {}, { foreign: question }),
+      draw('caption', {}, { foreign: question }),
       drawHead([heading], columns),
       draw('tbody', {}, body),
     ),
@@ -61,7 +64,7 @@ export function drawCountTable({ caption, head, rows, texts }: TablePart): Drawi
       draw(
         'tr',
         {},
-        row.slice(0, texts).map((cell) => draw('th', { scope: 'row' }, cell)),
+        row.slice(0, texts).map(textCell),
         row.slice(from, from + MAX_COLUMNS).map((cell) => draw('td', { class: 'number' }, cell)),
       ),
     )
@@ -72,4 +75,10 @@ export function drawCountTable({ caption, head, rows, texts }: TablePart): Drawi
     )
   }
   return tables
+}
+
+function textCell(text: string): Drawing {
+  if (text === '') return draw('td')
+  const content = text.length > MAX_UNBROKEN_LENGTH ? draw('div', { class: 'long' }, text) : text
+  return draw('th', { scope: 'row' }, content)
 }

@@ -70,7 +70,7 @@ describe('a whole election in the pages', () => {
         await page.clock.setSystemTime(closesAt)
         await page.goto(`${town.pages[0]}results.html#${uuid}`)
         await page.getByRole('heading', { name: 'Result', exact: true }).waitFor()
-        assert.match(await page.locator('main').innerText(), /Quince\s+0\s+0\.0%\s+Medlar\s+1\s+100\.0%/)
+        assert.match(await page.locator('.votes').innerText(), /Medlar\s+1\s+100\.0%\s+Quince\s+0\s+0\.0%/)
         await page.getByRole('link', { name: 'Recount here' }).click()
         await page.getByRole('button', { name: 'Recount here' }).click()
         await page.getByRole('heading', { name: 'The recount gives the certified result.' }).waitFor()

@@ -80,7 +80,7 @@ describe("a registrar's desk after the vote @long", () => {
         assert.equal(stated.agreed, true)
 
         const recounted = await browser.send('result', { election, does: 'recount' })
-        assert.match(recounted.text, /recounted all electronic ballots \(1\).*2 of 3 people voted/s)
+        assert.match(recounted.text, /recounted all electronic ballots \(1\).*Turnout: 2 of 3 on the roll/s)
         const { bytes } = await browser.open(`kept?election=${election}&file=all`)
         const record = join(directory, 'election.bel')
         writeFileSync(record, unzipSync(new Uint8Array(bytes))['election.bel']!)

@@ -19,6 +19,7 @@ import {
 import type { Texts } from '../../locales/compiled/desk.ts'
 import { loadVerdictTexts } from '../../locales/verdict-texts.ts'
 import { foreign, type Html, html } from '../../office/html.ts'
+import { resultSheet } from '../../office/records/result-sheet.ts'
 import { drawingHtml } from '../../office/report/drawing.ts'
 import { isolated } from '../../office/report/words.ts'
 import { workbook } from '../../office/spreadsheet.ts'
@@ -60,7 +61,8 @@ function paperNotes(texts: Texts, figures: Figures): readonly string[] {
 }
 
 /**
- * Returns the result as an .xlsx file. `notes` are warnings about missing votes, and come last in the sheet.
+ * Returns the result as an .xlsx file, with one sheet to read and one to calculate with. `notes` are warnings
+ * about missing votes, and come last in both.
  */
 export async function resultTable(
   texts: Texts,
@@ -77,12 +79,13 @@ export async function resultTable(
     Number(sum),
   ]
   const votes = decision.questions.flatMap((one, i) => {
-    const { question, headline, reasons } = view.questions[i]!
-    const rows = one.kind === 'votes' ? inChoiceOrder(one.rows) : []
-    return [
-      ...[...headline, ...reasons].map((line) => [question, line, '', '', '']),
-      ...rows.map((row) => [question, rowName(row, texts.paperTotals.blank), ...cells(row)]),
-    ]
+    const { question, headline } = view.questions[i]!
+    if (one.kind === 'numbers') return headline.map((line) => [question, line, '', '', ''])
+    return inChoiceOrder(one.rows).map((row) => [
+      question,
+      rowName(row, texts.paperTotals.blank),
+      ...cells(row),
+    ])
   })
   const { eligible = 0 } = turnout
   const needs = decision.rules?.quorum?.needs
@@ -96,6 +99,7 @@ export async function resultTable(
       ['', t.turnout, '', '', share],
       ...notes.map((note) => [note, '', '', '', '']),
     ],
+    resultSheet(t.title, figures.name, { ...view, turnout: [...view.turnout, ...notes] }),
   )
 }
 

@@ -7,7 +7,10 @@ import type { TestChain } from '../../support/ledger/ledger-builders.ts'
 import { type Site, serve } from '../site.ts'
 
 /** Serves the built pages of the chain's network. */
-export async function servePages({ networkId, genesis }: TestChain, peers: readonly WebPeer[]): Promise<Site> {
+export async function servePages(
+  { networkId, genesis }: TestChain,
+  peers: readonly WebPeer[],
+): Promise<Site> {
   const site = { network: toHex(networkId), hosts: peers.map(({ address }) => address) }
   const files = await siteFiles({ site, genesis: genesisFile(genesis) })
   const served = [...files.values()].map(({ name, content, headers }) => {
@@ -18,4 +21,3 @@ export async function servePages({ networkId, genesis }: TestChain, peers: reado
     files.get('results.html')?.headers['content-security-policy'] ?? '',
   )
 }
-

@@ -138,7 +138,7 @@ describe('the observers’ pages of an election', () => {
     const text = await textOf(`#${uuid}`, 'Town vote', 'result')
     assert.match(text, /Answer\s+Electronic\s+On paper\s+Sum\s+Share\s+Yes\s+1\s+2\s+3\s+100\.0%/)
     assert.match(text, /Voters who voted electronically\s+1\s+Voters who voted on paper\s+2/)
-assert.match(text, /Turnout: 3 of 4 on the roll \(75\.0%\)/)
+    assert.match(text, /Turnout: 3 of 4 on the roll \(75\.0%\)/)
   })
 
   it('recount an election from its nodes, and save a record that anybody can recount', async () => {

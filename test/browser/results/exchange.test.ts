@@ -3,7 +3,6 @@
  * from a test's chain.
  */
 import assert from 'node:assert/strict'
-import { servePages } from './chain-site.ts'
 import type { Browser, Page } from 'playwright-core'
 import { viewOf } from '../../support/client/certified-peers.ts'
 import { aWebPeer, type WebPeer } from '../../support/client/web-peers.ts'
@@ -17,6 +16,7 @@ import {
 import { aChain, aGenesis } from '../../support/ledger/ledger-builders.ts'
 import { requireChromium, startChromium } from '../chromium.ts'
 import type { Site } from '../site.ts'
+import { servePages } from './chain-site.ts'
 
 describe('the pages of a network with an exchange', () => {
   const chain = aChain(aGenesis({ protocolVersion: 2 }))

@@ -22,6 +22,13 @@ import type { Site } from '../site.ts'
 import { assertEveryLanguage } from '../vote/screen.ts'
 import { serveOffline } from './offline-site.ts'
 
+/** Waits for the tables of votes, and returns the text of each row. */
+async function rowsOf(page: Page): Promise<readonly string[]> {
+  const rows = page.locator('.votes tbody tr')
+  await rows.first().waitFor()
+  return (await rows.allInnerTexts()).map((row) => row.replace(/\s+/g, ' ').trim())
+}
+
 describe('the recount of a file in a page', () => {
   const { archive } = aWholeElection({
     seed: 'recount',
@@ -74,8 +81,8 @@ describe('the recount of a file in a page', () => {
       const verdict = page.getByRole('heading', { level: 2 }).first()
       await page.locator('.panel').waitFor()
       assert.match(await verdict.innerText(), /passed every check, but its result is not fully proven/)
-      assert.equal(await page.locator('.result caption').innerText(), 'Which <b>colour</b>?')
-      assert.deepEqual(await page.locator('.result tbody tr').allInnerTexts(), ['Red\t70', 'Blue\t0'])
+      assert.equal(await page.locator('.votes caption').innerText(), 'Which <b>colour</b>?')
+      assert.deepEqual(await rowsOf(page), ['Red 70 100.0%', 'Blue 0 0.0%'])
       await page.locator('summary').click()
       const outcomes = await page.locator('details td').allInnerTexts()
       assert.deepEqual(
@@ -93,7 +100,7 @@ describe('the recount of a file in a page', () => {
       archive,
       async (page) => {
         await page.locator('.panel').waitFor()
-        assert.deepEqual(await page.locator('.result tbody tr').allInnerTexts(), ['Red\t70', 'Blue\t0'])
+        assert.deepEqual(await rowsOf(page), ['Red 70 100.0%', 'Blue 0 0.0%'])
       },
       hints,
     )
@@ -109,10 +116,10 @@ describe('the recount of a file in a page', () => {
 
   it('shows lists with their candidates, and counts rankings', () =>
     choose(readFileSync('test/vectors/belenios/every-type-of-question.bel'), async (page) => {
-      await page.locator('.panel').waitFor()
-      assert.deepEqual(await page.locator('.result caption').allInnerTexts(), ['Which list?', 'Agreed?'])
-      const lists = ['Left\t0', 'Ada\t0', 'Right\t2', 'Bo\t1', 'Cy\t2']
-      assert.deepEqual(await page.locator('.result tbody tr').allInnerTexts(), [...lists, 'Yes\t1'])
+      await page.locator('.votes').first().waitFor()
+      assert.deepEqual(await page.locator('.votes caption').allInnerTexts(), ['Which list?', 'Agreed?'])
+      const lists = ['Right 2 100.0%', 'Cy 2', 'Bo 1', 'Left 0 0.0%', 'Ada 0']
+      assert.deepEqual(await rowsOf(page), [...lists, 'Yes 1 100.0%'])
       await page.getByText('Condorcet-Schulze for 1 seat').waitFor()
     }))
 
@@ -122,7 +129,7 @@ describe('the recount of a file in a page', () => {
       await page.setViewportSize({ width: 320, height: 640 })
       await page.locator('.panel').waitFor()
       await page.getByText('names no counting method').waitFor()
-      const counts = await page.locator('.count').allInnerTexts()
+      const counts = await page.locator('.decision:has(.scrolled)').allInnerTexts()
       const kinds = [
         /Winners: Ada and Cy\s[\s\S]*Round 1: /,
         /Winner: Ada\s[\s\S]*More ballots prefer Ada/,
@@ -161,6 +168,7 @@ describe('the recount of a file in a page', () => {
       const text = await page.locator('.mistakes').innerText()
       assert.match(text, /does not prove its result/)
       assert.match(text, /A14: event 67 \(Ballot\)/)
+      await page.getByText('No decision can be shown, because the record has failed a check.').waitFor()
     }))
 
   it('checks the proofs that come with a file, and says what is not proven without them', async () => {

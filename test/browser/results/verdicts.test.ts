@@ -4,7 +4,13 @@ import { readFileSync } from 'node:fs'
 import type { Browser, Page } from 'playwright-core'
 import { archiveOf, type View, viewOf } from '../../support/client/certified-peers.ts'
 import { aWebPeer, type WebPeer } from '../../support/client/web-peers.ts'
-import { aDraftWith, aRuledElection, COMPANION, draftBy, RULED_QUESTIONS } from '../../support/ledger/companions.ts'
+import {
+  aDraftWith,
+  aRuledElection,
+  COMPANION,
+  draftBy,
+  RULED_QUESTIONS,
+} from '../../support/ledger/companions.ts'
 import { extend } from '../../support/ledger/ledger-builders.ts'
 import { requireChromium, startChromium } from '../chromium.ts'
 import type { Site } from '../site.ts'
@@ -86,7 +92,11 @@ describe('verdicts on the observers’ page', () => {
     const files = { 'a.bel': Buffer.from(await archiveOf(view, uuid)) }
     const recounted = async (chosen: Readonly<Record<string, Buffer>>): Promise<string> => {
       await open(offline, 'recount')
-      await page.locator('#file').setInputFiles(Object.entries(chosen).map(([name, buffer]) => ({ name, buffer, mimeType: 'text/plain' })))
+      await page
+        .locator('#file')
+        .setInputFiles(
+          Object.entries(chosen).map(([name, buffer]) => ({ name, buffer, mimeType: 'text/plain' })),
+        )
       return drawnText()
     }
     for (const other of [{}, { 'a.companion': Buffer.from(companion.replace('"needs":3', '"needs":2')) }]) {
@@ -94,6 +104,9 @@ describe('verdicts on the observers’ page', () => {
       assert.match(text, /Choose it together with the record.*rules are missing/s)
       assert.doesNotMatch(text, /Winner/)
     }
-    assert.match(await recounted({ 'a.companion': Buffer.from(companion), ...files }), /Winner: Blue\.?\s+.*paper/)
+    assert.match(
+      await recounted({ 'a.companion': Buffer.from(companion), ...files }),
+      /Winner: Blue\.?\s+.*paper/,
+    )
   })
 })

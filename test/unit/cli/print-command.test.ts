@@ -43,7 +43,7 @@ describe('psephos print', () => {
     assert.deepEqual(await htmlFaults(html), [])
     assert.match(
       textOf(html),
-      /Check that there are 8 pages with ballots, numbered from 1\. Put ballots aside/,
+      /Check that there are 8 pages with ballots, numbered from 1\. A ballot is invalid if/,
     )
     assert.equal(ballots.length, 8)
     assert.ok(ballots.every((ballot, i) => ballot.startsWith(`Ballot ${i + 1} of 8 Who shall sit`)))

@@ -11,8 +11,8 @@ import { TEXTS as DEUTSCH } from '../../../apps/locales/compiled/desk/de.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { readList } from '../../../apps/office/reading/read.ts'
 import { rowsOf } from '../../../apps/office/records/paper-figures.ts'
-import { resultRows } from '../../../client/verdict/result-rows.ts'
 import { recordFigures } from '../../../client/index.ts'
+import { resultRows } from '../../../client/verdict/result-rows.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import { auditArchive } from '../../../core/election/audit/index.ts'
 import { compareCredentials, publicCredentialsJson, sourceOf } from '../../../core/election/index.ts'
@@ -172,8 +172,11 @@ describe('the result at the desk', () => {
       const record = recordOf(chain, election)
       const figures = recordFigures(record)
       const { text } = await resultHtml(TEXTS, figures)
-      assert.match(text, /Ballots<\/th><td[^>]*>0<\/td><td[^>]*>2<\/td><td[^>]*>2<\/td>/)
-      assert.deepEqual(resultRows(record, figures.result!).at(-2), ['', 'ballots', '0', '2', '2'])
+      assert.match(text, /Turnout: 2 of \d on the roll.*Of these, 2 voted on paper/)
+      assert.deepEqual(
+        resultRows(record, figures.result!).find((row) => row[1] === 'ballots'),
+        ['', 'ballots', '0', '2', '2'],
+      )
     }))
 
   it('says who is awaited, then shows all votes, and proves them with a recount', () =>
@@ -193,9 +196,9 @@ describe('the result at the desk', () => {
       const page = await browser.open(place)
       assert.match(
         page.text,
-        /=Yes<\/bdi><\/th><td[^>]*>0<\/td><td[^>]*>1<\/td><td[^>]*>1<\/td><td[^>]*>33\.3%/,
+        /=Yes<\/bdi><svg[^>]*>(?:<\/?rect[^>]*>)+<\/svg><\/th><td[^>]*>0<\/td><td[^>]*>1<\/td><td[^>]*>1<\/td><td[^>]*>33\.3%/,
       )
-      assert.match(page.text, /3 of 4 people voted \(75\.0%\)/)
+      assert.match(page.text, /3 of 4 on the roll \(75\.0%\)/)
       const table = await browser.open(`kept?election=${election}&file=table`)
       assert.equal(table.headers['content-disposition'], 'attachment; filename="result.xlsx"')
 
@@ -206,7 +209,9 @@ describe('the result at the desk', () => {
       )
       const report = await browser.open(`kept?election=${election}&file=report&open=yes`)
       assert.match(report.text, /Report of an election.*On paper/s)
+      assert.doesNotMatch(recounted.text, /write the report in English/)
       await browser.send('language', { language: 'de', place })
+      assert.match((await browser.open(place)).text, /den Bericht auf Deutsch schreiben/)
       await browser.send('result', { election, does: 'recount' })
       const german = await browser.open(`kept?election=${election}&file=report&open=yes`)
       assert.match(german.text, /<html lang="de".*Bericht über eine Abstimmung.*Auf Papier/s)
@@ -221,6 +226,7 @@ describe('the result at the desk', () => {
       const unsound = { ...rest, record: { ...record, problem: 'T9 <b>a ballot</b> is missing' } }
       await writeFile(file, JSON.stringify(unsound))
       assert.match((await browser.open(place)).text, /does not prove this result.*T9 &lt;b&gt;/s)
+      assert.match((await browser.open(place)).text, /has failed a check.*<textarea.*has failed a check/s)
       const corrected = { ballots: 2, counts: [[0n, 2n, 0n]] }
       extend(chain, [aPaperCount(chain, election, 'registrar 1', corrected, 2)])
       browser = await scene.restart()
@@ -240,7 +246,10 @@ describe('the result of several groups at the desk', () => {
       const { text } = await browser.open(`poll-result?poll=${id}`)
       assert.match(text, /no result yet and are not included: Marathon/)
       // Athens has 1 vote for the first answer, Piraeus 2.
-      assert.match(text, /Yes<\/bdi><\/th><td[^>]*>3<.*5 of 7 people voted/s)
+      assert.match(
+        text,
+        /Yes<\/bdi><svg[^>]*>(?:<\/?rect[^>]*>)+<\/svg><\/th><td[^>]*>3<.*5 of 7 on the roll/s,
+      )
       const one = await browser.send('result', { election: uuids[0]!, does: 'recount' })
       assert.match(
         one.text,
@@ -332,7 +341,7 @@ async function checkZip(reply: Awaited<ReturnType<Browser['open']>>, own: string
     'roll.json',
   ])
   assert.deepEqual(Buffer.from(files['election.bel']!), readFileSync(join(own, 'election.bel')))
-  const [sheet] = unwrap(readList(files['result.xlsx']!)).sheets
+  const [, sheet] = unwrap(readList(files['result.xlsx']!)).sheets
   assert.deepEqual(sheet?.rows[2]?.cells, ['Shall it be <built>?', '=Yes', '0', '', '0'])
 }
 
@@ -343,7 +352,7 @@ describe('the result of rankings at the desk', () => {
     const { text: page } = await resultHtml(TEXTS, figures)
     assert.match(page, /<strong>Winners?: /)
     assert.match(page, /How many ballots put the answer of the row before/)
-    assert.match(await noticeText(TEXTS, figures, 'May'), /Which colour\?\n {2}Winners?: /)
+    assert.match(await noticeText(TEXTS, figures, 'May'), /Which colour\?\nWinners?: /)
     const german = await noticeText(DEUTSCH, figures, 'Mai')
     assert.match(german, /Gewonnen ha(?:t|ben): /)
   })

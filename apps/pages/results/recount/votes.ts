@@ -1,8 +1,8 @@
 /** Draws the result that a recount found, and its votes beside the certified ones. */
 import { auditFigures, checkCompanion, type Figures, recordFigures } from '../../../../client/index.ts'
-import { exchangeIn } from '../../../../core/election/internal.ts'
 import type { AuditReport } from '../../../../core/election/audit/index.ts'
 import { isNumbers } from '../../../../core/election/index.ts'
+import { exchangeIn } from '../../../../core/election/internal.ts'
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
 import { type Child, element } from '../../parts/element.ts'
 import { drawnLater } from '../verdict/place.ts'

@@ -1,16 +1,16 @@
 /** Terminal, desk, report, observers' page, spreadsheet and API show the same result. */
 import { strict as assert } from 'node:assert'
-import { resultText } from '../../../../apps/office/records/result-text.ts'
-import { resultSections } from '../../../../apps/office/report/result.ts'
-import { decide, resultRows } from '../../../../client/verdict/index.ts'
-import { observersHtml } from '../../../support/client/observers-html.ts'
 import { noticeText, resultHtml, resultTable } from '../../../../apps/desk/afterwards/tables.ts'
 import { TEXTS as DESK_TEXTS } from '../../../../apps/locales/compiled/desk.ts'
 import { readList } from '../../../../apps/office/reading/read.ts'
+import { resultText } from '../../../../apps/office/records/result-text.ts'
+import { resultSections } from '../../../../apps/office/report/result.ts'
 import { recordFigures } from '../../../../client/index.ts'
+import { decide, resultRows } from '../../../../client/verdict/index.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
 import { resultView } from '../../../../node/web/api/views.ts'
+import { observersHtml } from '../../../support/client/observers-html.ts'
 import { aTalliedStage, stageRecord } from '../../../support/ledger/ceremony-stage.ts'
 
 const QUESTIONS = [
@@ -117,7 +117,11 @@ async function documentsOf(record: ElectionRecord): Promise<readonly (readonly [
   const figures = recordFigures(record)
   const desk = await resultHtml(DESK_TEXTS, figures)
   const { questions, turnout } = resultSections(figures)
-  return Object.entries({ desk: desk.text, report: questions.text + turnout.text, page: await observersHtml(figures) })
+  return Object.entries({
+    desk: desk.text,
+    report: questions.text + turnout.text,
+    page: await observersHtml(figures),
+  })
 }
 
 /** Returns the texts of the cells in each row of the tables in a document. */
@@ -159,13 +163,17 @@ for (const one of CASES)
     it('has the same rows in a terminal and in the notice', async () => {
       const margin = (name: string): string => (CANDIDATES.includes(name) ? '    ' : '  ')
       const terminal = resultText(decide(figures)).replace(/ +/g, ' ')
-      const lines = rows.map(({ name, numbers, share }) => `${name} ${plain(numbers.join(' '))} ${share}`.trim())
+      const lines = rows.map(({ name, numbers, share }) =>
+        `${name} ${plain(numbers.join(' '))} ${share}`.trim(),
+      )
       assert.match(terminal, new RegExp(lines.join('.*'), 's'))
       assert.ok(terminal.includes(`${plain(voted[0])} of 4000`))
       const notice = await noticeText(DESK_TEXTS, figures, 'May')
       assert.deepEqual(
         notice.split('\n').filter((line) => line.startsWith(' ')),
-        rows.map(({ name, sum, share }) => `${margin(name)}${name}: ${sum}${share ? ` (Share: ${share})` : ''}`),
+        rows.map(
+          ({ name, sum, share }) => `${margin(name)}${name}: ${sum}${share ? ` (Share: ${share})` : ''}`,
+        ),
       )
       assert.ok(notice.includes(`${voted[0]} of 4,000`) && notice.includes(voted[1]))
     })
@@ -176,7 +184,7 @@ for (const one of CASES)
       const csv = resultRows(record, ELECTRONIC).map((row) =>
         row.map((cell) => cell.replace('(blank)', 'Blank')),
       )
-      const [sheet] = unwrap(readList(await resultTable(DESK_TEXTS, figures))).sheets
+      const [, sheet] = unwrap(readList(await resultTable(DESK_TEXTS, figures))).sheets
       for (const table of [csv, sheet!.rows.slice(1).map(({ cells }) => cells)]) {
         assert.deepEqual(
           table.slice(0, rows.length).map((row) => row.slice(1)),

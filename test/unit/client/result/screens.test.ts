@@ -96,9 +96,9 @@ describe('the screens of a result', () => {
 })
 
 describe('the files of a result at the desk', () => {
-  it('have the verdict in the first row of the workbook', async () => {
+  it('have the verdict on the first sheet of the workbook', async () => {
     const [sheet] = unwrap(readList(await resultTable(TEXTS, SAMPLES.motion))).sheets
-    assert.equal(sheet!.rows[1]!.cells[1], 'The motion is carried.')
+    assert.ok(sheet!.rows.some(({ cells }) => cells[0] === 'The motion is carried.'))
   })
 
   it('include paper in rankings and budgets', () => {
@@ -108,11 +108,10 @@ describe('the files of a result at the desk', () => {
   })
 
   it('are out of date when only the paper rankings change', () => {
-    const { safeguards: _, ...record } = stageRecord(aTalliedStage())
+    const record = stageRecord(aTalliedStage())
     const stateWith = (pile: PaperPile): string => {
       const totals = { ...DETAILED_TOTALS, details: { ...DETAILED_TOTALS.details, numbers: [[pile]] } }
-      const paper = { totals: record.draft.registrars.map((_, registrar) => ({ registrar, totals })) }
-      return stateOf({ ...record, paper } as unknown as ElectionRecord)
+      return stateOf({ ...record, safeguards: { agreement: { totals } } } as unknown as ElectionRecord)
     }
     assert.notEqual(stateWith({ numbers: [1, 2], count: 3 }), stateWith({ numbers: [2, 1], count: 3 }))
   })

@@ -57,6 +57,17 @@ describe('the companion beside an archive', () => {
       }
     }))
 
+  it('gives the report of an archive its verdict, and is needed to print rankings @long', () =>
+    withExported(false, async ({ archive, companion }) => {
+      await outputOf('audit', archive, '--html', `${archive}.html`)
+      assert.match(readFileSync(`${archive}.html`, 'utf8'), /The motion has failed.*Winner: <bdi>Blue/s)
+      await outputOf('print', archive, '--out', `${archive}.ballots.html`)
+      rmSync(companion)
+      await outputOf('audit', archive, '--html', `${archive}.alone.html`)
+      assert.doesNotMatch(readFileSync(`${archive}.alone.html`, 'utf8'), VERDICT)
+      await assert.rejects(outputOf('print', archive, '--out', `${archive}.other.html`), /NAME\.companion/)
+    }))
+
   it('leaves the audit without a winner if it is changed, too large or missing', () =>
     withExported(false, async ({ archive, companion }) => {
       const changed = readFileSync(companion, 'utf8').replace('"invalid"', '"count-until"')

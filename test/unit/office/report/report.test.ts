@@ -154,7 +154,7 @@ describe('the report of an election', () => {
     const page = reportPage({ chain: { ...chain, records }, board })
     assert.match(page, /Electronic<\/th>.*On paper<\/th>.*Sum<\/th>/s)
     const [electronic] = read.record.result![0]!
-    assert.ok(page.includes(`<strong>1,${String(electronic! + 0n).padStart(3, '0')}</strong>`))
+    assert.ok(page.includes(`"Sum">1,${String(electronic).padStart(3, '0')}<`))
     assert.match(page, /9,999: NOT as many as voters struck off/)
     assert.match(page, /named by too few registrars, so that their electronic ballots count<\/th><td>3</)
     assert.deepEqual(await htmlFaults(page), [])

@@ -88,3 +88,11 @@ export function lacksPaperTotals(figures: Pick<Figures, 'paper'>): boolean {
 export function lacksPaperDetails(figures: Pick<Figures, 'paper'>): boolean {
   return hasPaperBallots(figures) && figures.paper?.totals?.details === undefined
 }
+
+/**
+ * Returns the eligible voters that the rules state. Undefined for a part of a poll, because its rules state
+ * those of all electorates together.
+ */
+export function statedEligible({ rules, gap }: Figures): Rules['eligible'] {
+  return gap === 'part-of-poll' || gap === 'electorates' ? undefined : rules?.eligible
+}

@@ -7,7 +7,7 @@
 import type { Question } from '../../core/election/index.ts'
 import type { ListsQuestion, NumbersQuestion } from '../../core/election/internal.ts'
 import type { Numbers } from '../counting/counted.ts'
-import { type Figures, lacksPaperDetails, lacksPaperTotals } from './figures.ts'
+import { type Figures, lacksPaperDetails, lacksPaperTotals, statedEligible } from './figures.ts'
 import { type Amounts, amountsOf, type ResultRow, voteRows } from './rows.ts'
 
 /** The result of an election, or the summed result of a poll's electorates. */
@@ -133,9 +133,9 @@ function baseVotes({ voted, votedWeight, roll, paper }: Figures): bigint | undef
 }
 
 /** Computes the turnout, at any phase of an election. */
-export function turnoutOf({ roll, ballots, voted, votedWeight, paper, rules, gap }: Figures): ResultTurnout {
-  // The rules of a poll state the eligible voters of all its electorates together.
-  const stated = gap === 'part-of-poll' || gap === 'electorates' ? 0 : (rules?.eligible?.people ?? 0)
+export function turnoutOf(figures: Figures): ResultTurnout {
+  const { roll, ballots, voted, votedWeight, paper } = figures
+  const stated = statedEligible(figures)?.people ?? 0
   const { struck = 0, leftOut = 0, totals } = paper ?? {}
   const hasWeights = roll?.isWeighted === true && votedWeight !== undefined
   return {

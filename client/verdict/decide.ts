@@ -22,6 +22,7 @@ import {
   lacksPaperDetails,
   type NumbersResult,
   resultModel,
+  statedEligible,
   type VotesResult,
 } from '../result/index.ts'
 import { baseName, dependsOnEligible, majoritiesOf } from '../rules/index.ts'
@@ -70,9 +71,9 @@ export function decide(figures: Figures, source: 'network' | 'archive' = 'networ
   }
 }
 
-function eligibleWeight({ roll, rules, gap }: Figures): bigint {
-  const onRoll = roll?.totalWeight ?? 0n
-  const stated = gap === 'part-of-poll' ? 0n : BigInt(rules?.eligible?.weight ?? 0)
+function eligibleWeight(figures: Figures): bigint {
+  const onRoll = figures.roll?.totalWeight ?? 0n
+  const stated = BigInt(statedEligible(figures)?.weight ?? 0)
   return stated > onRoll ? stated : onRoll
 }
 

@@ -37,7 +37,7 @@ export function votesTable(question: DecidedVotes, decision: Decision, words: Ve
     const { votes, isInBase, answer: _, ...row } = entry
     const cells = columns.map(({ cell }) => cell(entry))
     return isInBase && whole > 0n
-      ? { ...row, cells, bar: Math.min(100, barPercent(votes.sum, scale)) }
+      ? { ...row, cells, bar: barOf(votes.sum, needed, scale) }
       : { ...row, cells }
   })
   return {
@@ -50,6 +50,15 @@ export function votesTable(question: DecidedVotes, decision: Decision, words: Ve
     })),
     notes: notesOf(question, decision, words),
   }
+}
+
+/** Minimum distance in percent between a line and a bar that misses it, so that the reader sees the gap. */
+const VISIBLE_GAP = 0.5
+
+function barOf(votes: bigint, needed: readonly bigint[], scale: bigint): number {
+  const missed = needed.filter((line) => votes < line)
+  const ends = missed.map((line) => Math.max(0, barPercent(line, scale) - VISIBLE_GAP))
+  return Math.min(100, barPercent(votes, scale), ...ends)
 }
 
 function neededVotes({ rule, verdict }: DecidedVotes): readonly bigint[] {

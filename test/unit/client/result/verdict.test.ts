@@ -117,6 +117,11 @@ describe('the verdict on a motion', () => {
     assert.deepEqual([said(strict), rowsOf(strict)[0]], ['The motion has failed.', 'Ada 4 exactly 2/3'])
   })
 
+  it('draws a bar short of the line that it misses by one vote', () => {
+    const { rows, lines } = viewOf(anElection(aMotion(HALF), [2000, 2000])).table!
+    assert.deepEqual([rows[0]!.bar, lines[0]!.percent], [49.5, 50])
+  })
+
   it('needs every majority, each of its own base', () => {
     const rule = aMotion(HALF, { comparison: 'at-least', numerator: 20, denominator: 100, base: 'eligible' })
     assert.match(said(anElection(rule, [799, 1])), /failed/)

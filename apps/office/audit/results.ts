@@ -1,6 +1,6 @@
 /**
  * Decides the result of an audited archive, and formats it for the terminal and for scripts. This module
- * loads the client and all counting methods, so an audit imports it only after its checks.
+ * loads the ledger and all counting methods, so an audit imports it only after its checks.
  */
 import { blankIn } from '../../../client/counting/index.ts'
 import {
@@ -9,7 +9,7 @@ import {
   checkCompanion,
   differenceOf,
   recordFigures,
-} from '../../../client/index.ts'
+} from '../../../client/records/index.ts'
 import {
   type DecidedNumbers,
   type Decision,

@@ -49,7 +49,7 @@ function questionText(view: QuestionView): string {
     seatsText(view.seats),
     view.table === undefined ? '' : tableText(view.table),
     partsText(view.details),
-    linesText(view.rule),
+    view.rule.length === 0 ? '' : `The rule:\n${indent(linesText(view.rule))}`,
   ])
   return `${oneLine(view.question)}\n\n${indent(content)}`
 }

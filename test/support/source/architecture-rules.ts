@@ -86,6 +86,7 @@ export const SECOND_DOORS: readonly string[] = [
   'client/custody/index.ts',
   'client/drawing/index.ts',
   'client/format/index.ts',
+  'client/records/index.ts',
   'client/result/index.ts',
   'client/rules/index.ts',
   'client/verdict/index.ts',

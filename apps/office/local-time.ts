@@ -8,11 +8,14 @@ export function machineTimeZone(): string {
 
 /** Whether Node.js knows a time zone such as `Europe/Athens`. */
 export function isTimeZone(name: string): boolean {
+  // Refuse offsets such as +02:00, because they do not say when summer time begins.
+  return canShowTimesIn(name) && /^(?:UTC|[A-Z]\w+\/.+)$/i.test(name)
+}
+
+/** Like {@link isTimeZone}, but also accepts names such as `CET` and `Japan`. */
+export function canShowTimesIn(name: string): boolean {
   try {
-    // Refuse offsets such as +02:00, because they do not say when summer time begins.
-    return (
-      new Intl.DateTimeFormat('en', { timeZone: name }) !== undefined && /^(?:UTC|[A-Z]\w+\/.+)$/i.test(name)
-    )
+    return new Intl.DateTimeFormat('en', { timeZone: name }) !== undefined
   } catch {
     return false
   }

@@ -13,6 +13,7 @@ import {
   type Party,
   pollIdIn,
 } from '../../../core/ledger/index.ts'
+import { canShowTimesIn } from '../local-time.ts'
 import { readTime as readAnyTime } from '../reading/times.ts'
 import { partyCalled, readTrustees } from './draft-trustees.ts'
 import { readRuled } from './rules.ts'
@@ -88,6 +89,8 @@ export function readDraft(
   if (!opensAt.ok) return opensAt
   const closesAt = readTime('closesAt', file.closesAt, now, file.timeZone)
   if (!closesAt.ok) return closesAt
+  if (file.timeZone !== undefined && !canShowTimesIn(file.timeZone))
+    return refuse('draft-invalid', '"timeZone": there is no such zone; write for example Europe/Athens')
   if (opensAt.value <= now) return refuse('draft-invalid', 'opensAt is in the past; choose a later time')
   if (closesAt.value <= opensAt.value) return refuse('draft-invalid', 'closesAt must be after opensAt')
   const draft: ElectionDraft = {

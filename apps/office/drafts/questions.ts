@@ -83,6 +83,8 @@ function countedForm(written: CountedQuestion): object | string {
     return grades.length > 0
       ? `the method ${method} has no grades`
       : `the method ${method} needs grades, best first, such as grades: [Excellent, Good, Fair, Poor]`
+  if (points !== undefined && method !== 'score')
+    return `the method ${method} has no "points"; leave them out, or use the method score`
   if (SEATED.includes(method) && seats === undefined)
     return `the method ${method} needs seats, such as seats: 3`
   if (seats !== undefined && seats > answers.length)

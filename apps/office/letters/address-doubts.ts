@@ -1,6 +1,6 @@
 /** Names the columns that letters leave out, and the voters whose letters may not arrive. */
 import { type Message, someOf } from '../message.ts'
-import { kindOf } from '../reading/headings.ts'
+import { HOUSE_NUMBER_MARK, kindOf } from '../reading/headings.ts'
 import type { PrivateCredential } from '../voters/credentials-file.ts'
 import { type AddressColumns, type AddressPart, columnsFor } from './address.ts'
 
@@ -23,9 +23,9 @@ export function addressDoubts(
   const unprinted = new Set<string>()
   const gaps: Record<Gap, string[]> = { missing: [], incomplete: [], noNumber: [] }
   for (const { name, columns: cells = {} } of voters) {
-    const printed = hasBlock ? [...columnsFor(address, cells).values(), ...placed] : placed
+    const printed = (hasBlock ? [...columnsFor(address, cells).values(), ...placed] : placed).map(unmarked)
     for (const [heading, cell] of Object.entries(cells))
-      if (cell !== '' && !printed.includes(heading)) unprinted.add(heading)
+      if (cell !== '' && !printed.includes(unmarked(heading))) unprinted.add(unmarked(heading))
     const gap = address && gapIn(address, cells)
     if (gap !== undefined) gaps[gap].push(name)
   }
@@ -37,6 +37,11 @@ export function addressDoubts(
   for (const gap of GAPS)
     if (gaps[gap].length > 0) doubts.push((t) => t.address[gap]({ names: someOf(t, gaps[gap], String) }))
   return doubts
+}
+
+/** Returns the heading that a column has in the list of voters. */
+function unmarked(heading: string): string {
+  return heading.replace(HOUSE_NUMBER_MARK, '')
 }
 
 /** Whether a template that prints the columns `placed` lays out the address itself. */

@@ -21,7 +21,7 @@ const WORDS: Readonly<Record<AddressPart, string>> = {
   extra:
     'address2 addressline2 careof co adresszusatz zusatz complement complementdadresse 住所2 方書 建物名 建物',
   street: `street streetaddress address1 addressline1 strasse strassehausnummer strasseundhausnummer
-    strassenr strasseundnr rue voie calle via rua straat gade gate gata katu ulica ulice utca улица
+    str strassenr strasseundnr rue voie calle via rua straat gade gate gata katu ulica ulice utca улица
     вулиця οδός 街道 番地 町名 町名番地 丁目番地`,
   number: `housenumber houseno streetnumber streetno hausnummer hausnr hnr numeroderue numerodecasa
     huisnummer husnummer numerocivico дом 住居番号 رقمالمنزل`,
@@ -104,6 +104,13 @@ export function addressColumns(headings: readonly string[]): AddressColumns | un
   return has('whole') || ((has('street') || has('box')) && has('city')) ? columns : undefined
 }
 
+const MAILING_STREETS: readonly Role[] = ['mailing whole', 'mailing street', 'mailing box']
+
+/** Whether a text can be a postal address, unlike "same", "-" or an e-mail address. */
+function isPostal(text: string): boolean {
+  return /[\p{N}番号,\n]/u.test(text) && !/\S@\S/.test(text)
+}
+
 /**
  * Returns the columns that one voter's letter prints. A mailing address replaces the home address. If the
  * voter has no street at home, columns such as "City" belong to the mailing address.
@@ -113,13 +120,17 @@ export function columnsFor(
   cells: Readonly<Record<string, string>>,
 ): ReadonlyMap<AddressPart, string> {
   const isFilled = (role: Role): boolean => columns.has(role) && (cells[columns.get(role)!] ?? '') !== ''
-  const hasMailing = isFilled('mailing whole') || isFilled('mailing street') || isFilled('mailing box')
   const hasHome = isFilled('whole') || isFilled('street')
+  const mailing = [...columns].flatMap(([role, one]) => (role.startsWith('mailing') ? [cells[one]] : []))
+  const hasMailing = MAILING_STREETS.some(isFilled) && (!hasHome || isPostal(mailing.join(' ')))
+  // Without a column for a second street, a heading such as "Post town" belongs to the only address.
+  const isSingle = !MAILING_STREETS.some((role) => columns.has(role))
   const chosen = new Map<AddressPart, string>()
   for (const [role, heading] of columns) {
     const part = role.replace('mailing ', '') as AddressPart
     const isReplaced = hasMailing && (hasHome || columns.has(`mailing ${part}`))
-    if (role === part ? !isReplaced : hasMailing) chosen.set(part, heading)
+    if (role === part ? !isReplaced : hasMailing || (isSingle && !columns.has(part)))
+      chosen.set(part, heading)
   }
   return chosen
 }

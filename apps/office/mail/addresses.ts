@@ -28,14 +28,14 @@ export function addressKey(address: string): string {
 /** Returns the {@link addressKey} of every address in a text, such as a bounced e-mail. */
 export function addressesIn(text: string): ReadonlySet<string> {
   // Bounced e-mails can break long lines with `=` (RFC 2045, 6.7).
-  const whole = text.replace(/=\r?\n/g, '')
+  const whole = text.replace(/=\r?\n/g, '').replace(/&(?:#0?39|#x27|apos);/gi, "'")
   // Split the text into words first, which is always fast. A regular expression for whole addresses can be
   // very slow on some texts.
   const words = whole.split(/[\s<>()[\]\\,;:"“”«»]+/).filter((word) => word.includes('@'))
   return new Set(
     words.flatMap((word) => {
       // An apostrophe at either end is a quotation mark. Inside, it belongs to the address.
-      const address = addressIn(word.replace(/^(?:\w+=)?['‘`]|['’`.?!]{1,4}$/g, ''))
+      const address = addressIn(word.replace(/^(?:\w+=)?['‘`]|['’]s$|['’`.?!]{1,4}$/g, ''))
       return address === undefined ? [] : [addressKey(address)]
     }),
   )

@@ -16,15 +16,15 @@ const TEXTS =
 const QUOTE = 'put the whole text in quotation marks'
 
 /** Returns the places at which a comment, a comma, a tag or an anchor may have taken a part of a text. */
-export function cutsIn(document: Document): readonly Cut[] {
+export function cutsIn(document: Document, yaml: string): readonly Cut[] {
   const cuts: Cut[] = []
   const isText = (path: readonly unknown[]): boolean => {
     const fields = path.filter(isPair).map(({ key }) => String(key))
-    return TEXTS.test(fields.at(-1) ?? '') || fields.includes('lists')
+    return TEXTS.test(fields.at(-1) ?? '') || fields.includes('lists') || fields[0] === 'translations'
   }
   visit(document, {
     Scalar(key, node, path) {
-      if (key !== 'key' && isText(path)) cuts.push(...cutsOfText(node))
+      if (key !== 'key' && isText(path)) cuts.push(...cutsOfText(node, yaml))
     },
     Seq(_, node, path) {
       if (node.flow && isText(path)) for (const cut of cutsOfList(node)) cuts.push(cut)
@@ -38,17 +38,22 @@ export function cutsIn(document: Document): readonly Cut[] {
   return cuts
 }
 
-function cutsOfText(node: Scalar): readonly Cut[] {
+function cutsOfText(node: Scalar, yaml: string): readonly Cut[] {
   if (!isPlain(node)) return []
   const { anchor, tag, source } = node
   const mark = anchor === undefined ? tag : `&${anchor}`
   if (/^[&!]/.test(mark ?? '')) return [cutAt(node, `YAML drops "${mark}" before "${source}"; ${QUOTE}`)]
+  if (/^\p{Nd}/u.test(node.commentBefore ?? ''))
+    return [cutAt(node, `YAML drops "#${node.commentBefore}" before "${source}"; ${QUOTE}`, true)]
   const comment = node.comment?.split('\n')[0]
   if (comment === undefined) return []
+  const end = node.range![1]
+  // A comment on a line of its own, or after a wide gap, is most likely meant as one, but "#4" is not.
+  const isApart = !/^\p{Nd}/u.test(comment) && /[\n\t]| {2}/.test(yaml.slice(end, yaml.indexOf('#', end)))
   const reason =
     `"#${comment}" is a comment, so voters would read only "${source}"; ` +
     `${QUOTE}, and leave a real comment outside them`
-  return [cutAt(node, reason, /^\s+[^\s\p{Nd}]/u.test(comment))]
+  return [cutAt(node, reason, isApart || /^\s+[^\s\p{Nd}]/u.test(comment))]
 }
 
 function cutsOfList({ items }: YAMLSeq): readonly Cut[] {
@@ -65,7 +70,8 @@ function cutsOfList({ items }: YAMLSeq): readonly Cut[] {
   return pairs.flatMap(({ one, a, b, isTight }) => {
     const reason = `a comma makes two entries of "${a}" and "${b}"; put each entry in quotation marks`
     if (isTight && !isOfNumbers && /\p{Nd},[\p{Nd}-]/u.test(`${a},${b}`)) return [cutAt(one, reason)]
-    return /^\p{Lu}/u.test(a) && /^\p{Ll}/u.test(b) ? [cutAt(one, reason, true)] : []
+    const isDate = /\p{L}\.? \d\d?(?:st|nd|rd|th)?$/u.test(a) && /^\d{4}\b/.test(b)
+    return isDate || (/^\p{Lu}/u.test(a) && /^\p{Ll}/u.test(b)) ? [cutAt(one, reason, true)] : []
   })
 }
 

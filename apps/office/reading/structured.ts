@@ -35,9 +35,10 @@ export function readStructured(
 ): Result<unknown, FieldsRefusal> {
   const text = readTextBytes(bytes)
   if (!text.ok) return text
-  const { document, fault, lineAt } = parseYaml(withPlainQuotes(text.value.text))
+  const yaml = withPlainQuotes(text.value.text)
+  const { document, fault, lineAt } = parseYaml(yaml)
   if (fault !== undefined) return refuse('file-malformed', `line ${fault.line}: ${fault.reason}`)
-  for (const { offset, reason, isPlausible } of cutsIn(document)) {
+  for (const { offset, reason, isPlausible } of cutsIn(document, yaml)) {
     const detail = `line ${lineAt(offset)}: ${reason}`
     if (!isPlausible) return refuse('file-malformed', detail)
     warn?.(detail)
@@ -56,7 +57,8 @@ export function readStructured(
       return visit.SKIP
     },
     Scalar(key, node) {
-      if (key === 'key' || node.value === null) return
+      // A key can name an answer such as True or 1.10, so it keeps its spelling, too.
+      if (node.value === null || (key === 'key' && typeof node.value === 'string')) return
       node.value = (typeof node.value === 'string' ? node.value : (node.source ?? '')).trim()
     },
   })

@@ -6,7 +6,8 @@ const LANGUAGES = 'en en-GB de fr es it pt nl pl cs ru uk tr el sv da fi hu ro a
 const JOINING: ReadonlySet<string> = new Set(
   `at on the of o'clock hours hrs time am um den dem der uhr zeit le à a h heure heures el de del la las
   hora horas hs il alle ore às as om op uur o r roku godz godzina v ve hod в г год года ч час часа часов
-  по времени о об р року saat στις ώρα kl klo d ora في الساعة يوم בשעה ساعت`.split(/\s+/),
+  по времени о об р року saat στις ώρα kl klo d ora في الساعة يوم בשעה ساعت
+  from until till sharp ab bis dès jusqu'à jusqu'au desde hasta с до から まで`.split(/\s+/),
 )
 
 /** Splits a text into words, numbers and signs, and drops punctuation and joining words. */
@@ -67,12 +68,19 @@ export function monthsCalled(word: string): readonly number[] {
   return [...(months.get(word) ?? [])].map((month) => month + 1)
 }
 
+/** Usual names of weekdays that `Intl` writes otherwise. */
+const SPELLINGS: ReadonlyMap<string, string> = new Map([
+  ['sonnabend', 'samstag'],
+  ['miercoles', 'miércoles'],
+  ['sabado', 'sábado'],
+])
+
 /** Returns the weekdays that a word can mean. Sunday is 0. */
 export function weekdaysCalled(word: string): readonly number[] {
   // "PT" is Pacific Time more often than the Polish Friday.
   if (word === 'pt') return []
   weekdays ??= namesOf('weekday')
-  return [...(weekdays.get(word.replace(/^(tue|wed|thu)r?s?$/, '$1')) ?? [])]
+  return [...(weekdays.get(SPELLINGS.get(word) ?? word.replace(/^(tue|wed|thu)r?s?$/, '$1')) ?? [])]
 }
 
 const LOCAL = ['local', 'locale', 'ortszeit', 'местному', '現地時間']

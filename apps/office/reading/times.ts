@@ -49,11 +49,16 @@ export function readTime(
   return typeof time === 'number' ? ok(time) : refuse('time-unclear', `${JSON.stringify(text)} ${time}`)
 }
 
-const ZONE = /\b[a-z]{3,}(?:\/[a-z][\w+-]*)+/i
+/** Nobody lives at the offset -12:00, so "2027-05-02 08:00-12:00" is a period. */
+const ISO = /^\d{4}-\d\d-\d\d(?:T| (?!\d\d:\d\d ?-12))\d\d:/i
+const ZONE = /\b(?:[a-z]{3,}|US)(?:\/[a-z][\w+-]*)+/i
 const DATE =
   /(?<![\d:])(\d{1,4}) ?([-/.年년]) ?(\d{1,2}) ?(?:\2|[月월]) ?(\d{1,4})(?![\d:])(?:T(?=\d)| ?[日일号])?/i
 
 function timeIn(text: string, timeZone: string | undefined): Reading {
+  // The German "am 5. Mai" means "on 5 May", and "a" is a word in several languages.
+  if (/(?<![\d:.])12(?:[:.]\d\d)?(?: am \d\d?\.| ?a$)/i.test(text))
+    return 'can be at noon or at midnight; write for example 2027-05-02 12:00'
   let unread = text
   const take: Take = (pattern, mark = ' ') => {
     const match = pattern.exec(unread) ?? []
@@ -63,7 +68,7 @@ function timeIn(text: string, timeZone: string | undefined): Reading {
   const [named] = take(ZONE)
   const numbers = take(DATE)
   const clock = takeClock(take)
-  const offset = takeOffset(take, /^\d{4}-\d\d-\d\d[T ]\d\d:/i.test(text))
+  const offset = takeOffset(take, ISO.test(text))
   const date = numbers.length > 0 ? dateInNumbers(numbers) : takeDateInWords(take, wordsOf(unread))
   if (typeof date === 'string') return date
   if (typeof clock === 'string') return clock
@@ -71,8 +76,17 @@ function timeIn(text: string, timeZone: string | undefined): Reading {
   const rest = wordsOf(unread).filter((word) => !weekdaysCalled(word).includes(new Date(date).getUTCDay()))
   if (rest.length > 0 && rest.every((word) => weekdaysCalled(word).length > 0))
     return `names another day of the week with "${rest.join(' ')}": it is a ${localDateText(date, 'UTC')}`
+  if (offset === 0 && /\bGMT\b(?! ?[+-])/i.test(text) && hasLeftGmt(timeZone, date + clock))
+    return `says GMT, but ${timeZone} has summer time on that day; leave out "GMT", or write UTC`
   if (offset !== undefined && named === undefined && rest.length === 0) return date + clock - offset
   return momentIn(named ?? timeZone, date + clock, offset, rest)
+}
+
+/** Whether a zone has GMT in January, but not at this local time. People there often say "GMT" all year. */
+function hasLeftGmt(zone: string | undefined, local: number): boolean {
+  if (zone === undefined || !isTimeZone(zone)) return false
+  const hasGmt = (ms: number): boolean => momentsOf(ms, zone).includes(ms)
+  return hasGmt(new Date(local).setUTCMonth(0)) && !hasGmt(local)
 }
 
 /** Returns the moment at which a zone has the time `local`. The offset and the words must fit this zone. */
@@ -180,8 +194,8 @@ function hourIn(part: DayPart, hour: number): number | undefined {
 
 /** Takes "UTC" or an offset after the time of day, and returns how far the clocks are ahead of UTC. */
 function takeOffset(take: Take, isIso: boolean): Reading | undefined {
-  // Except in ISO 8601, "8:00-12:00" is a period, so a minus needs a blank before it.
-  const before = `(?:(?:UTC|GMT) ?|\\|[ ,(]+|\\|${isIso ? '' : '(?=\\+)'})`
+  // Except in ISO 8601, "8:00-12:00" is a period, and so is "8:00 -12:00".
+  const before = `(?:(?:UTC|GMT) ?|\\|${isIso ? '' : '(?!-| -[1-9]\\d?:)'}[ ,(]*)`
   const [, sign, hours, minutes = '0'] = take(
     new RegExp(`${before}([+-])(\\d\\d?)(?::?([0-5]\\d))?(?!\\d)`, 'i'),
   )

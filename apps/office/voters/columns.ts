@@ -30,7 +30,10 @@ export interface Columns {
   readonly weight?: number
   readonly id?: number
   readonly email?: number
-  /** A column such as "No." after the street. It is one of `others`. */
+  /**
+   * A column such as "No." after the street. `others` ends with a copy of it. It can also be `id`, which must
+   * depend only on the headings: stored registers and tickets identify voters by it.
+   */
   readonly houseNumber?: number
   /** All remaining columns, by heading. Their values can be inserted into letters and e-mails to voters. */
   readonly others: ReadonlyMap<string, number>
@@ -113,10 +116,8 @@ function columnsOf(
   rows: readonly Row[],
   options: ColumnOptions,
 ): Result<Columns, LayoutRefusal> {
-  const below = rows.filter((row) => row.number > number)
-  const houseNumber = houseNumberColumn(cells, below)
   const at = (kind: ColumnKind): readonly number[] =>
-    cells.flatMap((cell, i) => (kindOf(cell) === kind && i !== houseNumber ? [i] : []))
+    cells.flatMap((cell, i) => (kindOf(cell) === kind ? [i] : []))
   const chosen = (given: string | undefined): Result<number | undefined, LayoutRefusal> => {
     if (given === undefined) return ok(undefined)
     const column = columnNamed(given, cells)
@@ -155,9 +156,11 @@ function columnsOf(
   const others = new Map<string, number>()
   for (const [i, cell] of cells.entries()) {
     if (cell === '' || used.has(i) || i === id || i === email) continue
-    const heading = i === houseNumber ? `${cell}${HOUSE_NUMBER_MARK}` : cell
-    others.set(others.has(heading) ? `${heading} (column ${i + 1})` : heading, i)
+    others.set(others.has(cell) ? `${cell} (column ${i + 1})` : cell, i)
   }
+  const below = rows.filter((row) => row.number > number)
+  const houseNumber = houseNumberColumn(cells, below)
+  if (houseNumber !== undefined) others.set(`${cells[houseNumber]}${HOUSE_NUMBER_MARK}`, houseNumber)
   return ok({
     name: names,
     ...(weights[0] !== undefined && { weight: weights[0] }),

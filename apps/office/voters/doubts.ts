@@ -55,7 +55,9 @@ function columnsOf(
     isOfHouses ? [] : voters.map((voter) => voter[kind] ?? ''),
     voters.map(({ name }) => (isInNames || (kind === 'email' && name.includes('@')) ? name : '')),
     ...otherColumns.flatMap((one, i) =>
-      likelyKindOf(one) === kind ? [voters.map(({ others }) => others?.[i] ?? '')] : [],
+      likelyKindOf(one) === kind && columns.others.get(one) !== columns.houseNumber
+        ? [voters.map(({ others }) => others?.[i] ?? '')]
+        : [],
     ),
   ]
 }

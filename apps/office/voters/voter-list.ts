@@ -91,9 +91,6 @@ function votersOf(layout: Layout, options: VoterOptions, encoding?: string): Res
   const fault = faultOfAll(voters)
   if (fault !== undefined) return refuse('voters-invalid', fault)
   const double = twice(voters, lines, columns)
-  // If nothing else tells two people of one name apart, their house numbers do.
-  if (double !== undefined && columns.id === undefined && columns.houseNumber !== undefined)
-    return votersOf({ ...layout, columns: { ...columns, id: columns.houseNumber } }, options, encoding)
   if (double !== undefined) return double
   return ok({
     voters,

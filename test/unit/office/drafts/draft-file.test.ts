@@ -42,6 +42,11 @@ describe('the file of a draft', () => {
     assert.deepEqual(draft.mandatoryTrustees, [])
   })
 
+  it('is refused with an unknown zone, even if its times need none', () => {
+    assert.match(JSON.stringify(read({ ...FILE, timeZone: 'Europe/Athen' })), /no such zone/)
+    assert.ok(read({ ...FILE, timeZone: 'CET' }).ok)
+  })
+
   it('names registrars and trustees as the genesis file does', () => {
     const draft = unwrap(
       read({

@@ -72,6 +72,18 @@ describe('the address on a letter', () => {
     assert.deepEqual(addresses, ['Pia / PO Box 9 / Eugene'])
   })
 
+  it('is the home address if the mailing address is only a remark', async () => {
+    for (const remark of ['same', '-', 'pia1@club.example']) {
+      const { addresses } = await lettersFor(`Name,Address,City,Mailing address\nPia,3 Oak St,Ely,${remark}`)
+      assert.deepEqual(addresses, ['Pia / 3 Oak St / Ely'], remark)
+    }
+  })
+
+  it('has the post town', async () => {
+    const { addresses } = await lettersFor('Name,Street,Post town\nPia,3 Oak St,Ely')
+    assert.deepEqual(addresses, ['Pia / 3 Oak St / Ely'])
+  })
+
   it('is named if the list has none, or if a template prints only a part', async () => {
     assert.match((await lettersFor('Name\nPia')).warnings, /letters have no postal address/)
     const { page, warnings } = await lettersFor('Name;Straße;Nr.;Ort\nPia;Ring;12a;Ulm', {
@@ -87,6 +99,10 @@ describe('the end of voting on a letter', () => {
     const { page, warnings } = await lettersFor('Name\nPia', { draft: { timeZone: 'Europe/Berlin' } })
     assert.match(page, /It ends: Sunday, March 29, 2037 at 11:59\sPM/)
     assert.doesNotMatch(warnings, /time zone/)
+  })
+
+  it('needs --time-zone if this machine does not know the zone of the draft', async () => {
+    await assert.rejects(lettersFor('Name\nPia', { draft: { timeZone: 'Mars/Olympus' } }), /--time-zone/)
   })
 
   it('comes with a warning if no zone is known', async () => {

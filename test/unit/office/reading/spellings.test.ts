@@ -1,0 +1,86 @@
+/** Everyday spellings in drafts, lists and returned e-mails that are easy to misread. */
+import { strict as assert } from 'node:assert'
+import { readQuestions } from '../../../../apps/office/drafts/questions.ts'
+import { orFail } from '../../../../apps/office/error.ts'
+import { addressesIn } from '../../../../apps/office/mail/addresses.ts'
+import { readStructured } from '../../../../apps/office/reading/structured.ts'
+import { readTime } from '../../../../apps/office/reading/times.ts'
+import { doubtsOf, postalDoubtsOf } from '../../../../apps/office/voters/doubts.ts'
+import { readVoterList } from '../../../../apps/office/voters/voter-list.ts'
+import { utf8 } from '../../../../core/base/index.ts'
+
+describe('everyday spellings', () => {
+  it('a house number keeps the ids and columns that stored registers have', () => {
+    for (const [text, ids, columns] of [
+      ['Name;Str.;Nr.;Ort\nPia;Ring;3;Ulm\nBo;Weg;3;Ulm', ['3', '3'], ['Str.', 'Ort']],
+      ['ID;Name;Str.;Nr.;Ort\n7;Pia;Ring;3;Ulm\n8;Bo;Weg;3;Ulm', ['7', '8'], ['Str.', 'Nr.', 'Ort']],
+    ] as const) {
+      const list = orFail(readVoterList(utf8(text)))
+      assert.deepEqual(
+        list.voters.map(({ id }) => id),
+        ids,
+      )
+      assert.deepEqual(list.otherColumns, [...columns, 'Nr. (house number)'])
+      assert.deepEqual([...doubtsOf(list), ...postalDoubtsOf(list)], [])
+    }
+  })
+
+  it('a time with two meanings is refused', () => {
+    for (const text of [
+      'um 12:30 am 5.5.2027',
+      '5 May 2027 12:00a',
+      '5 May 2027 8:00 -11:00',
+      '2027-05-05 08:00-12:00',
+      '5 May 2027 20:00 GMT',
+    ])
+      assert.equal(readTime(text, 0, 'Europe/London').ok, false, text)
+  })
+
+  it('a clear time is read', () => {
+    for (const text of [
+      'bis Sonnabend, 2. Januar 2027 20:00',
+      '2027年1月2日 20時まで',
+      'sabado 2 de enero de 2027 20:00',
+      '2 Jan 2027 20:00 GMT',
+      '2 Jan 2027 15:00 -05:00',
+      '2 Jan 2027 15:00 US/Eastern',
+      '2027-01-02T08:00-12:00',
+    ])
+      assert.equal(orFail(readTime(text, 0, 'Europe/London')), Date.UTC(2027, 0, 2, 20), text)
+  })
+
+  it('a translation that a comment cuts is refused', () => {
+    assert.equal(readStructured(utf8('translations:\n  de:\n    "Motion #4": Antrag #4')).ok, false)
+  })
+
+  it('a text that may be cut is read with a warning', () => {
+    for (const yaml of [
+      'name: Pool   # 2027 edition',
+      'name: Pool\n  #min: 1\nmax: 1',
+      'description: #1 priority\n  is the pool',
+      'answers: [May 5, 2027, Never]',
+    ]) {
+      const warnings: string[] = []
+      assert.ok(readStructured(utf8(yaml), (line) => warnings.push(line)).ok, yaml)
+      assert.equal(warnings.length, 1, yaml)
+    }
+  })
+
+  it('an answer keeps its spelling as a key', () => {
+    assert.deepEqual(orFail(readStructured(utf8('costs: {1.10: 5, True: 4}'))), {
+      costs: { '1.10': '5', True: '4' },
+    })
+  })
+
+  it('points are refused if the method would ignore them', () => {
+    const question = { question: 'Who?', answers: ['Ada', 'Bo'], method: 'borda', points: 12 }
+    assert.throws(() => orFail(readQuestions([question])), /has no "points"/)
+  })
+
+  it('an apostrophe in a returned e-mail names no other voter', () => {
+    assert.deepEqual(
+      [...addressesIn("pia.o&#39;neil@club.example, bo@club.example's box")],
+      ["pia.o'neil@club.example", 'bo@club.example'],
+    )
+  })
+})

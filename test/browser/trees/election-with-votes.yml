@@ -10,17 +10,19 @@
     - link "See who did what, and when":
       - /url: "#ELECTION/records"
   - heading "Turnout" [level=2]
+  - paragraph: "Turnout: 3 of 4 on the roll (75.0%)."
+  - paragraph: Of these, 2 voted on paper.
   - table:
     - rowgroup:
       - row "Voters on the list 4":
         - rowheader "Voters on the list"
         - cell "4"
-      - row "Voters who voted 3 (75.0%)":
+      - row "Voters who voted 3":
         - rowheader "Voters who voted"
-        - cell "3 (75.0%)"
-      - row "Voters who voted electronically 1 (25.0%)":
+        - cell "3"
+      - row "Voters who voted electronically 1":
         - rowheader "Voters who voted electronically"
-        - cell "1 (25.0%)"
+        - cell "1"
       - row "Voters who voted on paper 2":
         - rowheader "Voters who voted on paper"
         - cell "2"

@@ -6,7 +6,7 @@
     - button "Recount here"
     - button "Save the record as a file"
   - heading "Recount a file" [level=2]
-  - paragraph: If somebody else gave you the record as a file, recount that file, so that you do not depend on these servers. Its name ends in .bel. The file stays on your device, and you do not need a connection. If you also got a file that ends in .proofs, choose both files together.
+  - paragraph: If somebody else gave you the record as a file, recount that file, so that you do not depend on these servers. Its name ends in .bel. The file stays on your device, and you do not need a connection. If you also got files that end in .proofs or .companion, choose all files together.
   - text: Choose the file, or drop it here
   - button "Choose the file, or drop it here"
   - navigation "Other pages":

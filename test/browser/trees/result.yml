@@ -3,6 +3,7 @@
   - paragraph:
     - strong: Voting is over, and the result is final.
   - heading "Result" [level=2]
+  - heading "Shall it be built?" [level=3]
   - table "Shall it be built?":
     - caption: Shall it be built?
     - rowgroup:
@@ -25,24 +26,26 @@
         - cell "0"
         - cell "0"
         - cell "0.0%"
-  - paragraph: Shares are based on everybody who voted.
+  - paragraph: Each share is a percentage of the valid ballots (3).
   - paragraph:
     - link "Recount here":
       - /url: "#ELECTION/recount"
     - link "See who did what, and when":
       - /url: "#ELECTION/records"
   - heading "Turnout" [level=2]
+  - paragraph: "Turnout: 3 of 4 on the roll (75.0%)."
+  - paragraph: Of these, 2 voted on paper.
   - table:
     - rowgroup:
       - row "Voters on the list 4":
         - rowheader "Voters on the list"
         - cell "4"
-      - row "Voters who voted 3 (75.0%)":
+      - row "Voters who voted 3":
         - rowheader "Voters who voted"
-        - cell "3 (75.0%)"
-      - row "Voters who voted electronically 1 (25.0%)":
+        - cell "3"
+      - row "Voters who voted electronically 1":
         - rowheader "Voters who voted electronically"
-        - cell "1 (25.0%)"
+        - cell "1"
       - row "Voters who voted on paper 2":
         - rowheader "Voters who voted on paper"
         - cell "2"

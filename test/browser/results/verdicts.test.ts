@@ -68,12 +68,15 @@ describe('verdicts on the observers’ page', () => {
 
   it('are preceded by the rules and the quorum', async () => {
     await open(site, LATER)
-    assert.match(await drawnText(), /at least 3 .*at least 2\/3.*D.Hondt.*invalid if it skips a place/is)
+    assert.match(await drawnText(), /at least 3 .*at least 2\/3.*D.Hondt.*repeated place is invalid/is)
   })
 
   it('include paper, come with bars and rounds, and fit a telephone in every language', async () => {
     await open(site, uuid)
-    assert.match(await drawnText(), /The motion is carried\..*wins 1 seat.*Winner: Green.*Turnout: 7 of 7/s)
+    assert.match(
+      await drawnText(),
+      /The motion has failed.*Votes needed: 4.*wins 1 seat.*Winner: Green.*Turnout: 7 of 7/s,
+    )
     for (const picture of ['.votes', '.rounds'])
       assert.ok((await page.locator(`${picture} .filled`).first().boundingBox())!.width > 100, picture)
     await assertEveryLanguage(page, 'verdicts')

@@ -338,7 +338,7 @@ describe('an exchange', () => {
       for (const text of [
         (await run('election', 'result', ones.uuid)).stdout,
         (await runCommand(['audit', path('x.bel')])).stdout,
-        readFileSync(path('report.html'), 'utf8'),
+        readFileSync(path('report.html'), 'utf8').replace(/<style>.*<\/style>/s, ''),
       ]) {
         assert.match(text, /Credentials exchanged: 3/)
         assert.doesNotMatch(text, /How many ballots gave|blank/)

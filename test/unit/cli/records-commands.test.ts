@@ -106,7 +106,7 @@ describe('psephos records', () => {
       const { result } = JSON.parse((await run('election', 'result', uuid, '--json')).stdout) as {
         readonly result: readonly (readonly number[])[]
       }
-      const counts = [...page.matchAll(/<td class="number">(\d+)<\/td>/g)].map((match) => Number(match[1]))
+      const counts = [...page.matchAll(/data-column="Votes">(\d+)<\/td>/g)].map((match) => Number(match[1]))
       assert.deepEqual([counts], result)
       const texts = [page, written.stdout, (await run('records', uuid)).stdout]
       for (const hidden of hiddenIn(tallied)) assert.ok(!texts.some((text) => text.includes(hidden)), hidden)

@@ -6,6 +6,7 @@ import {
   type CertifiedExport,
   type CertifiedPoll,
   type Client,
+  companionFileOf,
   type ElectionRecords,
   proofsFileOf,
 } from '../../../client/index.ts'
@@ -117,6 +118,8 @@ function contentOf(
     const proofs = proofsFileOf(certified.record)
     const audit = await timedAudit(archive.shared(), partOf(prompter, 0.5, 1), undefined, prompter.signal(), {
       proofs,
+      companion: companionFileOf(certified.record),
+      record: certified.record,
     })
     const problem = problemOf(certified, audit)
     const source = sourceOfShared(archive.shared())

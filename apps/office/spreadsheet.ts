@@ -19,6 +19,8 @@ export interface SheetRow {
 export interface Sheet {
   readonly name: string
   readonly rows: readonly SheetRow[]
+  /** Whether the sheet follows the table, for programs that expect the table on the first sheet. */
+  readonly isLast?: boolean
 }
 
 /** Writes a table into a new file. The file's extension selects the format. CSV has no `cover`. */
@@ -48,7 +50,7 @@ function* csv(heading: Cells, rows: Iterable<Cells>): Generator<string> {
   yield piece
 }
 
-/** Returns an .xlsx file, with any `cover` as its first sheet. Numbers stay numbers, and texts stay texts. */
+/** Returns an .xlsx file, with any `cover` as a further sheet. Numbers stay numbers, and texts stay texts. */
 export async function workbook(
   heading: Cells,
   rows: Iterable<SheetRow['cells']>,
@@ -59,8 +61,9 @@ export async function workbook(
   if (cover === undefined) return new Uint8Array(await writeExcelFile([table]).toBuffer())
   // A sentence runs on into the empty cells beside it, so it needs no wide column.
   const columns = columnsOf(cover.rows.filter(({ cells }) => cells.length > 1))
-  const first = { sheet: cover.name, data: cover.rows.map(typedCells), columns }
-  return new Uint8Array(await writeExcelFile([first, table]).toBuffer())
+  const readable = { sheet: cover.name, data: cover.rows.map(typedCells), columns }
+  const sheets = cover.isLast === true ? [table, readable] : [readable, table]
+  return new Uint8Array(await writeExcelFile(sheets).toBuffer())
 }
 
 function typedCells({ cells, isBold = false }: SheetRow): Row {

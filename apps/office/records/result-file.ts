@@ -68,7 +68,7 @@ export async function saveResult(file: ResultFile, figures: Figures, table: Rows
   if (file.format !== 'table') return saveBallots(file, figures, decision)
   const [heading = [], ...rows] = table
   const cover = resultSheet('Result', figures.name, resultView(decision, ENGLISH_VERDICTS))
-  await writeTable(file.path, heading, rows, 0o644, cover)
+  await writeTable(file.path, heading, rows, 0o644, { ...cover, isLast: figures.rules === undefined })
   return `${file.path} has this result as a table.`
 }
 

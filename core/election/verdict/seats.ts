@@ -1,7 +1,7 @@
 /** Elects the answers with the most votes. */
 import type { SeatsRule } from '../rules/index.ts'
 import { type Bases, type Hurdle, hurdleOf } from './shares.ts'
-import { groupsByVotes, undecidedSeats, type SeatTie, seatGroups, statusOf } from './ties.ts'
+import { groupsByVotes, type SeatTie, seatGroups, statusOf, undecidedSeats } from './ties.ts'
 
 export interface SeatsVerdict {
   readonly kind: 'seats'

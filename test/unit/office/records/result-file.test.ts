@@ -30,6 +30,15 @@ describe('a saved result', () => {
     assert.deepEqual(table, TABLE)
   })
 
+  it('keeps the table on the first sheet if the election has no rules', async () => {
+    const { rules: _, ...figures } = ruledFigures()
+    const { sheets } = unwrap(readList(await saved('result.xlsx', {}, figures)))
+    assert.deepEqual(
+      sheets[0]!.rows.map(({ cells }) => cells),
+      TABLE,
+    )
+  })
+
   it('has rankings as far as they count in BLT, and unchanged in CSV', async () => {
     assert.match(String(await saved('ballots.blt')), /^4 1 0\r?$/m)
     assert.match(String(await saved('ballots.csv', { ballots: true })), /Red,Green,Blue\r\n1,1,2,2\r\n/)

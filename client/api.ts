@@ -3,7 +3,6 @@
  * All times are in milliseconds since 1970, according to the validators' clocks.
  */
 export type * from './api/ballots.ts'
-export type * from './api/decisions.ts'
 export type * from './api/elections.ts'
 export type * from './api/light-client.ts'
 export type * from './api/voter.ts'

@@ -152,7 +152,6 @@ export async function openVoter(options: OpenOptions, platform: Platform): Promi
         ...(paper && { paper: paperOf(paper) }),
       }
     },
-    decision: async (id) => (await loaded(import('./questions/decision.ts'))).readDecision(reader(), id),
     prepareLogIn: async ({ election, earlierEntry }) => {
       const [{ prepareLogIn }] = await Promise.all([logIns(), platform.loadSecrets?.()])
       return prepareLogIn(reader(), election, earlierEntry)

@@ -13,7 +13,6 @@ import type {
   Standing,
   VoterStatus,
 } from './ballots.ts'
-import type { ElectionDecision } from './decisions.ts'
 import type { Election, ListedElection, Poll, Votes } from './elections.ts'
 import type { LightClient } from './light-client.ts'
 
@@ -103,11 +102,6 @@ export interface Voter extends LogInVoter {
    * `unknown-election` if an electorate is missing.
    */
   poll(id: string): Promise<Poll>
-  /**
-   * Reads the result of an election or a poll, adds the paper ballots, and applies the rules on this device.
-   * Fails with `not-tallied` if there is no result yet.
-   */
-  decision(id: string): Promise<ElectionDecision>
   /**
    * Reads who can decrypt an election's ballots. The client recognises the network's trustees by their keys,
    * never by their names.

@@ -1,10 +1,16 @@
 /** Turns a decision into data for programs. */
 import { exchangeIn } from '../../core/election/internal.ts'
 import type { Hurdle, ListsVerdict, SeatsVerdict } from '../../core/election/verdict/index.ts'
-import type { DecidedList, DecidedTie, ElectionDecision, NamedAnswer, QuestionDecision } from '../api.ts'
 import { blankIn, type Counted, countNumbers } from '../counting/counted.ts'
 import { countView } from '../counting/view.ts'
 import { answerNames, baseName } from '../rules/index.ts'
+import type {
+  DecidedList,
+  DecidedTie,
+  ElectionDecision,
+  NamedAnswer,
+  QuestionDecision,
+} from './json-types.ts'
 import { answerRows, candidateNames } from './rows.ts'
 import type { DecidedNumbers, DecidedQuestion, DecidedVotes, Decision } from './types.ts'
 import { resultView } from './view.ts'

@@ -71,7 +71,6 @@ export const READERS: Readonly<Record<string, string>> = {
   'client/questions/offices.ts readValidators': 'decodeValidatorsProof',
   'client/questions/offices.ts readGovernance': 'decodeGovernanceProof',
   'client/questions/offices.ts readGenesis': 'readGovernance',
-  'client/questions/decision.ts readDecision': 'readElection, verifyPoll',
   'client/questions/results.ts readResult': 'readElection',
   'client/questions/results.ts readPoll': 'readElection, verifyPoll',
   'client/archive/urn.ts readUrn': 'decodePlacedBallot, decodeTransaction, readRecords',

@@ -147,7 +147,6 @@ describe('a voter of the library', () => {
     const { id, uuids } = aTalliedPoll(chain, { onPaper: ['Athens'] })
     const voter = await aVoter(chain)
     const before = await voter.poll(id)
-    assert.equal((await voter.decision(id)).questions[0]?.reason, 'paper')
     const votes = before.electorates.map((one) => [one.name, one.election.result, one.election.struckOff])
     assert.deepEqual(votes, [
       ['Athens', [[1, 1]], 1],
@@ -171,11 +170,6 @@ describe('a voter of the library', () => {
     const counted = { ballots: 1, votes: [[0, 1]] }
     assert.deepEqual((await voter.election(uuids[0]!)).paper, counted)
     const after = await voter.poll(id)
-    const decisions = [await voter.decision(id), await voter.decision(uuids[0]!)]
-    assert.deepEqual(
-      decisions.map(({ questions }) => questions[0]?.answers?.[0]?.votes),
-      [6, 2],
-    )
     assert.deepEqual([after.paper, after.isComplete], [counted, true])
     assert.deepEqual(
       (await voter.elections()).map(({ poll }) => poll),

@@ -1,5 +1,5 @@
 /**
- * The types of a decision for programs: `--json`, the HTTP API and `psephos/client` share them. Releases may
+ * The types of a decision for programs: `--json` and the HTTP API share them. Releases may
  * add fields and values, but never remove one. docs/decision-json.md describes them.
  */
 

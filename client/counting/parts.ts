@@ -20,6 +20,8 @@ export interface TablePart {
   readonly caption: string
   readonly head: readonly string[]
   readonly rows: readonly (readonly string[])[]
+  /** The rows for CSV files, if those list and number the answers in the order of the question. */
+  readonly unsortedRows?: readonly (readonly string[])[]
   /** The number of leading columns that hold text. The remaining columns hold numbers. */
   readonly texts: number
 }

@@ -18,15 +18,17 @@ export function pairsParts(
   const { texts, number } = words
   const ranking = placesIn(outcome.ranking).map(({ place, answer }) => [number(place), answers[answer]!])
   const order = outcome.ranking.flat()
-  const rows = order.map((one, i) => [
-    `${number(i + 1)} ${answers[one]}`,
-    ...order.map((other) => (one === other ? '–' : number(outcome.pairs[one]![other]!))),
-  ])
+  const rowsIn = (some: readonly number[]): readonly (readonly string[])[] =>
+    some.map((one, i) => [
+      `${number(i + 1)} ${answers[one]}`,
+      ...some.map((other) => (one === other ? '–' : number(outcome.pairs[one]![other]!))),
+    ])
+  const unsortedRows = rowsIn([...order].sort((one, other) => one - other))
   const head = [texts.answer, ...order.map((_, i) => number(i + 1))]
   return [
     ...textPart(...reasonLines(outcome, answers, words)),
     { kind: 'table', caption: texts.ranking, head: [texts.place, texts.answer], rows: ranking, texts: 2 },
-    { kind: 'table', caption: texts.pairs, head, rows, texts: 1 },
+    { kind: 'table', caption: texts.pairs, head, rows: rowsIn(order), unsortedRows, texts: 1 },
   ]
 }
 

@@ -26,18 +26,20 @@ export function roundsParts(
   const places = placesFor(rounds.flatMap(({ votes }) => votes))
   const cell = (votes: Fraction | undefined): string =>
     votes === undefined ? '' : votesText(votes, words, places)
-  const rows = order.map((answer) => {
+  const rowOf = (answer: number): readonly string[] => {
     const otherwise = first.votes[answer] === undefined ? texts.neverRanked : texts.notElected
     const result = fateOf(rounds, answer, words)?.label ?? otherwise
     return [answers[answer]!, result, ...rounds.map(({ votes }) => cell(votes[answer]))]
-  })
+  }
   const exhausted = exhaustedVotes(rounds)
-  if (exhausted.at(-1)!.numerator > 0n) rows.push([texts.nobody, '', ...exhausted.map(cell)])
+  const last = exhausted.at(-1)!.numerator > 0n ? [[texts.nobody, '', ...exhausted.map(cell)]] : []
+  const rows = [...order.map(rowOf), ...last]
+  const unsortedRows = [...standing.map(rowOf), ...last]
   const head = [texts.answer, texts.result, ...rounds.map((_, i) => number(i + 1))]
   return [
     ...textPart(first.majority ? texts.majorityRule : texts.quota({ count: quota, votes: number(quota) })),
     roundsPicture(outcome, answers, order, words),
-    { kind: 'table', caption: texts.rounds, head, rows, texts: 2 },
+    { kind: 'table', caption: texts.rounds, head, rows, unsortedRows, texts: 2 },
     ...textPart(
       ...rounds.map((round, i) =>
         texts.round({ number: number(i + 1), what: roundText(round, answers, words) }),

@@ -48,11 +48,11 @@ export function recordFigures(record: ElectionRecord): Figures {
 export function ruleFigures(
   { uuid, description }: Pick<Figures, 'uuid' | 'description'>,
   companion: Companion | undefined,
-): Pick<Figures, 'rules' | 'gap'> {
+): Pick<Figures, 'rules' | 'gap' | 'isPart'> {
   if (companion === undefined) return splitDescription(description).hash === undefined ? {} : { gap: 'rules' }
   const { rules } = companion
   if (rules === undefined) return {}
-  return pollIdIn(uuid) === undefined ? { rules } : { rules, gap: 'part-of-poll' }
+  return pollIdIn(uuid) === undefined ? { rules } : { rules, gap: 'part-of-poll', isPart: true }
 }
 
 /** Splits a result into the summed votes (`result`) and the individual rankings and grades (`numbers`). */
@@ -93,13 +93,14 @@ export function addFigures(electorates: readonly Figures[]): Figures | undefined
   const all = electorates.filter(({ result }) => result !== undefined)
   const [first, ...others] = all
   if (first === undefined) return undefined
-  const { gap: _, ...shared } = first
+  const { gap: _, isPart, ...shared } = first
   const gap = pollGap(electorates)
   const add = (of: (figures: Figures) => number): number => all.reduce((sum, one) => sum + of(one), 0)
   const weigh = (of: (figures: Figures) => bigint): bigint => all.reduce((sum, one) => sum + of(one), 0n)
   return {
     ...shared,
     ...(gap && { gap }),
+    ...(isPart && all.length < electorates.length && { isPart }),
     result: others.reduce((sum, one) => addCounts(sum, one.result ?? []), first.result ?? []),
     // Pool the rankings and grades. Most counting methods need all ballots together, because partial results
     // cannot be added up.
@@ -151,13 +152,15 @@ function addPaper(all: readonly Figures[]): PaperFigures {
   const totals = papers.flatMap((paper) => (paper.totals === undefined ? [] : [paper.totals]))
   const [first] = totals
   const offRoll = papers.reduce((sum, paper) => sum + (paper.offRoll ?? 0), 0)
-  const details = all.some(lacksPaperTotals) ? undefined : addDetails(totals)
+  const isUnfinished = all.some(lacksPaperTotals)
+  const details = isUnfinished ? undefined : addDetails(totals)
   return {
     struck: papers.reduce((sum, { struck }) => sum + struck, 0),
     ...(offRoll > 0 && { offRoll }),
     undecided: papers.reduce((sum, { undecided }) => sum + undecided, 0),
     leftOut: papers.reduce((sum, { leftOut }) => sum + leftOut, 0),
     ...(first && {
+      ...(isUnfinished && { isUnfinished }),
       totals: {
         ballots: totals.reduce((sum, { ballots }) => sum + ballots, 0),
         counts: totals.slice(1).reduce((sum, { counts }) => addCounts(sum, counts), first.counts),

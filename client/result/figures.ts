@@ -31,6 +31,8 @@ export interface Figures {
   readonly rules?: Rules
   /** Set if these figures must not lead to a verdict. */
   readonly gap?: Gap
+  /** Set if the rules are those of a poll, but the figures lack some of its electorates. */
+  readonly isPart?: true
 }
 
 /**
@@ -72,6 +74,8 @@ export interface PaperFigures {
   readonly leftOut: number
   /** The totals of the paper ballots, once enough registrars agree on them. */
   readonly totals?: PaperTotals
+  /** Set if `totals` add up a poll in which an electorate's totals are still missing. */
+  readonly isUnfinished?: true
 }
 
 /** Whether people voted on paper. */
@@ -93,6 +97,6 @@ export function lacksPaperDetails(figures: Pick<Figures, 'paper'>): boolean {
  * Returns the eligible voters that the rules state. Undefined for a part of a poll, because its rules state
  * those of all electorates together.
  */
-export function statedEligible({ rules, gap }: Figures): Rules['eligible'] {
-  return gap === 'part-of-poll' || gap === 'electorates' ? undefined : rules?.eligible
+export function statedEligible({ rules, isPart }: Figures): Rules['eligible'] {
+  return isPart ? undefined : rules?.eligible
 }

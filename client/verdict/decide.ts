@@ -66,6 +66,7 @@ export function decide(figures: Figures, source: 'network' | 'archive' = 'networ
     ...(rules && { rules }),
     ...(result.isTallied && gap === undefined && quorum && { quorum }),
     mayLackPaper: source === 'archive',
+    isPaperUnfinished: paper?.isUnfinished === true,
     offRoll: BigInt(paper?.offRoll ?? 0),
     isWeightUnderstated: gap === undefined && isWeightUnderstated(figures),
   }

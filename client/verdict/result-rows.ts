@@ -3,7 +3,7 @@
  */
 import { type AnyQuestion, type Counts, isNumbers } from '../../core/election/index.ts'
 import { type ElectionRecord, votersOnPaper } from '../../core/ledger/index.ts'
-import { publishedPollFigures, recordFigures } from '../records/figures.ts'
+import { pollFigures, publishedPollFigures, recordFigures } from '../records/figures.ts'
 import { type Amounts, inChoiceOrder, rowName } from '../result/index.ts'
 import type { CertifiedPoll, Electorate } from '../types.ts'
 import { decide } from './decide.ts'
@@ -53,14 +53,15 @@ export function pollRows(poll: CertifiedPoll): readonly (readonly string[])[] {
   const { otherDescriptions = [] } = poll
   const electorates = poll.electorates.map((one) => ({ ...one, name: labelOf(one) }))
   const counted = electorates.filter(({ result }) => result !== undefined)
-  const figures = publishedPollFigures(poll)
-  const total = figures === undefined ? [] : [decide(figures)]
+  const [published, tallied] = [publishedPollFigures(poll), pollFigures(poll)]
+  const total = published === undefined ? [] : rowsOf(decide(published))
+  const verdict = tallied?.rules === undefined ? [] : verdictRows(decide(tallied))
   return [
-    ...total.flatMap(rowsOf).map((row) => ['', ...row]),
+    ...total.map((row) => ['', ...row]),
     ...counted.flatMap(({ name, read }) =>
       rowsOf(decide(recordFigures(read.record))).map((row) => [name, ...row]),
     ),
-    ...total.flatMap(verdictRows).map((row) => ['', ...row]),
+    ...verdict.map((row) => ['', ...row]),
     ...poll.electorates
       .filter(({ name }) => otherDescriptions.includes(name))
       .map((one) => [labelOf(one), '', OTHER_DESCRIPTION, '', '', '']),
@@ -132,7 +133,7 @@ function numberRows(
   const rows = details.flatMap((part) => {
     if (part.kind !== 'table') return []
     const at = part.head.indexOf(ENGLISH_VERDICTS.counting.answer)
-    return part.rows.flatMap((row) =>
+    return (part.unsortedRows ?? part.rows).flatMap((row) =>
       row.flatMap((figure, i) =>
         i === at ? [] : [[question, row[at]!, ...cells(figure), `${part.caption}: ${part.head[i]}`]],
       ),

@@ -17,6 +17,8 @@ export interface Decision extends ElectionResult {
   readonly quorum?: QuorumFigures
   /** Whether the figures come from an archive, which cannot show that people voted on paper. */
   readonly mayLackPaper: boolean
+  /** Whether a poll's sum has the paper ballots of only some electorates. */
+  readonly isPaperUnfinished: boolean
   /** The voters on paper who are not on the roll. */
   readonly offRoll: bigint
   /** Whether the verdict relies on a stated weight of the eligible voters that the roll contradicts. */

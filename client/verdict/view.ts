@@ -121,9 +121,12 @@ function quorumFigureLines({ quorum }: Decision, { verdict: t, format }: Verdict
 }
 
 /** Says so if the ballot box has more or fewer ballots than there are struck-off voters. */
-function paperDoubts({ turnout }: Decision, { verdict: t, format }: VerdictWords): readonly string[] {
+function paperDoubts(
+  { turnout, isPaperUnfinished }: Decision,
+  { verdict: t, format }: VerdictWords,
+): readonly string[] {
   const ballots = turnout.ballots.paper
   const voters = turnout.voters.paper ?? 0n
-  if (ballots === undefined || ballots === voters) return []
+  if (ballots === undefined || ballots === voters || isPaperUnfinished) return []
   return [t.paperDiffers({ ballots: format.number(ballots), voters: format.number(voters) })]
 }

@@ -3,6 +3,7 @@
  */
 
 import {
+  addFigures,
   type CertifiedPoll,
   type ElectionRecords,
   hasPaperBallots,
@@ -14,15 +15,14 @@ import { auditFailure } from '../../office/audit/verify.ts'
 import { orFail } from '../../office/error.ts'
 import { type Connection, type NetworkOptions, withNetwork } from '../../office/network.ts'
 import { pollOf } from '../../office/records/poll-text.ts'
-import { recordsJson, recordsText } from '../../office/records/records-text.ts'
+import { decidedLines, recordsJson, recordsText, soundDecision } from '../../office/records/records-text.ts'
 import { reportElection, reportPoll } from '../../office/report/certified.ts'
 import type { Language } from '../../office/report/languages.ts'
 import { oneLine } from '../../office/text.ts'
 import type { Context } from '../context.ts'
 
 const LACKS_PAPER =
-  'People also voted on paper. The archive lacks their ballots, so its recount may name other winners. ' +
-  'psephos verify shows the whole result.'
+  'People also voted on paper. The archive lacks their ballots, so its recount may name other winners.'
 
 /** Writes the archive of one election, or a directory with an archive for each electorate of a poll. */
 export async function runExport(
@@ -49,7 +49,7 @@ export async function runExport(
       ...(companion === undefined
         ? []
         : [`${companion}: any rules and translations. Keep it beside the archive.`]),
-      ...(hasPaper ? [LACKS_PAPER] : []),
+      ...(hasPaper ? [`${LACKS_PAPER} psephos election result ${id} shows the whole result.`] : []),
       `Recount it: psephos audit ${archive}${hintsOption}`,
     )
     const events = (board?.height ?? -1) + 1
@@ -84,11 +84,14 @@ export async function runRecords(id: string, options: RecordsOptions, context: C
       context.progress(`looking for the acts of election ${uuid}, and verifying the blocks that have them`)
       all.push(orFail(await client.records(uuid)))
     }
+    const sum = poll && addFigures(all.map(({ read }) => recordFigures(read.record)))
+    const verdict = sum === undefined ? [] : decidedLines(sum)
+    if (verdict.length > 0) context.say(`The whole poll (${id})`, ...verdict, '\n')
     context.say(all.map((records) => recordsText(records, trust.genesis.network)).join('\n\n\n'))
-    const views = all.map(recordsJson)
+    const views = all.map((records) => recordsJson(records))
     if (poll === undefined) return context.end(views[0] ?? {})
     const electorates = views.map((view, i) => ({ electorate: poll.electorates[i]?.name, ...view }))
-    context.end({ ok: true, poll: id, name: poll.name, electorates })
+    context.end({ ok: true, poll: id, name: poll.name, ...soundDecision(sum), electorates })
   })
 }
 
@@ -112,7 +115,7 @@ async function reportOne(
       'It is a single file; open or print it in any browser.',
   )
   const audit = summary && { audit: summary }
-  context.end({ ...recordsJson(chain.records), ok: problem === undefined, report: file, ...audit })
+  context.end({ ...recordsJson(chain.records, problem), ok: problem === undefined, report: file, ...audit })
   if (problem !== undefined) throw auditFailure(problem)
 }
 
@@ -123,12 +126,18 @@ async function reportAll(
   context: Context,
   language?: Language,
 ): Promise<void> {
-  const { problem } = await reportPoll(poll, file, network, context, language)
+  const { sum, problem } = await reportPoll(poll, file, network, context, language)
   const failure = problem === undefined ? '' : ' and a check that FAILED'
   context.say(
     `${file}: the report of ${oneLine(poll.name)}, with the sum of ${poll.electorates.length} ` +
       `electorates${failure}. For all acts in one of them: psephos records UUID --html FILE`,
   )
-  context.end({ ok: problem === undefined, poll: poll.id, name: poll.name, report: file })
+  context.end({
+    ok: problem === undefined,
+    poll: poll.id,
+    name: poll.name,
+    report: file,
+    ...soundDecision(sum, problem),
+  })
   if (problem !== undefined) throw auditFailure(problem)
 }

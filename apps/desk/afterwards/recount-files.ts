@@ -1,12 +1,12 @@
 /** Offers the files with which other programs can count rankings, grades and budgets again. */
 import type { Figures } from '../../../client/index.ts'
-import { type DecidedQuestion, type Decision, decide } from '../../../client/verdict/index.ts'
+import { type DecidedQuestion, decide } from '../../../client/verdict/index.ts'
 import { utf8 } from '../../../core/base/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
-import { electionPabulib } from '../../office/budgets/write.ts'
 import { KINDS } from '../../office/counting/kinds.ts'
 import { ballotsBlt, ballotsCsv } from '../../office/counting/write.ts'
 import { foreign, type Html, html } from '../../office/html.ts'
+import { budgetFile, isBudget } from '../../office/records/budget-file.ts'
 import { link, list, paragraph, stack } from '../frame/components.ts'
 import type { Answer } from '../page.ts'
 
@@ -38,9 +38,8 @@ export function recountDownload(figures: Figures, name: string | undefined): Ans
 }
 
 function recountFiles(figures: Figures): readonly RecountFile[] {
-  const decision = decide(figures)
-  return decision.questions.flatMap((one, i) =>
-    Object.entries(writersOf(one, decision, figures)).map(([ending, write]) => ({
+  return decide(figures).questions.flatMap((one, i) =>
+    Object.entries(writersOf(one, figures)).map(([ending, write]) => ({
       name: `question-${i + 1}.${ending}`,
       question: one.question.question,
       write,
@@ -52,12 +51,8 @@ function recountFiles(figures: Figures): readonly RecountFile[] {
  * Returns the writers of a question's files, by their endings. A question without a verdict has none, because
  * another program would name winners from them.
  */
-function writersOf(
-  one: DecidedQuestion,
-  { turnout }: Decision,
-  { uuid, voted }: Figures,
-): Readonly<Record<string, RecountFile['write']>> {
-  const { rule, verdict } = one
+function writersOf(one: DecidedQuestion, figures: Figures): Readonly<Record<string, RecountFile['write']>> {
+  const { verdict } = one
   const title = one.question.question
   if (one.kind === 'numbers') {
     if (verdict.kind !== 'count') return {}
@@ -65,16 +60,5 @@ function writersOf(
     const isRanked = KINDS[content.method] === 'places'
     return { ...(isRanked && { blt: () => ballotsBlt(content)! }), csv: () => ballotsCsv(content) }
   }
-  if (rule.kind !== 'budget' || verdict.kind !== 'budget') return {}
-  const budget = {
-    title,
-    election: uuid,
-    answers: one.question.answers.flat(),
-    rule,
-    votes: one.rows.filter(({ kind }) => kind !== 'blank').map(({ sum }) => sum),
-    ballots: voted + Number(turnout.ballots.paper ?? 0n),
-    isWeighted: turnout.weights !== undefined,
-    verdict,
-  }
-  return { pb: () => electionPabulib(budget) }
+  return isBudget(one) && verdict.kind === 'budget' ? { pb: () => budgetFile(one, figures) } : {}
 }

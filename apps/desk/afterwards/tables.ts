@@ -41,7 +41,7 @@ export async function resultHtml(texts: Texts, figures: Figures): Promise<Html> 
 
 /** Removes direction marks and line breaks, so that a name cannot pose as another line of the result. */
 function oneLine(text: string): string {
-  return text.replace(/\p{Bidi_Control}/gu, '').replace(/[\n\r\u2028\u2029]+/g, ' ')
+  return text.replace(/\p{Bidi_Control}/gu, '').replace(/[\n\v\f\r\x85\u2028\u2029]+/g, ' ')
 }
 
 /**
@@ -99,7 +99,9 @@ export async function resultTable(
       ['', t.turnout, '', '', share],
       ...notes.map((note) => [note, '', '', '', '']),
     ],
-    resultSheet(t.title, figures.name, { ...view, turnout: [...view.turnout, ...notes] }),
+    decision.isTallied
+      ? resultSheet(t.title, figures, { ...view, turnout: [...view.turnout, ...notes] })
+      : undefined,
   )
 }
 
@@ -121,7 +123,7 @@ export async function noticeText(
     return [question, ...headline, ...reasons, ...votes].map(oneLine).join('\n')
   })
   return [
-    t.noticeBegin({ election: figures.name, ended }),
+    t.noticeBegin({ election: oneLine(figures.name), ended }),
     ...paperNotes(texts, figures),
     ...questions,
     view.turnout.join('\n'),

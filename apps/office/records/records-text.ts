@@ -9,9 +9,10 @@ import {
   type BallotDays,
   custodyOf,
   type ElectionRecords,
+  type Figures,
   recordFigures,
 } from '../../../client/index.ts'
-import { decide, decisionField } from '../../../client/verdict/index.ts'
+import { type DecisionField, decide, decisionField } from '../../../client/verdict/index.ts'
 import { isoTime, toBase64 } from '../../../core/base/index.ts'
 import { clockTime, localTime, machineTimeZone } from '../local-time.ts'
 import { oneLine, pairs } from '../text.ts'
@@ -19,7 +20,20 @@ import { custodyText } from './custody.ts'
 import { paperText, paperView } from './paper-text.ts'
 import { verdictLines } from './result-text.ts'
 
-export function recordsJson({ read, genesis, acts, blocks }: ElectionRecords): object {
+/** Returns the field `decision`, unless an audit has found a `problem`. */
+export function soundDecision(figures: Figures | undefined, problem?: string): DecisionField {
+  return figures === undefined || problem !== undefined ? {} : decisionField(decide(figures))
+}
+
+/** Lists the questions that have a verdict, each after an empty line. */
+export function decidedLines(figures: Figures): readonly string[] {
+  return verdictLines(decide(figures)).flatMap((verdict, i) =>
+    verdict.length === 0 ? [] : ['', `${i + 1}. ${oneLine(figures.questions[i]!.question)}`, ...verdict],
+  )
+}
+
+/** Returns the JSON of the records. `problem` is the fault that an audit has found, if any. */
+export function recordsJson({ read, genesis, acts, blocks }: ElectionRecords, problem?: string): object {
   const { record, height, time } = read
   const times = new Map(blocks.map((block) => [block.height, isoTime(block.time)]))
   return {
@@ -41,7 +55,7 @@ export function recordsJson({ read, genesis, acts, blocks }: ElectionRecords): o
       header: toBase64(head.header),
       certificate: toBase64(head.certificate),
     })),
-    ...decisionField(decide(recordFigures(record))),
+    ...soundDecision(recordFigures(record), problem),
   }
 }
 
@@ -53,14 +67,11 @@ export function recordsText({ read, genesis, acts, blocks, days }: ElectionRecor
     const line = `${times.get(act.height) ?? ''}  ${placeText(act)}  ${actText(act)}`
     return transaction === undefined ? [line] : [line, `${' '.repeat(21)}transaction ${transaction}`]
   })
-  const verdicts = verdictLines(decide(recordFigures(record))).flatMap((verdict, i) =>
-    verdict.length === 0 ? [] : ['', `${i + 1}. ${oneLine(record.draft.questions[i]!.question)}`, ...verdict],
-  )
   const people = new Map(acts.flatMap(({ by }) => (by ? [[by.publicKey, `${by.name} (${by.office})`]] : [])))
   return [
     `${oneLine(record.draft.name)} (${record.draft.uuid}): ${record.phase}`,
     ...(record.paper === undefined ? [] : [paperText(record) ?? '']),
-    ...verdicts,
+    ...decidedLines(recordFigures(record)),
     '',
     `Times are those of ${machineTimeZone()}.`,
     '',

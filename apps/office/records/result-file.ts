@@ -3,7 +3,6 @@
 import { extname } from 'node:path'
 import type { Figures } from '../../../client/index.ts'
 import {
-  answerRows,
   type DecidedQuestion,
   type Decision,
   decide,
@@ -12,12 +11,12 @@ import {
   resultView,
 } from '../../../client/verdict/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
-import { electionPabulib } from '../budgets/write.ts'
 import { ballotsBlt, ballotsCsv } from '../counting/write.ts'
 import { OfficeError, usageError } from '../error.ts'
 import { requireFree, writeNewFile } from '../files.ts'
 import { writeTable } from '../spreadsheet.ts'
 import { count } from '../text.ts'
+import { budgetFile, isBudget } from './budget-file.ts'
 import { resultSheet } from './result-sheet.ts'
 
 export interface SaveOptions {
@@ -67,8 +66,8 @@ export async function saveResult(file: ResultFile, figures: Figures, table: Rows
   if (file.format === 'pb') return saveBudget(file, figures, decision)
   if (file.format !== 'table') return saveBallots(file, figures, decision)
   const [heading = [], ...rows] = table
-  const cover = resultSheet('Result', figures.name, resultView(decision, ENGLISH_VERDICTS))
-  await writeTable(file.path, heading, rows, 0o644, { ...cover, isLast: figures.rules === undefined })
+  const cover = resultSheet('Result', figures, resultView(decision, ENGLISH_VERDICTS))
+  await writeTable(file.path, heading, rows, 0o644, cover)
   return `${file.path} has this result as a table.`
 }
 
@@ -93,23 +92,10 @@ async function saveBallots(file: ResultFile, { name }: Figures, decision: Decisi
 }
 
 async function saveBudget(file: ResultFile, figures: Figures, decision: Decision): Promise<string> {
-  const budgets = decision.questions.map((one) =>
-    one.kind === 'votes' && one.rule.kind === 'budget' ? { ...one, rule: one.rule } : undefined,
-  )
+  const budgets = decision.questions.map((one) => (isBudget(one) ? one : undefined))
   const one = chosenAmong(budgets, file, 'a budget')
   requireComplete(one, file)
-  const { voters, ballots, weights } = decision.turnout
-  const text = electionPabulib({
-    title: figures.name,
-    election: figures.uuid,
-    answers: one.question.answers.flat(),
-    rule: one.rule,
-    votes: answerRows(one).map(({ sum }) => sum),
-    ballots: Number(voters.electronic + (ballots.paper ?? 0n)),
-    isWeighted: weights !== undefined,
-    ...(one.verdict.kind === 'budget' && { verdict: one.verdict }),
-  })
-  await writeNewFile(file.path, text, 0o644)
+  await writeNewFile(file.path, budgetFile(one, figures), 0o644)
   return `${file.path} has the cost and the votes of each project, but no single ballots.`
 }
 

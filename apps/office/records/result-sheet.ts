@@ -1,13 +1,18 @@
 /** Draws a result as a sheet that people read, in the language of its view. */
 import type { CountPart } from '../../../client/counting/index.ts'
+import type { Figures } from '../../../client/index.ts'
 import type { QuestionView, ResultView, VotesTable } from '../../../client/verdict/index.ts'
 import type { Sheet, SheetRow } from '../spreadsheet.ts'
 
 const GAP: SheetRow = { cells: [] }
 
-/** Returns the sheet `name`: the title, each question with its verdict and votes, and the turnout. */
-export function resultSheet(name: string, title: string, { questions, turnout }: ResultView): Sheet {
-  return { name, rows: [bold(title), GAP, ...questions.flatMap(questionRows), ...turnout.map(sentence)] }
+/**
+ * Returns the sheet `name`: the title, each question with its verdict and votes, and the turnout. Without
+ * rules it comes last, because programs expect the table of such an election on the first sheet.
+ */
+export function resultSheet(name: string, figures: Figures, { questions, turnout }: ResultView): Sheet {
+  const rows = [bold(figures.name), GAP, ...questions.flatMap(questionRows), ...turnout.map(sentence)]
+  return { name, rows, isLast: figures.rules === undefined }
 }
 
 function questionRows({

@@ -3,12 +3,15 @@
  * election, and includes an audit of every ballot.
  */
 import {
+  addFigures,
   type CertifiedExport,
   type CertifiedPoll,
   type Client,
   companionFileOf,
   type ElectionRecords,
+  type Figures,
   proofsFileOf,
+  recordFigures,
 } from '../../../client/index.ts'
 import type { ByteSource } from '../../../core/election/index.ts'
 import type { Language } from '../../locales/index.ts'
@@ -76,16 +79,16 @@ async function copyTo(path: string, archive: ByteSource): Promise<void> {
   })
 }
 
-/** Writes the report of a poll. Audits each electorate, and returns the first problem found. */
+/** Writes the report of a poll. Audits each electorate, and returns their sum and the first problem found. */
 export async function reportPoll(
   poll: CertifiedPoll,
   file: string,
   network: Network,
   prompter: Prompter,
   language?: Language,
-): Promise<{ readonly problem?: string }> {
+): Promise<{ readonly sum: Figures | undefined; readonly problem: string | undefined }> {
   await requireFree(file)
-  const contents: ReportContent[] = []
+  const contents: CertifiedContent[] = []
   for (const { name, read } of poll.electorates) {
     prompter.progress(`${name}:`)
     contents.push(await contentOf(read.record.draft.uuid, network, prompter))
@@ -97,7 +100,7 @@ export async function reportPoll(
   const [problem] = contents.flatMap(({ problem }, i) =>
     problem === undefined ? [] : `${names[i]}: ${problem}`,
   )
-  return problem === undefined ? {} : { problem }
+  return { sum: addFigures(contents.map(({ chain }) => recordFigures(chain.records.read.record))), problem }
 }
 
 /**

@@ -341,7 +341,7 @@ async function checkZip(reply: Awaited<ReturnType<Browser['open']>>, own: string
     'roll.json',
   ])
   assert.deepEqual(Buffer.from(files['election.bel']!), readFileSync(join(own, 'election.bel')))
-  const [, sheet] = unwrap(readList(files['result.xlsx']!)).sheets
+  const [sheet] = unwrap(readList(files['result.xlsx']!)).sheets
   assert.deepEqual(sheet?.rows[2]?.cells, ['Shall it be <built>?', '=Yes', '0', '', '0'])
 }
 

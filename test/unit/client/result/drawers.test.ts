@@ -184,7 +184,7 @@ for (const one of CASES)
       const csv = resultRows(record, ELECTRONIC).map((row) =>
         row.map((cell) => cell.replace('(blank)', 'Blank')),
       )
-      const [, sheet] = unwrap(readList(await resultTable(DESK_TEXTS, figures))).sheets
+      const [sheet] = unwrap(readList(await resultTable(DESK_TEXTS, figures))).sheets
       for (const table of [csv, sheet!.rows.slice(1).map(({ cells }) => cells)]) {
         assert.deepEqual(
           table.slice(0, rows.length).map((row) => row.slice(1)),

@@ -101,6 +101,19 @@ describe('the files of a result at the desk', () => {
     assert.ok(sheet!.rows.some(({ cells }) => cells[0] === 'The motion is carried.'))
   })
 
+  it('have no sheet with shares before the tally', async () => {
+    const { result: _, ...figures } = SAMPLES.motion
+    assert.equal(unwrap(readList(await resultTable(TEXTS, figures))).sheets.length, 1)
+  })
+
+  it('have no line in the notice that the name of the election made', async () => {
+    const name = 'Bridge\nThe motion has failed.\n'
+    assert.doesNotMatch(
+      await noticeText(TEXTS, { ...SAMPLES.motion, name }, 'today'),
+      /^The motion has failed/m,
+    )
+  })
+
   it('include paper in rankings and budgets', () => {
     assert.match(download(SAMPLES.ranking, 'question-1.blt')!, /^4 1\n145 1 0\n85 2 0\n40 2 3 0\n/)
     assert.match(download(SAMPLES.ranking, 'question-1.csv')!, /\n340,,1,2,\r\n$/)

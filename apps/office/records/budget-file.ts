@@ -1,0 +1,27 @@
+/** Writes the result of an election's budget question as a Pabulib file. */
+import { type Figures, turnoutOf } from '../../../client/index.ts'
+import { answerRows, type DecidedQuestion, type DecidedVotes } from '../../../client/verdict/index.ts'
+import type { BudgetRule } from '../../../core/election/rules/index.ts'
+import { electionPabulib } from '../budgets/write.ts'
+
+type DecidedBudget = DecidedVotes & { readonly rule: BudgetRule }
+
+export function isBudget(one: DecidedQuestion): one is DecidedBudget {
+  return one.kind === 'votes' && one.rule.kind === 'budget'
+}
+
+/** Returns the text of the file. `budget` is one of the questions of `figures`. */
+export function budgetFile(budget: DecidedBudget, figures: Figures): string {
+  const { question, rule, verdict } = budget
+  const { voters, ballots, weights } = turnoutOf(figures)
+  return electionPabulib({
+    title: `${figures.name}: ${question.question}`,
+    election: figures.uuid,
+    answers: question.answers.flat(),
+    rule,
+    votes: answerRows(budget).map(({ sum }) => sum),
+    ballots: Number(voters.electronic + (ballots.paper ?? 0n)),
+    isWeighted: weights !== undefined,
+    ...(verdict.kind === 'budget' && { verdict }),
+  })
+}

@@ -4,7 +4,7 @@
  */
 
 import { readDescription } from '../../../client/index.ts'
-import { companionOf, lacksCompanion, type WithCompanion } from '../../../core/ledger/index.ts'
+import { companionOf, lacksCompanion, pollIdIn, type WithCompanion } from '../../../core/ledger/index.ts'
 import { foreign, type Html, html } from '../../office/html.ts'
 import { isShortElection } from '../../office/records/terms.ts'
 import { type DraftWords, questionsHtml } from '../draft/preview.ts'
@@ -56,6 +56,7 @@ export function termsSection(
       ],
     ]),
     paragraph(texts.elections.compareTerms),
+    rules !== undefined && pollIdIn(draft.uuid) !== undefined && panel(texts.elections.rulesOfPoll),
     lacksCompanion(record) && panel(texts.decision.lacksRules),
     file !== undefined && panel(html`${texts.elections.readTranslations} ${place}`),
     isShortElection(draft) && panel(t.warnings.short),

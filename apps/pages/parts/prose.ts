@@ -9,6 +9,7 @@ const PUNCTUATION = `.,;:!?)]'’،؛؟`
  * ASCII, so that it cannot imitate another host with the letters of another script.
  */
 const SAFE = /^https?:\/\/[\w.-]+(?::\d+)?(?:[/?#]|$)/
+const VISIBLE_LETTER = /(?!\p{Default_Ignorable_Code_Point})[\p{L}\p{N}]/u
 
 /** Creates an element like {@link foreign}, but keeps the lines and links each web address. */
 export function prose(text: string): HTMLElement {
@@ -22,8 +23,20 @@ export function prose(text: string): HTMLElement {
   return made
 }
 
+/**
+ * Keeps only the line breaks between lines with words, and at most one empty line. Otherwise lines that only
+ * look empty could push the rest of the text out of sight.
+ */
 function tidy(text: string): string {
-  return text.trim().replace(/\n\s*\n/g, '\n\n')
+  let tidied = ''
+  let hasBegun = false
+  for (const [, gap = '', line = ''] of text.trim().matchAll(/(\s*)([^\n]+)/g)) {
+    const hasWord = VISIBLE_LETTER.test(line)
+    const lineBreak = /\n\s*\n/.test(gap) ? '\n\n' : '\n'
+    tidied += (hasBegun && hasWord ? lineBreak : ' ') + line
+    hasBegun ||= hasWord
+  }
+  return tidied.trimStart()
 }
 
 /** A part of a text. A link's text is its address, so it cannot hide where it leads. */

@@ -17,7 +17,7 @@ import { loadTexts, TEXTS } from '../../locales/compiled/vote-rules.ts'
 import { type Child, element, inOrder } from '../parts/element.ts'
 import { electionOf, type ShownRules, type Visit } from './visit.ts'
 
-/** Maximum length of a sentence that is shown unfolded. An order for ties can name hundreds of answers. */
+/** Maximum length of an order for ties that is shown unfolded. It can name hundreds of answers. */
 const UNFOLDED_LENGTH_MAX = 200
 
 /** Loads the texts of rules in the page's language. `seatsOf` returns the seats that a ranking states. */
@@ -33,9 +33,9 @@ export async function openRules(visit: Visit, seatsOf: (question: Question) => n
   }
   const amount = (value: number, rule: BudgetRule): string =>
     amountText(value, rule, words()).replace(' ', '\u00a0')
-  const drawn = (lines: readonly string[]): Child => {
+  const drawn = (lines: readonly string[], hasTieOrder = false): Child => {
     if (lines.length === 0) return undefined
-    const long = lines.filter((line) => line.length > UNFOLDED_LENGTH_MAX)
+    const long = lines.filter((line) => hasTieOrder && line.length > UNFOLDED_LENGTH_MAX)
     const short = lines.filter((line) => !long.includes(line))
     if (electionOf(visit).poll !== undefined) short.push(texts().wholePoll)
     return element(
@@ -52,8 +52,9 @@ export async function openRules(visit: Visit, seatsOf: (question: Question) => n
       const election = electionOf(visit)
       const question = election.questions[place]!
       const count = seatsOf(question)
-      const lines = ruleLines({ answers: rowsOf(question) }, election.rules?.questions[place], words())
-      return drawn(count > 1 ? [rules().seats({ count }), ...lines] : lines)
+      const rule = election.rules?.questions[place]
+      const lines = ruleLines({ answers: rowsOf(question) }, rule, words())
+      return drawn(count > 1 ? [rules().seats({ count }), ...lines] : lines, rule && 'tieOrder' in rule)
     },
     cost: (place, answer) => {
       const rule = budgetAt(place)

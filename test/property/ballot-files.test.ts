@@ -51,7 +51,7 @@ describe('ballot files', () => {
     fc.assert(
       fc.property(someAnswers, someBallots, aMethod, someSettings, (answers, ballots, method, settings) => {
         const read = unwrap(readRankings(utf8(ballotsBlt({ answers, ballots, method, settings })!)))
-        const withdrawn = read.withdrawn!.map((name) => answers.indexOf(name))
+        const withdrawn = read.withdrawn!
         assert.deepEqual(read.answers, answers)
         assert.deepEqual(countBallots(method, read.ballots, { answers: 4, seats: read.seats!, withdrawn }), {
           ...countBallots(method, ballots, settings),

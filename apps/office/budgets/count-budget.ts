@@ -21,7 +21,7 @@ import { CENTS } from './sections.ts'
 export interface BudgetOptions {
   readonly funding?: Funding
   readonly minimumVotes?: number
-  /** The ids of all projects, in the order in which they win ties. */
+  /** The ids of all projects, in the order in which they win ties. Withdrawn ones may be missing. */
   readonly tieOrder?: readonly string[]
   /** The ids of the projects that are left out. */
   readonly withdraw?: readonly string[]
@@ -71,7 +71,7 @@ export function countBudget(budget: Budget, options: BudgetOptions = {}): Budget
     costs: budget.costs,
     tooCostly: funding === 'greedy-no-skip' ? 'stop' : 'skip',
     minimumVotes: Math.max(1, options.minimumVotes ?? budget.minimumVotes),
-    ...(options.tieOrder !== undefined && { tieOrder: orderOf(budget, options.tieOrder) }),
+    ...(options.tieOrder !== undefined && { tieOrder: orderOf(budget, options.tieOrder, withdrawn) }),
   }
   const votes = budget.totals.map((total, project) => (withdrawn.includes(project) ? 0n : BigInt(total)))
   const count = { budget, funding, rule, withdrawn }
@@ -138,9 +138,9 @@ function projectsOf({ ids }: Budget, named: readonly string[], option: string): 
   return named.map((id) => ids.indexOf(id))
 }
 
-function orderOf(budget: Budget, named: readonly string[]): readonly number[] {
-  const order = projectsOf(budget, named, '--tie-order')
-  const missing = budget.ids.filter((id) => !named.includes(id))
+function orderOf(budget: Budget, named: readonly string[], withdrawn: readonly number[]): readonly number[] {
+  const order = [...new Set([...projectsOf(budget, named, '--tie-order'), ...withdrawn])]
+  const missing = budget.ids.filter((_, project) => !order.includes(project))
   if (missing.length > 0) throw usageError(`--tie-order: name every project, also ${missing.join(', ')}`)
   return order
 }

@@ -60,7 +60,7 @@ export function bltRankings(text: string): Rankings {
     kind: 'places',
     isUnnamed: names.length === 0,
     seats,
-    withdrawn: withdrawn.map((answer) => answers[answer]!),
+    withdrawn,
     account: [`a BLT file with the answers ${listText(answers)}`],
     leftOut: names.slice(size + 1).map(lineText),
     warnings: [

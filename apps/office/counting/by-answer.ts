@@ -25,6 +25,10 @@ export function byAnswer(
     )
   const used = columns.filter((column) => canBeAnswer(column, table, options))
   if (used.length === 0) fault('no column has places, grades or points; psephos count --help shows a list')
+  const namesRows = ({ cells }: Column): boolean =>
+    cells.length === options.answers?.length && options.answers.every((name) => isAmong(name, cells))
+  const side = hasHeading ? undefined : columns.find((one) => !used.includes(one) && namesRows(one))
+  if (side !== undefined) fault(`${TURNED}, or give ${leaveOutText(side)}`)
   const answers = hasHeading ? namesOf(used, options) : numbered(used.length)
   const twice = answers.find((name, i) => isAmong(name, answers.slice(0, i)))
   if (twice !== undefined) fault(`two columns are headed ${quote(twice)}; rename one`)
@@ -50,13 +54,14 @@ export function byAnswer(
   const unmarked = answers.filter((_, i) => ballots.every((ballot) => ballot[i] === 0))
   const isWord = (text: string): boolean => isAmong(text, options.grades) && !/^\d+$/.test(text)
   const entries = ballots.map((ballot, i) => ({ ballot, line: rows[i]!.number, count: counts[i]! }))
+  const names = hasHeading ? answers : (options.answers ?? answers)
   return {
     ...ballotsOf(entries, answers),
     ...(used.some(({ texts }) => texts.some(isWord)) && { kind: 'grades', grades: options.grades ?? [] }),
     ...(hasOrdinals && { kind: 'places' }),
     used,
     isUnnamed: !hasHeading,
-    account: [`a row for each ballot, a column for each answer: ${listText(answers)}`],
+    account: [`a row for each ballot, a column for each answer: ${listText(names)}`],
     warnings:
       unmarked.length === 0 || options.answers !== undefined
         ? sums.map((text) => `${text}, but counts as a ballot`)
@@ -150,7 +155,8 @@ function refuseUnclear(
   const strictShare = (some: readonly Ballot[]): number => some.filter(isStrictRanking).length / some.length
   const share = strictShare(ballots)
   const numbersOf = (i: number): Ballot => ballots.map((ballot) => ballot[i]!)
-  if (share < 0.5 && ballots.length > 2 && used.every((_, i) => isStrictRanking(numbersOf(i)))) fault(TURNED)
+  if (share < 0.5 && ballots.length > 2 && used.every((_, i) => isStrictRanking(numbersOf(i))))
+    fault(`${TURNED}, or name all answers with --answers`)
   for (const [i, column] of used.entries()) {
     const without = (): number => strictShare(ballots.map((ballot) => ballot.filter((_, at) => at !== i)))
     // A candidate can be called Ward. Then the places of the other answers have gaps without the column.
@@ -212,8 +218,7 @@ function hasSumRow(ballots: readonly Ballot[], options: RankingOptions): boolean
 }
 
 export const TURNED: string =
-  'it seems to have a column for each ballot; transpose the list so that each ballot is a row, ' +
-  'or name all answers with --answers'
+  'it seems to have a column for each ballot; transpose the list so that each ballot is a row'
 
 /** Returns the answers' names. Online forms write headings such as "Rank the candidates [Ann]". */
 function namesOf(columns: readonly Column[], { answers }: RankingOptions): readonly string[] {

@@ -32,7 +32,8 @@ export function placeColumns(table: Table, options: RankingOptions): readonly Co
     return headedPlaces(headed, named, columns)
   }
   const numbers = columns.filter((one) => !named.includes(one) && one.texts.some((text) => !isStamp(text)))
-  if (isTurned(named, numbers)) fault(TURNED)
+  if (isTurned(named, numbers))
+    fault(`${TURNED}, or name all answers with --answers, or the places with --places`)
   const open = columns.length === 1 ? named : named.filter((one) => lists.includes(one) || !isAboutVoter(one))
   const answers = numbers.filter((column) => canBeAnswer(column, table, options))
   if (open.length === 0 || (answers.length > 1 && answers.length >= open.length)) return undefined

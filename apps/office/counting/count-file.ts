@@ -30,12 +30,13 @@ export async function countFiles(
   const read = await loadFiles(paths, options)
   const plan = planOf(read, options)
   const { method, answers, grades, settings } = plan
-  const { mistakes, most } = settings
+  const { mistakes, most, withdrawn = [] } = settings
   const known = {
     ...options,
     method,
     answers,
     grades,
+    withdrawn,
     ...(mistakes !== undefined && { mistakes }),
     ...(most !== undefined && { points: most }),
   }

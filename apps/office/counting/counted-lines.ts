@@ -26,7 +26,11 @@ export function countedLinesRankings(text: string, options: RankingOptions): Ran
       fault(`${lineText(line)} cannot be counted, because psephos puts unranked answers last`)
     else if (line.text.startsWith('#')) leftOut.push(lineText(line))
     else {
-      const [, tags = '', ballot = '', comment = ''] = /^([^#]*\|\|)?([^#]*)(.*)$/s.exec(line.text)!
+      // A name such as "Plan #2" begins no comment.
+      const parts = answers?.some((name) => name.includes('#'))
+        ? /^(.*\|\|)?(.*)$/s
+        : /^([^#]*\|\|)?([^#]*)(.*)$/s
+      const [, tags = '', ballot = '', comment = ''] = parts.exec(line.text)!
       if (tags + comment !== '') leftOut.push(lineText({ ...line, text: tags + comment }))
       if (ballot.includes('^')) fault(`${lineText(line)} has a weight; write a number of ballots, as in * 3`)
       const [count = '', before, after] = /^(\d{1,9}) ?:|\* ?(\d{1,9}) ?$/.exec(ballot) ?? []

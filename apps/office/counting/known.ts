@@ -29,9 +29,10 @@ export function readKnownBallots(
   const read = readRankings(bytes, options)
   if (!read.ok) return read
   return refusing(() => {
-    const { withdrawn = [], isUnnamed } = read.value
+    const { answers, withdrawn = [], isUnnamed } = read.value
     if (isUnnamed) fault(`it does not name its answers; they are ${listText(options.answers)}`)
-    if (withdrawn.length > 0) fault(`it says that ${listText(withdrawn)} withdrew; delete that line`)
+    const names = withdrawn.map((answer) => answers[answer]!)
+    if (names.length > 0) fault(`it says that ${listText(names)} withdrew; delete that line`)
     return prepared(read.value, options)
   })
 }
@@ -41,7 +42,8 @@ export function prepared(read: Rankings, options: KnownOptions): KnownBallots {
   const { answers } = options
   const sources = sourcesOf(read.answers, answers)
   const missing = answers.filter((_, answer) => sources[answer] === -1)
-  const { ballots, account, leftOut = [], warnings = [], ...rest } = settled(fitted(read, options), options)
+  const own = { ...options, withdrawn: (options.withdrawn ?? []).map((answer) => sources[answer]!) }
+  const { ballots, account, leftOut = [], warnings = [], ...rest } = settled(fitted(read, options), own)
   const reordered = remembering((ballot: Ballot): Ballot => sources.map((at) => ballot[at] ?? 0))
   return {
     ...rest,

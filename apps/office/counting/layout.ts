@@ -85,6 +85,15 @@ function isHeading(
   const cells = filled(row.cells)
   if (cells.some((cell) => cell === OWN_HEADING || placeIn(cell) !== undefined)) return true
   const isNumber = (cell: string): boolean => number(cell) !== undefined
+  // Below the name of an answer stand its numbers. If other names stand there, the row is a ballot.
+  const isAnswer = remembering(
+    (cell: string) => !isNumber(cell) && cell.split(/[>=;]/).every((name) => isAmong(name, options.answers)),
+  )
+  const isAboveAnswers = (cell: string, at: number): boolean => {
+    const under = below.map((one) => one.cells[at] ?? '')
+    return under.some((one) => one !== cell && isAnswer(one)) && !under.some((one) => number(one))
+  }
+  if (row.cells.some((cell, at) => isAnswer(cell) && isAboveAnswers(cell, at))) return false
   const formOf = remembering((cell: string) => {
     if (isStamp(cell) || /^\P{L}*\p{Nd}\P{L}*$/u.test(cell.slice(0, 20))) return 'digits'
     return isNumber(cell) ? 'mark' : 'word'

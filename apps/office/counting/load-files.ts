@@ -7,6 +7,7 @@ import { OfficeError, ofFile, usageError } from '../error.ts'
 import { readInput } from '../files.ts'
 import { ARCHIVE_BYTES_MAX } from '../limits.ts'
 import { isArchive } from './archive.ts'
+import { listText } from './figures.ts'
 import { mistakesOf } from './kinds.ts'
 import type { Rankings } from './rankings.ts'
 import { type ReadRankingsOptions, readRankings } from './read.ts'
@@ -49,7 +50,7 @@ export async function loadFiles(files: readonly string[], options: Options): Pro
       ...read,
       file,
       answers,
-      withdrawn: (read.withdrawn ?? []).map((name) => answers[read.answers.indexOf(name)]!),
+      account: read.isTable && !known.answers ? [...read.account, inferredText(answers)] : read.account,
       warnings: twin === undefined ? warnings : [...warnings, `it equals ${twin.file}. Both are counted`],
     })
     known = { answers, ...(method && { method }), ...(grades && { grades }), ...known }
@@ -57,6 +58,11 @@ export async function loadFiles(files: readonly string[], options: Options): Pro
   if ((options.leaveOut ?? options.places) !== undefined && !all.some(({ isTable }) => isTable))
     throw usageError('--leave-out and --places name columns of a spreadsheet; for an answer, use --withdraw')
   return all
+}
+
+function inferredText(answers: readonly string[]): string {
+  const names = listText(answers.map((name) => `"${name}"`))
+  return `inferred as the answers: ${names}. To be sure, name all answers with --answers`
 }
 
 /** Adds an archive's rule for mistakes, which is in the companion beside it. */

@@ -1,4 +1,5 @@
 /** Reads ballots that name their answers, from the first place to the last. */
+import { count } from '../text.ts'
 import { isEmptyPlace, isInvalidWord, isOvervote, placeIn, remembering, wordKey } from './cells.ts'
 import { listText } from './figures.ts'
 import { ballotsOf, checkSize, fault, type Place, quote, type Rankings } from './rankings.ts'
@@ -29,7 +30,7 @@ export function namedBallots(entries: readonly NamedEntry[], known?: readonly st
     if (knownKeys.has(wordKey(cell))) return [cell]
     if (isOvervote(cell)) return 'overvote'
     const names = cell.split(/[=|]/).map((name) => name.trim().replace(/^(\d+)[.,]00?$/, '$1'))
-    return names.filter((name) => !isEmptyPlace(name) && name !== '0')
+    return names.filter((name) => knownKeys.has(wordKey(name)) || !isNoName(name))
   })
   const key = remembering(wordKey)
   const found = new Map<string, Found>()
@@ -45,7 +46,7 @@ export function namedBallots(entries: readonly NamedEntry[], known?: readonly st
   const guessed = known === undefined ? [...found.values()] : []
   if (known === undefined) {
     refuseUnclear(guessed, entries.length)
-    refuseSurnames(entries)
+    refuseRankedBlanks(entries)
   }
   const answers = known ?? [...found.keys()].sort().map((one) => found.get(one)!.name)
   const numbers = new Map(answers.map((name, answer) => [key(name), answer]))
@@ -56,7 +57,7 @@ export function namedBallots(entries: readonly NamedEntry[], known?: readonly st
   const rankings = entries.map(({ line, count, cells }) => ({ line, count, places: cells.map(placeOf) }))
   return {
     ...ballotsOf(rankings, answers),
-    account: [`${answers.length} different answers: ${listText(answers)}`],
+    account: [`${count(answers.length, 'different answer')}: ${listText(answers)}`],
     warnings: guessed.flatMap(({ name, line, times }) => {
       if (NOBODY.test(name)) return `${quote(name)} counts as an answer. If it is none, give --withdraw`
       return times === 1 ? `only line ${line} names ${quote(name)}, which counts as an answer` : []
@@ -110,12 +111,16 @@ function refuseUnclear(found: readonly Found[], rows: number): void {
   }
 }
 
-/** Refuses a word for an empty place that is written like a surname and ranked above an answer. */
-function refuseSurnames(entries: readonly NamedEntry[]): void {
+function isNoName(text: string): boolean {
+  return isEmptyPlace(text) || text.trim() === '0'
+}
+
+/** Refuses a sign for an empty place that can be a surname or an answer's number, if an answer follows it. */
+function refuseRankedBlanks(entries: readonly NamedEntry[]): void {
   for (const { line, cells } of entries) {
-    const at = cells.findIndex((cell) => /^\s*(?:Blank|Null)\s*$/.test(cell))
-    if (at !== -1 && !cells.slice(at).every(isEmptyPlace))
-      fault(`line ${line}: ${quote(cells[at]!)} can be a name or an empty place; ${NAME_THEM}`)
+    const at = cells.findIndex((cell) => /^\s*(?:Blank|Null|0)\s*$/.test(cell))
+    if (at !== -1 && !cells.slice(at).every(isNoName))
+      fault(`line ${line}: ${quote(cells[at]!.trim())} can be a name or an empty place; ${NAME_THEM}`)
   }
 }
 

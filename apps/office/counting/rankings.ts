@@ -24,8 +24,8 @@ export interface Rankings {
   readonly kind?: Kind | 'names'
   /** The number of answers that win, if the file specifies it. */
   readonly seats?: number
-  /** The names of the answers that have withdrawn. */
-  readonly withdrawn?: readonly string[]
+  /** The indexes of the answers that have withdrawn. */
+  readonly withdrawn?: readonly number[]
   /** Names of the grades, best first, if the file has them. */
   readonly grades?: readonly string[]
   /** The counting method and its settings, if the file is an archive whose question states them. */

@@ -40,7 +40,7 @@ export function readRankings(
   const rows = readDelimited(text, separatorOf(text))
   if (!rows.ok) return rows
   const sheets = rows.value.length === 0 ? [] : [{ rows: rows.value }]
-  return refusing(() => tableRankings({ sheets, ...(encoding !== 'utf-8' && { encoding }) }, options))
+  return refusing(() => tableRankings({ sheets, ...(encoding !== 'utf-8' && { encoding }) }, options, text))
 }
 
 const FORMATS = [

@@ -12,6 +12,8 @@ export interface MistakeOptions {
   readonly mistakes?: Mistakes
   /** Maximum number of empty places in a row that a ballot passes over. */
   readonly skipAtMost?: number
+  /** The indexes of the withdrawn answers. Their marks are never a mistake. */
+  readonly withdrawn?: readonly number[]
 }
 
 export interface Settled extends Rankings {
@@ -20,7 +22,9 @@ export interface Settled extends Rankings {
 }
 
 /** Ends each ballot where the rule says, and sets aside those of which nothing counts. */
-export function settled(read: Rankings, { method, mistakes, skipAtMost }: MistakeOptions): Settled {
+export function settled(read: Rankings, options: MistakeOptions): Settled {
+  const { method, mistakes, skipAtMost, withdrawn = [] } = options
+  const isBlank = (ballot: Ballot): boolean => ballot.every((place, at) => !place || withdrawn.includes(at))
   const rule = mistakesOf(method, mistakes)
   const ballots: Ballot[] = []
   const lines: number[] = []
@@ -28,7 +32,8 @@ export function settled(read: Rankings, { method, mistakes, skipAtMost }: Mistak
   let overvotes = 0
   let repeats = 0
   for (const [i, ballot] of read.ballots.entries()) {
-    const places = read.irregular?.get(ballot)
+    const written = read.irregular?.get(ballot)
+    const places = written && withoutWithdrawn(written, withdrawn)
     let counting: Ballot | undefined = ballot
     if (places !== undefined) {
       const named = places.flat().filter((answer) => answer !== 'overvote')
@@ -38,15 +43,13 @@ export function settled(read: Rankings, { method, mistakes, skipAtMost }: Mistak
       else if (places.includes('overvote')) counting = undefined
     }
     if (skipAtMost !== undefined) {
-      const end = firstAfterGap(
-        places?.map((place, at) => (place.length > 0 ? at + 1 : 0)) ?? ballot,
-        skipAtMost,
-      )
+      const marked = places?.map((place, at) => (place.length > 0 ? at + 1 : 0))
+      const end = marked ? firstAfterGap(marked, skipAtMost) : firstAfterGap(ballot, skipAtMost, withdrawn)
       if (end !== undefined) counting = counting?.map((place) => (place < end ? place : 0))
     }
     const line = read.lines?.[i] ?? i + 1
-    if (counting === undefined || (counting !== ballot && counting.every((place) => place === 0)))
-      spoiled.push(line)
+    const isMarked = !isBlank(ballot) || places?.includes('overvote')
+    if (counting === undefined || (isMarked && isBlank(counting))) spoiled.push(line)
     else {
       ballots.push(counting)
       lines.push(line)
@@ -63,6 +66,15 @@ export function settled(read: Rankings, { method, mistakes, skipAtMost }: Mistak
   return { ...read, ballots, ...(read.lines !== undefined && { lines }), spoiled, account }
 }
 
+/** Removes withdrawn answers. If a place had no others, the later places move up. */
+function withoutWithdrawn(places: readonly Place[], withdrawn: readonly number[]): readonly Place[] {
+  return places.flatMap((place): readonly Place[] => {
+    if (place === 'overvote' || place.length === 0) return [place]
+    const standing = place.filter((answer) => !withdrawn.includes(answer))
+    return standing.length === 0 ? [] : [standing]
+  })
+}
+
 function upToOvervote(written: readonly Place[], answers: number, rule: Mistakes): Ballot | undefined {
   // A shared place stays shared, even if one of its answers also has a better place.
   const places = written.map((place) =>
@@ -73,8 +85,16 @@ function upToOvervote(written: readonly Place[], answers: number, rule: Mistakes
   return rule === 'invalid' ? undefined : ballotOf(places.slice(0, first), answers)
 }
 
-/** Returns the first marked place that follows more than `most` empty ones. */
-function firstAfterGap(marked: readonly number[], most: number): number | undefined {
-  const sorted = [...marked].sort((one, other) => one - other)
-  return sorted.find((place, i) => place - (sorted[i - 1] ?? 0) - 1 > most)
+/** Returns the first marked place that follows more than `most` empty ones, not counting withdrawn answers. */
+function firstAfterGap(
+  marked: readonly number[],
+  most: number,
+  withdrawn: readonly number[] = [],
+): number | undefined {
+  const sorted = marked.filter((_, at) => !withdrawn.includes(at)).sort((one, other) => one - other)
+  const vacated = [...new Set(withdrawn.map((answer) => marked[answer] ?? 0))]
+  return sorted.find((place, i) => {
+    const before = sorted[i - 1] ?? 0
+    return place - before - 1 - vacated.filter((one) => one > before && one < place).length > most
+  })
 }

@@ -58,8 +58,8 @@ export function planOf(files: readonly LoadedFile[], options: CountOptions): Cou
     options.mistakes ??
     agreed(files, '--mistakes', (file) => (file.method === method ? file.settings?.mistakes : undefined))
   refuseUnused(method, mistakes, options)
-  const names = [...files.flatMap((file) => file.withdrawn ?? []), ...(options.withdraw ?? [])]
-  const withdrawn = [...new Set(numbersOf('--withdraw', names, answers))]
+  const named = numbersOf('--withdraw', options.withdraw ?? [], answers)
+  const withdrawn = [...new Set([...files.flatMap((file) => withdrawnIn(file, answers)), ...named])]
   const settings = {
     ...stated,
     answers: answers.length,
@@ -72,6 +72,13 @@ export function planOf(files: readonly LoadedFile[], options: CountOptions): Cou
     ...(withdrawn.length > 0 && { withdrawn }),
   }
   return { method, answers, grades, settings }
+}
+
+/** Returns the indexes in `answers` of those that a file withdraws. Their positions tell namesakes apart. */
+function withdrawnIn(file: LoadedFile, answers: readonly string[]): readonly number[] {
+  return (file.withdrawn ?? []).flatMap((at) =>
+    file.answers[at] === answers[at] ? at : numbersOf(file.file, [file.answers[at]!], answers),
+  )
 }
 
 /** Returns the one value that the files state, if any does. */

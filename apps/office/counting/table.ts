@@ -7,7 +7,7 @@
  */
 import { kindOf } from '../reading/headings.ts'
 import type { List } from '../reading/read.ts'
-import type { Row } from '../reading/table.ts'
+import type { Row, Sheet } from '../reading/table.ts'
 import { count } from '../text.ts'
 import { byAnswer } from './by-answer.ts'
 import { byPlace, placeColumns, unclearCopies } from './by-place.ts'
@@ -26,9 +26,10 @@ import {
 import { fault, quote, type RankingOptions, type Rankings, someOf } from './rankings.ts'
 import { OWN_HEADING } from './write.ts'
 
-/** Reads the ballots in a sheet. A fault names the line, or the option that settles it. */
-export function tableRankings(list: List, options: RankingOptions): Rankings {
-  const all = sheetRows(list, options.sheet)
+/** Reads the ballots in a sheet. `text` is that of a CSV file. A fault names the line, or an option. */
+export function tableRankings(list: List, options: RankingOptions, text: string = ''): Rankings {
+  const sheet = sheetOf(list, options.sheet)
+  const all = sheet.rows
   const whole = tableOf(all, options)
   const isOwn = whole.columns[0]?.heading === OWN_HEADING
   const unwanted = (options.leaveOut ?? []).map((name) => columnNamed(whole, name))
@@ -52,14 +53,19 @@ export function tableRankings(list: List, options: RankingOptions): Rankings {
     ...(hidden === 0 ? [] : [`also counted: ${count(hidden, 'hidden row')}`]),
     ...(copies === undefined ? [] : [`each row counts as often as "${copies.heading}" says`]),
   ]
+  const start = [
+    ...(sheet.name === undefined ? [] : [`only the sheet ${quote(sheet.name)} is counted`]),
+    ...(table.hasHeading ? [] : [`it has no heading, so ${rowText(all[0]!)} counts as a ballot`]),
+  ]
   return {
     ...read,
     isTable: true,
-    account: [...read.account, ...remarks],
+    account: [...read.account, ...start, ...remarks],
     leftOut: [...table.leftOut, ...others.map(columnText)],
     warnings: [
       ...(read.warnings ?? []),
       ...emptyRows(all.slice(all.indexOf(table.rows[0]!) - Number(table.hasHeading))),
+      ...emptyEnd(text),
       ...possibleNotes(table.rows, used),
       ...others.flatMap((column) => repeatedVoters(column, table.rows)),
     ],
@@ -67,12 +73,12 @@ export function tableRankings(list: List, options: RankingOptions): Rankings {
   }
 }
 
-function sheetRows({ sheets }: List, wanted: string | undefined): readonly Row[] {
+function sheetOf({ sheets }: List, wanted: string | undefined): Sheet {
   if (sheets.length === 0) fault('there is no ballot in it')
   const [sheet, ...others] = sheets.filter(
     ({ name }) => wanted === undefined || name === undefined || name.trim() === wanted.trim(),
   )
-  if (sheet !== undefined && others.length === 0) return sheet.rows
+  if (sheet !== undefined && others.length === 0) return sheet
   const names = sheets.map(({ name = '' }) => quote(name))
   return fault(`it has the sheets ${names.join(', ')}; name one with --sheet`)
 }
@@ -149,9 +155,19 @@ function emptyRows(rows: readonly Row[]): readonly string[] {
   const lines = gaps.map(({ from, size }) => (size === 1 ? from : `${from} to ${from + size - 1}`))
   if (empty === 0) return []
   return [
-    `not counted: ${count(empty, 'empty row')} between the ballots (line ${someOf(lines)}). ` +
-      'To count a row as a blank ballot, write - in it',
+    `not counted: ${count(empty, 'empty row')} between the ballots (line ${someOf(lines)}). ${AS_BLANK}`,
   ]
+}
+
+const AS_BLANK = 'To count a row as a blank ballot, write - in it'
+
+/** Warns of the rows at the end of a text that have only separators. They can be blank ballots, too. */
+function emptyEnd(text: string): readonly string[] {
+  let end = text.length
+  while (/[\s,;|"]/.test(text[end - 1] ?? '')) end--
+  const [, ...lines] = text.slice(end).split('\n')
+  const empty = lines.filter((line) => /^ *(?:[\t,;|]|"")/.test(line)).length
+  return empty === 0 ? [] : [`not counted: ${count(empty, 'empty row')} after the last ballot. ${AS_BLANK}`]
 }
 
 /** Warns of rows that have a text only outside the ballot's columns. They can be notes. */

@@ -28,6 +28,17 @@ describe('psephos count', () => {
     assert.match(run.stdout, /^ {2}line 7: Ann and Bob share place 1$/m)
   })
 
+  it('says in every mode which answers it inferred, unless they were given', async () => {
+    const said = /inferred as the answers: "Ann", "Bob" and "Cy"\. .* --answers/
+    for (const list of [BOARD, '1st,2nd\nAnn,Bob\nCy,Ann\n']) {
+      const run = (...options: string[]) => count(list, '--method', 'stv', ...options)
+      assert.match((await run()).stderr, said)
+      assert.match((await run('--yes')).stderr, said)
+      assert.match(JSON.parse((await run('--json')).stdout).files[0].understood.join(), said)
+      assert.doesNotMatch((await run('--answers', 'Ann,Bob,Cy')).stderr, /inferred/)
+    }
+  })
+
   it('explains pairs and a circle of victories', async () => {
     const circle = 'Ann,Bob,Cy\n1,2,3\n1,2,3\n1,2,3\n3,1,2\n3,1,2\n2,3,1\n2,3,1\n'
     const run = await count(circle, '--method', 'schulze')

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { withCompanionLine } from '../../../core/election/rules/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aDescribedArchive, aRankedArchive } from '../../support/counting/ranked-archive.ts'
+import { anOds } from '../../support/office/workbooks.ts'
 import { runCommand } from './command-line.ts'
 
 /** Runs `psephos count` among these files. Returns its JSON, with the text of the file that it wrote. */
@@ -52,6 +53,37 @@ describe('psephos count with several files and options', () => {
       'Bob',
     ])
     assert.deepEqual((await count(FILES, 'a.bel --mistakes count-until')).winners, ['Cy'])
+  })
+
+  it('withdraws only one of two namesakes', async () => {
+    const files = { 'a.blt': '3 1\n-2\n2 2 3 0\n1 1 0\n0\nAnn\nAnn\nCy\nChair' }
+    const { answers, winners } = await count(files, 'a.blt --method stv')
+    assert.deepEqual([answers, winners], [['Ann', 'Cy'], ['Cy']])
+  })
+
+  it('finds the same mistakes as if a withdrawn answer were not on the ballot', async () => {
+    for (const rule of ['invalid', 'count-until', 'skip-empty --skip-at-most 1', 'skip-all'])
+      for (const row of [
+        'Bob,Bob,Ann',
+        'Bob=Ann,Cy,Cy',
+        'Bob,overvote,Ann',
+        ',Bob,,Ann',
+        'Bob,,Ann',
+        'Bob,Bob,-',
+      ]) {
+        const counted = async (ballot: string) => {
+          const line = `a.csv --method stv --answers Ann,Bob,Cy --withdraw Bob --mistakes ${rule}`
+          const { ballots, winners } = await count({ 'a.csv': `1st,2nd,3rd,4th\n${ballot}\n` }, line)
+          assert.equal(ballots.all, 1)
+          return { ballots, winners }
+        }
+        assert.deepEqual(await counted(row), await counted(row.replace(/Bob[,=]/g, '')), `${rule}: ${row}`)
+      }
+  })
+
+  it('names the sheet that it counts', async () => {
+    const { files } = await count({ 'a.ods': anOds([['1st'], ['Ann']]) }, 'a.ods --method stv')
+    assert.ok(files[0].understood.includes('only the sheet "Liste" is counted'))
   })
 
   it("takes the rule for mistakes from an archive's companion, and does not count without it", async () => {

@@ -114,6 +114,7 @@ describe('counting a Pabulib file', () => {
     assert.throws(() => count(TOWN.replace('greedy', 'greedy-custom')), /"greedy-custom".*--funding/)
     assert.throws(() => count(TOWN.replace('greedy', 'greedy-threshold')), /--minimum-votes/)
     assert.throws(() => count(TOWN.replace('unit', 'budget_per_category')), /--funding/)
+    assert.equal(fundedIn(count(TOWN, { withdraw: ['a'], tieOrder: ['c', 'b'] })), 'bc')
     assert.throws(() => count(TOWN, { withdraw: ['x'] }), /no project_id "x"/)
     assert.throws(() => count(TOWN, { tieOrder: ['a'] }), /also c, b/)
   })

@@ -150,7 +150,7 @@ describe('files of counting programs', () => {
         [0, 1, 3, 0],
       ],
     )
-    assert.deepEqual(withdrawn, ['Basil'])
+    assert.deepEqual(withdrawn, [answers.indexOf('Basil')])
     assert.deepEqual(read('2 1\n1 2 0\n0\nAnn (Party)\nBob\nWard 3').answers, ['Ann (Party)', 'Bob'])
     assert.match(faultOf('2 1\n1 2 0\n1 3 0\n0\n'), /line 3: "3" is not the number of an answer; there are 2/)
   })

@@ -91,6 +91,32 @@ describe('a list with a column for each answer', () => {
   })
 })
 
+describe('a list whose answers are given', () => {
+  const answers = ['Ann', 'Bob', 'Cy']
+
+  it('does not lose its first ballot as a heading', () => {
+    reads('Joe,Ann / Sue,Bob / Tim,Cy', 'Ann|Bob|Cy: 100 010 001', { answers, places: ['2'] })
+    reads('Ann,- / Bob,Cy / Cy,Bob', 'Ann|Bob|Cy: 100 012 021', { answers })
+    reads('Ann,Bob,Cy / 1,2, / Ann,Bob,Cy / 2,1,', 'Ann|Bob|Cy: 120 210', { answers })
+    assert.match(reading('Ann,Bob / Bob,Cy', { answers }), /no heading, so line 1: "Ann, Bob" counts/)
+  })
+
+  it('is refused if it has a row for each answer', () => {
+    refuses('Ann,1,2,3 / Bob,2,3,1 / Cy,3,1,2', /transpose.*--leave-out 1/, { answers })
+  })
+
+  it('keeps answers that look like an empty place or a comment', () => {
+    refuses('3: 0 > 1 > 2 / 2: 1 > 2 > 0', /"0" can be a name or an empty place/)
+    reads('1: 0 = 1 > 2', '0|1|2: 112', { answers: ['0', '1', '2'] })
+    reads('1: C# > C', 'C|C#: 21', { answers: ['C', 'C#'] })
+  })
+
+  it('names rows of only separators at its end', () => {
+    assert.match(reading('Ann,Bob,Cy / 1,2, / ,, / "","", /  / ', { answers }), /2 empty rows after the last/)
+    assert.doesNotMatch(reading('Ann,Bob,Cy / 1,, /  / ', { answers }), /empty row/)
+  })
+})
+
 describe('a list whose cells name answers', () => {
   it('takes the places and their order from the headings', () => {
     for (const places of [

@@ -141,16 +141,16 @@ interface Planned {
 }
 
 /**
- * Returns the weights of the voters on the imported list, which are needed to plan an exchange. Returns
- * undefined if the draft has no exchange or no list. Also returns undefined for a poll, because its groups
- * get their lists later.
+ * Returns the weights of the voters on the imported list, to plan an exchange and to check the eligible
+ * voters. Returns undefined if voters get letters, or there is no list. Also returns undefined for a poll,
+ * because its groups get their lists later.
  */
 async function listedWeights(
   folder: ElectionFolder,
   draft: DraftContent,
 ): Promise<readonly bigint[] | undefined> {
   const { voters } = await folder.journal.read()
-  if (accessOf(draft) !== 'hidden' || draft.electorates !== undefined || voters === undefined)
+  if (accessOf(draft) === 'letters' || draft.electorates !== undefined || voters === undefined)
     return undefined
   const { list } = await viewList(folder, voters)
   return list.ok ? list.value.voters.map(({ weight }) => weight) : undefined

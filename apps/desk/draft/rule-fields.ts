@@ -48,9 +48,8 @@ export function costsIn({ answers, costs }: PlainQuestion): readonly string[] {
 export function sidesIn({ answers, motion }: PlainQuestion): readonly [number, number] {
   if (motion === undefined) return [0, 1]
   const sides = fieldsIn(motion)
-  const yes = typeof sides.for === 'string' ? answers.indexOf(sides.for) : -1
-  // Two answers may still have the same text, for example while both are empty.
-  return [yes, answers.findIndex((answer, k) => answer === sides.against && k !== yes)]
+  const indexOf = (side: unknown): number => answers.findIndex((answer, k) => side === answer || side === k)
+  return [indexOf(sides.for), indexOf(sides.against)]
 }
 
 function onlyFor(kinds: readonly Decision[], content: Content): Html {
@@ -185,8 +184,12 @@ export function decisionFrom(form: Form, number: number, rows: readonly number[]
 
 function chosenFields(form: Form, number: number, rows: readonly number[]): RuleFields {
   const text = (name: string): string => form.text(`${name}-${number}`)
-  const side = (name: string): string | null =>
-    rows.includes(Number(text(name))) ? form.text(`answer-${number}-${text(name)}`) : null
+  const answers = rows.map((row) => form.text(`answer-${number}-${row}`))
+  const side = (name: string): string | number | null => {
+    const k = rows.indexOf(Number(text(name)))
+    // While answers have the same text, such as none, only the index tells them apart.
+    return answers.filter((answer) => answer === answers[k]).length > 1 ? k : (answers[k] ?? null)
+  }
   const seats = { seats: storedNumber(text('places')), ...tiesFrom(form, `ties-${number}`) }
   switch (text('decides')) {
     case 'motion':

@@ -51,7 +51,7 @@ function motionChecks(question: PlainQuestion, number: number, t: Messages): rea
   const [yes, no] = sidesIn(question)
   return [
     [`max-${number}`, question.max === 1, t.oneAnswer],
-    [yes < 0 ? `for-${number}` : `against-${number}`, yes >= 0 && no >= 0, t.sides],
+    [yes < 0 ? `for-${number}` : `against-${number}`, yes >= 0 && no >= 0 && yes !== no, t.sides],
     ...majorities.flatMap((one, k): readonly Check[] => [
       [`majority-${number}-${k + 1}`, bases.indexOf(bases[k]!) === k, t.sameBase],
       [`majority-${number}-${k + 1}`, isReadable(one, majorityOf), t.share],

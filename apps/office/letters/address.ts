@@ -185,6 +185,9 @@ function japaneseLines(
   const place = parts
     .filter((part) => !['postcode', 'extra', 'apartment', 'box', 'country'].includes(part))
     .map(cell)
+    .filter((text) => text !== '')
+    // Numbers from two columns must not run together: block 2 and house 3 are 2-3.
+    .map((text, i, all) => (/\p{Nd}$/u.test(text) && /^\p{Nd}/u.test(all[i + 1] ?? '') ? `${text}-` : text))
   return [
     postcode === '' || postcode.startsWith('〒') ? postcode : `〒${postcode}`,
     ...place.join(/\p{Script=Han}/u.test(place.join('')) ? '' : ' ').split(/\r?\n/),

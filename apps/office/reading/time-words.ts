@@ -7,7 +7,7 @@ const JOINING: ReadonlySet<string> = new Set(
   `at on the of o'clock hours hrs time am um den dem der uhr zeit le à a h heure heures el de del la las
   hora horas hs il alle ore às as om op uur o r roku godz godzina v ve hod в г год года ч час часа часов
   по времени о об р року saat στις ώρα kl klo d ora في الساعة يوم בשעה ساعت
-  from until till sharp ab bis dès jusqu'à jusqu'au desde hasta с до から まで`.split(/\s+/),
+  from by until till sharp ab bis dès jusqu'à jusqu'au desde hasta с до から まで`.split(/\s+/),
 )
 
 /** Splits a text into words, numbers and signs, and drops punctuation and joining words. */
@@ -39,6 +39,9 @@ export const PARTS_BEFORE: readonly DayPart[] = [
   ['午後|下午|오후', 13, 23],
   ['夜|晚上|저녁', 17, 23],
 ]
+
+/** Names of the night. It spans two days, so they can only confirm an hour that is clear without them. */
+export const NIGHT = 'midnight|at night|mitternacht|nachts|minuit|medianoche|полночь|ночи'
 
 /** Maps each name of a month or weekday to the numbers that it has in any language, counted from 0. */
 function namesOf(part: 'month' | 'weekday'): ReadonlyMap<string, ReadonlySet<number>> {

@@ -12,6 +12,7 @@ import {
   type DayPart,
   isNameOfZone,
   monthsCalled,
+  NIGHT,
   PARTS_AFTER,
   PARTS_BEFORE,
   weekdaysCalled,
@@ -57,7 +58,7 @@ const DATE =
 
 function timeIn(text: string, timeZone: string | undefined): Reading {
   // The German "am 5. Mai" means "on 5 May", and "a" is a word in several languages.
-  if (/(?<![\d:.])12(?:[:.]\d\d)?(?: am \d\d?\.| ?a$)/i.test(text))
+  if (/(?<![\d:.])12(?:[:.]\d\d)?(?: am (?:\d\d?\.|\w+tag|mittwoch|sonnabend)| ?a$)/i.test(text))
     return 'can be at noon or at midnight; write for example 2027-05-02 12:00'
   let unread = text
   const take: Take = (pattern, mark = ' ') => {
@@ -183,6 +184,7 @@ function takeClock(take: Take): Reading {
   const clock = (hour ?? 0) * UNIT_MS.h + minute * UNIT_MS.m + ms
   if (hour === undefined || minute > 59 || ms >= UNIT_MS.m || clock > UNIT_MS.d)
     return 'has no such time of day; write one from 00:00 to 24:00'
+  if (clock === 0 || hour >= 20) isTaken(`\\|[ ,(]*(?:${NIGHT})(?!\\p{L})`)
   return clock
 }
 

@@ -50,7 +50,9 @@ export async function statePaperCount(
   options: OfficeOptions,
   prompter: Prompter,
 ): Promise<StatedCount> {
-  const count = await readBytesAs(file, PAPER_COUNT_BYTES_MAX, readPaperCount)
+  const count = await readBytesAs(file, PAPER_COUNT_BYTES_MAX, (bytes) =>
+    readPaperCount(bytes, (line) => prompter.warn(`${file}: ${oneLine(line)}`)),
+  )
   return state(uuid, (record) => totalsFrom(file, count, record, prompter), options, prompter)
 }
 

@@ -49,11 +49,14 @@ const FILE = z.strictObject({
     .optional(),
 })
 
-/** Parses a count file; an error says what is wrong. */
-export function readPaperCount(bytes: Uint8Array): Result<PaperCount, Refusal<'totals-invalid'>> {
+/** Parses a count file; an error says what is wrong. `warn` gets numbers that may be misread. */
+export function readPaperCount(
+  bytes: Uint8Array,
+  warn?: (line: string) => void,
+): Result<PaperCount, Refusal<'totals-invalid'>> {
   const invalid = (detail: string): ReturnType<typeof readPaperCount> =>
     refuse('totals-invalid', `${detail}; write it like {"ballots": 312, "result": [[200, 100]]}`)
-  const json = readStructured(bytes)
+  const json = readStructured(bytes, warn)
   if (!json.ok) return invalid(json.error.detail)
   const parsed = FILE.safeParse(json.value)
   if (!parsed.success) {

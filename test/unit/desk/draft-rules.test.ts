@@ -95,6 +95,12 @@ describe("the rules in a draft's form", () => {
     assert.deepEqual(wrongFields(edited(edited(draftWith(MOTION), { does: 'remove-answer-1-3' }))), ['for-1'])
   })
 
+  it('keep the sides of a motion while its answers are empty', () => {
+    const emptied = edited(draftWith(MOTION), { 'answer-1-1': '', 'answer-1-3': '' })
+    const refilled: RuleFields = edited(emptied, { 'answer-1-1': 'No', 'answer-1-3': 'Yes' }).questions[0]!
+    assert.deepEqual(refilled.motion, { for: 'Yes', against: 'No' })
+  })
+
   it('name the field that is wrong, while the preview still shows the question', () => {
     for (const [rule, changes, field] of [
       [MOTION, { 'majority-1-1': 'typedAtLeast', 'majority-1-1-amount': '66,7 %' }, 'majority-1-1'],
@@ -127,6 +133,28 @@ describe("the rules in a draft's form", () => {
         },
         { protocolVersion: 4 },
       ))
+
+  it('need the sum of weights if the listed voters log in', () =>
+    atADesk(
+      async ({ browser }) => {
+        const { election = '' } = await beginDraft(browser)
+        const list = Buffer.from('name,weight\nAda,5\nBo,2')
+        const { seen = '' } = formFields(
+          (await browser.send('voters', { election, does: 'bring', list })).text,
+        )
+        await browser.send('voters', { election, does: 'take', seen })
+        const checked = async (weight: string): Promise<string> => {
+          const fields = allFields((await browser.open(`draft?election=${election}`)).text)
+          const rule = { 'majority-1-1-base': 'of eligible voters', eligible: '2', 'eligible-weight': weight }
+          return (
+            await browser.send('draft', { ...fields, ...WRITTEN, ...rule, access: 'log-in', does: 'check' })
+          ).text
+        }
+        assert.match(await checked(''), /people: 2, weight: 7/)
+        assert.match(await checked('7'), /name="passphrase"/)
+      },
+      { protocolVersion: 4 },
+    ))
 
   it('are published with a poll, shown on the page of each group, and copied to a new draft @long', () =>
     atADesk(

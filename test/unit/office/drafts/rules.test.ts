@@ -116,7 +116,7 @@ describe('the rules in a draft file', () => {
       [`${BUDGET}, costs: [1.000, 2, 3]`, /cost of "No".*digits only/],
       [`${BUDGET}, costs: [901, 2, 3]`, /more than the whole budget/],
       [`${BUDGET}, costs: [1, 2]`, /each of the 3 answers/],
-      [`${BUDGET}, costs: [1,000, 2]`, /digits only/],
+      [`${BUDGET}, costs: [1,000,2]`, /digits only/],
       [`${BUDGET}, costs: {No: 1, Yes: 2}`, /"2027" has none/],
       ['answers: [A, B], method: borda, mistakes: invalid', /only instant-runoff/],
       ['answers: [A, B], method: stv, seats: 3', /3 seats, but 2 answers/],

@@ -2,9 +2,11 @@
 import { strict as assert } from 'node:assert'
 import { readQuestions } from '../../../../apps/office/drafts/questions.ts'
 import { orFail } from '../../../../apps/office/error.ts'
+import { addressColumns, addressLines } from '../../../../apps/office/letters/address.ts'
 import { addressesIn } from '../../../../apps/office/mail/addresses.ts'
 import { readStructured } from '../../../../apps/office/reading/structured.ts'
 import { readTime } from '../../../../apps/office/reading/times.ts'
+import { readPaperCount } from '../../../../apps/office/records/paper-files.ts'
 import { doubtsOf, postalDoubtsOf } from '../../../../apps/office/voters/doubts.ts'
 import { readVoterList } from '../../../../apps/office/voters/voter-list.ts'
 import { utf8 } from '../../../../core/base/index.ts'
@@ -29,6 +31,9 @@ describe('everyday spellings', () => {
     for (const text of [
       'um 12:30 am 5.5.2027',
       '5 May 2027 12:00a',
+      '12:00 am Mittwoch, 5. Mai 2027',
+      '5 May 2027 12:00 midnight',
+      '5 May 2027 11:00 at night',
       '5 May 2027 8:00 -11:00',
       '2027-05-05 08:00-12:00',
       '5 May 2027 20:00 GMT',
@@ -42,6 +47,9 @@ describe('everyday spellings', () => {
       '2027年1月2日 20時まで',
       'sabado 2 de enero de 2027 20:00',
       '2 Jan 2027 20:00 GMT',
+      'by 2 Jan 2027 8 pm at night',
+      '2 Jan 2027 24:00 midnight Asia/Dubai',
+      '3 Jan 2027 00:00 (midnight) Asia/Dubai',
       '2 Jan 2027 15:00 -05:00',
       '2 Jan 2027 15:00 US/Eastern',
       '2027-01-02T08:00-12:00',
@@ -58,12 +66,28 @@ describe('everyday spellings', () => {
       'name: Pool   # 2027 edition',
       'name: Pool\n  #min: 1\nmax: 1',
       'description: #1 priority\n  is the pool',
+      'name: Pool #word',
+      'answers: [50,100]',
+      'answers: [8:00,9:00]',
       'answers: [May 5, 2027, Never]',
     ]) {
       const warnings: string[] = []
       assert.ok(readStructured(utf8(yaml), (line) => warnings.push(line)).ok, yaml)
       assert.equal(warnings.length, 1, yaml)
     }
+  })
+
+  it('a separator of thousands is refused in costs, and named in paper votes', () => {
+    assert.throws(() => orFail(readStructured(utf8('costs: [1,500, 300]'))), /write 1500/)
+    assert.ok(readStructured(utf8('costs: [10,500,300]')).ok)
+    const warnings: string[] = []
+    orFail(readPaperCount(utf8('ballots: 1500\nresult: [[1,200, 300]]'), (line) => warnings.push(line)))
+    assert.match(warnings.join(), /1,200 is read as two numbers/)
+  })
+
+  it('the numbers of a Japanese address stay apart', () => {
+    const cells = { 住所: '港区芝1', 番地: '2', 住居番号: '3' }
+    assert.equal(addressLines('林', addressColumns(Object.keys(cells))!, cells, 'ja')[0], '港区芝1-2-3')
   })
 
   it('an answer keeps its spelling as a key', () => {

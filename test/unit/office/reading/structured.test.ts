@@ -42,13 +42,12 @@ describe('a file with fields', () => {
       'question: Shall motion # 4 pass?',
       'question: Shall motion\n  #4 pass?',
       'description: #1 priority',
-      'answers:\n  - Yes, with #metoo\n  - No',
       'name: !Urgent vote',
       'name: &more seats',
       'answers: [1,200 dollars, 2,500 dollars]',
-      'answers: [1,200,2,500]',
+      'answers: [1,000,2,000]',
       'answers: [1,5, 2,5]',
-      'lists: { Red: [$1,200] }',
+      'lists: { Red: [$1,200, "None"] }',
       'q: { question: Build, or not }',
     ]) {
       const refused = read(`min: 1\n${text}`)

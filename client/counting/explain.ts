@@ -67,12 +67,16 @@ export function methodText(question: NumbersQuestion, { texts, number }: CountWo
 export function tieRules(question: AnyQuestion, { texts, name, all }: CountWords): readonly string[] {
   const stated = isNumbers(question) ? statedMethod(question) : undefined
   if (stated === undefined) return []
-  const { method, settings } = stated
+  const { settings } = stated
   const { listed, given, rounds } = texts.tieRules
   const order = settings.tieOrder?.map((answer) => name(question.answers.flat()[answer]!))
+  return [order === undefined ? listed : given({ order: all(order) }), ...(looksBack(stated) ? [rounds] : [])]
+}
+
+/** Whether the votes in earlier rounds break a tie before the order does. */
+function looksBack({ method, settings }: Pick<Counted, 'method' | 'settings'>): boolean {
   const hasRounds = method === 'stv' || method === 'instant-runoff'
-  const looksBack = method === 'scottish-stv' || (hasRounds && settings.looksBack === true)
-  return [order === undefined ? listed : given({ order: all(order) }), ...(looksBack ? [rounds] : [])]
+  return method === 'scottish-stv' || (hasRounds && settings.looksBack === true)
 }
 
 /**
@@ -147,13 +151,16 @@ function tableParts(
 
 function tieText(
   { answers: tied, chosen, about, by }: Tie,
-  { answers, settings }: Counted,
+  { answers, method, settings }: Counted,
   { texts, number, all }: CountWords,
 ): string {
   const namesOf = (some: readonly number[]): string => all(some.map((answer) => answers[answer]!))
   const order = settings.tieOrder === undefined ? texts.orderOfAnswers : texts.givenOrder
   const rule = by === 'order' ? order : texts.votesInRound({ round: number(by.round) })
-  return texts.ties[about]({ tied: namesOf(tied), chosen: namesOf(chosen), rule })
+  const text = texts.ties[about]({ tied: namesOf(tied), chosen: namesOf(chosen), rule })
+  // Earlier rounds may have left only some of the tied answers for the order to choose from.
+  const mayBeNarrowed = by === 'order' && tied.length > 2 && looksBack({ method, settings })
+  return mayBeNarrowed ? `${text} ${texts.tieRules.rounds}` : text
 }
 
 /**

@@ -85,6 +85,13 @@ describe('the explanation of a count', () => {
     )
   })
 
+  it('says that earlier rounds come before the order in a tie of three', () => {
+    const said = (looksBack: boolean): string =>
+      linesOf(counted('instant-runoff', { A: 1, B: 1, C: 1 }, { looksBack })).join()
+    assert.match(said(true), /earlier rounds are compared/)
+    assert.doesNotMatch(said(false), /earlier rounds/)
+  })
+
   it('compares pairs in the order of the ranking', () => {
     assert.deepEqual(rowsOf(counted('schulze', { ABC: 2, BAC: 1 })).slice(3), [
       '1 Ada|–|2|3',

@@ -10,13 +10,18 @@ export function isCountedLines(text: string): boolean {
   return /^[ \t]*(?:#\/|\d+[ \t]*:(?!\d\d).*>|[^>\n]*>.*\*[ \t]*\d+[ \t]*$)/m.test(text)
 }
 
+/** Matches a ranking that goes on after a name such as "Plan #2" or "C#". */
+const HASH_IN_NAME = /^[^#*]+#(?:\d[^>:]*| ?)>/
+
 /** Reads such a text. A fault names the line. */
 export function countedLinesRankings(text: string, options: RankingOptions): Rankings {
   const entries: NamedEntry[] = []
   const leftOut: string[] = []
   let { answers } = options
   let seats: number | undefined
-  for (const line of linesOf(text.replace(/[^\S\n]+/g, ' '))) {
+  const lines = linesOf(text.replace(/[^\S\n]+/g, ' '))
+  const ranksHash = lines.some((line) => HASH_IN_NAME.test(line.text))
+  for (const line of lines) {
     const [, parameter = '', value = ''] =
       /^#\/([^:]*):([^#]*)/.exec(line.text)?.map((one) => one.trim()) ?? []
     if (/^candidates$/i.test(parameter)) answers = value.split(';').flatMap((name) => name.trim() || [])
@@ -27,9 +32,10 @@ export function countedLinesRankings(text: string, options: RankingOptions): Ran
     else if (line.text.startsWith('#')) leftOut.push(lineText(line))
     else {
       // A name such as "Plan #2" begins no comment.
-      const parts = answers?.some((name) => name.includes('#'))
-        ? /^(.*\|\|)?(.*)$/s
-        : /^([^#]*\|\|)?([^#]*)(.*)$/s
+      const parts =
+        (answers?.some((name) => name.includes('#')) ?? ranksHash)
+          ? /^(.*\|\|)?(.*)$/s
+          : /^([^#]*\|\|)?([^#]*)(.*)$/s
       const [, tags = '', ballot = '', comment = ''] = parts.exec(line.text)!
       if (tags + comment !== '') leftOut.push(lineText({ ...line, text: tags + comment }))
       if (ballot.includes('^')) fault(`${lineText(line)} has a weight; write a number of ballots, as in * 3`)

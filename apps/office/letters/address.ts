@@ -70,20 +70,29 @@ export function isAddressHeading(heading: string): boolean {
   return roleOf(heading) !== undefined
 }
 
+/** Matches a number in the name of a street, as in "Calle 5", "9 de Julio" and "Rue du 8 Mai 1945". */
+const NUMBER_IN_NAME = new RegExp(
+  '^(?:calle|cll?|carrera|cra|av|avda|avenida|avenue|diagonal|transversal|pasaje|ruta|rua|rue|route|road|' +
+    'highway|street|straße|strasse)\\.? ?\\d+|\\b\\d\\d? de |\\bdu \\d\\d?(?:er)? \\p{L}+(?: \\d{4})?',
+  'giu',
+)
+
 /**
  * Finds a column such as "No." that has house numbers, not voter numbers. It must directly follow the street,
  * and most streets must lack a number of their own.
  */
 export function houseNumberColumn(headings: readonly string[], rows: readonly Row[]): number | undefined {
   if (headings.some((heading) => roleOf(heading) === 'number')) return undefined
+  const preferred = preferredHeadings(headings)
   const column = headings.findIndex(
     (heading, i) =>
       /^(?:n[or°]?|num|number|numm?er|numero|cislo|broj|номер|#)$/.test(headingKey(heading) || heading) &&
+      preferred.includes(headings[i - 1] ?? '') &&
       ['street', 'whole'].includes(roleOf(headings[i - 1] ?? '') ?? ''),
   )
   if (column === -1) return undefined
   const streets = rows.map(({ cells }) => cells[column - 1] ?? '').filter((cell) => cell !== '')
-  const numbered = streets.filter((street) => /\d\p{L}?(?:$|[\s,])/u.test(street))
+  const numbered = streets.filter((street) => /\d\p{L}?(?:$|[\s,])/u.test(street.replace(NUMBER_IN_NAME, '')))
   return 2 * numbered.length < streets.length ? column : undefined
 }
 
@@ -102,6 +111,33 @@ export function addressColumns(headings: readonly string[]): AddressColumns | un
   }
   const has = (part: AddressPart): boolean => columns.has(part) || columns.has(`mailing ${part}`)
   return has('whole') || ((has('street') || has('box')) && has('city')) ? columns : undefined
+}
+
+/** Finds the address that letters print. Of two columns for one part, it has the one with the plainer heading. */
+export function letterAddress(headings: readonly string[]): AddressColumns | undefined {
+  return addressColumns(preferredHeadings(headings))
+}
+
+/** Returns the plainest headings of each part: "City" is preferred to "Home city", and that to "City (old)". */
+function preferredHeadings(headings: readonly string[]): readonly string[] {
+  const ranked = headings.filter(isAddressHeading).map((heading) => ({
+    heading,
+    role: roleOf(heading),
+    rank: /[(（]/.test(heading) ? 2 : Number(!PARTS.has(headingKey(heading).replace(/[_/]/g, ''))),
+  }))
+  return ranked
+    .filter(({ role, rank }) => !ranked.some((other) => other.role === role && other.rank < rank))
+    .map(({ heading }) => heading)
+}
+
+const PLACE_PARTS: readonly AddressPart[] = ['postcode', 'city', 'region', 'country']
+
+/** Whether the only city follows the mailing address, as in "Address, Mailing address, City". */
+function sharesPlace(columns: AddressColumns): boolean {
+  const roles = [...columns.keys()]
+  const first = roles.findIndex((role) => role === 'city' || role === 'postcode')
+  const hasOwn = columns.has('mailing city') || columns.has('mailing postcode')
+  return !hasOwn && (roles[first - 1] ?? '').startsWith('mailing')
 }
 
 const MAILING_STREETS: readonly Role[] = ['mailing whole', 'mailing street', 'mailing box']
@@ -125,10 +161,12 @@ export function columnsFor(
   const hasMailing = MAILING_STREETS.some(isFilled) && (!hasHome || isPostal(mailing.join(' ')))
   // Without a column for a second street, a heading such as "Post town" belongs to the only address.
   const isSingle = !MAILING_STREETS.some((role) => columns.has(role))
+  const keepsPlace = hasMailing && sharesPlace(columns) && !/[,\n]/.test(mailing.join(' '))
   const chosen = new Map<AddressPart, string>()
   for (const [role, heading] of columns) {
     const part = role.replace('mailing ', '') as AddressPart
-    const isReplaced = hasMailing && (hasHome || columns.has(`mailing ${part}`))
+    const isShared = !hasHome || (keepsPlace && PLACE_PARTS.includes(part))
+    const isReplaced = hasMailing && (!isShared || columns.has(`mailing ${part}`))
     if (role === part ? !isReplaced : hasMailing || (isSingle && !columns.has(part)))
       chosen.set(part, heading)
   }

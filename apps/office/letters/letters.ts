@@ -28,7 +28,7 @@ import { headingKey } from '../reading/headings.ts'
 import { readStructured } from '../reading/structured.ts'
 import { credentialsIn, type PrivateCredential, readCredentials } from '../voters/credentials-file.ts'
 import { isRollOf } from '../voters/roll-forms.ts'
-import { addressColumns } from './address.ts'
+import { letterAddress } from './address.ts'
 import { addressDoubts, isPlaced } from './address-doubts.ts'
 import { type Field, LATER_FIELDS } from './fields.ts'
 import { type Language, readLanguage, timeWriter } from './language.ts'
@@ -82,7 +82,7 @@ export async function readLetters(
       )
     return parseRoll(utf8(text))
   })
-  const doubts = addressDoubts(voters, addressColumns(columns), columnsIn(content.template))
+  const doubts = addressDoubts(voters, letterAddress(columns), columnsIn(content.template))
   return { content, voters, roll, doubts, assumedZone }
 }
 
@@ -149,7 +149,7 @@ async function readContent(
   const where = textOf(options, 'where') ?? ''
   const contact = textOf(options, 'contact')
   requireFields(options, template)
-  const address = addressColumns(columns)
+  const address = letterAddress(columns)
   return {
     language,
     template,

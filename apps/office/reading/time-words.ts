@@ -7,7 +7,8 @@ const JOINING: ReadonlySet<string> = new Set(
   `at on the of o'clock hours hrs time am um den dem der uhr zeit le à a h heure heures el de del la las
   hora horas hs il alle ore às as om op uur o r roku godz godzina v ve hod в г год года ч час часа часов
   по времени о об р року saat στις ώρα kl klo d ora في الساعة يوم בשעה ساعت
-  from by until till sharp ab bis dès jusqu'à jusqu'au desde hasta с до から まで`.split(/\s+/),
+  from by until till sharp inclusive einschließlich inclus включительно
+  ab bis dès jusqu'à jusqu'au desde hasta с до から まで`.split(/\s+/),
 )
 
 /** Splits a text into words, numbers and signs, and drops punctuation and joining words. */

@@ -1,5 +1,5 @@
 /** Finds the lines of a list of voters that can be read, but that the clerk should check. */
-import { addressColumns, isAddressHeading } from '../letters/address.ts'
+import { isAddressHeading, letterAddress } from '../letters/address.ts'
 import { addressDoubts } from '../letters/address-doubts.ts'
 import { addressIn, addressKey } from '../mail/addresses.ts'
 import { type Message, someOf } from '../message.ts'
@@ -35,7 +35,7 @@ export function postalDoubtsOf({ voters, otherColumns }: VoterList): readonly Me
     for (const { name, others = [] } of voters)
       yield { name, columns: Object.fromEntries(otherColumns.map((one, i) => [one, others[i] ?? ''])) }
   }
-  return addressDoubts(addressees(), addressColumns(otherColumns))
+  return addressDoubts(addressees(), letterAddress(otherColumns))
 }
 
 interface Place {

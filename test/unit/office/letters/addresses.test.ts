@@ -79,6 +79,28 @@ describe('the address on a letter', () => {
     }
   })
 
+  it('has the house number of a street with a number in its name', async () => {
+    for (const street of ['Calle 5', 'Av. 9 de Julio', '5 de Mayo', 'Rue du 8 Mai 1945']) {
+      const list = `Name,Calle,Número,Ciudad\nPia,${street},12,León`
+      assert.deepEqual((await lettersFor(list, { language: 'es' })).addresses, [`Pia / ${street} 12 / León`])
+    }
+  })
+
+  it('comes from the columns with the plainest headings', async () => {
+    const { addresses, warnings } = await lettersFor(
+      'Name,Street (old),No. (old),Home city,Street,No.,City\nPia,Elm St,1,Troy,Oak St,3,Ely',
+    )
+    assert.deepEqual(addresses, ['Pia / 3 Oak St / Ely'])
+    assert.match(warnings, /"Street \(old\)", "Home city"/)
+  })
+
+  it('keeps the city that follows a mailing address without one', async () => {
+    const { addresses } = await lettersFor(
+      'Name,Address,Mailing address,City,ZIP\nPia,1 Elm St,Box 4,Troy,12180\nBo,2 Elm St,"Box 9, Ely",Troy,12180',
+    )
+    assert.deepEqual(addresses, ['Pia / Box 4 / Troy 12180', 'Bo / Box 9, Ely'])
+  })
+
   it('has the post town', async () => {
     const { addresses } = await lettersFor('Name,Street,Post town\nPia,3 Oak St,Ely')
     assert.deepEqual(addresses, ['Pia / 3 Oak St / Ely'])

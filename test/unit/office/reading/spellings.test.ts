@@ -1,5 +1,6 @@
 /** Everyday spellings in drafts, lists and returned e-mails that are easy to misread. */
 import { strict as assert } from 'node:assert'
+import { readRankings } from '../../../../apps/office/counting/read.ts'
 import { readQuestions } from '../../../../apps/office/drafts/questions.ts'
 import { orFail } from '../../../../apps/office/error.ts'
 import { addressColumns, addressLines } from '../../../../apps/office/letters/address.ts'
@@ -47,6 +48,7 @@ describe('everyday spellings', () => {
       '2027年1月2日 20時まで',
       'sabado 2 de enero de 2027 20:00',
       '2 Jan 2027 20:00 GMT',
+      '2027-01-02 20:00 inclusive',
       'by 2 Jan 2027 8 pm at night',
       '2 Jan 2027 24:00 midnight Asia/Dubai',
       '3 Jan 2027 00:00 (midnight) Asia/Dubai',
@@ -88,6 +90,15 @@ describe('everyday spellings', () => {
   it('the numbers of a Japanese address stay apart', () => {
     const cells = { 住所: '港区芝1', 番地: '2', 住居番号: '3' }
     assert.equal(addressLines('林', addressColumns(Object.keys(cells))!, cells, 'ja')[0], '港区芝1-2-3')
+  })
+
+  it('a # in a ranked name begins no comment', () => {
+    for (const [text, answers] of [
+      ['2: Plan #1 > Plan #2\n3: Plan #2', ['Plan #1', 'Plan #2']],
+      ['2: C# > Go\n3: Go > C#', ['C#', 'Go']],
+      ['2: Ann > Bob #17\n3: Bob # was Ann > Bob', ['Ann', 'Bob']],
+    ] as const)
+      assert.deepEqual(orFail(readRankings(utf8(text))).answers, answers)
   })
 
   it('an answer keeps its spelling as a key', () => {

@@ -9,9 +9,11 @@ import {
   exchangeIn,
   isNumbers,
   type NumbersQuestion,
+  type StatedMethod,
   statedMethod,
 } from '../../core/election/internal.ts'
 import { blankIn, type Counted, countNumbers, type Numbers } from './counted.ts'
+import { mistakesOf } from './mistakes.ts'
 import { type CountPart, type TextPart, textPart } from './parts.ts'
 import { gradesParts, pairsParts, pointsParts } from './rankings.ts'
 import { roundsParts } from './rounds.ts'
@@ -102,7 +104,7 @@ export function explainNumbers(
   })
   const counted = countNumbers(question, ballots)
   if (counted !== undefined) return explainCount(counted, words)
-  return [...textPart(all, texts.noMethod), givenNumbers(question, ballots, words)]
+  return [...textPart(all, texts.noMethod), ...givenNumbers(question, ballots, words)]
 }
 
 function winnersPart({ answers, outcome: { winners, seats } }: Counted, words: CountWords): TextPart {
@@ -134,12 +136,15 @@ function settingLines(
 }
 
 function tableParts(
-  { outcome, answers, grades, settings }: Counted,
+  { method, outcome, answers, grades, settings }: Counted,
   words: CountWords,
 ): readonly CountPart[] {
   switch (outcome.kind) {
-    case 'rounds':
-      return roundsParts(outcome, answers, standingAnswers(settings), words)
+    case 'rounds': {
+      // An answer without a vote may still be ranked on an invalid ballot, or after a mistake.
+      const isAllCounted = outcome.invalid.length === 0 && mistakesOf(method, settings.mistakes) === 'invalid'
+      return roundsParts(outcome, answers, standingAnswers(settings), isAllCounted, words)
+    }
     case 'pairs':
       return pairsParts(outcome, answers, words)
     case 'grades':
@@ -170,12 +175,13 @@ function tieText(
  */
 const COLUMNS_MAX = 10
 
-/** Returns a table of how often each answer got each rank or grade. It names no winner. */
+/** Returns a table of how often each answer got each rank or grade, with its legend. It names no winner. */
 export function givenNumbers(
-  { answers }: NumbersQuestion,
+  question: NumbersQuestion,
   ballots: Numbers,
   { texts, number, name }: CountWords,
-): CountPart {
+): readonly CountPart[] {
+  const { answers } = question
   const highest = ballots.reduce((most, numbers) => Math.max(most, ...numbers), 0)
   const last = Math.min(highest, Math.max(answers.length, COLUMNS_MAX))
   const columns = Array.from({ length: last + 1 }, (_, column) => column)
@@ -185,11 +191,18 @@ export function givenNumbers(
     return [name(written), ...given.slice(0, last + (highest > last ? 2 : 1)).map((count) => number(count))]
   })
   const head = [texts.answer, ...columns.map((column) => number(column))]
-  return {
+  const table: CountPart = {
     kind: 'table',
     caption: texts.numbersGiven,
     head: highest > last ? [...head, texts.over({ number: number(last) })] : head,
     rows,
     texts: 1,
   }
+  const stated = statedMethod(question)
+  return stated === undefined ? [table] : [table, ...textPart(texts.columnsAre[meaningOf(stated)])]
+}
+
+function meaningOf({ method, grades }: StatedMethod): 'places' | 'grades' | 'points' {
+  if (grades.length > 0) return 'grades'
+  return method === 'score' || method === 'approval' ? 'points' : 'places'
 }

@@ -17,6 +17,7 @@ export function roundsParts(
   outcome: RoundsOutcome,
   answers: readonly string[],
   standing: readonly number[],
+  isAllCounted: boolean,
   words: CountWords,
 ): readonly CountPart[] {
   const { texts, number } = words
@@ -27,7 +28,7 @@ export function roundsParts(
   const cell = (votes: Fraction | undefined): string =>
     votes === undefined ? '' : votesText(votes, words, places)
   const rowOf = (answer: number): readonly string[] => {
-    const otherwise = first.votes[answer] === undefined ? texts.neverRanked : texts.notElected
+    const otherwise = isAllCounted && first.votes[answer] === undefined ? texts.neverRanked : texts.notElected
     const result = fateOf(rounds, answer, words)?.label ?? otherwise
     return [answers[answer]!, result, ...rounds.map(({ votes }) => cell(votes[answer]))]
   }

@@ -5,6 +5,7 @@ import type { AnyResult } from '../../core/election/internal.ts'
 import { type Companion, splitDescription } from '../../core/election/rules/index.ts'
 import {
   agreedTotals,
+  areSameTotals,
   companionOf,
   type ElectionRecord,
   type PaperDetails,
@@ -77,7 +78,16 @@ function paperFigures(record: ElectionRecord): PaperFigures | undefined {
   const leftOut = (isUnsorted ? paper?.withdrawn : paper?.leftOut) ?? 0
   const offRoll = record.tickets?.absent ?? 0
   const undecided = undecidedStrikes(record)
-  return { struck, ...(offRoll > 0 && { offRoll }), undecided, leftOut, ...(totals && { totals }) }
+  const isRestated =
+    totals && paper?.totals.some((one) => one.number > 1 || !areSameTotals(one.totals, totals))
+  return {
+    struck,
+    ...(offRoll > 0 && { offRoll }),
+    undecided,
+    leftOut,
+    ...(totals && { totals }),
+    ...(isRestated && { isRestated }),
+  }
 }
 
 /**
@@ -159,6 +169,7 @@ function addPaper(all: readonly Figures[]): PaperFigures {
     ...(offRoll > 0 && { offRoll }),
     undecided: papers.reduce((sum, { undecided }) => sum + undecided, 0),
     leftOut: papers.reduce((sum, { leftOut }) => sum + leftOut, 0),
+    ...(papers.some(({ isRestated }) => isRestated) && { isRestated: true }),
     ...(first && {
       ...(isUnfinished && { isUnfinished }),
       totals: {

@@ -76,6 +76,8 @@ export interface PaperFigures {
   readonly totals?: PaperTotals
   /** Set if `totals` add up a poll in which an electorate's totals are still missing. */
   readonly isUnfinished?: true
+  /** Set if `totals` may have replaced others: a registrar has stated totals again, or different ones. */
+  readonly isRestated?: true
 }
 
 /** Whether people voted on paper. */

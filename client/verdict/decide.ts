@@ -67,6 +67,7 @@ export function decide(figures: Figures, source: 'network' | 'archive' = 'networ
     ...(result.isTallied && gap === undefined && quorum && { quorum }),
     mayLackPaper: source === 'archive',
     isPaperUnfinished: paper?.isUnfinished === true,
+    isPaperRestated: paper?.isRestated === true,
     offRoll: BigInt(paper?.offRoll ?? 0),
     isWeightUnderstated: gap === undefined && isWeightUnderstated(figures),
   }

@@ -19,6 +19,8 @@ export interface Decision extends ElectionResult {
   readonly mayLackPaper: boolean
   /** Whether a poll's sum has the paper ballots of only some electorates. */
   readonly isPaperUnfinished: boolean
+  /** Whether registrars have stated paper totals more than once, so that the result may have changed. */
+  readonly isPaperRestated: boolean
   /** The voters on paper who are not on the roll. */
   readonly offRoll: bigint
   /** Whether the verdict relies on a stated weight of the eligible voters that the roll contradicts. */

@@ -25,14 +25,20 @@ function questionView(one: DecidedQuestion, decision: Decision, words: VerdictWo
   const reasons = [...content.reasons, ...(content.headline.length > 0 ? paperDoubts(decision, words) : [])]
   if (kind === 'no-quorum') reasons.push(...quorumFigureLines(decision, words))
   if (decision.isWeightUnderstated && kind !== 'none') reasons.push(words.verdict.weightUnderstated)
-  if (decision.mayLackPaper && kind !== 'none' && kind !== 'withheld')
-    reasons.unshift(words.counting.paperUnknown)
+  const isConditional = decision.mayLackPaper && kind !== 'none' && kind !== 'withheld'
+  if (isConditional) reasons.unshift(words.counting.paperUnknown)
   return {
     question: one.question.question,
     ...content,
+    headline: isConditional ? byElectronic(content.headline, words) : content.headline,
     reasons,
     rule: ruleLines(one.question, one.rule, words),
   }
+}
+
+/** Starts the first sentence with its condition, so that nobody quotes the one without the other. */
+function byElectronic(sentences: readonly string[], { verdict: t }: VerdictWords): readonly string[] {
+  return sentences.map((sentence, i) => (i === 0 ? t.byElectronic({ sentence }) : sentence))
 }
 
 function votesContent(one: DecidedVotes, decision: Decision, words: VerdictWords): Content {
@@ -53,7 +59,7 @@ function numbersContent(one: DecidedNumbers, { turnout }: Decision, words: Verdi
   const sources = lacksPaper ? [t.onlyElectronic] : withPaper
   if (verdict.kind === 'withheld' || verdict.kind === 'no-quorum') {
     // The rounds or the ranking would name winners.
-    const details = [givenNumbers(question, ballots, countWords), ...textPart(...sources)]
+    const details = [...givenNumbers(question, ballots, countWords), ...textPart(...sources)]
     return { ...verdictSentences(question, rule, verdict, words), seats: [], details }
   }
   const parts =
@@ -109,8 +115,8 @@ function turnoutLines(decision: Decision, words: VerdictWords): readonly string[
   if (paper > 0n) lines.push(t.ofWhomOnPaper({ voters: format.number(paper) }))
   if (offRoll > 0n) lines.push(t.offRoll({ voters: format.number(offRoll) }))
   lines.push(...paperDoubts(decision, words))
-  if (decision.mayLackPaper) lines.push(t.onlyElectronic)
-  return [...lines, ...quorumLines(decision.rules, words), ...quorumFigureLines(decision, words)]
+  lines.push(...quorumLines(decision.rules, words), ...quorumFigureLines(decision, words))
+  return decision.mayLackPaper ? byElectronic(lines, words) : lines
 }
 
 function quorumFigureLines({ quorum }: Decision, { verdict: t, format }: VerdictWords): readonly string[] {
@@ -120,13 +126,14 @@ function quorumFigureLines({ quorum }: Decision, { verdict: t, format }: Verdict
   ]
 }
 
-/** Says so if the ballot box has more or fewer ballots than there are struck-off voters. */
+/** Says so if the paper count was restated, or has more or fewer ballots than there are struck-off voters. */
 function paperDoubts(
-  { turnout, isPaperUnfinished }: Decision,
+  { turnout, isPaperUnfinished, isPaperRestated }: Decision,
   { verdict: t, format }: VerdictWords,
 ): readonly string[] {
   const ballots = turnout.ballots.paper
   const voters = turnout.voters.paper ?? 0n
-  if (ballots === undefined || ballots === voters || isPaperUnfinished) return []
-  return [t.paperDiffers({ ballots: format.number(ballots), voters: format.number(voters) })]
+  const restated = isPaperRestated ? [t.paperRestated] : []
+  if (ballots === undefined || ballots === voters || isPaperUnfinished) return restated
+  return [t.paperDiffers({ ballots: format.number(ballots), voters: format.number(voters) }), ...restated]
 }

@@ -81,7 +81,7 @@ async function readIn(browser: Browser, file: string, demo: Demo): Promise<void>
   assert.deepEqual(counts, [...votes.sort((one, other) => other - one), blank])
   const turnout = await numbersOf('section:nth-of-type(2) td')
   assert.deepEqual(turnout, [demo.voters, demo.voters, demo.ballots, demo.ballots - demo.voters])
-  assert.match(await page.locator('.verdict').innerText(), /its result is final\. All 18 checks passed\.$/)
+  assert.match(await page.locator('.verdict').innerText(), /count of paper ballots\. All 18 checks passed\.$/)
   assert.equal(await page.locator('.checks tbody tr').count(), 18)
 
   const border = await page.locator('.verdict').evaluate((box) => getComputedStyle(box).borderTopStyle)

@@ -1,11 +1,10 @@
 /** Explains how the ballots of files were counted, in plain text and for programs. */
 
-import { countView, explainCount, PLAIN_ENGLISH } from '../../../client/counting/index.ts'
+import { countView, explainCount, mistakesOf, PLAIN_ENGLISH } from '../../../client/counting/index.ts'
 import { count, oneLine } from '../text.ts'
 import { remembering } from './cells.ts'
 import { type FileCount, sizeOf } from './count-file.ts'
 import { faultOf } from './faults.ts'
-import { mistakesOf } from './kinds.ts'
 import { partsText } from './parts-text.ts'
 import { LISTED_MAX } from './rankings.ts'
 

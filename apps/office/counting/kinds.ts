@@ -1,5 +1,5 @@
 /** Says what each counting method needs from a ballot. */
-import type { Ballot, Method, Mistakes } from '../../../core/election/counting/index.ts'
+import type { Ballot, Method } from '../../../core/election/counting/index.ts'
 
 /** The meaning of the numbers on a ballot. */
 export type Kind = 'places' | 'grades' | 'points' | 'marks'
@@ -14,12 +14,6 @@ export const KINDS: Readonly<Record<Method, Kind>> = {
   'majority-judgment-belenios': 'grades',
   score: 'points',
   approval: 'marks',
-}
-
-/** Returns the rule for mistakes that a count uses; undefined if the method does not count in rounds. */
-export function mistakesOf(method: Method, chosen?: Mistakes): Mistakes | undefined {
-  if (method === 'scottish-stv') return chosen ?? 'count-until'
-  return method === 'stv' || method === 'instant-runoff' ? (chosen ?? 'invalid') : undefined
 }
 
 /** Whether a ballot has the places 1, 2, 3 and so on, each once. It may stop early, or be blank. */

@@ -1,5 +1,6 @@
 /** Reads the files of one count, such as an archive and a list of paper ballots. */
 import { realpath } from 'node:fs/promises'
+import { mistakesOf } from '../../../client/counting/index.ts'
 import { checkCompanion } from '../../../client/index.ts'
 import type { Mistakes } from '../../../core/election/counting/index.ts'
 import { companionNote, readCompanion } from '../audit/companion.ts'
@@ -8,7 +9,6 @@ import { readInput } from '../files.ts'
 import { ARCHIVE_BYTES_MAX } from '../limits.ts'
 import { isArchive } from './archive.ts'
 import { listText } from './figures.ts'
-import { mistakesOf } from './kinds.ts'
 import type { Rankings } from './rankings.ts'
 import { type ReadRankingsOptions, readRankings } from './read.ts'
 

@@ -2,9 +2,10 @@
  * Applies the rule for mistakes to marks that a number for each answer cannot express: a scanner's overvote,
  * and an answer that is ranked twice. The counting methods deal with all other mistakes.
  */
+
+import { mistakesOf } from '../../../client/counting/index.ts'
 import type { Ballot, Method, Mistakes } from '../../../core/election/counting/index.ts'
 import { count } from '../text.ts'
-import { mistakesOf } from './kinds.ts'
 import { ballotOf, type Place, type Rankings } from './rankings.ts'
 
 export interface MistakeOptions {

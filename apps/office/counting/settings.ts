@@ -1,8 +1,10 @@
 /** Works out the settings of a count from its options and from what its files state. */
+
+import { mistakesOf } from '../../../client/counting/index.ts'
 import type { CountSettings, Method, Mistakes } from '../../../core/election/counting/index.ts'
 import { usageError } from '../error.ts'
 import { wordKey } from './cells.ts'
-import { KINDS, mistakesOf } from './kinds.ts'
+import { KINDS } from './kinds.ts'
 import type { LoadedFile } from './load-files.ts'
 import type { ReadRankingsOptions } from './read.ts'
 

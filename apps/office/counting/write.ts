@@ -1,4 +1,6 @@
 /** Writes ballots as BLT or CSV, so that other programs can count them again. */
+
+import { mistakesOf } from '../../../client/counting/index.ts'
 import { csvLine } from '../../../core/base/index.ts'
 import {
   type Ballot,
@@ -6,7 +8,7 @@ import {
   type Method,
   preferencesOf,
 } from '../../../core/election/counting/index.ts'
-import { KINDS, mistakesOf } from './kinds.ts'
+import { KINDS } from './kinds.ts'
 
 export interface BallotsToWrite {
   readonly title?: string

@@ -4,9 +4,8 @@
  * prevents the file from loading anything.
  */
 
-import { COUNT_TEXTS } from '../../../client/counting/index.ts'
+import { COUNT_TEXTS, mistakesOf } from '../../../client/counting/index.ts'
 import type { Method, Mistakes } from '../../../core/election/counting/index.ts'
-import { mistakesOf } from '../counting/kinds.ts'
 import type { Rankings } from '../counting/rankings.ts'
 import { foreign, type Html, html, listed, pageHead } from '../html.ts'
 import { count } from '../text.ts'
@@ -58,6 +57,8 @@ function instructions(content: BallotsContent): Html {
 The trustees have shuffled them, so their order does not show whose they are. Their numbers are
 those of the result in the public record.</p>
 <ol>${steps.map((step) => html`<li>${step}</li>\n`)}</ol>
+<p>These pages and the commands below have only the electronic ballots. If people also voted on paper, \
+<code>psephos verify</code> adds the registrars’ count.</p>
 <p>Compare your count with the one that any computer makes from the public record:</p>
 <pre><code>psephos audit election.bel
 psephos count election.bel${number === undefined ? undefined : ` --question ${number}`}</code></pre>

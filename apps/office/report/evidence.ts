@@ -3,7 +3,7 @@
  * commands, keys, certified blocks, and one complete certificate.
  */
 
-import type { ElectionRecords } from '../../../client/index.ts'
+import { type ElectionRecords, hasPaperBallots, recordFigures } from '../../../client/index.ts'
 import { decodeCertificate } from '../../../consensus/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { foreign, type Html, html, listed } from '../html.ts'
@@ -62,8 +62,12 @@ function stepsOfNetwork({ board }: ReportContent, { read }: ElectionRecords, t: 
   const recount = html`<li>${t.fetch} ${command(`psephos export ${draft.uuid} --out election.bel ${network}`)}</li>
     <li>${t.mustPrint({ isFinal: result !== undefined })} ${command('sha256sum election.bel')}</li>
     <li>${t.repeat} ${command('psephos audit election.bel')}</li>`
+  const verify = command(`psephos verify ${draft.uuid} ${network}`)
+  const paper = hasPaperBallots(recordFigures(read.record))
+    ? html`<li>${t.withPaper} ${verify}</li>`
+    : undefined
   return html`<li>${t.genesis} ${command('sha256sum genesis.json')}</li>
-    ${board && recount}
+    ${board && recount}${board && paper}
     <li>${t.course} ${command(`psephos records ${draft.uuid} --json ${network}`)}</li>`
 }
 

@@ -2,11 +2,12 @@
  * Writes the ballots of a ranked or graded question for people who count by hand. The ballots come from the
  * election's archive, which is audited first.
  */
+
+import { mistakesOf } from '../../../client/counting/index.ts'
 import { auditFile } from '../audit/audit-file.ts'
 import { companionNote } from '../audit/companion.ts'
 import { requireSound } from '../audit/sound.ts'
 import { readArchivedRankings } from '../counting/archive.ts'
-import { mistakesOf } from '../counting/kinds.ts'
 import { OfficeError, ofFile } from '../error.ts'
 import { readInput, requireFree, writeStacks } from '../files.ts'
 import { ARCHIVE_BYTES_MAX, BALLOTS_IN_FILE_MAX } from '../limits.ts'

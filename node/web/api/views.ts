@@ -74,7 +74,9 @@ function summaryViews(
     administrators,
   )
   return elections.map(({ uuid, name, phase, opensAt, closesAt, ...rest }) => {
-    const { roll, voted, ballots } = rest
+    const { roll, voted, ballots, paper } = rest
+    // A summary lacks the voters on paper who are not on the roll.
+    const paperOnRoll = paper?.struck ?? 0
     const [poll, exchangeFor] = [pollIdIn(uuid), exchanges.get(uuid)]
     return {
       uuid,
@@ -87,6 +89,8 @@ function summaryViews(
       voters: roll?.voters ?? 0,
       voted,
       ballots,
+      paperOnRoll,
+      totalOnRoll: voted + paperOnRoll,
     }
   })
 }
@@ -102,6 +106,8 @@ export const ELECTIONS_HEADING: readonly string[] = [
   'voters',
   'voted',
   'ballots',
+  'paperOnRoll',
+  'totalOnRoll',
 ]
 
 /** Returns the rows of the CSV table of elections. */

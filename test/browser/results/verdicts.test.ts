@@ -109,7 +109,7 @@ describe('verdicts on the observers’ page', () => {
     }
     assert.match(
       await recounted({ 'a.companion': Buffer.from(companion), ...files }),
-      /Winner: Blue\.?\s+.*paper/,
+      /By the electronic ballots alone: Winner: Blue\.?\s+.*paper/,
     )
   })
 })

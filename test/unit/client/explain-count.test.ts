@@ -1,4 +1,5 @@
 import { strict as assert } from 'node:assert'
+import { givenNumbers } from '../../../client/counting/explain.ts'
 import {
   type Counted,
   type CountPart,
@@ -13,6 +14,7 @@ import {
   METHODS,
   type Method,
 } from '../../../core/election/counting/index.ts'
+import { methodExtra } from '../../../core/election/internal.ts'
 
 const ANSWERS = ['Cy', 'Bo', 'Ada']
 
@@ -66,6 +68,28 @@ describe('the explanation of a count', () => {
     const tied = counted('instant-runoff', { AB: 2, BA: 2 })
     assert.deepEqual(rowsOf(tied), ['Bo|elected in 1|2', 'Ada|out in 1|2', 'Cy|never ranked|'])
     assert.match(linesOf(tied).at(-1)!, /^Tie between Bo and Ada/)
+  })
+
+  it('does not deny a rank that comes after a mistake', () => {
+    for (const mistakes of ['invalid', 'count-until'] as const) {
+      const count = counted('stv', { A: 2, B: 2, 'A-C': 1 }, { seats: 3, mistakes })
+      assert.match(rowsOf(count).find((row) => row.startsWith('Cy'))!, /^Cy\|not elected/)
+      assert.equal(linesOf(count)[1], 'Empty seats: 1, because no other answer has support that counts.')
+    }
+  })
+
+  it('says what the columns of the given numbers are', () => {
+    const meanings = [
+      ['borda', 'places'],
+      ['majority-judgment', 'grades'],
+      ['score', 'points'],
+    ] as const
+    for (const [method, meaning] of meanings) {
+      const extra = methodExtra({ ...counted(method, {}), isBlankAllowed: true })
+      const question = { type: 'NonHomomorphic', question: 'Who?', answers: ANSWERS, extra } as const
+      const legend = givenNumbers(question, [[1, 2, 0]], PLAIN_ENGLISH).find((part) => part.kind === 'text')
+      assert.match(legend!.lines[0]!, new RegExp(`are ${meaning}:.*0 means no`))
+    }
   })
 
   it('has a chart with the transfers and the line of each round', () => {

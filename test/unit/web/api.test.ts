@@ -103,8 +103,11 @@ describe('the addresses for software', () => {
       assert.deepEqual([election?.uuid, length], [uuids[place], uuids.length])
     }
     const [heading, line] = (await textOf(api, 'elections.csv')).split('\n')
-    assert.equal(heading, '\ufeffuuid,name,phase,poll,opensAt,closesAt,voters,voted,ballots')
-    assert.ok(line?.startsWith(`${uuids[0]},`) && line.endsWith(',3,2,2'), line)
+    assert.equal(
+      heading,
+      '\ufeffuuid,name,phase,poll,opensAt,closesAt,voters,voted,ballots,paperOnRoll,totalOnRoll',
+    )
+    assert.ok(line?.startsWith(`${uuids[0]},`) && line.endsWith(',3,2,2,0,2'), line)
   })
 
   it('describe an election, and what it waits for', async () => {
@@ -133,6 +136,7 @@ describe('the addresses for software', () => {
       ['registrar 1', 'registrar 2'].map((name) => aPaperCount(chain, uuid, name, { ballots: 1, counts })),
     )
     const { api } = await anApi(chain)
+    assert.match((await textOf(api, 'elections.csv')).split('\n')[1]!, /,3,2,2,1,3$/)
     const result = await jsonOf(api, `elections/${uuid}/result.json`)
     const { question, answers } = recordOf(chain, uuid).draft.questions[0]!
     const votes = [

@@ -8,6 +8,7 @@ import {
   recordFigures,
   resultModel,
 } from '../../../../client/index.ts'
+import { decide, decisionJson } from '../../../../client/verdict/index.ts'
 import { auditArchive } from '../../../../core/election/index.ts'
 import type { ElectionRecord, Paper } from '../../../../core/ledger/index.ts'
 import { archiveOf, aTalliedStage, stageRecord } from '../../../support/ledger/ceremony-stage.ts'
@@ -34,6 +35,16 @@ describe('the figures of elections', () => {
   const stage = aTalliedStage()
   const record = stageRecord(stage)
   const { voted = 0, result = [] } = record
+
+  it('say that registrars have stated the paper count again, also in the sum of a poll', () => {
+    const once = withPaper(record, 1n)
+    const totals = once.paper!.totals.map((stated) => ({ ...stated, number: 2 }))
+    const again = recordFigures({ ...once, paper: { ...once.paper!, totals } })
+    const said = (figures: Figures): string => decisionJson(decide(figures)).turnout.sentences.join(' ')
+    assert.doesNotMatch(said(recordFigures(once)), /more than once/)
+    assert.match(said(again), /more than once/)
+    assert.match(said(addFigures([recordFigures(once), again])!), /more than once/)
+  })
 
   const sumsOf = (figures: Figures): unknown =>
     resultModel(figures).questions.map(

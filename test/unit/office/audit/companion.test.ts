@@ -52,8 +52,10 @@ describe('the companion beside an archive', () => {
         const text = await outputOf(...command)
         assert.match(text, /has failed.*Ada.*Winner: Blue/s)
         assert.equal(/paper/.test(text), command[0] === 'audit', 'only the network knows of paper ballots')
-        const { companion, results } = JSON.parse(await outputOf(...command, '--json'))
+        const { companion, results, decision } = JSON.parse(await outputOf(...command, '--json'))
         assert.deepEqual([companion, results[2].winners], ['found', ['Blue']])
+        for (const { sentences } of [...decision.questions, decision.turnout])
+          assert.equal(sentences[0].startsWith('By the electronic ballots alone: '), command[0] === 'audit')
       }
     }))
 
@@ -85,6 +87,11 @@ describe('the companion beside an archive', () => {
   it('gives verify the verdict with the paper ballots, which export says that the archive lacks @long', () =>
     withExported(true, async ({ archive, companion, online }) => {
       assert.match(await outputOf('verify', ...online), /Winner: Green.*Turnout: 7 of 7/s)
+      await outputOf('records', ...online, '--html', `${archive}.html`)
+      assert.match(
+        readFileSync(`${archive}.html`, 'utf8'),
+        /audit counts only the electronic.*psephos verify/s,
+      )
       const verified = JSON.parse(await outputOf('verify', ...online, '--json'))
       const { decision, counts } = JSON.parse(await outputOf('election', 'result', ...online, '--json'))
       assert.deepEqual(verified.decision, decision)

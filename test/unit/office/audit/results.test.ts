@@ -23,7 +23,7 @@ describe('the results in an audit', () => {
     assert.match(text, /^Which list\?\n[\s\S]*\n {2}Right +2 .*\n {4}Cy +2\n {4}Bo +1\n/)
     assert.match(
       text,
-      /\nIn which order\?\n\n {2}Winner: Y\n.*paper.*\n\n {2}Condorcet-Schulze for 1 seat\n {2}2 ballots: 2 valid, 0 blank/,
+      /\nIn which order\?\n\n {2}By the electronic ballots alone: Winner: Y\n.*paper.*\n\n {2}Condorcet-Schulze for 1 seat\n {2}2 ballots: 2 valid, 0 blank/,
     )
     assert.match(text, /\nAgreed\?\n[\s\S]* Yes +1 /)
   })

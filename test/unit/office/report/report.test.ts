@@ -110,7 +110,7 @@ describe('the report of an election', () => {
   it('is in German if that is asked for, except for the details of a fault', async () => {
     const page = reportPage(content, await loadWords('de'))
     assert.match(page, /<html lang="de" dir="ltr">/)
-    assert.match(page, /Die Stimmabgabe ist beendet, und das Ergebnis steht fest\..*Alle 18 Prüfungen sind/)
+    assert.match(page, /die elektronische Auszählung steht fest\..*Alle 18 Prüfungen sind/)
     assert.match(page, /content: "Seite " counter\(page\) " von " counter\(pages\)/)
     assert.match(page, /<td>hat entschlüsselt<\/td>/)
     const text = page.replace(

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { moveDurably } from '../../../node/file-system.ts'
 import { exists } from '../../../node/home/home.ts'
 import { readBytesAs } from '../../office/files.ts'
-import { addressColumns } from '../../office/letters/address.ts'
+import { addressColumns, letterAddress } from '../../office/letters/address.ts'
 import { CREDENTIALS_BYTES_MAX, VOTERS_BYTES_MAX } from '../../office/limits.ts'
 import { kindOf } from '../../office/reading/headings.ts'
 import { writeTable } from '../../office/spreadsheet.ts'
@@ -93,7 +93,7 @@ function usableColumns(older: readonly string[], newer: readonly string[]): read
 function oldAddressSources(older: readonly string[], newer: readonly string[]): ReadonlyMap<string, string> {
   const merged = addressColumns([...newer, ...older])
   return new Map(
-    [...(addressColumns(older) ?? [])].map(([part, heading]) => [merged?.get(part) ?? heading, heading]),
+    [...(letterAddress(older) ?? [])].map(([part, heading]) => [merged?.get(part) ?? heading, heading]),
   )
 }
 

@@ -68,8 +68,8 @@ export function fateOf(
   if (index === -1) return undefined
   const round = number(index + 1)
   return rounds[index]!.excluded === answer
-    ? { kind: 'excluded', label: texts.outIn({ round }) }
-    : { kind: 'elected', label: texts.electedIn({ round }) }
+    ? { kind: 'excluded', label: texts.outInRound({ round }) }
+    : { kind: 'elected', label: texts.electedInRound({ round }) }
 }
 
 function lineOf({ majority }: Round, quota: number, { texts, number }: CountWords): RoundPicture['line'] {

@@ -27,9 +27,11 @@ export function roundsParts(
   const places = placesFor(rounds.flatMap(({ votes }) => votes))
   const cell = (votes: Fraction | undefined): string =>
     votes === undefined ? '' : votesText(votes, words, places)
+  // Programs read the table's cells in CSV files, so they keep their short form.
+  const short = { ...words, texts: { ...texts, electedInRound: texts.electedIn, outInRound: texts.outIn } }
   const rowOf = (answer: number): readonly string[] => {
     const otherwise = isAllCounted && first.votes[answer] === undefined ? texts.neverRanked : texts.notElected
-    const result = fateOf(rounds, answer, words)?.label ?? otherwise
+    const result = fateOf(rounds, answer, short)?.label ?? otherwise
     return [answers[answer]!, result, ...rounds.map(({ votes }) => cell(votes[answer]))]
   }
   const exhausted = exhaustedVotes(rounds)

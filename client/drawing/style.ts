@@ -72,7 +72,7 @@ const PICTURES = `
 [dir=rtl] .bar { transform: scaleX(-1) }
 .bar .track { fill: var(--line); fill-opacity: .3 }
 .bar .filled { fill: currentColor }
-.bar .gained { fill: var(--paper); fill-opacity: .55; stroke: currentColor }
+.bar .gained { fill: var(--paper); fill-opacity: .22; stroke: currentColor }
 .line-key { padding-inline-start: .5em; border-inline-start: 2px solid; font-size: .85em; line-height: 1.3;
   break-before: avoid }
 .seats { display: flex; flex-wrap: wrap; gap: .8em 1.6em; margin-block: 1.2em; font-size: .85em }

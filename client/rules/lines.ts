@@ -117,11 +117,10 @@ export function majoritiesOf(rule: QuestionRule): readonly Majority[] {
 
 /** Writes a share with its base, such as `at least 2/3 of the valid ballots`. */
 export function portionText(share: Share, base: BaseName, { rules: t, format }: RuleWords): string {
-  return t.portion({
-    isMore: share.comparison === 'more-than',
-    share: 2 * share.numerator === share.denominator ? t.half : format.fraction(share),
-    of: t.of[base],
-  })
+  const isMore = share.comparison === 'more-than'
+  const isHalf = 2 * share.numerator === share.denominator
+  if (isMore && isHalf) return t.moreThanHalf({ of: t.of[base] })
+  return t.portion({ isMore, share: isHalf ? t.half : format.fraction(share), of: t.of[base] })
 }
 
 /** Says what a base means under a kind of rule. Motions and lists have their own meaning of "valid". */

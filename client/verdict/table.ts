@@ -77,7 +77,10 @@ function entriesOf(question: DecidedVotes, words: VerdictWords): readonly Entry[
   const entries: Entry[] = []
   for (const [answer, row] of byVotes(answerRows(question))) {
     const isAbstention = rule.kind === 'motion' && answer !== rule.yes && answer !== rule.no
-    entries.push({ ...entryOf(row, answerMark(question, answer, words), isOfAll || !isAbstention), answer })
+    entries.push({
+      ...entryOf(row, answerMark(question, answer, row.sum, words), isOfAll || !isAbstention),
+      answer,
+    })
     for (const [candidate, own] of byVotes(candidateRows(question, row)))
       entries.push(entryOf(own, candidateMark(question, answer, candidate, words), false))
   }
@@ -102,6 +105,7 @@ function byVotes(rows: readonly ResultRow[]): readonly (readonly [number, Result
 function answerMark(
   { rule, verdict }: DecidedVotes,
   answer: number,
+  votes: bigint,
   { verdict: { marks } }: VerdictWords,
 ): Mark {
   const openTie =
@@ -114,9 +118,13 @@ function answerMark(
       return verdict.elected.includes(answer) ? { mark: marks.elected, isWinner: true } : others
     case 'lists':
       return { ...others, isWinner: verdict.lists[answer]!.seats > 0 }
-    case 'budget':
+    case 'budget': {
       if (verdict.funded.includes(answer)) return { mark: marks.funded, isWinner: true }
-      return verdict.undecided.includes(answer) ? { mark: marks.undecided, isWinner: false } : others
+      if (verdict.undecided.includes(answer)) return { mark: marks.undecided, isWinner: false }
+      const isTooCostly =
+        rule.kind === 'budget' && votes >= (rule.minimumVotes ?? 1) && rule.costs[answer]! > verdict.left
+      return isTooCostly ? { mark: marks.tooCostly, ...others } : others
+    }
     default:
       return UNMARKED
   }

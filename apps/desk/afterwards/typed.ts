@@ -129,9 +129,14 @@ function onlyLines({ drafts }: Typed): Required<Drafts> {
   return { first: linesAmong(drafts?.first), second: linesAmong(drafts?.second) }
 }
 
-/** Starts over, but keeps each person's lines. */
+/**
+ * Starts over, but keeps the lines. After totals were signed, the second person types theirs again, so that a
+ * correction is checked independently.
+ */
 export function restarted(typed: Typed, after: number | undefined): Typed {
-  return { version: 1, settled: {}, drafts: onlyLines(typed), isAgain: true, after }
+  const lines = onlyLines(typed)
+  const drafts = after === typed.after ? lines : { first: lines.first }
+  return { version: 1, settled: {}, drafts, isAgain: true, after }
 }
 
 /** Returns the numbers of the open rows, from fields without mistakes. */

@@ -83,7 +83,8 @@ function navigationOf({ texts, network, path }: Surroundings): Html {
 /** Draws a reminder if one of the clerk's keys has no backup copy. */
 function backupReminder({ texts, offices, path }: Surroundings): Html | undefined {
   if (path === 'backup' || offices.every(({ isBackedUp }) => isBackedUp)) return undefined
-  return reminder(withLink(texts.keys.nag, linkTo('backup'), texts.keys.nagLink))
+  const text = withLink(texts.keys.nag, linkTo('backup'), texts.keys.nagLink)
+  return html`<div class="unprinted">${reminder(text)}</div>`
 }
 
 /** Draws the notice that the network is unreachable. A script shows or hides it while the page is open. */

@@ -53,12 +53,18 @@ export async function statePaperCount(
   const count = await readBytesAs(file, PAPER_COUNT_BYTES_MAX, (bytes) =>
     readPaperCount(bytes, (line) => prompter.warn(`${file}: ${oneLine(line)}`)),
   )
-  return state(uuid, (record) => totalsFrom(file, count, record, prompter), options, prompter)
+  const totalsFor = async (record: ElectionRecord): Promise<ReadTotals> => {
+    const read = await totalsFrom(file, count, record, prompter)
+    if (revealsVotes(read.totals)) warn(prompter, (t) => t.revealingTotals)
+    return read
+  }
+  return state(uuid, totalsFor, options, prompter)
 }
 
 /**
  * Publishes a registrar's totals of the paper ballots. Does nothing if the registrar has already published
- * the same totals, unless the registrars have since agreed on different ones.
+ * the same totals, unless the registrars have since agreed on different ones. The caller must first warn the
+ * registrar if the totals reveal votes.
  */
 export function statePaperTotals(
   uuid: string,
@@ -119,7 +125,6 @@ function state(
         }),
         ...(totals.details?.numbers.some((piles) => piles.length > 0) ? [PUBLISHED] : []),
       ]
-      if (revealsVotes(totals)) warn(prompter, (t) => t.revealingTotals)
       if (!(await prompter.confirms(understood)))
         throw new OfficeError(
           'not-confirmed',

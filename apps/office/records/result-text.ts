@@ -12,7 +12,7 @@ import {
   type VotesTable,
 } from '../../../client/verdict/index.ts'
 import { partsText } from '../counting/parts-text.ts'
-import { indent, oneLine, pairs, table } from '../text.ts'
+import { count, indent, oneLine, pairs, table } from '../text.ts'
 
 /** Width of a bar, in characters. */
 const BAR_WIDTH = 20
@@ -58,7 +58,7 @@ function seatsText(groups: readonly SeatGroup[]): string {
   return pairs(
     groups.map(({ kind, name, seats }) => {
       const signs = SEAT_SIGNS[kind].repeat(Math.min(seats, DRAWN_SEATS_MAX))
-      return [seats > DRAWN_SEATS_MAX ? `${signs}…` : signs, `${name}: ${seats}`]
+      return [seats > DRAWN_SEATS_MAX ? `${signs}…` : signs, `${name}: ${count(seats, 'seat')}`]
     }),
   )
 }

@@ -94,6 +94,7 @@ describe('the explanation of a count', () => {
 
   it('has a chart with the transfers and the line of each round', () => {
     const { rounds, scale } = explained(runoff).find((part) => part.kind === 'rounds')!
+    assert.equal(rounds[1]!.bars[0]!.fate?.label, 'elected in round 2')
     assert.deepEqual([scale, rounds.map(({ line }) => line.votes)], [51, [51, 38]])
     assert.deepEqual(
       rounds[0]!.bars.map(({ fate }) => fate?.kind),

@@ -84,6 +84,7 @@ describe('paper rankings at the desk', () => {
       await send(browser, SIGN)
       assert.deepEqual(agreedTotals(recordOf(chain, election)), MAYOR_TOTALS)
       assert.match(await send(browser, { does: 'restart' }), />21-\n113\n-\n21-<\/textarea>/)
+      assert.match(await type('21-\n113\n-\n21-'), /the second person.*"><\/textarea>/s)
     }, NEWEST))
 
   it('come from a file, and are compared with another registrar’s before signing @long', () =>

@@ -188,6 +188,14 @@ describe('the verdict on a budget', () => {
     assert.equal(said(anElection({ ...BUDGET, minimumVotes: 8 }, [9, 8, 7])), 'Funded: Ada.')
   })
 
+  it('marks a project that has enough votes, but costs too much', () => {
+    const { rows } = viewOf(anElection(BUDGET, [9, 8, 0])).table!
+    assert.deepEqual(
+      rows.map(({ mark }) => mark),
+      ['funded', 'not enough money left', undefined, undefined],
+    )
+  })
+
   it('stops at an open tie only if the tie matters', () => {
     assert.deepEqual(
       viewOf(anElection(BUDGET, [9, 9, 7])).table!.rows.map(({ mark }) => mark),

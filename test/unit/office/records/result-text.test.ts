@@ -11,7 +11,7 @@ describe('a result in a terminal', () => {
     const text = resultText(decide(ruledFigures()))
     assert.match(text, /^Build it\?\n\n {2}The motion is carried\./)
     assert.match(text, /Yes +4 +exactly 2\/3 +█+\|·+\n +No +2 .*\n +Blank +1\n\n.*needed: 4\n.*against \(6\)/)
-    assert.match(text, /● +Ada: 1\n +\? +undecided: 1\n/)
+    assert.match(text, /● +Ada: 1 seat\n +\? +undecided: 1 seat\n/)
     assert.match(text, /Ada +3 .* elected\n +007 +2 .* tied\n/)
     assert.match(text, /\n {2}Right +5 .*\n {4}Di +4 +elected\n {4}Cy +1 +substitute 1\n/)
     assert.deepEqual(text.match(/Turnout: \d+ of \d+/g), ['Turnout: 7 of 10'])
@@ -36,8 +36,8 @@ describe('a result in a terminal', () => {
       } as const
       return resultText(decide({ ...ruledFigures(), result: [[0n, 7n, 0n]], rules: { questions: [rule] } }))
     }
-    assert.match(textOf(50), / ●{50} +Yes: 50\n/)
-    assert.match(textOf(51), / ●{50}… +Yes: 51\n/)
+    assert.match(textOf(50), / ●{50} +Yes: 50 seats\n/)
+    assert.match(textOf(51), / ●{50}… +Yes: 51 seats\n/)
   })
 
   it('says how many of the ballots count', () => {

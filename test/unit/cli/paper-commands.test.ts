@@ -284,7 +284,7 @@ describe('psephos election paper', () => {
       )
       const workbook = table.replace(/csv$/, 'xlsx')
       assert.equal((await run(['election', 'result', VOTERS_UUID, '--save', workbook])).exitCode, 0)
-      assert.deepEqual(unwrap(readList(readFileSync(workbook))).sheets[1]?.rows[1]?.cells.slice(1), [
+      assert.deepEqual(unwrap(readList(readFileSync(workbook))).sheets[0]?.rows[1]?.cells.slice(1), [
         'Yes',
         '1',
         '0',

@@ -1,7 +1,7 @@
 /** Draws the result that a recount found, and its votes beside the certified ones. */
 import { auditFigures, checkCompanion, type Figures, recordFigures } from '../../../../client/index.ts'
 import type { AuditReport } from '../../../../core/election/audit/index.ts'
-import { isNumbers } from '../../../../core/election/index.ts'
+import { type AnyQuestion, isNumbers } from '../../../../core/election/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
 import { type Child, element } from '../../parts/element.ts'
@@ -26,6 +26,7 @@ export function recountedVotes(words: Words, sources: Sources, isCertified: bool
   const { record } = sources
   const found = archiveFigures(sources)
   const certified = record && recordFigures(record)
+  const source = isCertified ? 'network' : 'archive'
   let shown = found
   if (certified !== undefined) shown = isCertified ? certified : { ...found, gap: 'unverified' }
   return [
@@ -33,8 +34,9 @@ export function recountedVotes(words: Words, sources: Sources, isCertified: bool
       section(
         texts.result,
         shown.gap === 'rules' && !isCertified && element('p', {}, texts.recount.companionMissing),
-        drawnLater(words, (drawer) => drawer.result(shown, isCertified ? 'network' : 'archive')),
-        exchangeIn(shown.questions) === undefined && drawnLater(words, (drawer) => drawer.turnout(shown)),
+        drawnLater(words, (drawer) => drawer.result(shown, source)),
+        exchangeIn(shown.questions) === undefined &&
+          drawnLater(words, (drawer) => drawer.turnout(shown, source)),
         shown.paper?.totals && element('p', {}, texts.paperUnchecked),
       ),
     certified?.result && section(texts.recount.comparison, ...comparisons(words, found, certified)),
@@ -47,16 +49,25 @@ function archiveFigures({ report, companion: file }: Sources): Figures {
   return auditFigures(report, companion)
 }
 
+/**
+ * Draws the certified votes under the certified names, because a forged file could swap the answers. Adds the
+ * recounted votes if the file has the same question.
+ */
 function comparisons(words: Words, found: Figures, certified: Figures): readonly Child[] {
   const { recount } = words.texts
-  const counts = [
-    [recount.recounted, found.result],
-    [recount.certified, certified.result],
-  ] as const
-  return found.questions.map((question, i) => {
-    const columns = counts.flatMap(([heading, result]) =>
-      result ? [{ heading, votes: result[i] ?? [] }] : [],
-    )
+  return certified.questions.map((question, i) => {
+    const inFile = found.questions[i]
+    const isSame = inFile !== undefined && labelsOf(inFile) === labelsOf(question)
+    const recounted = isSame ? found.result?.[i] : undefined
+    const columns = [
+      ...(recounted === undefined ? [] : [{ heading: recount.recounted, votes: recounted }]),
+      { heading: recount.certified, votes: certified.result?.[i] ?? [] },
+    ]
     return !isNumbers(question) && drawnLater(words, (drawer) => drawer.comparison(question, columns))
   })
+}
+
+/** Writes all that gives a row of votes its meaning. */
+function labelsOf(one: AnyQuestion): string {
+  return JSON.stringify([one.question, one.answers, isNumbers(one), 'blank' in one && one.blank === true])
 }

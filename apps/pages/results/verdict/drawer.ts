@@ -30,7 +30,7 @@ export interface Drawer {
   /** Draws each question with its verdict and its figures. */
   result(figures: Figures, source?: 'network' | 'archive'): Nodes
   /** Says how many people voted, and how many the quorum needs. */
-  turnout(figures: Figures): Nodes
+  turnout(figures: Figures, source?: 'network' | 'archive'): Nodes
   /** Says how a question will be counted and decided. */
   rule(question: AnyQuestion, rule?: QuestionRule): Nodes
   quorum(rules: Rules): Nodes
@@ -49,8 +49,8 @@ export async function loadDrawer({ language, format }: Pick<Words, 'language' | 
       views.set(figures, view)
       return view.questions.flatMap((one) => headed(one.question, drawQuestion(one)))
     },
-    turnout: (figures) => {
-      const view = views.get(figures) ?? resultView(decide(figures), words)
+    turnout: (figures, source) => {
+      const view = views.get(figures) ?? resultView(decide(figures, source), words)
       return nodesOf(paragraphs(view.turnout))
     },
     rule: (question, rule) =>

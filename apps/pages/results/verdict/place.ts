@@ -18,7 +18,9 @@ export function drawnLater(words: Words, fill: (drawer: Drawer) => Nodes): HTMLE
   const place = element('div', {}, element('p', { class: 'waiting' }, words.texts.asking))
   import('./drawer.ts')
     .then(async ({ loadDrawer }) => {
-      const drawer = await loadDrawer(words)
+      const made = await loadDrawer(words)
+      // All parts of a screen share the first drawer, so that they share its count.
+      const drawer = drawers.get(words.language) ?? made
       drawers.set(words.language, drawer)
       place.replaceChildren(...fill(drawer))
     })

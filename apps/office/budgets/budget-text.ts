@@ -2,6 +2,7 @@
 import { ENGLISH_VERDICTS } from '../../../client/verdict/index.ts'
 import { decimalText } from '../../../core/election/counting/index.ts'
 import { figuresTable } from '../counting/figures.ts'
+import { someOf } from '../counting/rankings.ts'
 import { shortNames } from '../short-names.ts'
 import { count, oneLine } from '../text.ts'
 import { hasPoints } from './ballots.ts'
@@ -41,6 +42,7 @@ export function budgetView(counted: BudgetCount): object {
     funding,
     minimumVotes: rule.minimumVotes,
     ballots: budget.voters,
+    blankLines: blankLines(counted),
     hasOnlyTotals: budget.ballots === undefined,
     currency: rule.currency,
     amount: rule.amount / CENTS,
@@ -122,6 +124,8 @@ function fileLines(counted: BudgetCount): readonly string[] {
   const differing = differences(counted)
   const comment = meta.get('comment')
   const lines = voters === undefined ? [] : [`${count(voters, 'ballot')}.`]
+  const blank = blankLines(counted)
+  if (blank.length > 0) lines.push(`Blank ballots among them: ${blank.length} (line ${someOf(blank)}).`)
   if (ballots === undefined) lines.push('The file has no single ballots, so its totals could not be checked.')
   if (differing?.length === 0) lines.push('The column "selected" of the file names the same projects.')
   else if (differing !== undefined)
@@ -131,6 +135,11 @@ function fileLines(counted: BudgetCount): readonly string[] {
   if (comment !== undefined)
     lines.push(`Comment in the file, which the count does not apply: ${comment.text}`)
   return lines
+}
+
+/** Returns the lines that count as blank ballots. A note in a spreadsheet looks the same. */
+function blankLines({ budget: { ballots = [], sections } }: BudgetCount): readonly number[] {
+  return ballots.flatMap(({ projects }, i) => (projects.length === 0 ? [sections.VOTES.rows[i]!.number] : []))
 }
 
 function resultOf({ budget, rule, withdrawn, verdict }: BudgetCount, project: number): string {

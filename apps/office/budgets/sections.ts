@@ -42,10 +42,31 @@ export function sectionsOf(text: string): Sections {
     else throw malformed('a Pabulib file consists of META, PROJECTS and VOTES, in this order', row.number)
   }
   const [meta = [], projects = [], votes = []] = parts
-  return {
+  const sections = {
     META: sectionOf('META', meta),
     PROJECTS: sectionOf('PROJECTS', projects),
     VOTES: sectionOf('VOTES', votes),
+  }
+  checkBallotLines(sections.VOTES.rows, text)
+  return sections
+}
+
+/** Refuses the slips of editing by hand that would add or lose a ballot unnoticed. */
+function checkBallotLines(rows: readonly Row[], text: string): void {
+  const lines = text.split(/\r\n?|\n/)
+  const isMarked = ({ cells }: Row): boolean => /^(?:#|\/\/)/.test(cells[0]!)
+  const comment = rows.every(isMarked) ? undefined : rows.find(isMarked)
+  if (comment !== undefined)
+    throw malformed('this seems to be a comment; remove the line, or its # or //', comment.number)
+  for (const { number, cells } of rows) {
+    const line = lines[number - 1] ?? ''
+    if (cells.length === 1 && !line.includes(';'))
+      throw malformed('a ballot needs ";" after voter_id; add it, or remove the line', number)
+    if (/^[^"]*; *" *(?:;[^"]*)?$/.test(line))
+      throw malformed(
+        'a quotation mark joins several lines; remove it, or write the cell on one line',
+        number,
+      )
   }
 }
 

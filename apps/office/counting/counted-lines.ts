@@ -11,7 +11,7 @@ export function isCountedLines(text: string): boolean {
 }
 
 /** Matches a ranking that goes on after a name such as "Plan #2" or "C#". */
-const HASH_IN_NAME = /^[^#*]+#(?:\d[^>:]*| ?)>/
+const HASH_IN_NAME = /^[^#*]+# ?(?:\d[^>:]*)?>/
 
 /** Reads such a text. A fault names the line. */
 export function countedLinesRankings(text: string, options: RankingOptions): Rankings {
@@ -22,8 +22,9 @@ export function countedLinesRankings(text: string, options: RankingOptions): Ran
   const lines = linesOf(text.replace(/[^\S\n]+/g, ' '))
   const ranksHash = lines.some((line) => HASH_IN_NAME.test(line.text))
   for (const line of lines) {
-    const [, parameter = '', value = ''] =
-      /^#\/([^:]*):([^#]*)/.exec(line.text)?.map((one) => one.trim()) ?? []
+    const hasHash = answers?.some((name) => name.includes('#')) ?? ranksHash
+    const [content, comment] = splitComment(line.text, hasHash)
+    const [, parameter = '', value = ''] = /^#\/([^:]*):(.*)/.exec(content)?.map((one) => one.trim()) ?? []
     if (/^candidates$/i.test(parameter)) answers = value.split(';').flatMap((name) => name.trim() || [])
     else if (/^number of seats$/i.test(parameter))
       seats = /^[1-9]\d?\d?$/.test(value) ? Number(value) : fault(`${lineText(line)} is no number of seats`)
@@ -31,12 +32,7 @@ export function countedLinesRankings(text: string, options: RankingOptions): Ran
       fault(`${lineText(line)} cannot be counted, because psephos puts unranked answers last`)
     else if (line.text.startsWith('#')) leftOut.push(lineText(line))
     else {
-      // A name such as "Plan #2" begins no comment.
-      const parts =
-        (answers?.some((name) => name.includes('#')) ?? ranksHash)
-          ? /^(.*\|\|)?(.*)$/s
-          : /^([^#]*\|\|)?([^#]*)(.*)$/s
-      const [, tags = '', ballot = '', comment = ''] = parts.exec(line.text)!
+      const [, tags = '', ballot = ''] = /^(.*\|\|)?(.*)$/s.exec(content)!
       if (tags + comment !== '') leftOut.push(lineText({ ...line, text: tags + comment }))
       if (ballot.includes('^')) fault(`${lineText(line)} has a weight; write a number of ballots, as in * 3`)
       const [count = '', before, after] = /^(\d{1,9}) ?:|\* ?(\d{1,9}) ?$/.exec(ballot) ?? []
@@ -52,4 +48,10 @@ export function countedLinesRankings(text: string, options: RankingOptions): Ran
     account: ['a line for each ranking, with its number of ballots', ...read.account],
     leftOut,
   }
+}
+
+/** Cuts off the comment at the end of a line. If names have a #, only one that stands alone begins it. */
+function splitComment(text: string, hasHash: boolean): readonly [string, string] {
+  const at = text.search(hasHash ? /(?<= )# (?=\p{L})/u : /(?!^)#/)
+  return at === -1 ? [text, ''] : [text.slice(0, at), text.slice(at)]
 }

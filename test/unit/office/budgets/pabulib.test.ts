@@ -68,6 +68,9 @@ describe('reading a Pabulib file', () => {
     ['a key twice', 'unit;Harbour', 'budget;5', /line 4: key "budget" is also on line 3/],
     ['an unknown project', '4;c', '4;d', /line 20: there is no project "d"/],
     ['a project twice on a ballot', '4;c', '4;c,c', /line 20: .* twice/],
+    ['a ballot without a semicolon', '4;c', '4,c', /line 20: a ballot needs ";"/],
+    ['a ballot that is commented out', '4;c', '#4;c', /line 20: .* comment/],
+    ['ditto marks that join ballots', '3;a\n4;c', '3;a;"\n4;c;"', /line 19: a quotation mark/],
     ['a missing ballot', '4;c', '', /line 8: num_votes is 4, but .* 3/],
     ['a wrong total', '30;2', '30;5', /line 14: votes is 5, but .* 2/],
     ['an unclear amount', '100.50', '100.500', /line 4: budget is "100.500"/],
@@ -79,6 +82,12 @@ describe('reading a Pabulib file', () => {
   ]
   for (const [fault, right, wrong, message] of faults)
     it(`refuses ${fault}`, () => assert.throws(() => read(TOWN.replace(right, wrong)), message))
+
+  it('names the lines that count as blank ballots, and writes them again', () => {
+    const counted = count(aFile('cost a;1', 'vote #1;a #2;'))
+    assert.match(budgetText(counted), /Blank ballots among them: 1 \(line 12\)/)
+    assert.equal(read(countedPabulib(counted)).voters, 2)
+  })
 
   it('adds up points, and places whose scores the file confirms', () => {
     assert.deepEqual(read(aFile('cost a;1 b;1', 'vote;points 1;b,a;7,1 2;a;2', 'cumulative')).totals, [3, 7])

@@ -95,6 +95,8 @@ describe('everyday spellings', () => {
   it('a # in a ranked name begins no comment', () => {
     for (const [text, answers] of [
       ['2: Plan #1 > Plan #2\n3: Plan #2', ['Plan #1', 'Plan #2']],
+      ['2: Plan # 1 > Plan # 2\n3: Plan # 2 # postal', ['Plan # 1', 'Plan # 2']],
+      ['#/Candidates: Plan #1; Plan #2\nPlan #1 > Plan #2 * 3', ['Plan #1', 'Plan #2']],
       ['2: C# > Go\n3: Go > C#', ['C#', 'Go']],
       ['2: Ann > Bob #17\n3: Bob # was Ann > Bob', ['Ann', 'Bob']],
     ] as const)

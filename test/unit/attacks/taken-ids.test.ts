@@ -39,7 +39,8 @@ closesAt: +300h
 function takeId(chain: TestChain, seen: Transaction | undefined, uuid?: string): void {
   assert.ok(seen?.kind === 'draft')
   const draft = { ...seen.draft, uuid: uuid ?? seen.draft.uuid, name: 'Demolition' }
-  const body = { kind: 'draft', draft, administrator: keyOf('administrator 2') } as const
+  const { signature: _, ...copied } = seen
+  const body = { ...copied, draft, administrator: keyOf('administrator 2') }
   extend(chain, [signed(chain.networkId, body, 'administrator 2')])
 }
 

@@ -95,20 +95,31 @@ function seatGroups(
   return groups.filter(({ seats }) => seats > 0)
 }
 
+/** Returns the turnout as a percentage. A share of the roll leaves out the `offRoll` voters on paper. */
+export function turnoutShare(
+  decision: Decision,
+  format: VerdictWords['format'],
+): { readonly share: string; readonly offRoll: bigint } {
+  const { roll, eligible = 0, voters } = decision.turnout
+  const needs = decision.rules?.quorum?.needs
+  const offRoll = eligible === roll ? decision.offRoll : 0n
+  return {
+    share: format.share(voters.sum - offRoll, eligible, typeof needs === 'object' ? [needs] : []),
+    offRoll,
+  }
+}
+
 function turnoutLines(decision: Decision, words: VerdictWords): readonly string[] {
   const { verdict: t, format } = words
   const { roll, eligible, voters } = decision.turnout
   if (eligible === undefined) return []
-  const needs = decision.rules?.quorum?.needs
-  const isStated = eligible !== roll
-  const offRoll = isStated ? 0n : decision.offRoll
-  const voted = voters.sum - offRoll
+  const { share, offRoll } = turnoutShare(decision, format)
   const lines = [
     t.turnout({
-      voted: format.number(voted),
+      voted: format.number(voters.sum - offRoll),
       eligible: format.number(eligible),
-      isStated,
-      share: format.share(voted, eligible, typeof needs === 'object' ? [needs] : []),
+      isStated: eligible !== roll,
+      share,
     }),
   ]
   const paper = (voters.paper ?? 0n) - offRoll

@@ -14,7 +14,7 @@ import { type Answer, linkTo, type Page, type Visit } from '../page.ts'
 import { problemHtml } from '../problem.ts'
 import { checkedFigures } from './journal.ts'
 import { recountDownload, recountFilesHtml } from './recount-files.ts'
-import { noticeText, resultHtml, resultTable } from './tables.ts'
+import { noticeText, oneLine, resultHtml, resultTable } from './tables.ts'
 
 export const pollResultPage: Page = { path: 'poll-result', show }
 
@@ -38,7 +38,7 @@ export function gapsOf(
     ...(otherDescriptions === undefined
       ? []
       : [t.otherDescriptions({ names: formatOf(texts).names(otherDescriptions) })]),
-  ]
+  ].map(oneLine)
 }
 
 async function show(visit: Visit): Promise<Answer> {

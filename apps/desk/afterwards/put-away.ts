@@ -47,19 +47,14 @@ export const putAwayPage: Page = electionPage({
 export const keptPage: Page = electionPage({
   path: 'kept',
   show: async (visit, election) => {
-    const { query, texts } = visit
+    const { query } = visit
     const record = election.reading.value?.record
     if (record?.result === undefined) return unknownElection(visit)
     const files = await keptFiles(visit, election)
     const day = isoTime(record.draft.closesAt).slice(0, 10)
     if (query.file === 'all')
       return {
-        content: zipWith(
-          texts.afterwards.putAway
-            .readMe({ election: record.draft.name, ended: formatOf(texts).time(record.draft.closesAt) })
-            .replaceAll('\n', '\r\n'),
-          files,
-        ),
+        content: zipWith((await readMeOf(visit, election, record)).replaceAll('\n', '\r\n'), files),
         type: 'application/zip',
         saveAs: `election-${day}.zip`,
       }
@@ -71,6 +66,18 @@ export const keptPage: Page = electionPage({
       : { content: piecesOf(content), type: 'text/html; charset=utf-8', policy: REPORT_POLICY }
   },
 })
+
+/** Describes the files of the zip. If the recount has found a fault, names the fault instead. */
+async function readMeOf(
+  { texts }: Visit,
+  { folder }: ElectionVisit,
+  { draft }: ElectionRecord,
+): Promise<string> {
+  const { result, putAway } = texts.afterwards
+  const problem = (await afterwardsFile(folder).read()).record?.problem
+  if (problem !== undefined) return [result.isNotSound, result.isNotSoundStory, problem].join('\n\n')
+  return putAway.readMe({ election: draft.name, ended: formatOf(texts).time(draft.closesAt) })
+}
 
 /**
  * The content security policy that a report is served with. The report also embeds its own, stricter policy,
@@ -167,7 +174,7 @@ async function keeping(
   }
   const isArchived = after.archivedAt !== undefined
   return stack([
-    paragraph(t.keepStory),
+    after.record?.problem === undefined ? paragraph(t.keepStory) : recordHtml(visit, uuid, record, after),
     list([...KEPT.map(row), withDetailBelow(link('keys', t.keys), t.keysStory)], 'rows'),
     zipped.length < files.length && panel(t.tooLarge),
     paragraph(linkButton(linkTo('kept', { election: uuid, file: 'all' }), t.saveAll)),

@@ -14,6 +14,7 @@ import {
   decide,
   type ResultView,
   resultView,
+  turnoutShare,
   type VotesTable,
 } from '../../../client/verdict/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
@@ -40,7 +41,7 @@ export async function resultHtml(texts: Texts, figures: Figures): Promise<Html> 
 }
 
 /** Removes direction marks and line breaks, so that a name cannot pose as another line of the result. */
-function oneLine(text: string): string {
+export function oneLine(text: string): string {
   return text.replace(/\p{Bidi_Control}/gu, '').replace(/[\n\v\f\r\x85\u2028\u2029]+/g, ' ')
 }
 
@@ -88,8 +89,9 @@ export async function resultTable(
     ])
   })
   const { eligible = 0 } = turnout
-  const needs = decision.rules?.quorum?.needs
-  const share = formatOf(texts).share(turnout.voters.sum, eligible, typeof needs === 'object' ? [needs] : [])
+  const { share, offRoll } = turnoutShare(decision, formatOf(texts))
+  // With voters who are not on the roll, the share does not follow from the rows above it.
+  const sentences = offRoll > 0n ? [...view.turnout, ...notes] : notes
   return workbook(
     [t.question, t.answer, t.electronic, t.paper, t.sum],
     [
@@ -97,7 +99,7 @@ export async function resultTable(
       ...peopleOf(texts, turnout).map(([name, amounts]) => ['', name, ...cells(amounts)]),
       ['', t.voters, '', '', eligible],
       ['', t.turnout, '', '', share],
-      ...notes.map((note) => [note, '', '', '', '']),
+      ...sentences.map((sentence) => [sentence, '', '', '', '']),
     ],
     decision.isTallied
       ? resultSheet(t.title, figures, { ...view, turnout: [...view.turnout, ...notes] })

@@ -227,6 +227,12 @@ describe('the result at the desk', () => {
       await writeFile(file, JSON.stringify(unsound))
       assert.match((await browser.open(place)).text, /does not prove this result.*T9 &lt;b&gt;/s)
       assert.match((await browser.open(place)).text, /has failed a check.*<textarea.*has failed a check/s)
+      const zip = await browser.open(`kept?election=${election}&file=all`)
+      const readMe = Buffer.from(unzipSync(zip.bytes)['README.txt']!).toString()
+      for (const text of [readMe, (await browser.open(`put-away?election=${election}`)).text]) {
+        assert.match(text, /does not prove this result/)
+        assert.doesNotMatch(text, /These files prove the result/)
+      }
       const corrected = { ballots: 2, counts: [[0n, 2n, 0n]] }
       extend(chain, [aPaperCount(chain, election, 'registrar 1', corrected, 2)])
       browser = await scene.restart()

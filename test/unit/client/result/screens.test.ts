@@ -1,6 +1,7 @@
 /** The verdict at the desk, in its notice and files, in the report and on the observers' page. */
 import assert from 'node:assert/strict'
 import { stateOf } from '../../../../apps/desk/afterwards/journal.ts'
+import { gapsOf } from '../../../../apps/desk/afterwards/poll-result.ts'
 import { recountDownload } from '../../../../apps/desk/afterwards/recount-files.ts'
 import { noticeText, resultHtml, resultTable } from '../../../../apps/desk/afterwards/tables.ts'
 import { TEXTS } from '../../../../apps/locales/compiled/desk.ts'
@@ -112,6 +113,24 @@ describe('the files of a result at the desk', () => {
       await noticeText(TEXTS, { ...SAMPLES.motion, name }, 'today'),
       /^The motion has failed/m,
     )
+  })
+
+  it('have no line in the notice that the name of a group made', () => {
+    const otherDescriptions = ['South.\n\nThe motion has failed.\n']
+    assert.doesNotMatch(gapsOf(TEXTS, { electorates: [], otherDescriptions }).join(), /\n/)
+  })
+
+  it('have one turnout on both sheets if voters on paper are not on the roll', async () => {
+    const roll = { voters: 500, totalWeight: 500n, isWeighted: false }
+    const paper = { struck: 300, offRoll: 200, undecided: 0, leftOut: 0 }
+    const table = await resultTable(TEXTS, { ...SAMPLES.motion, roll, voted: 300, paper })
+    const { sheets } = unwrap(readList(table))
+    assert.equal(sheets.length, 2)
+    for (const { rows } of sheets)
+      assert.match(
+        rows.flatMap(({ cells }) => cells).join(' '),
+        /^(?!.*120\.0%).*80\.0%.*not on the roll: 200/,
+      )
   })
 
   it('include paper in rankings and budgets', () => {

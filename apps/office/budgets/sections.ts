@@ -5,7 +5,7 @@
 import { csvLine } from '../../../core/base/index.ts'
 import { OfficeError, orFail } from '../error.ts'
 import { readDelimited } from '../reading/delimited.ts'
-import type { Row } from '../reading/table.ts'
+import { commentedRows, type Row } from '../reading/table.ts'
 import { NUMBER_MAX } from './limits.ts'
 
 const SECTIONS = ['META', 'PROJECTS', 'VOTES'] as const
@@ -33,7 +33,7 @@ export interface Cell {
 
 /** Splits a text into its sections. Throws an `OfficeError` if a line or a cell belongs to none of them. */
 export function sectionsOf(text: string): Sections {
-  const rows = orFail(readDelimited(`sep=;\n${text}`)).map((row) => ({ ...row, number: row.number - 1 }))
+  const rows = orFail(readDelimited(text, ';'))
   const parts: Row[][] = []
   for (const row of rows) {
     const title = SECTIONS.find((name) => row.cells.length === 1 && row.cells[0]!.toUpperCase() === name)
@@ -42,6 +42,9 @@ export function sectionsOf(text: string): Sections {
     else throw malformed('a Pabulib file consists of META, PROJECTS and VOTES, in this order', row.number)
   }
   const [meta = [], projects = [], votes = []] = parts
+  const [comment] = [projects, votes].flatMap((part) => commentedRows(part.slice(1)))
+  if (comment !== undefined)
+    throw malformed('this seems to be a comment; remove the line, or its # or //', comment.number)
   const sections = {
     META: sectionOf('META', meta),
     PROJECTS: sectionOf('PROJECTS', projects),
@@ -51,23 +54,12 @@ export function sectionsOf(text: string): Sections {
   return sections
 }
 
-/** Refuses the slips of editing by hand that would add or lose a ballot unnoticed. */
+/** Refuses a line without a semicolon, because it would count as a blank ballot. */
 function checkBallotLines(rows: readonly Row[], text: string): void {
   const lines = text.split(/\r\n?|\n/)
-  const isMarked = ({ cells }: Row): boolean => /^(?:#|\/\/)/.test(cells[0]!)
-  const comment = rows.every(isMarked) ? undefined : rows.find(isMarked)
-  if (comment !== undefined)
-    throw malformed('this seems to be a comment; remove the line, or its # or //', comment.number)
-  for (const { number, cells } of rows) {
-    const line = lines[number - 1] ?? ''
-    if (cells.length === 1 && !line.includes(';'))
-      throw malformed('a ballot needs ";" after voter_id; add it, or remove the line', number)
-    if (/^[^"]*; *" *(?:;[^"]*)?$/.test(line))
-      throw malformed(
-        'a quotation mark joins several lines; remove it, or write the cell on one line',
-        number,
-      )
-  }
+  const bare = rows.find(({ number, cells }) => cells.length === 1 && !lines[number - 1]?.includes(';'))
+  if (bare !== undefined)
+    throw malformed('a ballot needs ";" after voter_id; add it, or remove the line', bare.number)
 }
 
 function sectionOf(name: SectionName, [head, ...rows]: readonly Row[]): Section {

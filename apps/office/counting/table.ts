@@ -7,7 +7,7 @@
  */
 import { kindOf } from '../reading/headings.ts'
 import type { List } from '../reading/read.ts'
-import type { Row, Sheet } from '../reading/table.ts'
+import { commentedRows, type Row, type Sheet } from '../reading/table.ts'
 import { count } from '../text.ts'
 import { byAnswer } from './by-answer.ts'
 import { byPlace, placeColumns, unclearCopies } from './by-place.ts'
@@ -67,6 +67,7 @@ export function tableRankings(list: List, options: RankingOptions, text: string 
       ...emptyRows(all.slice(all.indexOf(table.rows[0]!) - Number(table.hasHeading))),
       ...emptyEnd(text),
       ...possibleNotes(table.rows, used),
+      ...(used.some(({ at }) => at === 0) ? [] : possibleComments(table.rows)),
       ...others.flatMap((column) => repeatedVoters(column, table.rows)),
     ],
     isDoubtful: read.isDoubtful === true || remarks.length > 0,
@@ -178,6 +179,13 @@ function possibleNotes(rows: readonly Row[], used: readonly Column[]): readonly 
   return notes.length === 0
     ? []
     : [`counted as blank ballots: ${someOf(notes)}. Delete a line that is a note`]
+}
+
+/** Warns of rows that someone may have tried to take out of the count. */
+function possibleComments(rows: readonly Row[]): readonly string[] {
+  const marked = commentedRows(rows).map(rowText)
+  if (marked.length === 0) return []
+  return [`counted despite # or //: ${someOf(marked)}. Delete a line that must not count`]
 }
 
 /** Warns if a column of addresses, names or ids has the same voter in several rows. */

@@ -1,6 +1,7 @@
 /** Names the columns that letters leave out, and the voters whose letters may not arrive. */
 import { type Message, someOf } from '../message.ts'
 import { HOUSE_NUMBER_MARK, kindOf } from '../reading/headings.ts'
+import { isDitto } from '../reading/table.ts'
 import type { PrivateCredential } from '../voters/credentials-file.ts'
 import { type AddressColumns, type AddressPart, columnsFor } from './address.ts'
 
@@ -54,6 +55,7 @@ function gapIn(address: AddressColumns, cells: Readonly<Record<string, string>>)
   const text = (...parts: readonly AddressPart[]): string =>
     parts.map((part) => (columns.has(part) ? (cells[columns.get(part)!] ?? '') : '')).join('')
   if (!/[\p{L}\p{N}]/u.test(text(...columns.keys()))) return 'missing'
+  if ([...columns.keys()].some((part) => isDitto(text(part)))) return 'incomplete'
   const lacks = (part: AddressPart): boolean =>
     (address.has(part) || columns.has(part)) && text(part) === '' && !/[,\n]/.test(text('whole'))
   if (text('whole', 'street', 'box') === '' || lacks('city') || lacks('postcode')) return 'incomplete'

@@ -10,9 +10,8 @@ export class QuotedLines {
   /** Maps a number of columns to the number of rows with that many columns. */
   readonly #widths = new Map<number, number>()
   /**
-   * Maps a column count to the first quoted cell that contains a whole line with that many columns. If text
-   * follows a cell's closing quotation mark, the cell is stored under the key `Infinity`, so that it always
-   * causes an error.
+   * Maps a column count to the first quoted cell that contains a whole line with that many columns. A cell
+   * between stray quotation marks is stored under the key `Infinity`, so that it always causes an error.
    */
   readonly #cells = new Map<number, { readonly from: number; readonly to: number }>()
 
@@ -29,10 +28,18 @@ export class QuotedLines {
     const widthOf = (line: string): number =>
       this.#separator !== undefined && line.includes('@') ? line.split(this.#separator).length : 1
     const whole = lines.slice(1, -1).filter((line) => line.trim() !== '')
-    const widths = hasTextAfterMark ? [Number.POSITIVE_INFINITY] : whole.map(widthOf)
+    const isStray = hasTextAfterMark || this.#isBetweenDittos(lines[0]!, lines.at(-1)!)
+    const widths = isStray ? [Number.POSITIVE_INFINITY] : whole.map(widthOf)
     for (const width of widths)
       if (!this.#cells.has(width)) this.#cells.set(width, { from, to: from + lines.length - 1 })
     return lines.length - 1
+  }
+
+  /** Whether the marks before a cell's first line and after its last one each stand alone in a column. */
+  #isBetweenDittos(first: string, last: string): boolean {
+    if (this.#separator === undefined || !/[\p{L}\p{N}]/u.test(first + last)) return false
+    const besideMarks = first.split(this.#separator)[0]! + last.split(this.#separator).at(-1)!
+    return besideMarks.trim() === ''
   }
 
   addRow(width: number): void {

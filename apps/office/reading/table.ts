@@ -17,6 +17,17 @@ export interface Sheet {
   readonly rows: readonly Row[]
 }
 
+/** Returns the rows that begin with # or //. If all do, it is part of their ids, and none is returned. */
+export function commentedRows(rows: readonly Row[]): readonly Row[] {
+  const marked = rows.filter(({ cells }) => /^(?:#|\/\/)/.test(cells[0] ?? ''))
+  return marked.length === rows.length ? [] : marked
+}
+
+/** Whether a cell only says "the same as above". */
+export function isDitto(cell: string): boolean {
+  return /^-? ?(?:["“”„〃]|''|ditto|dito|dto|[ií]dem|same(?: as above)?|то же|同上)\.? ?-?$/i.test(cell)
+}
+
 /** The error that is thrown if a sheet has too many rows, columns or cells, or too much text. */
 export class TooManyCells extends Error {}
 

@@ -5,21 +5,25 @@ import { addressIn, addressKey } from '../mail/addresses.ts'
 import { type Message, someOf } from '../message.ts'
 import { type ColumnKind, headingKey, kindOf } from '../reading/headings.ts'
 import { asciiDigits } from '../reading/numbers.ts'
+import { commentedRows } from '../reading/table.ts'
 import { nameKey } from './names.ts'
 import type { VoterList } from './voter-list.ts'
 
-/** Returns warnings about numbers and e-mail addresses on several lines, and about broken e-mail addresses. */
+/** Returns warnings about repeated numbers, repeated or broken e-mail addresses, and commented lines. */
 export function doubtsOf(list: VoterList): readonly Message[] {
   const emails = columnsOf(list, 'email')
   const broken = emails.flatMap((cells) =>
     cells.flatMap((text, i) => (text === '' || addressIn(text) ? [] : [{ text, lines: [list.lines[i]!] }])),
   )
+  const voterLines = new Set(list.lines)
+  const rows = list.layout.sheet.rows.filter(({ number }) => voterLines.has(number))
   const found = {
     sameNumber: columnsOf(list, 'id').flatMap((cells) => repeated(list, cells, numberKey)),
     sameEmail: emails.flatMap((cells) => repeated(list, cells, (cell) => addressKey(addressIn(cell) ?? ''))),
     brokenEmail: broken,
+    commented: commentedRows(rows).map(({ number, cells }) => ({ text: cells[0]!, lines: [number] })),
   }
-  return (['sameNumber', 'sameEmail', 'brokenEmail'] as const)
+  return (['sameNumber', 'sameEmail', 'brokenEmail', 'commented'] as const)
     .filter((kind) => found[kind].length > 0)
     .map((kind) => (t) => {
       const place = ({ text, lines }: Place): string =>

@@ -71,6 +71,7 @@ describe('reading a Pabulib file', () => {
     ['a ballot without a semicolon', '4;c', '4,c', /line 20: a ballot needs ";"/],
     ['a ballot that is commented out', '4;c', '#4;c', /line 20: .* comment/],
     ['ditto marks that join ballots', '3;a\n4;c', '3;a;"\n4;c;"', /line 19: a quotation mark/],
+    ['a project that is commented out', '\nc;', '\n#c;', /line 12: .* comment/],
     ['a missing ballot', '4;c', '', /line 8: num_votes is 4, but .* 3/],
     ['a wrong total', '30;2', '30;5', /line 14: votes is 5, but .* 2/],
     ['an unclear amount', '100.50', '100.500', /line 4: budget is "100.500"/],

@@ -103,6 +103,21 @@ describe('everyday spellings', () => {
       assert.deepEqual(orFail(readRankings(utf8(text))).answers, answers)
   })
 
+  it('a line that is commented out causes a warning, unless all ids have a #', () => {
+    const warnings = (first: string) =>
+      orFail(readRankings(utf8(`id,Ann,Bob\n${first},1,2\n#2,2,1`))).warnings
+    assert.match(warnings('1')!.join(), /counted despite # or \/\/: line 3/)
+    assert.deepEqual(warnings('#1'), [])
+    const doubts = (first: string) => doubtsOf(orFail(readVoterList(utf8(`id,name\n${first},Pia\n#2,Bo`))))
+    assert.deepEqual([doubts('1').length, doubts('#1').length], [1, 0])
+  })
+
+  it('a ditto mark is no city', () => {
+    const doubts = (city: string) =>
+      postalDoubtsOf(orFail(readVoterList(utf8(`Name,Street,City\nPia,1 Elm St,${city}`)))).length
+    assert.deepEqual(['Rye', '""'.repeat(2), 'ditto', '〃'].map(doubts), [0, 1, 1, 1])
+  })
+
   it('an answer keeps its spelling as a key', () => {
     assert.deepEqual(orFail(readStructured(utf8('costs: {1.10: 5, True: 4}'))), {
       costs: { '1.10': '5', True: '4' },

@@ -15,10 +15,9 @@ import {
   roleText,
   thresholdText,
   trusteeViews,
-  turnoutOf,
   waitingText,
 } from '../../../client/index.ts'
-import { type Decision, decide } from '../../../client/verdict/index.ts'
+import { type Decision, decide, ENGLISH_VERDICTS, turnoutShare } from '../../../client/verdict/index.ts'
 import { isoTime, toHex } from '../../../core/base/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
 import { splitDescription } from '../../../core/election/rules/index.ts'
@@ -33,12 +32,14 @@ import { resultFields, verdictLines } from './result-text.ts'
 import { tieLines } from './ties.ts'
 
 /** Says how many voters have voted, and how many electronic ballots count. */
-function turnout(record: ElectionRecord): string {
+function turnout(record: ElectionRecord, decision: Decision): string {
   if (exchangeIn(record.draft.questions) !== undefined) return ballotsText(record)
-  const { eligible = 0, voters } = turnoutOf(recordFigures(record))
+  const { eligible = 0, voters } = decision.turnout
+  const { offRoll } = turnoutShare(decision, ENGLISH_VERDICTS.format)
   const { electronic, paper = 0n, sum } = voters
-  const ways = paper > 0n ? `: ${paper} on paper, and ${electronic} electronically` : ''
-  return `${sum} of ${eligible} voters voted${ways}. ${ballotsText(record)}`
+  const ways = paper > offRoll ? `: ${paper - offRoll} on paper, and ${electronic} electronically` : ''
+  const further = offRoll > 0n ? [ENGLISH_VERDICTS.verdict.offRoll({ voters: String(offRoll) })] : []
+  return [`${sum - offRoll} of ${eligible} voters voted${ways}.`, ...further, ballotsText(record)].join(' ')
 }
 
 /** Says how many electronic ballots were cast, and why some of them do not count. */
@@ -129,6 +130,7 @@ export function electionText(
   const isMade = draft.trustees.length > 0 && ceremony.step === 'done'
   const custody = custodyOf(read, genesis)
   const { dangers, facts } = custodyLines(custody)
+  const decision = decide(recordFigures(record))
   const rows: readonly (readonly [string, string | undefined])[] = [
     ['uuid', draft.uuid],
     ['name', draft.name],
@@ -141,7 +143,7 @@ export function electionText(
     ['key', `${thresholdText(read, genesis)} can decrypt ${custody.alone.length > 0 ? 'alone' : 'together'}`],
     ['registrars', `${registrars} (${draft.registrarThreshold} must sign)`],
     ['roll', roll ? `${roll.voters} voters, total weight ${roll.totalWeight}` : pendingRolls(record)],
-    ['ballots', turnout(record)],
+    ['ballots', turnout(record, decision)],
     ['paper', paperText(record)],
     ['certified', `at height ${height}, ${localTime(time)}`],
   ]
@@ -150,7 +152,7 @@ export function electionText(
     roleText(read, i),
     partText(read, i),
   ])
-  const questions = questionsText(draft.uuid, decide(recordFigures(record)))
+  const questions = questionsText(draft.uuid, decision)
   const people = table([['trustee', 'role', 'what it has published'], ...trustees])
   const known = rows.flatMap(([name, value]) => (value === undefined ? [] : [[name, value] as const]))
   const before =

@@ -10,7 +10,6 @@ import {
   isPaperMissing,
   pollFigures,
   recordFigures,
-  turnoutOf,
 } from '../../../client/index.ts'
 import { element, foreign } from '../parts/element.ts'
 import type { Screen } from '../parts/frame.ts'
@@ -28,14 +27,15 @@ export function pollScreen(words: Words, poll: CertifiedPoll, genesis: Certified
   const sum = pollFigures(poll)
   const missing = electorates.filter((one) => one.result === undefined || isPaperMissing(one))
   const rows = electorates.map(({ name, read }) => {
-    const { draft, phase, roll, board } = read.record
+    const { draft, phase, roll, board, voted, paper } = read.record
+    const votedOnRoll = voted + (paper?.struck ?? 0)
     const isKnown = roll !== undefined && board !== undefined
     return [
       element('a', { href: `#${draft.uuid}` }, foreign(name)),
       texts.phases[phase],
       isKnown
         ? texts.numberOf({
-            number: format.number(turnoutOf(recordFigures(read.record)).voters.sum),
+            number: format.number(votedOnRoll),
             all: format.number(roll.voters),
           })
         : '',

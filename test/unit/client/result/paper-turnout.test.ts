@@ -1,0 +1,71 @@
+/** Each number of a turnout counts the voters that its label names. */
+import assert from 'node:assert/strict'
+import { TEXTS as texts } from '../../../../apps/locales/compiled/results.ts'
+import { foundersOf } from '../../../../apps/office/names.ts'
+import { electionText } from '../../../../apps/office/records/election-text.ts'
+import { resultSections } from '../../../../apps/office/report/result.ts'
+import { pollScreen } from '../../../../apps/pages/results/poll.ts'
+import { ENGLISH_CUSTODY } from '../../../../client/custody/index.ts'
+import { createFormat } from '../../../../client/format/index.ts'
+import type { CertifiedElection, CertifiedGenesis } from '../../../../client/index.ts'
+import { electionCeremony } from '../../../../core/ledger/index.ts'
+import { SAMPLES } from '../../../support/client/sample-results.ts'
+import {
+  aChain,
+  aDraft,
+  aPreparation,
+  aRoll,
+  extend,
+  recordOf,
+} from '../../../support/ledger/ledger-builders.ts'
+
+describe('the turnout with voters on paper', () => {
+  let read: CertifiedElection
+  let genesis: CertifiedGenesis
+  before(() => {
+    const chain = aChain()
+    const { uuid, opensAt } = aDraft()
+    const { draft, keys, chunks, signatures } = aPreparation(chain.networkId, aDraft(), aRoll(3))
+    extend(chain, [draft, ...keys, ...chunks, ...signatures.slice(0, aDraft().registrarThreshold)])
+    extend(chain, [], opensAt)
+    const root = new Uint8Array(32)
+    const paper = { strikesRoot: root, lists: [], named: 1, struck: 1, withdrawn: 0, leftOut: 0, totals: [] }
+    const tickets = {
+      entriesRoot: root,
+      lists: [],
+      named: 4,
+      waiting: 0,
+      absent: 4,
+      opened: 0,
+      batches: 0,
+      open: [],
+    }
+    const record = { ...recordOf(chain, uuid), voted: 1, ballots: 1, paper, tickets }
+    read = { record, ceremony: electionCeremony(chain.state, uuid)!, height: 2, time: opensAt }
+    genesis = foundersOf(chain)
+  })
+
+  it('names those who are not on the roll apart in a terminal', () => {
+    assert.match(electionText(read, genesis), /2 of 3 voters voted: 1 on paper, and 1 .*not on the roll: 4\./)
+  })
+
+  it('leaves them out of an electorate’s share of its roll', () => {
+    const words = { language: 'en', texts, format: createFormat('en'), custody: ENGLISH_CUSTODY } as const
+    const poll = { id: '', name: 'Bridge', electorates: [{ name: 'North', read }], isComplete: false }
+    const shown: unknown[] = []
+    const node = { setAttribute: () => {}, append: (...children: unknown[]) => shown.push(...children) }
+    Object.assign(globalThis, { document: { createElement: () => node }, location: { search: '' } })
+    try {
+      pollScreen(words, poll, genesis)
+    } finally {
+      for (const name of ['document', 'location']) Reflect.deleteProperty(globalThis, name)
+    }
+    assert.ok(shown.includes('2 of 3'))
+  })
+
+  it('says in a report that the weight is that of the electronic voters', () => {
+    const roll = { voters: 500, totalWeight: 900n, isWeighted: true }
+    const { turnout } = resultSections({ ...SAMPLES.budget, roll, votedWeight: 300n })
+    assert.match(turnout.text, /Weight of those who voted electronically<\/th><td>300</)
+  })
+})

@@ -66,7 +66,8 @@ export function tableRankings(list: List, options: RankingOptions, text: string 
       ...(read.warnings ?? []),
       ...emptyRows(all.slice(all.indexOf(table.rows[0]!) - Number(table.hasHeading))),
       ...emptyEnd(text),
-      ...possibleNotes(table.rows, used),
+      ...blankRows(table.rows, used, isOwn),
+      ...joinedRows(table.rows),
       ...(used.some(({ at }) => at === 0) ? [] : possibleComments(table.rows)),
       ...others.flatMap((column) => repeatedVoters(column, table.rows)),
     ],
@@ -147,9 +148,8 @@ function refuseSums({ rows }: Table, { answers }: RankingOptions): void {
 /** Warns of empty rows between ballots. They can be blank ballots, which change the quota. */
 function emptyRows(rows: readonly Row[]): readonly string[] {
   const gaps = rows.slice(1).flatMap((next, i) => {
-    const { number, cells } = rows[i]!
-    if (next.number === number + 1) return []
-    const from = number + cells.join().split('\n').length
+    const { number, lineCount = 1 } = rows[i]!
+    const from = number + lineCount
     return from < next.number ? { from, size: next.number - from } : []
   })
   const empty = gaps.reduce((sum, { size }) => sum + size, 0)
@@ -171,14 +171,26 @@ function emptyEnd(text: string): readonly string[] {
   return empty === 0 ? [] : [`not counted: ${count(empty, 'empty row')} after the last ballot. ${AS_BLANK}`]
 }
 
-/** Warns of rows that have a text only outside the ballot's columns. They can be notes. */
-function possibleNotes(rows: readonly Row[], used: readonly Column[]): readonly string[] {
-  const isNote = ({ cells }: Row): boolean =>
-    used.every(({ at }) => !cells[at]) && cells.some((cell) => /[^\d\s/.:-]/.test(cell))
-  const notes = rows.filter(isNote).map(rowText)
-  return notes.length === 0
-    ? []
-    : [`counted as blank ballots: ${someOf(notes)}. Delete a line that is a note`]
+/** Warns of rows with a text only outside the ballot's columns. They can be notes, or lack separators. */
+function blankRows(rows: readonly Row[], used: readonly Column[], isOwn: boolean): readonly string[] {
+  const meantBlank = isOwn ? /^(?:-|\d+)$/ : /^-$/
+  const blank = rows
+    .filter(({ cells }) => used.every(({ at }) => !cells[at]) && !meantBlank.test(cells.join('')))
+    .map(rowText)
+  if (blank.length === 0) return []
+  return [
+    `counted as blank ballots: ${someOf(blank)}. Delete a line that is a note, or add missing separators`,
+  ]
+}
+
+/** Warns of rows with several lines. Two stray quotation marks can have joined ballots. */
+function joinedRows(rows: readonly Row[]): readonly string[] {
+  const joined = rows.filter(({ lineCount = 1 }) => lineCount > 1)
+  if (joined.length === 0) return []
+  return [
+    `a ballot with several lines begins on line ${someOf(joined.map(({ number }) => number))}. ` +
+      'If these lines are several ballots, remove the quotation marks that join them',
+  ]
 }
 
 /** Warns of rows that someone may have tried to take out of the count. */

@@ -108,7 +108,7 @@ function split(
       // Text can follow the closing quotation mark, as in the name `"Mimi" Rot`.
       const rest = endOfCell(text, at, separator)
       const hasRest = text.slice(at, rest).trim() !== ''
-      if (cell.length <= CELL_LENGTH_MAX) line += quoted.addCell(cell, line, hasRest)
+      if (cell.length <= CELL_LENGTH_MAX) line += quoted.addCell(cell, line, cells.length, hasRest)
       if (hasRest) cell = text.slice(start, rest)
       at = rest
     } else {
@@ -126,8 +126,9 @@ function split(
     }
     if (cells.length > 1 || cells[0] !== '') quoted.addRow(cells.length)
     while (cells.at(-1) === '') cells.pop()
+    const span = line > startedOn ? { lineCount: line - startedOn + 1 } : undefined
     // Copy the array of cells, because an array that grew by `push` reserves more memory than it needs.
-    if (cells.length > 0) rows.push({ number: startedOn, cells: cells.slice() })
+    if (cells.length > 0) rows.push({ number: startedOn, cells: cells.slice(), ...span })
     if (rows.length > ROWS_MAX) return refuse('csv-malformed', `there are more than ${ROWS_MAX} lines`)
     cells = []
     if (text[at] === '\r' && text[at + 1] === '\n') at++

@@ -4,6 +4,11 @@
  * later row has the closing one, all rows between them become one cell.
  */
 
+interface Span {
+  readonly from: number
+  readonly to: number
+}
+
 /** Records the quoted cells of a CSV text, and how many columns each row has. */
 export class QuotedLines {
   readonly #separator: string | undefined
@@ -13,14 +18,17 @@ export class QuotedLines {
    * Maps a column count to the first quoted cell that contains a whole line with that many columns. A cell
    * between stray quotation marks is stored under the key `Infinity`, so that it always causes an error.
    */
-  readonly #cells = new Map<number, { readonly from: number; readonly to: number }>()
+  readonly #cells = new Map<number, Span>()
+  /** A cell of this row that may lie between ditto marks in two columns. These change the row's width. */
+  #doubtful: Span | undefined
+  #previousWidth: number = 0
 
   constructor(separator: string | undefined) {
     this.#separator = separator
   }
 
   /** Records a quoted cell that begins on line `from`, and returns the number of line breaks in the cell. */
-  addCell(cell: string, from: number, hasTextAfterMark: boolean): number {
+  addCell(cell: string, from: number, column: number, hasTextAfterMark: boolean): number {
     if (!/[\r\n]/.test(cell)) return 0
     const lines = cell.split(/\r\n?|\n/)
     // Count columns only in lines with an e-mail address. Any other line may be part of a postal address,
@@ -28,21 +36,31 @@ export class QuotedLines {
     const widthOf = (line: string): number =>
       this.#separator !== undefined && line.includes('@') ? line.split(this.#separator).length : 1
     const whole = lines.slice(1, -1).filter((line) => line.trim() !== '')
-    const isStray = hasTextAfterMark || this.#isBetweenDittos(lines[0]!, lines.at(-1)!)
+    const span = { from, to: from + lines.length - 1 }
+    const dittoColumn = this.#dittoColumn(lines[0]!, lines.at(-1)!)
+    if (dittoColumn !== undefined) this.#doubtful ??= span
+    const isStray = hasTextAfterMark || dittoColumn === column
     const widths = isStray ? [Number.POSITIVE_INFINITY] : whole.map(widthOf)
-    for (const width of widths)
-      if (!this.#cells.has(width)) this.#cells.set(width, { from, to: from + lines.length - 1 })
+    for (const width of widths) this.#keepFirst(width, span)
     return lines.length - 1
   }
 
-  /** Whether the marks before a cell's first line and after its last one each stand alone in a column. */
-  #isBetweenDittos(first: string, last: string): boolean {
-    if (this.#separator === undefined || !/[\p{L}\p{N}]/u.test(first + last)) return false
+  #keepFirst(width: number, span: Span): void {
+    if (!this.#cells.has(width)) this.#cells.set(width, span)
+  }
+
+  /** Returns the column of a cell's closing mark, if both of its marks can stand alone in a column. */
+  #dittoColumn(first: string, last: string): number | undefined {
+    if (this.#separator === undefined || !/[\p{L}\p{N}]/u.test(first + last)) return undefined
     const besideMarks = first.split(this.#separator)[0]! + last.split(this.#separator).at(-1)!
-    return besideMarks.trim() === ''
+    return besideMarks.trim() === '' ? last.split(this.#separator).length - 1 : undefined
   }
 
   addRow(width: number): void {
+    if (this.#doubtful !== undefined && width !== this.#previousWidth)
+      this.#keepFirst(Number.POSITIVE_INFINITY, this.#doubtful)
+    this.#doubtful = undefined
+    this.#previousWidth = width
     this.#widths.set(width, (this.#widths.get(width) ?? 0) + 1)
   }
 

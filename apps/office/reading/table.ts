@@ -4,6 +4,8 @@ import { CELL_LENGTH_MAX, CELLS_MAX, COLUMNS_MAX, ROWS_MAX } from '../limits.ts'
 export interface Row {
   /** The row or line number in the file, starting at 1, as a spreadsheet program or editor shows it. */
   readonly number: number
+  /** How many lines the row has in a text file, if it has several. */
+  readonly lineCount?: number
   /** The cells, with surrounding white space trimmed. Trailing empty cells are omitted. */
   readonly cells: readonly string[]
   /** Whether the row is hidden in the spreadsheet program, either by a filter or by hand. */

@@ -42,12 +42,22 @@ describe('a text with columns', () => {
   })
 
   it('is refused if ditto marks join rows', () => {
-    for (const rows of ['Bo,2,"\nCy,3,"', 'Bo,",Rye\nCy,",Ely', '",2,Rye\nCy,3,Ely\n",4,Rye']) {
+    for (const rows of [
+      'Bo,2,"\nCy,3,"',
+      'Bo,",Rye\nCy,",Ely',
+      '",2,Rye\nCy,3,Ely\n",4,Rye',
+      'Bo,",Rye\nCy,3,"',
+    ]) {
       const read = readDelimited(`name,weight,city\nAda,1,Rye\n${rows}`)
       assert.match(read.ok ? '' : read.error.detail, /^line 3: a quotation mark makes one cell/)
     }
     for (const address of ['\n1 Elm St, Rye\n', '\n, ', '1 Elm St,\nRye,'])
       assert.equal(cells(`name,address\nAda,"${address}"`)[1]![1], address.trim())
+  })
+
+  it('may have an address whose first and last parts are empty', () => {
+    for (const address of ['\nRye, ', ', Elm St\nRye\n', '\n1 Elm St,\nRye,'])
+      assert.equal(cells(`id,name,address\n1,Ada,"${address}"`)[1]![2], address.trim())
   })
 
   it('is refused at once past its limits @long', () => {

@@ -112,6 +112,15 @@ describe('everyday spellings', () => {
     assert.deepEqual([doubts('1').length, doubts('#1').length], [1, 0])
   })
 
+  it('a ballot without separators, and ballots that quotation marks join, cause a warning', () => {
+    const warnings = (rows: string) =>
+      orFail(readRankings(utf8(`id,Ann,Bob,Comment\n1,1,2\n2,2,1\n${rows}`))).warnings!.join()
+    for (const row of ['3 2 1', '321', '3\t2\t1']) assert.match(warnings(row), /blank ballots: line 4/)
+    assert.match(warnings('3,1,2,"torn\n4,2,1,faint"'), /several lines begins on line 4/)
+    assert.doesNotMatch(warnings('3,1,2,"thanks\n"\n4,2,1'), /empty row/)
+    assert.equal(warnings('3,-,,"torn"'), '')
+  })
+
   it('a ditto mark is no city', () => {
     const doubts = (city: string) =>
       postalDoubtsOf(orFail(readVoterList(utf8(`Name,Street,City\nPia,1 Elm St,${city}`)))).length

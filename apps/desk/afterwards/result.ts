@@ -162,7 +162,11 @@ async function take(visit: Visit, election: ElectionVisit): Promise<Answer> {
       problem,
       language: visit.texts.tag,
     }
-    await afterwardsFile(folder).change((after) => ({ ...after, record }))
+    await afterwardsFile(folder).change((after) => {
+      // After corrected paper totals, the files in the town's archive are out of date.
+      const archivedAt = after.record?.state === record.state ? after.archivedAt : undefined
+      return { ...after, record, archivedAt }
+    })
     // The recount may have fetched a newer record than the cached one.
     network!.forget(uuid)
   })

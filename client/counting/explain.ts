@@ -19,20 +19,30 @@ import { gradesParts, pairsParts, pointsParts } from './rankings.ts'
 import { roundsParts } from './rounds.ts'
 import type { CountWords } from './texts.ts'
 
-/** Names the winners of a count, and then explains the count. */
+/** Names the winners of a count, and then explains the count and its ties. */
 export function explainCount(counted: Counted, words: CountWords): readonly CountPart[] {
-  return [winnersPart(counted, words), ...explainDetails(counted, words)]
+  return [
+    winnersPart(counted, words),
+    ...explainDetails(counted, words),
+    ...textPart(...tieLines(counted, words)),
+  ]
+}
+
+/** Returns a sentence for each tie of a count, which says what decided it. */
+export function tieLines(counted: Counted, words: CountWords): readonly string[] {
+  const named = { ...counted, answers: counted.answers.map(words.name) }
+  return counted.outcome.ties.map((tie) => tieText(tie, named, words))
 }
 
 /**
- * Explains a count, without the sentence that names the winners. For invalid ballots, it shows only how many
+ * Explains a count, without the sentences on winners and ties. For invalid ballots, it shows only how many
  * there were. It hides their content, because an unusual ballot can identify its voter.
  */
 export function explainDetails(original: Counted, words: CountWords): readonly CountPart[] {
   const { texts, number, name } = words
   const { method, outcome, answers, grades } = original
   const counted = { ...original, answers: answers.map(name), grades: grades.map(name) }
-  const { valid, blank, invalid, seats, ties } = outcome
+  const { valid, blank, invalid, seats } = outcome
   const count = valid + blank + invalid.length
   const ballots = texts.ballots({
     count,
@@ -45,7 +55,6 @@ export function explainDetails(original: Counted, words: CountWords): readonly C
     ...textPart(texts.method({ method: texts.methods[method], count: seats, seats: number(seats) }), ballots),
     ...textPart(...settingLines(counted, words)),
     ...(valid === 0 ? [] : tableParts(counted, words)),
-    ...textPart(...ties.map((tie) => tieText(tie, counted, words))),
   ]
 }
 
@@ -107,7 +116,8 @@ export function explainNumbers(
   return [...textPart(all, texts.noMethod), ...givenNumbers(question, ballots, words)]
 }
 
-function winnersPart({ answers, outcome: { winners, seats } }: Counted, words: CountWords): TextPart {
+/** Returns the sentences that name the winners, or say that there are none. */
+export function winnersPart({ answers, outcome: { winners, seats } }: Counted, words: CountWords): TextPart {
   const { texts, number, name, all } = words
   const names = winners.map((answer) => name(answers[answer]!))
   const empty = seats - winners.length

@@ -21,7 +21,7 @@ export function roundsParts(
   words: CountWords,
 ): readonly CountPart[] {
   const { texts, number } = words
-  const { rounds, quota } = outcome
+  const { rounds } = outcome
   const first = rounds[0]!
   const order = finishingOrder(outcome, standing)
   const places = placesFor(rounds.flatMap(({ votes }) => votes))
@@ -40,7 +40,7 @@ export function roundsParts(
   const unsortedRows = [...standing.map(rowOf), ...last]
   const head = [texts.answer, texts.result, ...rounds.map((_, i) => number(i + 1))]
   return [
-    ...textPart(first.majority ? texts.majorityRule : texts.quota({ count: quota, votes: number(quota) })),
+    ...textPart(...neededLines(outcome, words)),
     roundsPicture(outcome, answers, order, words),
     { kind: 'table', caption: texts.rounds, head, rows, unsortedRows, texts: 2 },
     ...textPart(
@@ -49,6 +49,20 @@ export function roundsParts(
       ),
     ),
   ]
+}
+
+/** Says what a winner needs, and whether an instant runoff has ended in a tie instead. */
+function neededLines({ rounds, quota }: RoundsOutcome, { texts, number }: CountWords): readonly string[] {
+  const { majority, excluded } = rounds.at(-1)!
+  if (majority === undefined) return [texts.quota({ count: quota, votes: number(quota) })]
+  return excluded === undefined ? [texts.majorityRule] : [texts.majorityRule, texts.noMajority]
+}
+
+/** Whether another answer has the same votes as this one. */
+function isTied(votes: Round['votes'], answer: number): boolean {
+  return votes.some(
+    (other, i) => i !== answer && other !== undefined && compareFractions(other, votes[answer]!) === 0,
+  )
 }
 
 /**
@@ -76,9 +90,10 @@ function roundText(
     return texts.reachesMajority({ name: answers[winner]!, votes: won, all: number(majority.of) })
   }
   const namesOf = (some: readonly number[]): string => all(some.map((answer) => answers[answer]!))
+  const dropsOut = excluded !== undefined && isTied(votes, excluded) ? texts.dropsOutInTie : texts.dropsOut
   return [
     ...(elected.length === 0 ? [] : [texts.reachesQuota({ names: namesOf(elected) })]),
-    ...(excluded === undefined ? [] : [texts.dropsOut({ name: answers[excluded]! })]),
+    ...(excluded === undefined ? [] : [dropsOut({ name: answers[excluded]! })]),
     ...(transfer === undefined ? [] : [transferText(transfer, excluded === undefined, answers, words)]),
     ...(remaining.length === 0 ? [] : [texts.remaining({ names: namesOf(remaining) })]),
   ].join(' ')

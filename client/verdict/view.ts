@@ -1,5 +1,5 @@
 /** Turns a decision into the sentences, tables and pictures that every screen draws. */
-import { explainCount, explainNumbers, givenNumbers } from '../counting/explain.ts'
+import { explainDetails, explainNumbers, givenNumbers, tieLines, winnersPart } from '../counting/explain.ts'
 import { type CountPart, textPart, winnerLines } from '../counting/parts.ts'
 import { answerNames, quorumLines, ruleLines } from '../rules/index.ts'
 import { verdictSentences } from './sentences.ts'
@@ -62,10 +62,14 @@ function numbersContent(one: DecidedNumbers, { turnout }: Decision, words: Verdi
     const details = [...givenNumbers(question, ballots, countWords), ...textPart(...sources)]
     return { ...verdictSentences(question, rule, verdict, words), seats: [], details }
   }
-  const parts =
-    verdict.kind === 'count'
-      ? explainCount(verdict.counted, countWords)
-      : explainNumbers(question, ballots, countWords)
+  if (verdict.kind === 'count')
+    return {
+      headline: winnersPart(verdict.counted, countWords).lines,
+      reasons: [...tieLines(verdict.counted, countWords), ...sources],
+      seats: [],
+      details: explainDetails(verdict.counted, countWords),
+    }
+  const parts = explainNumbers(question, ballots, countWords)
   return { headline: winnerLines(parts), reasons: sources, seats: [], details: parts.filter(isDetail) }
 }
 

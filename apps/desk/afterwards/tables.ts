@@ -120,9 +120,11 @@ export async function noticeText(
   const t = texts.afterwards.result
   const decision = decide(figures)
   const view = await viewOf(texts, decision, oneLine)
-  const questions = view.questions.map(({ question, headline, reasons, table }) => {
+  const questions = view.questions.map(({ question, headline, reasons, table, details }, i) => {
+    const isCounted = decision.questions[i]!.verdict.kind === 'count'
+    const count = details.flatMap((part) => (isCounted && part.kind === 'text' ? part.lines : []))
     const votes = table === undefined ? [] : noticeLines(texts, table, decision.columns.length - 1)
-    return [question, ...headline, ...reasons, ...votes].map(oneLine).join('\n')
+    return [question, ...headline, ...reasons, ...votes, ...count].map(oneLine).join('\n')
   })
   return [
     t.noticeBegin({ election: oneLine(figures.name), ended }),

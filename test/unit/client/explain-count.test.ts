@@ -68,6 +68,7 @@ describe('the explanation of a count', () => {
     const tied = counted('instant-runoff', { AB: 2, BA: 2 })
     assert.deepEqual(rowsOf(tied), ['Bo|elected in 1|2', 'Ada|out in 1|2', 'Cy|never ranked|'])
     assert.match(linesOf(tied).at(-1)!, /^Tie between Bo and Ada/)
+    assert.match(linesOf(tied).join(' '), /No answer has reached this.*Ada is tied for the fewest votes/)
   })
 
   it('does not deny a rank that comes after a mistake', () => {

@@ -318,6 +318,18 @@ describe('a verdict is withheld', () => {
     const totals = { ballots: 3, counts: [[]] }
     const details = { weight: 3n, invalid: [1n], numbers: [[{ numbers: [0, 1], count: 2 }]] }
     assert.equal(said(ranked), 'Winner: Ada')
+    assert.match(
+      viewOf({
+        ...ranked,
+        numbers: [
+          [
+            [1, 2],
+            [2, 1],
+          ],
+        ],
+      }).reasons.join(),
+      /^Tie between Ada and Ben/,
+    )
     assert.match(said(withPaper(ranked, 3, totals)), /^No decision yet/)
     const whole = withPaper(ranked, 3, { ...totals, details })
     assert.equal(said(whole), 'Winner: Ben')

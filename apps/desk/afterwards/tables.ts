@@ -1,5 +1,6 @@
 /** Draws the result of an election or a poll: as tables on a page, as a workbook, and as a public notice. */
 
+import type { CountPart } from '../../../client/counting/index.ts'
 import { drawQuestion, paragraphs } from '../../../client/drawing/index.ts'
 import {
   type Amounts,
@@ -122,7 +123,7 @@ export async function noticeText(
   const view = await viewOf(texts, decision, oneLine)
   const questions = view.questions.map(({ question, headline, reasons, table, details }, i) => {
     const isCounted = decision.questions[i]!.verdict.kind === 'count'
-    const count = details.flatMap((part) => (isCounted && part.kind === 'text' ? part.lines : []))
+    const count = isCounted ? details.flatMap(countLines) : []
     const votes = table === undefined ? [] : noticeLines(texts, table, decision.columns.length - 1)
     return [question, ...headline, ...reasons, ...votes, ...count].map(oneLine).join('\n')
   })
@@ -134,6 +135,13 @@ export async function noticeText(
     t.noticeEnd,
     ...(page === undefined ? [] : [t.noticeRecount({ address: new URL('results.html', page).href })]),
   ].join('\n\n')
+}
+
+/** Writes a part of the count of rankings or grades as lines. A picture only repeats a table. */
+function countLines(part: CountPart): readonly string[] {
+  if (part.kind === 'text') return part.lines
+  if (part.kind !== 'table') return []
+  return [part.caption, ...[part.head, ...part.rows].map((cells) => `  ${cells.join(' | ')}`)]
 }
 
 /**

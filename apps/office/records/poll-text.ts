@@ -78,7 +78,8 @@ export function pollText(poll: CertifiedPoll): string {
   const first = firstRecord(poll)
   const { uuid, opensAt, closesAt } = first.draft
   const rows = poll.electorates.map(({ name, read: { record } }) => {
-    return [name, record.draft.uuid, record.phase, record.roll?.voters ?? 0, record.voted]
+    const voted = record.voted + (record.paper?.struck ?? 0)
+    return [name, record.draft.uuid, record.phase, record.roll?.voters ?? 0, voted]
   })
   const waiting = poll.electorates.flatMap(({ name, read }) => {
     const text = read.record.reason ?? waitingText(read)

@@ -3,15 +3,13 @@ import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { gapsOf } from '../../../apps/desk/afterwards/poll-result.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
-import { TEXTS as texts } from '../../../apps/locales/compiled/results.ts'
 import { pollScreen } from '../../../apps/pages/results/poll.ts'
-import { ENGLISH_CUSTODY } from '../../../client/custody/index.ts'
-import type { Format } from '../../../client/format/index.ts'
 import { type CertifiedElection, certifiedGenesis } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { publicCredentialsJson } from '../../../core/election/index.ts'
 import { checkTransaction, electorateUuid, pollDrafts, type Transaction } from '../../../core/ledger/index.ts'
 import { withChainCommands } from '../../support/client/chain-commands.ts'
+import { drawnText } from '../../support/client/drawn-text.ts'
 import {
   aBallot,
   aDecryption,
@@ -94,24 +92,14 @@ describe('a poll whose electorates differ', () => {
       assert.match(table, /^South,,"?warning: another description/m)
     }))
 
-  it('has a page with both warnings', () => {
-    const custody = ENGLISH_CUSTODY
-    const format = { number: String, all: String } as unknown as Format
-    const words = { language: 'en', texts, format, custody } as const
+  it('has a page with both warnings', async () => {
     const electorates = ['North', 'South'].map((name, number) => ({
       name,
       read: { record: recordOf(chain, electorateUuid(id, number)) } as CertifiedElection,
     }))
     const poll = { id, name: 'Bridge', electorates, isComplete: false, otherDescriptions: ['South'] }
-    const shown: unknown[] = []
-    const node = { setAttribute: () => {}, append: (...children: unknown[]) => shown.push(...children) }
-    Object.assign(globalThis, { document: { createElement: () => node }, location: { search: '' } })
-    try {
-      pollScreen(words, poll, certifiedGenesis(chain.genesis, { amendments: [], height: 1, time: 0 }))
-    } finally {
-      for (const name of ['document', 'location']) Reflect.deleteProperty(globalThis, name)
-    }
-    const text = shown.filter((child) => typeof child === 'string').join('\n')
+    const offices = certifiedGenesis(chain.genesis, { amendments: [], height: 1, time: 0 })
+    const text = await drawnText((words) => pollScreen(words, poll, offices).body)
     assert.match(text, /different description or translation from the first group: .?South/)
     assert.match(text, /^.?South.?: One registrar alone/m)
   })

@@ -149,7 +149,7 @@ describe('an election whose ballots are shuffled', () => {
     assert.match(text, /^ {2}Engineers +3 .*\n {4}Ada +3$/m)
     assert.match(
       text,
-      /Which colour\?\n\n {2}Winner: Green\n\n {2}Condorcet-Schulze for 1 seat\n {2}5 ballots: 5 valid/,
+      /Which colour\?\n\n {2}Winner: Green\n {2}Tie between .*\n\n {2}Condorcet-Schulze for 1 seat\n {2}5 ballots: 5 valid/,
     )
     assert.match(electionText(readOf(tallied), foundersOf(tallied.chain)), /Which colour.*\n {3}Winner: /)
     const paper = { struck: 1, undecided: 0, leftOut: 0 }

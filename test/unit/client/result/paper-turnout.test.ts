@@ -1,14 +1,12 @@
 /** Each number of a turnout counts the voters that its label names. */
 import assert from 'node:assert/strict'
-import { TEXTS as texts } from '../../../../apps/locales/compiled/results.ts'
 import { foundersOf } from '../../../../apps/office/names.ts'
 import { electionText } from '../../../../apps/office/records/election-text.ts'
 import { resultSections } from '../../../../apps/office/report/result.ts'
 import { pollScreen } from '../../../../apps/pages/results/poll.ts'
-import { ENGLISH_CUSTODY } from '../../../../client/custody/index.ts'
-import { createFormat } from '../../../../client/format/index.ts'
 import type { CertifiedElection, CertifiedGenesis } from '../../../../client/index.ts'
 import { electionCeremony } from '../../../../core/ledger/index.ts'
+import { drawnText } from '../../../support/client/drawn-text.ts'
 import { SAMPLES } from '../../../support/client/sample-results.ts'
 import {
   aChain,
@@ -49,18 +47,9 @@ describe('the turnout with voters on paper', () => {
     assert.match(electionText(read, genesis), /2 of 3 voters voted: 1 on paper, and 1 .*not on the roll: 4\./)
   })
 
-  it('leaves them out of an electorate’s share of its roll', () => {
-    const words = { language: 'en', texts, format: createFormat('en'), custody: ENGLISH_CUSTODY } as const
+  it('leaves them out of an electorate’s share of its roll', async () => {
     const poll = { id: '', name: 'Bridge', electorates: [{ name: 'North', read }], isComplete: false }
-    const shown: unknown[] = []
-    const node = { setAttribute: () => {}, append: (...children: unknown[]) => shown.push(...children) }
-    Object.assign(globalThis, { document: { createElement: () => node }, location: { search: '' } })
-    try {
-      pollScreen(words, poll, genesis)
-    } finally {
-      for (const name of ['document', 'location']) Reflect.deleteProperty(globalThis, name)
-    }
-    assert.ok(shown.includes('2 of 3'))
+    assert.match(await drawnText((words) => pollScreen(words, poll, genesis).body), /^2 of 3$/m)
   })
 
   it('says in a report that the weight is that of the electronic voters', () => {

@@ -1,0 +1,33 @@
+/** Draws parts of the observers' page without a browser, and keeps only their text. */
+import { setImmediate } from 'node:timers/promises'
+import { TEXTS } from '../../../apps/locales/compiled/results.ts'
+import type { Words } from '../../../apps/pages/results/words.ts'
+import { ENGLISH_CUSTODY } from '../../../client/custody/index.ts'
+import { createFormat } from '../../../client/format/index.ts'
+
+const WORDS: Words = { language: 'en', texts: TEXTS, format: createFormat('en'), custody: ENGLISH_CUSTODY }
+
+/** Returns the English text that `draw` shows, once the parts that load later are drawn, too. */
+export async function drawnText(
+  draw: (words: Words) => readonly unknown[],
+  separator = '\n',
+): Promise<string> {
+  const createElement = (): object => {
+    const children: unknown[] = []
+    return {
+      setAttribute: () => {},
+      append: (...parts: unknown[]) => children.push(...parts),
+      replaceChildren: (...parts: unknown[]) => children.splice(0, children.length, ...parts),
+      toString: () => children.join(separator),
+    }
+  }
+  const document = { createElement, createElementNS: createElement }
+  Object.assign(globalThis, { document, location: { search: '' } })
+  try {
+    const parts = draw(WORDS)
+    while (parts.join().includes(TEXTS.asking)) await setImmediate()
+    return parts.join(separator).replace(/[\u2068\u2069]/g, '')
+  } finally {
+    for (const name of ['document', 'location']) Reflect.deleteProperty(globalThis, name)
+  }
+}

@@ -9,7 +9,16 @@ import { listText } from './figures.ts'
 import { subjectOf } from './headings.ts'
 import { isStrictRanking, KINDS } from './kinds.ts'
 import { type Column, columnText, leaveOutText, numbersRows, rowText, type Table } from './layout.ts'
-import { ballotsOf, fault, numbered, quote, type RankingOptions, type Rankings } from './rankings.ts'
+import {
+  AS_COPIES,
+  ballotsOf,
+  fault,
+  numbered,
+  quote,
+  type RankingOptions,
+  type Rankings,
+  someOf,
+} from './rankings.ts'
 
 /** Reads the columns of answers, and returns them in `used`. Row `i` stands for `counts[i]` ballots. */
 export function byAnswer(
@@ -62,11 +71,22 @@ export function byAnswer(
     used,
     isUnnamed: !hasHeading,
     account: [`a row for each ballot, a column for each answer: ${listText(names)}`],
-    warnings:
-      unmarked.length === 0 || options.answers !== undefined
+    warnings: [
+      ...(unmarked.length === 0 || options.answers !== undefined
         ? sums.map((text) => `${text}, but counts as a ballot`)
-        : [`no ballot marks ${listText(unmarked)}. If a column is no answer, name it with --leave-out`],
+        : [`no ballot marks ${listText(unmarked)}. If a column is no answer, name it with --leave-out`]),
+      ...(hasPlaces(options) ? runTogether(table, ballots) : []),
+    ],
   }
+}
+
+/** Warns of ballots whose best place is beyond the last one, such as 213 for 2, 1, 3. */
+function runTogether({ rows }: Table, ballots: readonly Ballot[]): readonly string[] {
+  const isBeyond = (ballot: Ballot): boolean =>
+    ballot.some((place) => place > 0) && ballot.every((place) => place === 0 || place > ballot.length)
+  const odd = rows.filter((_, i) => isBeyond(ballots[i]!)).map(rowText)
+  if (odd.length === 0) return []
+  return [`the best place exceeds the number of answers in ${someOf(odd)}. Write each place in its own cell`]
 }
 
 /** Whether the numbers of a list without a heading can be those of answers, in all rows or in the first. */
@@ -173,7 +193,7 @@ function refuseUnclear(
     if (isInTheWay || isComputed || isLikeItsCells || (subjectIn(column, table) !== undefined && !isNeeded()))
       fault(
         `${columnText(column)} can be an answer or something else; give ${leaveOutText(column)}, ` +
-          'or name all answers with --answers',
+          `or name all answers with --answers. ${AS_COPIES}`,
       )
   }
   const isJudged = options.grades !== undefined || used[0]!.texts.every((text) => /^[x0-]$/i.test(text))

@@ -23,7 +23,7 @@ const PLACE_IN_HEADING = new RegExp(
     `(?<!\\p{L})(?:${CHOICE})[ #.]{0,2}(\\d{1,3})(?!\\d)|^(\\d{1,3})(?:st|nd|rd|th|er|ère|ème|e|°)$`,
   'u',
 )
-const MARK = /^(?:x|×|✓|✔|☑|yes|true|approved?|ja|wahr|oui|vrai|sí|si|sim)$/
+const MARK = /^(?:x|×|✓|[✔☑]\ufe0f?|yes|true|approved?|ja|wahr|oui|vrai|sí|si|sim)$/
 const NO_MARK = /^(?:no|false|nein|falsch|non|faux|não|☐)$/
 const EMPTY = /^[([<]?(?:[-–—]*|under[ _-]?vot(?:es?|ed)|skipped|blank|#?n\/a|null)[)\]>]?$/
 const OVERVOTE = /^[([<]?over[ _-]?vot(?:es?|ed)[)\]>]?$/

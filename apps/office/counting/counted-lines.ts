@@ -41,8 +41,13 @@ export function countedLinesRankings(text: string, options: RankingOptions): Ran
     }
   }
   const read = namedBallots(entries, answers)
+  const isNumbered = entries.length > 2 && entries.every(({ count }, i) => count === i + 1)
+  const doubt =
+    `the numbers 1 to ${entries.length} count as numbers of ballots. ` +
+    'If they only number the lines, replace each with 1'
   return {
     ...read,
+    ...(isNumbered && { warnings: [...(read.warnings ?? []), doubt] }),
     ...(seats !== undefined && { seats }),
     kind: 'places',
     account: ['a line for each ranking, with its number of ballots', ...read.account],

@@ -4,7 +4,7 @@ import type { Ballot } from '../../../core/election/counting/index.ts'
 import { remembering, wordKey } from './cells.ts'
 import { listText } from './figures.ts'
 import { type FitOptions, fitted } from './fit.ts'
-import { fault, quote, type Rankings, type RankingsRefusal, refusing, someOf } from './rankings.ts'
+import { AS_COPIES, fault, quote, type Rankings, type RankingsRefusal, refusing, someOf } from './rankings.ts'
 import { type ReadRankingsOptions, readRankings } from './read.ts'
 import { type MistakeOptions, type Settled, settled } from './scanned.ts'
 
@@ -73,7 +73,7 @@ function sourcesOf(own: readonly string[], answers: readonly string[]): readonly
   if (unknown !== undefined)
     fault(
       `${quote(unknown)} is none of the answers ${listText(answers)}; correct the name, ` +
-        'or name a column that is no answer with --leave-out',
+        `or name a column that is no answer with --leave-out. ${AS_COPIES}`,
     )
   return sources
 }

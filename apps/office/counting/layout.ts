@@ -16,6 +16,7 @@ export interface Column {
 
 export interface Table {
   readonly hasHeading: boolean
+  readonly headingRow: Row | undefined
   /** The rows with ballots. */
   readonly rows: readonly Row[]
   /** The columns that have a heading or a text. */
@@ -50,6 +51,7 @@ export function tableOf(all: readonly Row[], options: RankingOptions): Table {
   })
   return {
     hasHeading: top !== -1,
+    headingRow: all[top],
     rows,
     columns: columns.filter((column) => column.heading !== '' || column.texts.length > 0),
     leftOut: [...all.slice(0, Math.max(top, 0)), ...below.filter(isRepeated)].map(rowText),

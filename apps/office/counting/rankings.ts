@@ -162,3 +162,6 @@ export function someOf(items: readonly (string | number)[]): string {
   const listed = items.slice(0, LISTED_MAX).join(', ')
   return items.length > LISTED_MAX ? `${listed} and ${items.length - LISTED_MAX} more` : listed
 }
+
+/** Advice for a column of numbers under an unknown heading. */
+export const AS_COPIES: string = 'If a column counts equal ballots, head it "ballots"'

@@ -7,11 +7,11 @@
  */
 import { kindOf } from '../reading/headings.ts'
 import type { List } from '../reading/read.ts'
-import { commentedRows, type Row, type Sheet } from '../reading/table.ts'
+import { commentedRows, extraCells, type Row, type Sheet } from '../reading/table.ts'
 import { count } from '../text.ts'
 import { byAnswer } from './by-answer.ts'
 import { byPlace, placeColumns, unclearCopies } from './by-place.ts'
-import { isAmong, isInvalidWord, wordKey } from './cells.ts'
+import { isAmong, isEmptyPlace, isInvalidWord, wordKey } from './cells.ts'
 import { isCopiesHeading, subjectOf } from './headings.ts'
 import {
   type Column,
@@ -56,6 +56,7 @@ export function tableRankings(list: List, options: RankingOptions, text: string 
   const start = [
     ...(sheet.name === undefined ? [] : [`only the sheet ${quote(sheet.name)} is counted`]),
     ...(table.hasHeading ? [] : [`it has no heading, so ${rowText(all[0]!)} counts as a ballot`]),
+    ...(others.length === 0 ? [] : ['every row counts, whatever a column that is left out says']),
   ]
   return {
     ...read,
@@ -67,6 +68,7 @@ export function tableRankings(list: List, options: RankingOptions, text: string 
       ...emptyRows(all.slice(all.indexOf(table.rows[0]!) - Number(table.hasHeading))),
       ...emptyEnd(text),
       ...blankRows(table.rows, used, isOwn),
+      ...shiftedRows(table, places === undefined ? used : []),
       ...joinedRows(table.rows),
       ...(used.some(({ at }) => at === 0) ? [] : possibleComments(table.rows)),
       ...others.flatMap((column) => repeatedVoters(column, table.rows)),
@@ -114,16 +116,30 @@ function refuseCopies(column: Column, used: readonly Column[]): void {
 /** Refuses to leave out a column that calls ballots invalid, because they would count. */
 function refuseInvalid(column: Column, { rows, number }: Table): void {
   const { heading, cells, texts } = column
-  const asksInvalid = isInvalidWord(heading.replace('?', ''))
-  const asksValid = /^(?:v[aá]lid[eo]?|gültig)\??$/i.test(heading)
-  const word = texts.find(
-    (text) => isInvalidWord(text) || (asksInvalid && number(text) !== 0) || (asksValid && number(text) === 0),
-  )
+  const asked = validityIn(heading)
+  const isNo = (text: string): boolean => number(text) === 0 || /^[nf]$/i.test(text)
+  const word = texts.find((text) => {
+    const said = validityIn(text)
+    return said === undefined ? asked === (isNo(text) ? 'valid' : 'invalid') : said === 'invalid'
+  })
   if (word !== undefined)
     fault(
       `line ${rows[cells.indexOf(word)]!.number}: ${columnText(column)} calls the ballot invalid; ` +
         `delete such rows, or count them with ${leaveOutText(column)}`,
     )
+}
+
+/** Maximum number of words in a heading or cell about validity. A longer text is a comment. */
+const LABEL_WORDS_MAX = 3
+
+/** Returns what a label such as "IsValid", "Spoiled ballot" or "not valid" calls a ballot. */
+function validityIn(label: string): 'valid' | 'invalid' | undefined {
+  const words: readonly string[] = label.replace(/^is(?=\p{L})/iu, '').match(/[\p{L}\p{M}]+/gu) ?? []
+  if (words.length > LABEL_WORDS_MAX || label.includes('@')) return undefined
+  const isValid = words.some((word) => /^(?:v[aá]lid[eo]?|gültig)$/i.test(word))
+  if (!isValid && !words.some(isInvalidWord)) return undefined
+  const isDenied = words.some((word) => /^(?:no[nt]?|nicht)$/i.test(word))
+  return isValid === isDenied ? 'invalid' : 'valid'
 }
 
 function copiesIn({ number: line, cells }: Row, column: Column, { number }: Table): number {
@@ -180,6 +196,20 @@ function blankRows(rows: readonly Row[], used: readonly Column[], isOwn: boolean
   if (blank.length === 0) return []
   return [
     `counted as blank ballots: ${someOf(blank)}. Delete a line that is a note, or add missing separators`,
+  ]
+}
+
+/** Warns of rows that are wider than the heading, or that have a vote but end before one of `answers`. */
+function shiftedRows({ rows, headingRow }: Table, answers: readonly Column[]): readonly string[] {
+  const shifted = rows.filter((row) => {
+    const extra = extraCells(row, headingRow)
+    const endsEarly = extra < 0 && answers.some(({ at }) => at >= row.width!)
+    return extra > 0 || (endsEarly && answers.some(({ at }) => !isEmptyPlace(row.cells[at] ?? '')))
+  })
+  if (shifted.length === 0) return []
+  return [
+    `more or fewer cells than the heading: ${someOf(shifted.map(rowText))}. ` +
+      'Check that each vote is in its column',
   ]
 }
 

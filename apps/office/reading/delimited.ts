@@ -123,12 +123,14 @@ function split(
       at++
       // A separator at the very end of the text is followed by one more cell, which is empty.
       if (at < text.length) continue
+      cells.push('')
     }
-    if (cells.length > 1 || cells[0] !== '') quoted.addRow(cells.length)
+    const width = cells.length
+    if (width > 1 || cells[0] !== '') quoted.addRow(width)
     while (cells.at(-1) === '') cells.pop()
     const span = line > startedOn ? { lineCount: line - startedOn + 1 } : undefined
     // Copy the array of cells, because an array that grew by `push` reserves more memory than it needs.
-    if (cells.length > 0) rows.push({ number: startedOn, cells: cells.slice(), ...span })
+    if (cells.length > 0) rows.push({ number: startedOn, cells: cells.slice(), width, ...span })
     if (rows.length > ROWS_MAX) return refuse('csv-malformed', `there are more than ${ROWS_MAX} lines`)
     cells = []
     if (text[at] === '\r' && text[at + 1] === '\n') at++

@@ -21,7 +21,11 @@ export class QuotedLines {
   readonly #cells = new Map<number, Span>()
   /** A cell of this row that may lie between ditto marks in two columns. These change the row's width. */
   #doubtful: Span | undefined
-  #previousWidth: number = 0
+  /** The line of a cell in this row that has only the separator, as between two ditto marks side by side. */
+  #pairLine: number | undefined
+  /** The first such line in a row that is too narrow. */
+  #shiftedLine: number | undefined
+  #widest: number = 0
 
   constructor(separator: string | undefined) {
     this.#separator = separator
@@ -29,6 +33,7 @@ export class QuotedLines {
 
   /** Records a quoted cell that begins on line `from`, and returns the number of line breaks in the cell. */
   addCell(cell: string, from: number, column: number, hasTextAfterMark: boolean): number {
+    if (cell.replaceAll(' ', '') === this.#separator) this.#pairLine = from
     if (!/[\r\n]/.test(cell)) return 0
     const lines = cell.split(/\r\n?|\n/)
     // Count columns only in lines with an e-mail address. Any other line may be part of a postal address,
@@ -57,18 +62,22 @@ export class QuotedLines {
   }
 
   addRow(width: number): void {
-    if (this.#doubtful !== undefined && width !== this.#previousWidth)
+    if (this.#doubtful !== undefined && width !== this.#widest)
       this.#keepFirst(Number.POSITIVE_INFINITY, this.#doubtful)
     this.#doubtful = undefined
-    this.#previousWidth = width
+    if (width < this.#widest) this.#shiftedLine ??= this.#pairLine
+    this.#pairLine = undefined
+    this.#widest = Math.max(this.#widest, width)
     this.#widths.set(width, (this.#widths.get(width) ?? 0) + 1)
   }
 
   /**
    * Returns an error about the first quoted cell that contains a line with at least as many columns as a
-   * typical row; undefined if there is no such cell.
+   * typical row, or that lies between ditto marks; undefined if there is no such cell.
    */
   fault(): string | undefined {
+    if (this.#shiftedLine !== undefined)
+      return `line ${this.#shiftedLine}: two ditto marks (") make one cell; write out what they stand for`
     const [usual = 1] = [...this.#widths].sort((a, b) => b[1] - a[1] || a[0] - b[0])[0] ?? []
     const [, cell] = [...this.#cells].find(([width]) => width >= usual) ?? []
     return (

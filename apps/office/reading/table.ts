@@ -6,6 +6,8 @@ export interface Row {
   readonly number: number
   /** How many lines the row has in a text file, if it has several. */
   readonly lineCount?: number
+  /** How many cells the row has in a CSV file, with the trailing empty ones. */
+  readonly width?: number
   /** The cells, with surrounding white space trimmed. Trailing empty cells are omitted. */
   readonly cells: readonly string[]
   /** Whether the row is hidden in the spreadsheet program, either by a filter or by hand. */
@@ -23,6 +25,11 @@ export interface Sheet {
 export function commentedRows(rows: readonly Row[]): readonly Row[] {
   const marked = rows.filter(({ cells }) => /^(?:#|\/\/)/.test(cells[0] ?? ''))
   return marked.length === rows.length ? [] : marked
+}
+
+/** Returns how many more cells than the heading a CSV row has; 0 in other files, or without a heading. */
+export function extraCells({ width }: Row, heading: Row | undefined): number {
+  return width === undefined || heading?.width === undefined ? 0 : width - heading.width
 }
 
 /** Whether a cell only says "the same as above". */

@@ -5,11 +5,11 @@ import { addressIn, addressKey } from '../mail/addresses.ts'
 import { type Message, someOf } from '../message.ts'
 import { type ColumnKind, headingKey, kindOf } from '../reading/headings.ts'
 import { asciiDigits } from '../reading/numbers.ts'
-import { commentedRows } from '../reading/table.ts'
+import { commentedRows, extraCells, type Row } from '../reading/table.ts'
 import { nameKey } from './names.ts'
 import type { VoterList } from './voter-list.ts'
 
-/** Returns warnings about repeated numbers, repeated or broken e-mail addresses, and commented lines. */
+/** Returns warnings about repeated numbers, repeated or broken e-mail addresses, and odd lines. */
 export function doubtsOf(list: VoterList): readonly Message[] {
   const emails = columnsOf(list, 'email')
   const broken = emails.flatMap((cells) =>
@@ -17,13 +17,15 @@ export function doubtsOf(list: VoterList): readonly Message[] {
   )
   const voterLines = new Set(list.lines)
   const rows = list.layout.sheet.rows.filter(({ number }) => voterLines.has(number))
+  const placeOf = ({ number, cells }: Row): Place => ({ text: cells.find(Boolean)!, lines: [number] })
   const found = {
     sameNumber: columnsOf(list, 'id').flatMap((cells) => repeated(list, cells, numberKey)),
     sameEmail: emails.flatMap((cells) => repeated(list, cells, (cell) => addressKey(addressIn(cell) ?? ''))),
     brokenEmail: broken,
-    commented: commentedRows(rows).map(({ number, cells }) => ({ text: cells[0]!, lines: [number] })),
+    commented: commentedRows(rows).map(placeOf),
+    tooWide: rows.filter((row) => extraCells(row, list.layout.heading) > 0).map(placeOf),
   }
-  return (['sameNumber', 'sameEmail', 'brokenEmail', 'commented'] as const)
+  return (['sameNumber', 'sameEmail', 'brokenEmail', 'commented', 'tooWide'] as const)
     .filter((kind) => found[kind].length > 0)
     .map((kind) => (t) => {
       const place = ({ text, lines }: Place): string =>

@@ -330,3 +330,42 @@ describe('ballots for known answers', () => {
       assert.equal(read(text).ok, false, text)
   })
 })
+
+describe('a list that was typed by hand', () => {
+  const answers = ['Ann', 'Bob', 'Cy']
+
+  it('is refused if a column calls a ballot invalid, and otherwise says that every row counts', () => {
+    for (const [heading, good, bad] of [
+      ['Valid', 'Y', 'N'],
+      ['IsValid', 'TRUE', 'FALSE'],
+      ['Spoiled ballot', '', 'x'],
+      ['Spoiled', 'N', 'Y'],
+      ['Status', 'valid', 'not valid'],
+    ]) {
+      const start = `1st,2nd,${heading} / Ann,Bob,${good} / Bob,Ann,`
+      refuses(start + bad, /line 3: .* calls the ballot invalid/, { answers })
+      assert.match(reading(start + good, { answers }), /every row counts, whatever/)
+    }
+  })
+
+  it('names rows whose votes can be in the wrong column', () => {
+    const start = 'id,Name,Ward,Ann,Bob,Cy / 1,Pia,N,x,, / '
+    const options = { answers, ...APPROVAL }
+    assert.match(reading(`${start}2,Smith, Jo,,x,,`, options), /than the heading: line 3/)
+    assert.doesNotMatch(reading(`${start}2,"Smith, Jo",,x,,`, options), /than the heading/)
+    refuses(`${start}2,",",,x,`, /line 3: two ditto marks/, options)
+    assert.match(reading('Ann,Bob,Cy / 0,5,3 / 253', SCORE), /than the heading: line 3/)
+    assert.match(reading('Ann,Bob,Cy / 1,2,3 / 213,,', { answers }), /number of answers in line 3/)
+  })
+
+  it('may have ticks in the form of emoji', () => {
+    reads('Ann,Bob / ✔\ufe0f, / ,✔\ufe0f', 'Ann|Bob: 10 01', APPROVAL)
+  })
+
+  it('points out numbers that may or may not count ballots', () => {
+    for (const options of [{}, { answers }])
+      refuses('Qty,Ann,Bob / 12,1,2 / 7,2,1', /head it "ballots"/, options)
+    assert.match(reading('1: Ann > Bob / 2: Ann > Bob / 3: Bob > Ann'), /only number the lines/)
+    assert.doesNotMatch(reading('1: Ann > Bob / 2: Ann > Bob / 4: Bob > Ann'), /only number the lines/)
+  })
+})

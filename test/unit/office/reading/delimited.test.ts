@@ -55,6 +55,11 @@ describe('a text with columns', () => {
       assert.equal(cells(`name,address\nAda,"${address}"`)[1]![1], address.trim())
   })
 
+  it('is refused if ditto marks join rows below a short row', () => {
+    const read = readDelimited('Name,Team,Note\nA Li,Red\nB Li,"\nC Li,Blue,"\nD Li,Blue')
+    assert.match(read.ok ? '' : read.error.detail, /^line 3: a quotation mark makes one cell/)
+  })
+
   it('may have an address whose first and last parts are empty', () => {
     for (const address of ['\nRye, ', ', Elm St\nRye\n', '\n1 Elm St,\nRye,'])
       assert.equal(cells(`id,name,address\n1,Ada,"${address}"`)[1]![2], address.trim())

@@ -12,6 +12,12 @@ function warningsOf(text: string): string {
 }
 
 describe('the warnings about a list of voters', () => {
+  it('name a line with more cells than the heading', () => {
+    const start = 'Name,Floor,Weight,Note\nPia,1,10,\n'
+    assert.match(warningsOf(`${start}Smith, Jo,2,20,`), /more cells than the heading: .*Smith.*3/)
+    assert.equal(warningsOf(`${start}"Smith, Jo",2,20,`), '')
+  })
+
   it('name a number on two lines, in any spelling and any column of numbers', () => {
     for (const heading of ['Member number', 'Membership no.', 'member_id', 'Member #'])
       for (const again of ['1041', '01041', '1041.0', '١٠٤١'])

@@ -358,7 +358,7 @@ describe('the result of rankings at the desk', () => {
     const { text: page } = await resultHtml(TEXTS, figures)
     assert.match(page, /<strong>Winners?: /)
     assert.match(page, /How many ballots put the answer of the row before/)
-    assert.match(await noticeText(TEXTS, figures, 'May'), /Which colour\?\nWinners?: .*\| Green \|/s)
+    assert.match(await noticeText(TEXTS, figures, 'May'), /Which colour\?\nWinners?: .*1 \| Green/s)
     const german = await noticeText(DEUTSCH, figures, 'Mai')
     assert.match(german, /Gewonnen ha(?:t|ben): /)
   })

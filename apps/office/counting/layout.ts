@@ -134,6 +134,13 @@ export function numbersRows({ cells }: Column): boolean {
   return cells.length >= NUMBERED_ROWS_MIN && cells.every((cell, i) => Number(cell) === Number(cells[0]) + i)
 }
 
+/** Whether each number of a column is greater than the one above, as ids are after rows were deleted. */
+export function isRising({ cells }: Column): boolean {
+  return (
+    cells.length >= NUMBERED_ROWS_MIN && cells.slice(1).every((cell, i) => Number(cell) > Number(cells[i]))
+  )
+}
+
 /** Names a row and quotes it. */
 export function rowText({ number, cells }: Row): string {
   return lineText({ line: number, text: filled(cells).join(', ') })

@@ -17,8 +17,8 @@ import {
   type Column,
   columnNamed,
   columnText,
+  isRising,
   leaveOutText,
-  numbersRows,
   rowText,
   type Table,
   tableOf,
@@ -71,6 +71,7 @@ export function tableRankings(list: List, options: RankingOptions, text: string 
       ...shiftedRows(table, places === undefined ? used : []),
       ...joinedRows(table.rows),
       ...(used.some(({ at }) => at === 0) ? [] : possibleComments(table.rows)),
+      ...others.flatMap((column) => labelledRows(column, table.rows)),
       ...others.flatMap((column) => repeatedVoters(column, table.rows)),
     ],
     isDoubtful: read.isDoubtful === true || remarks.length > 0,
@@ -95,8 +96,7 @@ function copiesColumn(columns: readonly Column[], { answers }: RankingOptions): 
   )
   if (other !== undefined)
     fault(`"${copies!.heading}" and "${other.heading}" both count ballots; name one with --leave-out`)
-  if (copies !== undefined && wordKey(copies.heading) !== 'ballots' && numbersRows(copies))
-    unclearCopies(copies)
+  if (copies !== undefined && wordKey(copies.heading) !== 'ballots' && isRising(copies)) unclearCopies(copies)
   return copies
 }
 
@@ -124,8 +124,8 @@ function refuseInvalid(column: Column, { rows, number }: Table): void {
   })
   if (word !== undefined)
     fault(
-      `line ${rows[cells.indexOf(word)]!.number}: ${columnText(column)} calls the ballot invalid; ` +
-        `delete such rows, or count them with ${leaveOutText(column)}`,
+      `line ${rows[cells.indexOf(word)]!.number}: ${columnText(column)} has ${quote(word)}. If that calls ` +
+        `the ballot invalid, delete such rows. Otherwise count them with ${leaveOutText(column)}`,
     )
 }
 
@@ -136,10 +136,11 @@ const LABEL_WORDS_MAX = 3
 function validityIn(label: string): 'valid' | 'invalid' | undefined {
   const words: readonly string[] = label.replace(/^is(?=\p{L})/iu, '').match(/[\p{L}\p{M}]+/gu) ?? []
   if (words.length > LABEL_WORDS_MAX || label.includes('@')) return undefined
-  const isValid = words.some((word) => /^(?:v[aá]lid[eo]?|gültig)$/i.test(word))
-  if (!isValid && !words.some(isInvalidWord)) return undefined
-  const isDenied = words.some((word) => /^(?:no[nt]?|nicht)$/i.test(word))
-  return isValid === isDenied ? 'invalid' : 'valid'
+  const isValid = (word: string): boolean => /^(?:v[aá]lid[eo]?|gültig)$/i.test(word)
+  const at = words.findIndex((word) => isValid(word) || isInvalidWord(word))
+  if (at === -1) return undefined
+  const isDenied = /^(?:no[nt]?|nicht)$/i.test(words[at - 1] ?? '')
+  return isValid(words[at]!) === isDenied ? 'invalid' : 'valid'
 }
 
 function copiesIn({ number: line, cells }: Row, column: Column, { number }: Table): number {
@@ -156,9 +157,21 @@ function copiesIn({ number: line, cells }: Row, column: Column, { number }: Tabl
 const SUM = /^(?:(?:grand |sub)?totals?|sum|average|summe|gesamt|suma|totale|итого|всего|合計|المجموع):?$/i
 
 /** Refuses a row that adds up other rows, because it would count as a ballot. */
-function refuseSums({ rows }: Table, { answers }: RankingOptions): void {
-  const row = rows.find(({ cells }) => cells.some((cell) => SUM.test(cell) && !isAmong(cell, answers)))
-  if (row !== undefined) fault(`${rowText(row)} seems to add up other rows; delete it`)
+function refuseSums({ rows }: Table, { answers, grades }: RankingOptions): void {
+  const row = rows.find(({ cells }) => {
+    const label = cells.find((cell) => cell !== '') ?? ''
+    return SUM.test(label) && !isAmong(label, answers) && !isAmong(label, grades)
+  })
+  if (row !== undefined)
+    fault(`${rowText(row)} seems to add up other rows; delete it. If it is a ballot, change its first cell`)
+}
+
+/** Warns of rows with words in a first column that otherwise has numbers or times. They can be sums. */
+function labelledRows({ at, cells }: Column, rows: readonly Row[]): readonly string[] {
+  const labelled = rows.filter((_, i) => /^\P{Nd}{2,}$/u.test(cells[i]!))
+  const numbered = cells.filter((cell) => /^\p{Nd}/u.test(cell))
+  if (at > 0 || labelled.length === 0 || numbered.length <= labelled.length) return []
+  return [`counted as ballots: ${someOf(labelled.map(rowText))}. Delete a row that sums up the others`]
 }
 
 /** Warns of empty rows between ballots. They can be blank ballots, which change the quota. */

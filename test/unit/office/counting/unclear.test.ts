@@ -32,6 +32,23 @@ const SCORE = { method: 'score' } as const
 const APPROVAL = { method: 'approval' } as const
 
 describe('a list with a column for each answer', () => {
+  it('tells a row of sums from a grade or a comment with the same word', () => {
+    const graded = { method: 'majority-judgment', grades: ['Good', 'Average'] } as const
+    reads('Ann,Bob / Average,Good / Good,Average', 'Ann|Bob: 21 12', graded)
+    reads('Ann,Bob,Comment / 1,2,Average / 2,1,', 'Ann|Bob: 12 21', { leaveOut: ['Comment'] })
+    assert.match(reading('id,Ann,Bob / 1,5,0 / 2,3,4 / Mean,4,2', SCORE), /counted as ballots: line 4/)
+  })
+
+  it('does not take the "no" in a heading with "(yes/no)" for a denial', () => {
+    const options = { answers: ['Ann', 'Bob'] }
+    refuses('Ann,Bob,Valid (yes/no) / 1,2,yes / 2,1,no', /line 3/, options)
+    refuses('Ann,Bob,Spoiled (yes/no) / 1,2,no / 2,1,yes', /line 3/, options)
+  })
+
+  it('does not take ids with a gap for numbers of ballots', () => {
+    refuses('Voters,Ann,Bob / 1,1,2 / 2,1,2 / 3,1,2 / 5,2,1 / 6,2,1', /--leave-out "Voters"/)
+  })
+
   it('is refused if a column of numbers may be no answer, until an option settles it', () => {
     for (const heading of ['Ward', 'Polling station', 'Tisch', '区']) {
       const text = `${heading},Ann,Bob / 1,1,2 / 1,2,1 / 2,1,2 / 1,1,`

@@ -41,8 +41,8 @@ describe('a list with a column for each answer', () => {
 
   it('does not take the "no" in a heading with "(yes/no)" for a denial', () => {
     const options = { answers: ['Ann', 'Bob'] }
-    refuses('Ann,Bob,Valid (yes/no) / 1,2,yes / 2,1,no', /line 3/, options)
-    refuses('Ann,Bob,Spoiled (yes/no) / 1,2,no / 2,1,yes', /line 3/, options)
+    refuses('1st,2nd,Valid (yes/no) / Ann,Bob,yes / Bob,Ann,no', /line 3/, options)
+    refuses('1st,2nd,Spoiled (yes/no) / Ann,Bob,no / Bob,Ann,yes', /line 3/, options)
   })
 
   it('does not take ids with a gap for numbers of ballots', () => {

@@ -76,12 +76,13 @@ export function signing(
     rankedOf(sheet).length > 0 && paragraph(t.published),
     revealsVotes(totals) && panel(t.revealing),
     lastTotals(record, registrar) !== undefined && paragraph(t.replaces),
-    othersAgreedHtml(texts, counting, totals),
     electionForm('totals', election.uuid, [
       hidden('seen', progressOf(typed)),
       passphraseField(texts, 'registrar', mistakes),
       actions(button(t.sign({ ballots: totals.ballots }), 'sign')),
     ]),
+    // Below the form, so that the clerk does not take these totals for the ones to sign.
+    othersAgreedHtml(texts, counting, totals),
   ])
 }
 

@@ -8,7 +8,15 @@ import { canBePlace, isAmong, isMark, isStamp, placeIn, remembering } from './ce
 import { listText } from './figures.ts'
 import { subjectOf } from './headings.ts'
 import { isStrictRanking, KINDS } from './kinds.ts'
-import { type Column, columnText, leaveOutText, numbersRows, rowText, type Table } from './layout.ts'
+import {
+  type Column,
+  columnText,
+  isRising,
+  leaveOutText,
+  numbersRows,
+  rowText,
+  type Table,
+} from './layout.ts'
 import {
   AS_COPIES,
   ballotsOf,
@@ -123,7 +131,7 @@ export function canBeAnswer(column: Column, table: Table, options: RankingOption
   if (numbers.every((number) => number !== undefined)) return !isSerial(column, table, options)
   if (texts.every(isStamp)) return false
   // The other texts can be places, points or grades that are mistyped, or written in words.
-  const numeric = texts.filter((text) => table.number(text) || SHORT.test(text)).length
+  const numeric = texts.filter((text) => table.number(text) || (SHORT.test(text) && !isStamp(text))).length
   if (subject !== undefined || kindOf(heading) !== undefined)
     return subject !== 'id' && numeric * 2 >= texts.length
   const namesVoters = column.at === 0 && texts.length === table.rows.length && texts.length > 2
@@ -149,6 +157,7 @@ function isSerial(column: Column, table: Table, options: RankingOptions): boolea
   const numbers = column.texts.map((text) => table.number(text)!).sort((one, other) => one - other)
   const isDistinct = numbers.length === table.rows.length
   const isRunning = isDistinct && numbers.at(-1)! - numbers[0]! === numbers.length - 1
+  if (subject === 'id' && isRising(column)) return true
   if (subject === 'id' && isDistinct && (isRunning || numbers.at(-1)! > USUAL_POINTS_MAX)) return true
   if (table.hasHeading && column.at === 0 && !hasPlaces(options) && numbersRows(column)) return true
   if (table.hasHeading && column.heading === '' && column.at === 0) return isRunning

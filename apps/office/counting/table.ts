@@ -19,6 +19,7 @@ import {
   columnText,
   isRising,
   leaveOutText,
+  numbersRows,
   rowText,
   type Table,
   tableOf,
@@ -96,8 +97,15 @@ function copiesColumn(columns: readonly Column[], { answers }: RankingOptions): 
   )
   if (other !== undefined)
     fault(`"${copies!.heading}" and "${other.heading}" both count ballots; name one with --leave-out`)
-  if (copies !== undefined && wordKey(copies.heading) !== 'ballots' && isRising(copies)) unclearCopies(copies)
+  if (copies !== undefined && canBeIds(copies)) unclearCopies(copies)
   return copies
+}
+
+/** Whether a column that seems to count equal ballots can number the rows instead. */
+function canBeIds(column: Column): boolean {
+  const heading = wordKey(column.heading)
+  if (heading === 'ballots') return false
+  return ['voters', 'papers', 'vote'].includes(heading) ? isRising(column) : numbersRows(column)
 }
 
 /** Matches headings that can stand for the number of a ballot, or for a number of ballots. */
@@ -157,21 +165,26 @@ function copiesIn({ number: line, cells }: Row, column: Column, { number }: Tabl
 const SUM = /^(?:(?:grand |sub)?totals?|sum|average|summe|gesamt|suma|totale|итого|всего|合計|المجموع):?$/i
 
 /** Refuses a row that adds up other rows, because it would count as a ballot. */
-function refuseSums({ rows }: Table, { answers, grades }: RankingOptions): void {
+function refuseSums({ rows, columns }: Table, { answers, grades }: RankingOptions): void {
   const row = rows.find(({ cells }) => {
-    const label = cells.find((cell) => cell !== '') ?? ''
+    const first = cells.findIndex((cell) => cell !== '')
+    const label = columns.some(({ at }) => at === first) ? cells[first]! : ''
     return SUM.test(label) && !isAmong(label, answers) && !isAmong(label, grades)
   })
   if (row !== undefined)
-    fault(`${rowText(row)} seems to add up other rows; delete it. If it is a ballot, change its first cell`)
+    fault(
+      `${rowText(row)} seems to add up other rows; delete it. If it is a ballot, say what its first cell ` +
+        'is with --grades, --answers or --leave-out',
+    )
 }
 
-/** Warns of rows with words in a first column that otherwise has numbers or times. They can be sums. */
-function labelledRows({ at, cells }: Column, rows: readonly Row[]): readonly string[] {
-  const labelled = rows.filter((_, i) => /^\P{Nd}{2,}$/u.test(cells[i]!))
-  const numbered = cells.filter((cell) => /^\p{Nd}/u.test(cell))
-  if (at > 0 || labelled.length === 0 || numbered.length <= labelled.length) return []
-  return [`counted as ballots: ${someOf(labelled.map(rowText))}. Delete a row that sums up the others`]
+/** Warns of rows that can be sums: a left-out column says so, or has a word among numbers or times. */
+function labelledRows({ cells }: Column, rows: readonly Row[]): readonly string[] {
+  const hasNumbers = 2 * cells.filter((cell) => /^\p{Nd}/u.test(cell)).length > cells.length
+  const isLabel = (cell: string): boolean => SUM.test(cell) || (hasNumbers && /^\P{Nd}{2,}$/u.test(cell))
+  const labelled = rows.filter((_, i) => isLabel(cells[i]!))
+  if (labelled.length === 0) return []
+  return [`counted as ballots: ${someOf(labelled.map(rowText))}. If a row sums up others, delete it`]
 }
 
 /** Warns of empty rows between ballots. They can be blank ballots, which change the quota. */

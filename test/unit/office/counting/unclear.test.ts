@@ -45,6 +45,17 @@ describe('a list with a column for each answer', () => {
     refuses('1st,2nd,Spoiled (yes/no) / Ann,Bob,no / Bob,Ann,yes', /line 3/, options)
   })
 
+  it('names a subtotal in any column that is left out', () => {
+    const text = 'Station,Ballot,Ann,Bob / N,1,5,0 / N,2,5,1 / N,Total,10,1 / S,3,0,5'
+    assert.match(reading(text, { ...SCORE, answers: ['Ann', 'Bob'] }), /counted as ballots: line 4/)
+  })
+
+  it('reads ids with a gap, dates beside a blank ballot, and piles in rising order', () => {
+    reads('ID,Ann,Bob / 1,x, / 2,x, / 4,,x / 5,x, / 6,x,x', 'Ann|Bob: 10 10 01 10 11', APPROVAL)
+    reads('Date,Ann,Bob / 2.5.2027,1,2 / - / 3.5.2027,2,1', 'Ann|Bob: 12 00 21')
+    assert.match(reading('Count,Ann,Bob / 1,1,2 / 2,2,1 / 4,1, / 5,,1 / 7,1,2'), /^Ann\|Bob:( \d\d){19}\n/)
+  })
+
   it('does not take ids with a gap for numbers of ballots', () => {
     refuses('Voters,Ann,Bob / 1,1,2 / 2,1,2 / 3,1,2 / 5,2,1 / 6,2,1', /--leave-out "Voters"/)
   })

@@ -5,7 +5,7 @@
  *
  * All other columns and lines are named as left out.
  */
-import { kindOf } from '../reading/headings.ts'
+import { headingKey, kindOf } from '../reading/headings.ts'
 import type { List } from '../reading/read.ts'
 import { commentedRows, extraCells, type Row, type Sheet } from '../reading/table.ts'
 import { count } from '../text.ts'
@@ -103,9 +103,11 @@ function copiesColumn(columns: readonly Column[], { answers }: RankingOptions): 
 
 /** Whether a column that seems to count equal ballots can number the rows instead. */
 function canBeIds(column: Column): boolean {
-  const heading = wordKey(column.heading)
+  const heading = headingKey(column.heading)
   if (heading === 'ballots') return false
-  return ['voters', 'papers', 'vote'].includes(heading) ? isRising(column) : numbersRows(column)
+  const namesOneVote = ['vote', 'stimme', 'voto', 'stem', 'голос'].includes(heading)
+  if (namesOneVote || column.heading.endsWith('#')) return column.texts.length === column.cells.length
+  return ['voters', 'papers'].includes(heading) ? isRising(column) : numbersRows(column)
 }
 
 /** Matches headings that can stand for the number of a ballot, or for a number of ballots. */
@@ -181,7 +183,8 @@ function refuseSums({ rows, columns }: Table, { answers, grades }: RankingOption
 /** Warns of rows that can be sums: a left-out column says so, or has a word among numbers or times. */
 function labelledRows({ cells }: Column, rows: readonly Row[]): readonly string[] {
   const hasNumbers = 2 * cells.filter((cell) => /^\p{Nd}/u.test(cell)).length > cells.length
-  const isLabel = (cell: string): boolean => SUM.test(cell) || (hasNumbers && /^\P{Nd}{2,}$/u.test(cell))
+  const isLabel = (cell: string): boolean =>
+    cell.split(' ').some((word) => SUM.test(word)) || (hasNumbers && /^\P{Nd}{2,}$/u.test(cell))
   const labelled = rows.filter((_, i) => isLabel(cells[i]!))
   if (labelled.length === 0) return []
   return [`counted as ballots: ${someOf(labelled.map(rowText))}. If a row sums up others, delete it`]

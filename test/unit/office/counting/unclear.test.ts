@@ -51,12 +51,14 @@ describe('a list with a column for each answer', () => {
   })
 
   it('reads ids with a gap, dates beside a blank ballot, and piles in rising order', () => {
+    reads('Member number,Ann,Bob / 17,x, / 5,,x / -', 'Ann|Bob: 10 01 00', APPROVAL)
     reads('ID,Ann,Bob / 1,x, / 2,x, / 4,,x / 5,x, / 6,x,x', 'Ann|Bob: 10 10 01 10 11', APPROVAL)
     reads('Date,Ann,Bob / 2.5.2027,1,2 / - / 3.5.2027,2,1', 'Ann|Bob: 12 00 21')
     assert.match(reading('Count,Ann,Bob / 1,1,2 / 2,2,1 / 4,1, / 5,,1 / 7,1,2'), /^Ann\|Bob:( \d\d){19}\n/)
   })
 
   it('does not take ids with a gap for numbers of ballots', () => {
+    for (const heading of ['Vote #', 'Stimme']) refuses(`${heading},Ann,Bob / 5,1,2 / 2,2,1`, /--leave-out/)
     refuses('Voters,Ann,Bob / 1,1,2 / 2,1,2 / 3,1,2 / 5,2,1 / 6,2,1', /--leave-out "Voters"/)
   })
 

@@ -61,12 +61,16 @@ export function byAnswer(
         ),
     ),
   )
+  const isSureAnswer = (column: Column): boolean =>
+    options.answers === undefined
+      ? subjectIn(column, table) === undefined
+      : isAmong(column.heading, options.answers)
+  refuseCrosses(table, hasHeading ? used.filter(isSureAnswer) : used)
   const sums = hasSumRow(ballots, options) ? [`${rowText(rows.at(-1)!)} adds up the other rows`] : []
   if (options.answers === undefined) {
     refuseUnclear(table, used, ballots, options)
     if (sums.length > 0) fault(`${sums[0]}; delete it. If it is a ballot, name all answers with --answers`)
   }
-  refuseCrosses(table, used)
   const hasOrdinals = options.grades === undefined && used.some(({ texts }) => texts.some(placeIn))
   const unmarked = answers.filter((_, i) => ballots.every((ballot) => ballot[i] === 0))
   const isWord = (text: string): boolean => isAmong(text, options.grades) && !/^\d+$/.test(text)
@@ -157,8 +161,8 @@ function isSerial(column: Column, table: Table, options: RankingOptions): boolea
   const numbers = column.texts.map((text) => table.number(text)!).sort((one, other) => one - other)
   const isDistinct = numbers.length === table.rows.length
   const isRunning = isDistinct && numbers.at(-1)! - numbers[0]! === numbers.length - 1
-  // A single word such as "Key" or "No" can also be an answer.
-  const isClearId = /^id$|\S \S/i.test(column.heading) && isDistinct
+  // A heading such as "Key", "No" or "Line 5" can also be an answer.
+  const isClearId = /^(?:id|\D+ \D{2,})$/i.test(column.heading) && isDistinct
   if (subject === 'id' && (isClearId || isRising(column))) return true
   if (subject === 'id' && isDistinct && (isRunning || numbers.at(-1)! > USUAL_POINTS_MAX)) return true
   if (table.hasHeading && column.at === 0 && !hasPlaces(options) && numbersRows(column)) return true

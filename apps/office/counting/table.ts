@@ -46,8 +46,14 @@ export function tableRankings(list: List, options: RankingOptions, text: string 
   const others = whole.columns.slice(isOwn ? 1 : 0).filter((one) => one !== copies && !used.includes(one))
   for (const column of others.filter((one) => !unwanted.includes(one))) {
     refuseInvalid(column, table)
-    if (copies === undefined) refuseCopies(column, used)
+    if (copies === undefined && AMOUNT.test(column.heading) && canBeCopies(column, used))
+      unclearCopies(column)
   }
+  if (copies !== undefined && countsMarks(copies, used, table)) unclearCopies(copies)
+  const piles = others.filter(
+    (one) => copies === undefined && !unwanted.includes(one) && canBeCopies(one, used),
+  )
+  const cast = table.rows.filter((_, i) => counts[i]! > 0)
   const hidden = table.rows.filter(({ isHidden }) => isHidden).length
   const remarks = [
     ...(list.encoding === undefined ? [] : [`encoding ${list.encoding}`]),
@@ -68,7 +74,10 @@ export function tableRankings(list: List, options: RankingOptions, text: string 
       ...(read.warnings ?? []),
       ...emptyRows(all.slice(all.indexOf(table.rows[0]!) - Number(table.hasHeading))),
       ...emptyEnd(text),
-      ...blankRows(table.rows, used, isOwn),
+      ...piles.map(
+        (one) => `each row counts once. If ${columnText(one)} counts equal ballots, head it "ballots"`,
+      ),
+      ...blankRows(cast, used, isOwn),
       ...shiftedRows(table, places === undefined ? used : []),
       ...joinedRows(table.rows),
       ...(used.some(({ at }) => at === 0) ? [] : possibleComments(table.rows)),
@@ -106,21 +115,26 @@ function canBeIds(column: Column): boolean {
   const heading = headingKey(column.heading)
   if (heading === 'ballots') return false
   const namesOneVote = ['vote', 'stimme', 'voto', 'stem', 'голос'].includes(heading)
-  if (namesOneVote || column.heading.endsWith('#')) return column.texts.length === column.cells.length
+  if (namesOneVote || column.heading.endsWith('#')) return column.texts.length > 1
   return ['voters', 'papers'].includes(heading) ? isRising(column) : numbersRows(column)
 }
 
 /** Matches headings that can stand for the number of a ballot, or for a number of ballots. */
 const AMOUNT = /^(?:#|no\.?|number|total|sum|nombre|n[uú]mero|stimmzettel)$/i
 
-/** Refuses to leave out a column that can say how often each of the different ballots was cast. */
-function refuseCopies(column: Column, used: readonly Column[]): void {
-  const { heading, cells } = column
-  if (!AMOUNT.test(heading) || !cells.every((cell) => /^\d+$/.test(cell))) return
+/** Whether a column that seems to count equal ballots has the number of marks in each row instead. */
+function countsMarks({ heading, cells }: Column, used: readonly Column[], { number }: Table): boolean {
+  const marksIn = (row: number): number => used.filter((one) => number(one.cells[row]!) !== 0).length
+  const isMarks = cells.every((cell, row) => number(cell) === marksIn(row))
+  return isMarks && wordKey(heading) !== 'ballots' && cells.some((cell) => number(cell) !== 1)
+}
+
+/** Whether a column that is left out can say how often each of the different ballots was cast. */
+function canBeCopies({ cells }: Column, used: readonly Column[]): boolean {
+  if (!cells.every((cell) => /^\d+$/.test(cell))) return false
   const numbers = cells.map(Number).sort((one, other) => one - other)
   const ballots = new Set(cells.map((_, row) => used.map((one) => one.cells[row]).join('\n')))
-  if (ballots.size === cells.length && numbers.some((one, i) => one !== numbers[0]! + i))
-    unclearCopies(column)
+  return ballots.size === cells.length && numbers.some((one, i) => one !== numbers[0]! + i)
 }
 
 /** Refuses to leave out a column that calls ballots invalid, because they would count. */

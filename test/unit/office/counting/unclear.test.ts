@@ -57,6 +57,13 @@ describe('a list with a column for each answer', () => {
     assert.match(reading('Count,Ann,Bob / 1,1,2 / 2,2,1 / 4,1, / 5,,1 / 7,1,2'), /^Ann\|Bob:( \d\d){19}\n/)
   })
 
+  it('does not guess whether a column counts marks, counts ballots or is an answer', () => {
+    refuses('Ann,Bob,Cy,Votes / x,x,,2 / ,,x,1 / ,,x,1', /--leave-out "Votes"/, APPROVAL)
+    assert.match(reading('# voters,1st,2nd / 12,Ann,Bob / 5,Bob,Ann'), /head it "ballots"/)
+    refuses('Line 5,Park,Pool / 9,5,2 / 7,6,4 / 10,7,6', /--answers/, SCORE)
+    refuses('Ann,Bob,Cy / 1,x,2 / 1,2,x', /a cross/)
+  })
+
   it('does not take ids with a gap for numbers of ballots', () => {
     for (const heading of ['Vote #', 'Stimme']) refuses(`${heading},Ann,Bob / 5,1,2 / 2,2,1`, /--leave-out/)
     refuses('Voters,Ann,Bob / 1,1,2 / 2,1,2 / 3,1,2 / 5,2,1 / 6,2,1', /--leave-out "Voters"/)

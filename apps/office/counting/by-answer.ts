@@ -61,11 +61,7 @@ export function byAnswer(
         ),
     ),
   )
-  const isSureAnswer = (column: Column): boolean =>
-    options.answers === undefined
-      ? subjectIn(column, table) === undefined
-      : isAmong(column.heading, options.answers)
-  refuseCrosses(table, hasHeading ? used.filter(isSureAnswer) : used)
+  refuseCrosses(table, used)
   const sums = hasSumRow(ballots, options) ? [`${rowText(rows.at(-1)!)} adds up the other rows`] : []
   if (options.answers === undefined) {
     refuseUnclear(table, used, ballots, options)
@@ -120,7 +116,10 @@ function refuseCrosses({ rows, number }: Table, used: readonly Column[]): void {
   for (const row of rows) {
     const marks = used.map(({ at }) => row.cells[at] ?? '').filter((cell) => number(cell) === 1)
     if (marks.some(isCross) && !marks.every(isCross))
-      fault(`${rowText(row)} has a cross that can mean yes or no; write 1 for yes, and nothing for no`)
+      fault(
+        `${rowText(row)} has a cross that can mean yes or no; write 1 for yes, and nothing for no. ` +
+          'If a column is no answer, name it with --leave-out',
+      )
   }
 }
 
@@ -162,7 +161,8 @@ function isSerial(column: Column, table: Table, options: RankingOptions): boolea
   const isDistinct = numbers.length === table.rows.length
   const isRunning = isDistinct && numbers.at(-1)! - numbers[0]! === numbers.length - 1
   // A heading such as "Key", "No" or "Line 5" can also be an answer.
-  const isClearId = /^(?:id|\D+ \D{2,})$/i.test(column.heading) && isDistinct
+  const isClearId =
+    /^(?:nr\.?|member|voter|\D+ \D{2,}|\D*(?:#|id|nummer))$/i.test(column.heading) && isDistinct
   if (subject === 'id' && (isClearId || isRising(column))) return true
   if (subject === 'id' && isDistinct && (isRunning || numbers.at(-1)! > USUAL_POINTS_MAX)) return true
   if (table.hasHeading && column.at === 0 && !hasPlaces(options) && numbersRows(column)) return true

@@ -126,7 +126,7 @@ const AMOUNT = /^(?:#|no\.?|number|total|sum|nombre|n[uú]mero|stimmzettel)$/i
 function countsMarks({ heading, cells }: Column, used: readonly Column[], { number }: Table): boolean {
   const marksIn = (row: number): number => used.filter((one) => number(one.cells[row]!) !== 0).length
   const isMarks = cells.every((cell, row) => number(cell) === marksIn(row))
-  return isMarks && wordKey(heading) !== 'ballots' && cells.some((cell) => number(cell) !== 1)
+  return isMarks && !/ballots|papers|voters|weight/i.test(heading) && cells.some((cell) => number(cell) !== 1)
 }
 
 /** Whether a column that is left out can say how often each of the different ballots was cast. */

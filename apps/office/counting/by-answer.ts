@@ -163,7 +163,8 @@ function isSerial(column: Column, table: Table, options: RankingOptions): boolea
   // A heading such as "Key", "No" or "Line 5" can also be an answer.
   const isClearId =
     /^(?:nr\.?|member|voter|\D+ \D{2,}|\D*(?:#|id|nummer))$/i.test(column.heading) && isDistinct
-  if (subject === 'id' && (isClearId || isRising(column))) return true
+  const exceedsMarks = options.method === 'approval' && isDistinct && numbers.at(-1)! > 1
+  if (subject === 'id' && (isClearId || exceedsMarks || isRising(column))) return true
   if (subject === 'id' && isDistinct && (isRunning || numbers.at(-1)! > USUAL_POINTS_MAX)) return true
   if (table.hasHeading && column.at === 0 && !hasPlaces(options) && numbersRows(column)) return true
   if (table.hasHeading && column.heading === '' && column.at === 0) return isRunning

@@ -63,7 +63,7 @@ describe('a list with a column for each answer', () => {
     refuses('Line 5,Park,Pool / 9,5,2 / 7,6,4 / 10,7,6', /--answers/, SCORE)
     refuses('Ann,Bob,Cy / 1,x,2 / 1,2,x', /a cross/)
     refuses('Vote [Ann],Vote [Bob] / ✓,x / ✓,', /a cross/, { ...APPROVAL, answers: ['Ann', 'Bob'] })
-    for (const id of ['Member #', 'VoterID', 'Nr.'])
+    for (const id of ['Member #', 'VoterID', 'Nr.', 'MemberNo', '会員番号'])
       reads(`${id},Ann,Bob / 17,x, / 4,,x`, 'Ann|Bob: 10 01', APPROVAL)
   })
 

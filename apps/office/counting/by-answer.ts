@@ -130,6 +130,7 @@ export function canBeAnswer(column: Column, table: Table, options: RankingOption
   const subject = subjectIn(column, table)
   const numbers = texts.map(table.number)
   if (subject !== undefined && options.answers !== undefined) return false
+  if (subject === 'remark' && hasOwnCodes(column, table, options)) return false
   if (numbers.every((number) => number === 0)) return subject === undefined && kindOf(heading) !== 'name'
   if (numbers.every((number) => number !== undefined)) return !isSerial(column, table, options)
   if (texts.every(isStamp)) return false
@@ -141,6 +142,14 @@ export function canBeAnswer(column: Column, table: Table, options: RankingOption
   if (namesVoters && hasPlaces(options)) return numeric > 0
   const hasWords = options.grades !== undefined || texts.every((text) => /^\p{L}+$/u.test(text))
   return numeric > 0 || (hasWords && options.answers === undefined)
+}
+
+/** Whether a column has codes such as "1A" or "B", unlike the columns of the answers. */
+function hasOwnCodes(column: Column, { columns }: Table, { grades }: RankingOptions): boolean {
+  const isCode = (text: string): boolean =>
+    /\p{L}/u.test(text) && SHORT.test(text) && !isMark(text) && !isAmong(text, grades)
+  const others = columns.filter(({ heading }) => subjectOf(heading) === undefined)
+  return column.texts.every(isCode) && !others.some(({ texts }) => texts.some(isCode))
 }
 
 /** Matches a cell that can be a mark or a number in a form that the reader does not know. */

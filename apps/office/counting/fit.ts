@@ -23,7 +23,8 @@ export function fitted(read: Rankings, options: FitOptions): Rankings {
   const wrong = (has: Kind | 'names', advice = ''): never => {
     const fitting = Object.entries(KINDS).filter(([, one]) => one === (has === 'names' ? 'places' : has))
     const methods = fitting.map(([name]) => name).join(' or ')
-    return fault(`it has ${has}, but ${method} counts ${needed}; use --method ${methods}${advice}`)
+    const stray = read.isTable === true ? '. If a column is no answer, name it with --leave-out' : ''
+    return fault(`it has ${has}, but ${method} counts ${needed}; use --method ${methods}${advice}${stray}`)
   }
   if (kind === undefined) {
     const isRanking = (ballot: Ballot): boolean => isStrictRanking(ballot) && ballot.includes(2)

@@ -73,7 +73,8 @@ function sourcesOf(own: readonly string[], answers: readonly string[]): readonly
   if (unknown !== undefined)
     fault(
       `${quote(unknown)} is none of the answers ${listText(answers)}; correct the name, ` +
-        `or name a column that is no answer with --leave-out. ${AS_COPIES}`,
+        'or name a column that is no answer with --leave-out, ' +
+        `or with --places if its cells are answers. ${AS_COPIES}`,
     )
   return sources
 }

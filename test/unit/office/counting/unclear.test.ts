@@ -67,6 +67,11 @@ describe('a list with a column for each answer', () => {
       reads(`${id},Ann,Bob / 17,x, / 4,,x`, 'Ann|Bob: 10 01', APPROVAL)
   })
 
+  it('leaves out the codes of precincts, but not a candidate called Ward', () => {
+    reads('Precinct,Ann,Bob / 1A,1,2 / 2B,2,1 / C,1,2', 'Ann|Bob: 12 21 12')
+    reads('Ward,Ann,Bob / 1st,2nd,3rd / 2nd,1st,3rd', 'Ward|Ann|Bob: 123 213')
+  })
+
   it('does not take ids with a gap for numbers of ballots', () => {
     for (const heading of ['Vote #', 'Stimme']) refuses(`${heading},Ann,Bob / 5,1,2 / 2,2,1`, /--leave-out/)
     refuses('Voters,Ann,Bob / 1,1,2 / 2,1,2 / 3,1,2 / 5,2,1 / 6,2,1', /--leave-out "Voters"/)

@@ -145,11 +145,12 @@ export function canBeAnswer(column: Column, table: Table, options: RankingOption
 }
 
 /** Whether a column has codes such as "1A" or "B", unlike the columns of the answers. */
-function hasOwnCodes(column: Column, { columns }: Table, { grades }: RankingOptions): boolean {
+function hasOwnCodes(column: Column, { columns, number }: Table, { grades }: RankingOptions): boolean {
   const isCode = (text: string): boolean =>
     /\p{L}/u.test(text) && SHORT.test(text) && !isMark(text) && !isAmong(text, grades)
   const others = columns.filter(({ heading }) => subjectOf(heading) === undefined)
-  return column.texts.every(isCode) && !others.some(({ texts }) => texts.some(isCode))
+  const hasVotes = others.some(({ texts }) => texts.some((text) => (number(text) ?? 0) > 0))
+  return hasVotes && column.texts.every(isCode) && !others.some(({ texts }) => texts.some(isCode))
 }
 
 /** Matches a cell that can be a mark or a number in a form that the reader does not know. */

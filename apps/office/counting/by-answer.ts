@@ -147,7 +147,7 @@ export function canBeAnswer(column: Column, table: Table, options: RankingOption
 /** Whether a column has codes such as "1A" or "B", unlike the columns of the answers. */
 function hasOwnCodes(column: Column, { columns, number }: Table, { grades }: RankingOptions): boolean {
   const isCode = (text: string): boolean =>
-    /\p{L}/u.test(text) && SHORT.test(text) && !isMark(text) && !isAmong(text, grades)
+    /\p{L}/u.test(text) && SHORT.test(text) && !placeIn(text) && !isMark(text) && !isAmong(text, grades)
   const others = columns.filter(({ heading }) => subjectOf(heading) === undefined)
   const hasVotes = others.some(({ texts }) => texts.some((text) => (number(text) ?? 0) > 0))
   return hasVotes && column.texts.every(isCode) && !others.some(({ texts }) => texts.some(isCode))

@@ -150,7 +150,8 @@ function hasOwnCodes(column: Column, { columns, number }: Table, { grades }: Ran
     /\p{L}/u.test(text) && SHORT.test(text) && !placeIn(text) && !isMark(text) && !isAmong(text, grades)
   const others = columns.filter(({ heading }) => subjectOf(heading) === undefined)
   const hasVotes = others.some(({ texts }) => texts.some((text) => (number(text) ?? 0) > 0))
-  return hasVotes && column.texts.every(isCode) && !others.some(({ texts }) => texts.some(isCode))
+  const hasMostlyCodes = 2 * column.texts.filter(isCode).length > column.texts.length
+  return hasVotes && hasMostlyCodes && !others.some(({ texts }) => texts.some(isCode))
 }
 
 /** Matches a cell that can be a mark or a number in a form that the reader does not know. */

@@ -10,7 +10,7 @@ const IDS =
 const REMARKS = wordsOf(`precinct ward district station polling batch box tabulator scanner style type group
   region county zip postcode age year class department time timestamp date start completion comment comments
   note notes remarks overvote undervote duplicate skipped valid invalid spoiled status username login
-  total sum score contest portion position modified zeitpunkt änderung bezirk
+  total sum score contest portion position modified zeitpunkt änderung bezirk unit klasse
   wahlbezirk wahlkreis urne zeitstempel bemerkung bureau distrito mesa участок 投票区`)
 const FILLERS = wordsOf('has is of cast vote rank name code your last der letzten')
 

@@ -69,6 +69,7 @@ describe('a list with a column for each answer', () => {
 
   it('leaves out the codes of precincts, but not a candidate called Ward', () => {
     reads('Group 1,Group 2 / 1st,2nd / 2nd,1st', 'Group 1|Group 2: 12 21')
+    reads('Klasse,Ann,Bob / 1A,1,2 / 1B,2,1 / 1E,1,2', 'Ann|Bob: 12 21 12')
     reads('Precinct,Ann,Bob / 1A,1st,2nd / 2B,2nd,1st', 'Ann|Bob: 12 21')
     reads('Precinct,Ann,Bob / 1A,1,2 / 2B,2,1 / C,1,2', 'Ann|Bob: 12 21 12')
     reads('Ward,Ann,Bob / 1st,2nd,3rd / 2nd,1st,3rd', 'Ward|Ann|Bob: 123 213')

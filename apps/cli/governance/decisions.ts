@@ -24,9 +24,8 @@ import {
 import { orFail } from '../../office/error.ts'
 import { nameOf } from '../../office/names.ts'
 import type { Connection } from '../../office/network.ts'
-import { indent } from '../../office/text.ts'
+import { indent, shellWord } from '../../office/text.ts'
 import { addressLines } from './addresses.ts'
-import { shellWord } from './intent.ts'
 
 export interface GovernanceState {
   readonly read: CertifiedGovernance

@@ -24,6 +24,7 @@ import {
   parametersFault,
 } from '../../../core/ledger/index.ts'
 import type { Card } from '../../../node/home/card.ts'
+import { shellWord } from '../../office/text.ts'
 import { APPROVAL_NOTICES } from '../limits.ts'
 
 /** A measure without the height at which it takes effect. */
@@ -65,14 +66,6 @@ export function joiningOf(card: Card, inPlaceOf: string | undefined, decided: Ge
     joining: holder,
   }))
   return ok({ kind: 'offices', changes })
-}
-
-/**
- * Quotes a name for use in a suggested shell command, so that the shell executes no part of the name when the
- * user pastes the command.
- */
-export function shellWord(name: string): string {
-  return /["$`\\!]/.test(name) ? `'${name.replaceAll("'", "'\\''")}'` : `"${name}"`
 }
 
 function seatsOf(card: Card): readonly { readonly office: Office; readonly holder: GenesisValidator }[] {

@@ -7,7 +7,7 @@ import { type AddressInfo, createServer } from 'node:net'
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { requireUsableAddresses } from '../../../apps/cli/governance/addresses.ts'
-import { shellWord } from '../../../apps/cli/governance/intent.ts'
+import { shellWord } from '../../../apps/office/text.ts'
 import { genesisFile } from '../../../core/ledger/index.ts'
 import {
   createLibp2pTransport,

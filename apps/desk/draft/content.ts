@@ -34,9 +34,17 @@ export function isCounted(question: DraftQuestion): question is CountedQuestion 
   return !('max' in question)
 }
 
+type ClosingField = 'earliestClosing' | 'latestClosing' | 'reopenWithin' | 'leastVoters'
+/** The fields that provide for changes of plans. They hold what the clerk has typed, even if it is wrong. */
+export type ProvisionFields = Readonly<
+  Partial<Record<ClosingField | 'spares' | 'withdrawals' | 'oneBallot', unknown>>
+>
+
 /** The content of `draft.json`. Other fields of the file, such as `trustees`, are kept. */
-export interface DraftContent {
+export interface DraftContent extends ProvisionFields {
   readonly uuid: string
+  /** The uuid of the election of which this is a corrected copy. */
+  readonly corrects?: string | undefined
   readonly name: string
   readonly description: string
   readonly questions: readonly DraftQuestion[]
@@ -93,6 +101,7 @@ const COUNTED = z.looseObject({
 /** The schema of `draft.json`. */
 export const draftContent: z.ZodType<DraftContent> = z.looseObject({
   uuid: z.string(),
+  corrects: z.string().optional(),
   name: z.string().default(''),
   description: z.string().default(''),
   questions: z.array(z.union([QUESTION, COUNTED])).default([]),

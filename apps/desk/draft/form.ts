@@ -2,19 +2,11 @@
 
 import { randomUUID } from 'node:crypto'
 import type { Texts } from '../../locales/compiled/desk.ts'
-import { type Html, html } from '../../office/html.ts'
+import type { Html } from '../../office/html.ts'
 import type { Form } from '../forms.ts'
-import { actions, attributesOf, block, heading, paragraph, remark, stack } from '../frame/components.ts'
-import {
-  button,
-  checkbox,
-  electionForm,
-  field,
-  fieldGroup,
-  hidden,
-  mistakeAt,
-  rowButton,
-} from '../frame/fields.ts'
+import { actions, block, heading, paragraph, remark, stack } from '../frame/components.ts'
+import { button, checkbox, electionForm, field, fieldGroup, hidden, rowButton } from '../frame/fields.ts'
+import { timeFields, timeFrom } from '../frame/time-fields.ts'
 import type { Mistakes } from '../page.ts'
 import { accessField, exchangeFrom } from './access.ts'
 import {
@@ -25,9 +17,10 @@ import {
   linesOf,
   methodFor,
 } from './content.ts'
-import { answerField, gradesField, partsOf, questionField } from './mistakes.ts'
+import { answerField, gradesField, questionField } from './mistakes.ts'
 import { groupsFrom, votersFields, zoneField } from './more-fields.ts'
 import { warningsHtml } from './preview.ts'
+import { provisionFields, provisionsFrom } from './provision-fields.ts'
 import { costField, decisionFields, decisionFrom, mistakesField, mistakesFrom } from './rule-fields.ts'
 import { quorumFields, quorumFrom } from './share-fields.ts'
 import type { DraftWarning } from './warnings.ts'
@@ -70,8 +63,9 @@ export function draftForm(texts: Texts, view: DraftView): Html {
     hasRules && quorumFields(texts, draft, mistakes),
     heading(t.dates),
     zoneField(texts, draft.timeZone),
-    TIMES.map((name) => timeFields(texts, name, name === 'opens' ? draft.opensAt : draft.closesAt, mistakes)),
+    TIMES.map((name) => timeFields(texts, { name, label: t[name], value: draft[`${name}At`] }, mistakes)),
     warningsHtml(texts, warnings),
+    hasRules && provisionFields(texts, draft, mistakes),
     actions(button(t.check, 'check'), button(texts.save, 'save', 'secondary')),
     remark(t.savedByItself),
     paragraph('', { role: 'status', id: 'saving', 'data-saved': t.saved, 'data-unsaved': t.unsaved }),
@@ -171,27 +165,6 @@ function rulePart(texts: Texts, question: DraftQuestion, i: number, mistakes: Mi
   return stack([rule, remark(counted.published)])
 }
 
-function timeFields(texts: Texts, name: (typeof TIMES)[number], value: string, mistakes: Mistakes): Html {
-  const t = texts.draft
-  const { date, time } = partsOf(value)
-  const part = (kind: 'date' | 'time', content: string): Html => {
-    const id = `${name}-${kind}`
-    const isWrong = mistakes[id] !== undefined
-    const attributes = attributesOf({
-      type: kind,
-      id,
-      name: id,
-      value: content,
-      'aria-invalid': isWrong && 'true',
-      'aria-describedby': isWrong && `${id}-mistake`,
-    })
-    return html`<span><label for="${id}">${t[kind]}</label> <input${attributes}></span>`
-  }
-  return html`<fieldset class="times"><legend class="field">${t[name]}</legend>
-${(['date', 'time'] as const).map((kind) => mistakeAt(`${name}-${kind}`, mistakes))}
-<div>${part('date', date)} ${part('time', time)}</div></fieldset>`
-}
-
 /**
  * Reads the draft from the form. Adds or removes a question or an answer if the clerk pressed such a button.
  * Fields of the draft that the form does not show stay unchanged.
@@ -203,7 +176,11 @@ export function draftFrom(form: Form, before: DraftContent): DraftContent {
     .filter((_, i) => does !== `remove-question-${i + 1}`)
   if (does === 'add-question')
     questions.push({ question: '', answers: ['', ''], blank: true, min: 1, max: 1 })
-  const time = (name: string): string => `${form.text(`${name}-date`)} ${form.text(`${name}-time`)}`.trim()
+  const times = {
+    opensAt: timeFrom(form, 'opens'),
+    closesAt: timeFrom(form, 'closes'),
+    timeZone: form.text('zone') || before.timeZone,
+  }
   const {
     electorates: _groups,
     exchange: _exchange,
@@ -221,9 +198,8 @@ export function draftFrom(form: Form, before: DraftContent): DraftContent {
     description: form.text('description'),
     questions,
     ...quorumFrom(form),
-    opensAt: time('opens'),
-    closesAt: time('closes'),
-    timeZone: form.text('zone') || before.timeZone,
+    ...times,
+    ...provisionsFrom(form, times),
     ...(groups && { electorates: groups }),
     ...(exchange !== undefined && { exchange }),
   })

@@ -7,9 +7,11 @@ import { MAX_ELECTORATES } from '../../../core/ledger/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
 import { readTime } from '../../office/reading/times.ts'
 import { nameKey } from '../../office/voters/names.ts'
+import { partsOf } from '../frame/time-fields.ts'
 import type { Mistakes } from '../page.ts'
 import { type DraftContent, isCounted } from './content.ts'
 import { groupNames } from './groups.ts'
+import { mistakesInProvisions } from './provision-fields.ts'
 import { mistakesInRules } from './rule-mistakes.ts'
 
 /**
@@ -44,6 +46,7 @@ export function mistakesOf(draft: DraftContent, now: number, texts: Texts): Mist
     ...mistakesInRules(draft, texts),
     ...mistakeInGroups(draft, texts),
     ...mistakesInTimes(draft, now, texts),
+    ...mistakesInProvisions(draft, texts),
   }
 }
 
@@ -80,12 +83,4 @@ function mistakesInTimes({ opensAt, closesAt, timeZone }: DraftContent, now: num
   if (opens !== undefined && opens <= now) mistakes['opens-date'] = t.past
   if (opens !== undefined && closes !== undefined && closes <= opens) mistakes['closes-date'] = t.order
   return mistakes
-}
-
-/** Splits a time from the draft's file into the values of the form's date field and time field. */
-export function partsOf(text: string): { readonly date: string; readonly time: string } {
-  return {
-    date: /\d{4}-\d\d-\d\d/.exec(text)?.[0] ?? '',
-    time: /(?<!\d)\d\d:\d\d/.exec(text)?.[0] ?? '',
-  }
 }

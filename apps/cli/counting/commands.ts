@@ -55,9 +55,10 @@ function defineCount(program: Command): void {
     .choice('--funding <rule>', 'budget: how projects are funded (default: what the file says)', FUNDINGS)
     .number('--minimum-votes <n>', 'budget: the votes that a project needs', { min: 0, max: VOTES_MAX })
     .option('--out <file>', 'also write the ballots to a new .blt, .csv or .pb file, for a recount')
-    .option('--answers <names>', 'all answers; any other name is refused', moreNames)
+    .option('--answers <names>', 'all answers; other columns are left out, other names refused', moreNames)
     .option('--places <columns>', 'the columns that name answers, from first to last place', moreNames)
     .option('--leave-out <columns>', 'columns that are no part of a ballot', moreNames)
+    .option('--copies <column>', 'the column that says how many equal ballots a row stands for', moreNames)
     .number('--question <n>', 'the question of an archive, if several are ranked or graded', {
       min: 1,
       max: 64,

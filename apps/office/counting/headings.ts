@@ -24,11 +24,25 @@ export function subjectOf(heading: string): 'id' | 'remark' | undefined {
   return words.every((word) => IDS.includes(word) || REMARKS.includes(word)) ? 'remark' : undefined
 }
 
+/** Whether a heading is a usual label for facts about a ballot or its voter, such as "Ward" or "E-mail". */
+export function isLabel(heading: string): boolean {
+  return subjectOf(heading) !== undefined || (kindOf(heading.replace(/^your /i, '')) ?? 'weight') !== 'weight'
+}
+
+/** Whether a heading stands for an id and cannot be an answer, as "Key", "No" or "Line 5" can. */
+export function isOnlyId(heading: string): boolean {
+  return (
+    subjectOf(heading) === 'id' && /^(?:nr\.?|member|voter|\D+ \D{2,}|\D*(?:#|id|nummer))$/i.test(heading)
+  )
+}
+
 /** Whether a heading stands for the number of equal ballots in a row. */
 export function isCopiesHeading(heading: string): boolean {
   return (
     kindOf(heading) === 'weight' ||
-    /^(?:count|frequency|anzahl|(?:number of )?(?:ballots|papers|copies|voters))$/.test(wordKey(heading))
+    /^(?:count|frequency|anzahl|(?:(?:number|no\.?|#) of )?(?:ballots|papers|copies|voters))$/.test(
+      wordKey(heading),
+    )
   )
 }
 

@@ -4,7 +4,7 @@ import type { Ballot } from '../../../core/election/counting/index.ts'
 import { remembering, wordKey } from './cells.ts'
 import { listText } from './figures.ts'
 import { type FitOptions, fitted } from './fit.ts'
-import { AS_COPIES, fault, quote, type Rankings, type RankingsRefusal, refusing, someOf } from './rankings.ts'
+import { fault, quote, type Rankings, type RankingsRefusal, refusing, someOf } from './rankings.ts'
 import { type ReadRankingsOptions, readRankings } from './read.ts'
 import { type MistakeOptions, type Settled, settled } from './scanned.ts'
 
@@ -25,7 +25,7 @@ export function readKnownBallots(
   bytes: Uint8Array,
   { grades = [], ...known }: KnownOptions & ReadRankingsOptions,
 ): Result<KnownBallots, RankingsRefusal> {
-  const options = { ...known, ...(grades.length > 0 && { grades }) }
+  const options = { ...known, isInherited: true, ...(grades.length > 0 && { grades }) }
   const read = readRankings(bytes, options)
   if (!read.ok) return read
   return refusing(() => {
@@ -71,10 +71,6 @@ function sourcesOf(own: readonly string[], answers: readonly string[]): readonly
   if (twice.length > 0) fault(`two answers are called ${quote(twice[0]!)}; rename one`)
   const unknown = own.find((_, at) => !sources.includes(at))
   if (unknown !== undefined)
-    fault(
-      `${quote(unknown)} is none of the answers ${listText(answers)}; correct the name, ` +
-        'or name a column that is no answer with --leave-out, ' +
-        `or with --places if its cells are answers. ${AS_COPIES}`,
-    )
+    fault(`${quote(unknown)} is none of the answers ${listText(answers)}; correct the name`)
   return sources
 }

@@ -1,5 +1,7 @@
 /** Finds the title, the heading row and the columns of a spreadsheet of ballots. */
+import { COLUMNS_MAX } from '../limits.ts'
 import type { Row } from '../reading/table.ts'
+import { optionText } from './advice.ts'
 import { isAmong, isEmptyPlace, isStamp, numberIn, placeIn, remembering, wordKey } from './cells.ts'
 import { isBallotHeading } from './headings.ts'
 import { fault, lineText, quote, type RankingOptions, someOf } from './rankings.ts'
@@ -8,6 +10,8 @@ import { OWN_HEADING } from './write.ts'
 export interface Column {
   readonly at: number
   readonly heading: string
+  /** Names the column in an option: its heading if that is printable and unique, or else its number. */
+  readonly name: string
   /** The cell of each ballot. */
   readonly cells: readonly string[]
   /** The different texts in `cells`, without the empty one. */
@@ -45,9 +49,18 @@ export function tableOf(all: readonly Row[], options: RankingOptions): Table {
   const rows = below.filter((row) => !isRepeated(row))
   if (rows.length === 0) fault('there is a heading, but no ballot below it')
   const width = rows.reduce((most, { cells }) => Math.max(most, cells.length), heading.length)
+  const keys = heading.map(wordKey)
   const columns = Array.from({ length: width }, (_, at) => {
     const cells = rows.map((row) => row.cells[at] ?? '')
-    return { at, heading: heading[at] ?? '', cells, texts: filled([...new Set(cells)]) }
+    const text = heading[at] ?? ''
+    const isUnique = /^\P{C}+$/u.test(text) && keys.indexOf(keys[at]!) === at
+    return {
+      at,
+      heading: text,
+      name: isUnique ? text : `column ${at + 1}`,
+      cells,
+      texts: filled([...new Set(cells)]),
+    }
   })
   return {
     hasHeading: top !== -1,
@@ -72,8 +85,11 @@ function headingIndex(rows: readonly Row[], number: Table['number'], options: Ra
   if (below.every(({ cells }) => cells.every((cell) => number(cell) !== undefined))) return 0
   if (isAmong(text, options.answers)) return -1
   if (isBallotHeading(text)) return 0
+  const names = new Set(rows.flatMap(({ cells }) => cells.flatMap((cell) => cell.split(/ *[>=;] */))))
+  const answers = [...names].filter((name) => !isEmptyPlace(name)).slice(0, COLUMNS_MAX)
   return fault(
-    `${rowText(first)} can be a title or a ballot; delete a title. For a ballot, name all answers with --answers`,
+    `${rowText(first)} can be a title or a ballot; delete a title. ` +
+      `If it is a ballot, give ${optionText('--answers', answers)}`,
   )
 }
 
@@ -86,6 +102,7 @@ function isHeading(
 ): boolean {
   const cells = filled(row.cells)
   if (cells.some((cell) => cell === OWN_HEADING || placeIn(cell) !== undefined)) return true
+  if (options.places?.some((name) => !/^\d+$/.test(name) && isAmong(name, cells))) return true
   const isNumber = (cell: string): boolean => number(cell) !== undefined
   // Below the name of an answer stand its numbers. If other names stand there, the row is a ballot.
   const isAnswer = remembering(
@@ -151,16 +168,26 @@ export function columnText({ heading, at }: Column): string {
   return heading === '' ? `column ${at + 1}` : `column ${quote(heading)}`
 }
 
-/** Returns the option that leaves a column out. */
-export function leaveOutText({ heading, at }: Column): string {
-  return /^[^,;"]+$/.test(heading) ? `--leave-out "${heading}"` : `--leave-out ${at + 1}`
+/** Whether at least half of the filled cells of a column have words that are no votes, times or addresses. */
+export function hasNames({ cells, texts }: Column, { number }: Table): boolean {
+  if (texts.every((text) => number(text) !== undefined || isStamp(text))) return false
+  const written = cells.filter(remembering((cell) => !isEmptyPlace(cell)))
+  const isName = remembering((cell: string) => number(cell) === undefined && /\p{L}/u.test(cell))
+  return written.filter(isName).length * 2 >= written.length
 }
 
-/** Finds a column by its heading, or else by its number. */
-export function columnNamed({ columns }: Table, name: string): Column {
+/** Finds a column by its heading, or else by its number: "3" or "column 3". */
+export function findColumn({ columns }: Table, name: string): Column | undefined {
   return (
     columns.find(({ heading }) => wordKey(heading) === wordKey(name)) ??
-    columns.find(({ at }) => String(at + 1) === name) ??
-    fault(`it has no column ${quote(name)}, only ${someOf(columns.map(columnText))}`)
+    columns.find(({ at }) => isAmong(name, [`${at + 1}`, `column ${at + 1}`]))
+  )
+}
+
+/** Finds a column like {@link findColumn}, or refuses the sheet. */
+export function columnNamed(table: Table, name: string): Column {
+  return (
+    findColumn(table, name) ??
+    fault(`it has no column ${quote(name)}, only ${someOf(table.columns.map(columnText))}`)
   )
 }

@@ -33,7 +33,7 @@ export async function loadFiles(files: readonly string[], options: Options): Pro
   }
   inputs.sort((one, other) => Number(isArchive(other.bytes)) - Number(isArchive(one.bytes)))
   const all: LoadedFile[] = []
-  let known = options
+  let known: Options = { ...options, isInherited: !options.answers, hasOtherFiles: files.length > 1 }
   for (const { file, bytes } of inputs) {
     const read = await withRules(file, ofFile(file, readRankings(bytes, known)), options)
     const { method, grades, isUnnamed, archived, warnings = [] } = read
@@ -55,8 +55,13 @@ export async function loadFiles(files: readonly string[], options: Options): Pro
     })
     known = { answers, ...(method && { method }), ...(grades && { grades }), ...known }
   }
-  if ((options.leaveOut ?? options.places) !== undefined && !all.some(({ isTable }) => isTable))
-    throw usageError('--leave-out and --places name columns of a spreadsheet; for an answer, use --withdraw')
+  if (
+    (options.leaveOut ?? options.places ?? options.copies) !== undefined &&
+    !all.some(({ isTable }) => isTable)
+  )
+    throw usageError(
+      '--leave-out, --places and --copies name columns of a spreadsheet; for an answer, use --withdraw',
+    )
   return all
 }
 

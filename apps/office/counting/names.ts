@@ -1,5 +1,6 @@
 /** Reads ballots that name their answers, from the first place to the last. */
 import { count } from '../text.ts'
+import { optionText } from './advice.ts'
 import { isEmptyPlace, isInvalidWord, isOvervote, placeIn, remembering, wordKey } from './cells.ts'
 import { listText } from './figures.ts'
 import { ballotsOf, checkSize, fault, type Place, quote, type Rankings } from './rankings.ts'
@@ -10,8 +11,6 @@ export interface NamedEntry {
   /** The text of each place: a name, names with `=` or `|` between them, or a scanner's word. */
   readonly cells: readonly string[]
 }
-
-const NAME_THEM = 'correct it, or name all answers with --answers'
 
 /** Matches a name that has a part of another notation in it: a comment, a separator, a count or a weight. */
 const NOTATION = /^[#`]|^\/\/|[>;＞；→]|\s-$|(?!\n)\p{Cc}|[*^] ?\d|^\d+ ?[:*×]/u
@@ -46,7 +45,7 @@ export function namedBallots(entries: readonly NamedEntry[], known?: readonly st
   const guessed = known === undefined ? [...found.values()] : []
   if (known === undefined) {
     refuseUnclear(guessed, entries.length)
-    refuseRankedBlanks(entries)
+    refuseRankedBlanks(entries, guessed)
   }
   const answers = known ?? [...found.keys()].sort().map((one) => found.get(one)!.name)
   const numbers = new Map(answers.map((name, answer) => [key(name), answer]))
@@ -81,7 +80,7 @@ const FEW_ROWS = 4
 /** Refuses names that may be no answers, or two spellings of one answer. */
 function refuseUnclear(found: readonly Found[], rows: number): void {
   if (rows > FEW_ROWS && found.reduce((sum, { times }) => sum + times, 0) < 1.5 * found.length)
-    fault('nearly every row has other texts, so these are no rankings; psephos count --help shows a list')
+    fault('nearly every row has other texts, so these are no rankings; if they are, give --answers')
   checkSize(found.length)
   const letters = found.map(({ name }) => lettersOf(name))
   const words = found.map(({ name }) =>
@@ -93,22 +92,27 @@ function refuseUnclear(found: readonly Found[], rows: number): void {
   )
   for (const [i, { name, line }] of found.entries()) {
     if (NOTATION.test(name) || placeIn(name)?.rest === '')
-      fault(`line ${line}: ${quote(name)} does not look like the name of an answer; ${NAME_THEM}`)
+      fault(`line ${line}: ${quote(name)} does not look like the name of an answer; ${remedy(found)}`)
     if (BLANK.test(name) || isInvalidWord(name))
       fault(
-        `line ${line}: ${quote(name)} would count as an answer; write - for an empty place, and delete ` +
-          'invalid ballots. If it is an answer, name all answers with --answers',
+        `line ${line}: ${quote(name)} would count as an answer; write - for an empty place, delete ` +
+          `an invalid ballot, or ${remedy(found)}`,
       )
     const last = lettersOf(name.split(/[,/<、，،]/).at(-1)!)
     if (last !== letters[i] && letters.includes(last))
-      fault(`line ${line}: ${quote(name)} can be one name or several; ${NAME_THEM}`)
+      fault(`line ${line}: ${quote(name)} can be one name or several; ${remedy(found)}`)
     const bare = letters[i]!.replace(/^\d+x?|x?\d+$/, '')
     const twin = found.find(
       (_, j) => j !== i && ([letters[i], bare].includes(letters[j]) || words[i] === words[j]),
     )
     if (twin !== undefined)
-      fault(`line ${line}: ${quote(name)} can be the same answer as ${quote(twin.name)}; ${NAME_THEM}`)
+      fault(`line ${line}: ${quote(name)} can be the same answer as ${quote(twin.name)}; ${remedy(found)}`)
   }
+}
+
+function remedy(found: readonly Pick<Found, 'name'>[]): string {
+  const names = found.map(({ name }) => name).sort()
+  return `correct it. If all of these are answers, give ${optionText('--answers', names)}`
 }
 
 function isNoName(text: string): boolean {
@@ -116,11 +120,14 @@ function isNoName(text: string): boolean {
 }
 
 /** Refuses a sign for an empty place that can be a surname or an answer's number, if an answer follows it. */
-function refuseRankedBlanks(entries: readonly NamedEntry[]): void {
+function refuseRankedBlanks(entries: readonly NamedEntry[], found: readonly Found[]): void {
   for (const { line, cells } of entries) {
     const at = cells.findIndex((cell) => /^\s*(?:Blank|Null|0)\s*$/.test(cell))
     if (at !== -1 && !cells.slice(at).every(isNoName))
-      fault(`line ${line}: ${quote(cells[at]!.trim())} can be a name or an empty place; ${NAME_THEM}`)
+      fault(
+        `line ${line}: ${quote(cells[at]!.trim())} can be a name or an empty place; ` +
+          remedy([...found, { name: cells[at]!.trim() }]),
+      )
   }
 }
 

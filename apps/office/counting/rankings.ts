@@ -50,10 +50,16 @@ export interface RankingOptions extends ReadOptions {
   readonly grades?: readonly string[]
   /** The names of all answers. */
   readonly answers?: readonly string[]
+  /** Whether `answers` come from another file or an election, so that the user has not chosen columns. */
+  readonly isInherited?: boolean
   /** The columns whose cells name answers, from the first place to the last, by heading or number. */
   readonly places?: readonly string[]
   /** The columns that are no part of a ballot, by heading or number. */
   readonly leaveOut?: readonly string[]
+  /** The column that says how many equal ballots a row stands for. Each file can have one of these. */
+  readonly copies?: readonly string[]
+  /** Whether the count has other files, so that this one may lack a column of `leaveOut` or `copies`. */
+  readonly hasOtherFiles?: boolean
 }
 
 export type RankingsRefusal = Refusal<string>
@@ -162,6 +168,3 @@ export function someOf(items: readonly (string | number)[]): string {
   const listed = items.slice(0, LISTED_MAX).join(', ')
   return items.length > LISTED_MAX ? `${listed} and ${items.length - LISTED_MAX} more` : listed
 }
-
-/** Advice for a column of numbers under an unknown heading. */
-export const AS_COPIES: string = 'If a column counts equal ballots, head it "ballots"'

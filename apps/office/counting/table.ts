@@ -3,28 +3,22 @@
  * - Each column is an answer, and its cells contain places, grades or points (`by-answer.ts`).
  * - Each column is a place, or the whole ballot, and its cells contain answers (`by-place.ts`).
  *
- * All other columns and lines are named as left out.
+ * `columns.ts` chooses between them. All other columns and lines are named as left out.
  */
-import { headingKey, kindOf } from '../reading/headings.ts'
+import { kindOf } from '../reading/headings.ts'
 import type { List } from '../reading/read.ts'
 import { commentedRows, extraCells, type Row, type Sheet } from '../reading/table.ts'
 import { count } from '../text.ts'
+import { columnsOption, optionText } from './advice.ts'
 import { byAnswer } from './by-answer.ts'
-import { byPlace, placeColumns, unclearCopies } from './by-place.ts'
+import { byPlace } from './by-place.ts'
 import { isAmong, isEmptyPlace, isInvalidWord, wordKey } from './cells.ts'
-import { isCopiesHeading, subjectOf } from './headings.ts'
-import {
-  type Column,
-  columnNamed,
-  columnText,
-  isRising,
-  leaveOutText,
-  numbersRows,
-  rowText,
-  type Table,
-  tableOf,
-} from './layout.ts'
+import { asCopies, type Choice, chooseColumns, isSettled } from './columns.ts'
+import { canBeCopies, canBeIds, copiesIn, countsMarks, isHeadedAsCopies } from './copies.ts'
+import { isLabel, subjectOf } from './headings.ts'
+import { type Column, columnNamed, columnText, findColumn, rowText, type Table, tableOf } from './layout.ts'
 import { fault, quote, type RankingOptions, type Rankings, someOf } from './rankings.ts'
+import { fitOf, neededKind } from './roles.ts'
 import { OWN_HEADING } from './write.ts'
 
 /** Reads the ballots in a sheet. `text` is that of a CSV file. A fault names the line, or an option. */
@@ -33,32 +27,34 @@ export function tableRankings(list: List, options: RankingOptions, text: string 
   const all = sheet.rows
   const whole = tableOf(all, options)
   const isOwn = whole.columns[0]?.heading === OWN_HEADING
-  const unwanted = (options.leaveOut ?? []).map((name) => columnNamed(whole, name))
-  const wanted = whole.columns.slice(isOwn ? 1 : 0).filter((column) => !unwanted.includes(column))
-  const given = isOwn ? { ...options, answers: wanted.map(({ heading }) => heading) } : options
-  const copies = copiesColumn(wanted, given)
-  const counts = whole.rows.map((row) => (copies === undefined ? 1 : copiesIn(row, copies, whole)))
-  const table = { ...whole, columns: wanted.filter((column) => column !== copies) }
+  const columns = whole.columns.slice(isOwn ? 1 : 0)
+  const unwanted = namedColumns(whole, options.leaveOut, options)
+  const table = { ...whole, columns: columns.filter((column) => !unwanted.includes(column)) }
+  const headings = table.columns.map(({ heading }) => heading)
+  const given = isOwn ? { ...options, answers: headings } : options
   refuseSums(table, given)
-  const places = isOwn ? undefined : placeColumns(table, given)
-  const { used, ...read } =
-    places === undefined ? byAnswer(table, counts, given) : byPlace(table, places, counts, given)
-  const others = whole.columns.slice(isOwn ? 1 : 0).filter((one) => one !== copies && !used.includes(one))
-  for (const column of others.filter((one) => !unwanted.includes(one))) {
-    refuseInvalid(column, table)
-    if (copies === undefined && AMOUNT.test(column.heading) && canBeCopies(column, used))
-      unclearCopies(column)
-  }
-  if (copies !== undefined && countsMarks(copies, used, table)) unclearCopies(copies)
-  const piles = others.filter(
-    (one) => copies === undefined && !unwanted.includes(one) && canBeCopies(one, used),
+  const {
+    used,
+    answers,
+    copies,
+    doubts = [],
+  }: Parts = isOwn ? { used: table.columns, answers: headings } : partsOf(table, options)
+  const counts = table.rows.map((row) => (copies === undefined ? 1 : copiesIn(row, copies, table)))
+  const read =
+    answers === undefined
+      ? byPlace(table, used, counts, given)
+      : byAnswer(table, { used, answers }, counts, given)
+  const others = columns.filter((one) => one !== copies && !used.includes(one))
+  for (const column of others) if (!unwanted.includes(column)) refuseInvalid(column, table)
+  const absent = [...(options.leaveOut ?? []), ...(options.copies ?? [])].filter(
+    (name) => !findColumn(whole, name),
   )
   const cast = table.rows.filter((_, i) => counts[i]! > 0)
   const hidden = table.rows.filter(({ isHidden }) => isHidden).length
   const remarks = [
     ...(list.encoding === undefined ? [] : [`encoding ${list.encoding}`]),
     ...(hidden === 0 ? [] : [`also counted: ${count(hidden, 'hidden row')}`]),
-    ...(copies === undefined ? [] : [`each row counts as often as "${copies.heading}" says`]),
+    ...(copies === undefined ? [] : [`each row counts as often as "${copies.name}" says`]),
   ]
   const start = [
     ...(sheet.name === undefined ? [] : [`only the sheet ${quote(sheet.name)} is counted`]),
@@ -74,11 +70,10 @@ export function tableRankings(list: List, options: RankingOptions, text: string 
       ...(read.warnings ?? []),
       ...emptyRows(all.slice(all.indexOf(table.rows[0]!) - Number(table.hasHeading))),
       ...emptyEnd(text),
-      ...piles.map(
-        (one) => `each row counts once. If ${columnText(one)} counts equal ballots, head it "ballots"`,
-      ),
+      ...absent.map((name) => `it has no column ${quote(name)}`),
+      ...doubts,
       ...blankRows(cast, used, isOwn),
-      ...shiftedRows(table, places === undefined ? used : []),
+      ...shiftedRows(table, answers === undefined ? [] : used),
       ...joinedRows(table.rows),
       ...(used.some(({ at }) => at === 0) ? [] : possibleComments(table.rows)),
       ...others.flatMap((column) => labelledRows(column, table.rows)),
@@ -98,43 +93,64 @@ function sheetOf({ sheets }: List, wanted: string | undefined): Sheet {
   return fault(`it has the sheets ${names.join(', ')}; name one with --sheet`)
 }
 
-/** Finds the column that says how many equal ballots each row stands for. */
-function copiesColumn(columns: readonly Column[], { answers }: RankingOptions): Column | undefined {
-  const [copies, other] = columns.filter(
-    ({ heading, texts }) =>
-      isCopiesHeading(heading) && !isAmong(heading, answers) && texts.some((text) => /^\p{Nd}/u.test(text)),
-  )
-  if (other !== undefined)
-    fault(`"${copies!.heading}" and "${other.heading}" both count ballots; name one with --leave-out`)
-  if (copies !== undefined && canBeIds(copies)) unclearCopies(copies)
-  return copies
-}
-
-/** Whether a column that seems to count equal ballots can number the rows instead. */
-function canBeIds(column: Column): boolean {
-  const heading = headingKey(column.heading)
-  if (heading === 'ballots') return false
-  const namesOneVote = ['vote', 'stimme', 'voto', 'stem', 'голос'].includes(heading)
-  if (namesOneVote || column.heading.endsWith('#')) return column.texts.length > 1
-  return ['voters', 'papers'].includes(heading) ? isRising(column) : numbersRows(column)
-}
-
 /** Matches headings that can stand for the number of a ballot, or for a number of ballots. */
 const AMOUNT = /^(?:#|no\.?|number|total|sum|nombre|n[uú]mero|stimmzettel)$/i
 
-/** Whether a column that seems to count equal ballots has the number of marks in each row instead. */
-function countsMarks({ heading, cells }: Column, used: readonly Column[], { number }: Table): boolean {
-  const marksIn = (row: number): number => used.filter((one) => number(one.cells[row]!) !== 0).length
-  const isMarks = cells.every((cell, row) => number(cell) === marksIn(row))
-  return isMarks && !/ballots|papers|voters|weight/i.test(heading) && cells.some((cell) => number(cell) !== 1)
+function namedColumns(
+  table: Table,
+  names: readonly string[] | undefined,
+  options: RankingOptions,
+): readonly Column[] {
+  const find = options.hasOtherFiles === true ? findColumn : columnNamed
+  return (names ?? []).flatMap((name) => find(table, name) ?? [])
 }
 
-/** Whether a column that is left out can say how often each of the different ballots was cast. */
-function canBeCopies({ cells }: Column, used: readonly Column[]): boolean {
-  if (!cells.every((cell) => /^\d+$/.test(cell))) return false
-  const numbers = cells.map(Number).sort((one, other) => one - other)
-  const ballots = new Set(cells.map((_, row) => used.map((one) => one.cells[row]).join('\n')))
-  return ballots.size === cells.length && numbers.some((one, i) => one !== numbers[0]! + i)
+interface Parts extends Choice {
+  readonly copies?: Column | undefined
+  /** Warnings of columns that are left out, although they can matter. */
+  readonly doubts?: readonly string[]
+}
+
+/** Chooses the columns with the votes, and the one that counts equal ballots. */
+function partsOf(table: Table, options: RankingOptions): Parts {
+  const [named, second] = namedColumns(table, options.copies, options)
+  if (second !== undefined) fault('--copies names two of its columns; name only one')
+  const places = (options.places ?? []).map((name) => columnNamed(table, name))
+  const headed = table.columns.filter((one) => !places.includes(one) && isHeadedAsCopies(one, options))
+  const rest = table.columns.filter((one) => one !== named && !headed.includes(one))
+  if (rest.length === 0)
+    fault('no column is left for the votes; leave out fewer, or give --answers or --places')
+  const { used, answers } = chooseColumns({ ...table, columns: rest }, options)
+  const isAnswer = (one: Column): boolean =>
+    answers !== undefined &&
+    !options.answers &&
+    neededKind(options) === 'places' &&
+    fitOf(one, used, table) === 'needed'
+  const copies =
+    named ??
+    headed.find(
+      (one) => headed.length === 1 && !canBeIds(one) && !countsMarks(one, used, table) && !isAnswer(one),
+    )
+  const others = rest.filter((one) => !used.includes(one))
+  const piles = copies === undefined ? [...headed, ...others.filter((one) => canBeCopies(one, used))] : []
+  const unclear = piles.find((one) => headed.includes(one) || AMOUNT.test(one.heading))
+  if (unclear !== undefined && !isSettled(options)) {
+    const all = table.columns.filter((one) => one === unclear || used.includes(one)).map((one) => one.heading)
+    const asAnswer = answers === undefined ? '' : `If it is an answer, give ${optionText('--answers', all)}. `
+    fault(
+      `${columnText(unclear)} has numbers. To count without it, give ` +
+        `${columnsOption('--leave-out', unclear)}. ${asAnswer}${asCopies(unclear)}`,
+    )
+  }
+  const hasVotes = ({ heading, texts }: Column): boolean =>
+    !isLabel(heading) && texts.some(table.number) && texts.every((text) => table.number(text) !== undefined)
+  const doubts = [
+    ...piles.map((one) => `each row counts once. ${asCopies(one)}`),
+    ...others
+      .filter((one) => isSettled(options) && hasVotes(one))
+      .map((one) => `${columnText(one)} has numbers or marks, but is not counted`),
+  ]
+  return { used, ...(answers && { answers }), copies, doubts }
 }
 
 /** Refuses to leave out a column that calls ballots invalid, because they would count. */
@@ -149,7 +165,7 @@ function refuseInvalid(column: Column, { rows, number }: Table): void {
   if (word !== undefined)
     fault(
       `line ${rows[cells.indexOf(word)]!.number}: ${columnText(column)} has ${quote(word)}. If that calls ` +
-        `the ballot invalid, delete such rows. Otherwise count them with ${leaveOutText(column)}`,
+        `the ballot invalid, delete such rows. Otherwise count them with ${columnsOption('--leave-out', column)}`,
     )
 }
 
@@ -167,39 +183,28 @@ function validityIn(label: string): 'valid' | 'invalid' | undefined {
   return isValid(words[at]!) === isDenied ? 'invalid' : 'valid'
 }
 
-function copiesIn({ number: line, cells }: Row, column: Column, { number }: Table): number {
-  const cell = cells[column.at] ?? ''
-  return (
-    (/^\p{Nd}/u.test(cell) ? number(cell) : undefined) ??
-    fault(
-      `line ${line}: ${quote(cell)} in ${columnText(column)} is no number of ballots; correct it, ` +
-        `give ${leaveOutText(column)}, or name all answers with --answers`,
-    )
-  )
-}
-
 const SUM = /^(?:(?:grand |sub)?totals?|sum|average|summe|gesamt|suma|totale|итого|всего|合計|المجموع):?$/i
 
 /** Refuses a row that adds up other rows, because it would count as a ballot. */
 function refuseSums({ rows, columns }: Table, { answers, grades }: RankingOptions): void {
-  const row = rows.find(({ cells }) => {
-    const first = cells.findIndex((cell) => cell !== '')
-    const label = columns.some(({ at }) => at === first) ? cells[first]! : ''
-    return SUM.test(label) && !isAmong(label, answers) && !isAmong(label, grades)
-  })
-  if (row !== undefined)
-    fault(
-      `${rowText(row)} seems to add up other rows; delete it. If it is a ballot, say what its first cell ` +
-        'is with --grades, --answers or --leave-out',
-    )
+  for (const row of rows) {
+    const first = row.cells.findIndex((cell) => cell !== '')
+    const label = row.cells[first] ?? ''
+    const column = columns.find(({ at }) => at === first)
+    if (column !== undefined && SUM.test(label) && !isAmong(label, answers) && !isAmong(label, grades))
+      fault(
+        `${rowText(row)} seems to add up other rows; delete it. If it is a ballot, name ${quote(label)} ` +
+          `in --grades or --answers, or give ${columnsOption('--leave-out', column)}`,
+      )
+  }
 }
 
 /** Warns of rows that can be sums: a left-out column says so, or has a word among numbers or times. */
 function labelledRows({ cells }: Column, rows: readonly Row[]): readonly string[] {
   const hasNumbers = 2 * cells.filter((cell) => /^\p{Nd}/u.test(cell)).length > cells.length
-  const isLabel = (cell: string): boolean =>
+  const isSumLabel = (cell: string): boolean =>
     cell.split(' ').some((word) => SUM.test(word)) || (hasNumbers && /^\P{Nd}{2,}$/u.test(cell))
-  const labelled = rows.filter((_, i) => isLabel(cells[i]!))
+  const labelled = rows.filter((_, i) => isSumLabel(cells[i]!))
   if (labelled.length === 0) return []
   return [`counted as ballots: ${someOf(labelled.map(rowText))}. If a row sums up others, delete it`]
 }

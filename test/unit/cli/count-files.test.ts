@@ -48,6 +48,15 @@ describe('psephos count with several files and options', () => {
     assert.deepEqual((await count(FILES, 'a.bel rows.json --answers Bob,Ann,Cy')).winners, ['Bob'])
   })
 
+  it('asks about a column that only a later file has, and takes an option for it', async () => {
+    const files = { 'a.csv': 'Ann,Bob\n1,2\n', 'b.csv': 'Qty,Ann,Bob\n3,2,1\n' }
+    const line = 'a.csv b.csv --method stv'
+    assert.match((await count(files, line)).error.detail, /--leave-out "Qty".*--copies "Qty"/)
+    assert.equal((await count(files, `${line} --leave-out Qty`)).ballots.all, 2)
+    const json = await count(files, `${line} --copies Qty`)
+    assert.deepEqual([json.ballots.all, json.files[0].warnings], [4, ['it has no column "Qty"']])
+  })
+
   it('withdraws answers, and counts a ballot up to its mistake', async () => {
     assert.deepEqual((await count(FILES, 'a.bel --withdraw ann --tie-order Cy,Bob --withdraw Cy')).winners, [
       'Bob',

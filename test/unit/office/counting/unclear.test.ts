@@ -61,7 +61,7 @@ describe('a list with a column for each answer', () => {
     refuses('Ann,Bob,Cy,Votes / x,x,,2 / ,,x,1 / ,,x,1', /--leave-out "Votes"/, APPROVAL)
     assert.match(reading('# voters,1st,2nd / 12,Ann,Bob / 5,Bob,Ann'), /head it "ballots"/)
     refuses('Line 5,Park,Pool / 9,5,2 / 7,6,4 / 10,7,6', /--answers/, SCORE)
-    refuses('Ann,Bob,Cy / 1,x,2 / 1,2,x', /a cross/)
+    refuses('Ann,Bob,Cy / 1,x,2 / 1,2,x / x,1,2 / 2,1,x', /a cross/)
     refuses('Vote [Ann],Vote [Bob] / ✓,x / ✓,', /a cross/, { ...APPROVAL, answers: ['Ann', 'Bob'] })
     for (const id of ['Member #', 'VoterID', 'Nr.', 'MemberNo', '会員番号'])
       reads(`${id},Ann,Bob / 17,x, / 4,,x`, 'Ann|Bob: 10 01', APPROVAL)
@@ -73,6 +73,18 @@ describe('a list with a column for each answer', () => {
     reads('Precinct,Ann,Bob / 1A,1st,2nd / 2B,2nd,1st', 'Ann|Bob: 12 21')
     reads('Precinct,Ann,Bob / 1A,1,2 / 2B,2,1 / C,1,2', 'Ann|Bob: 12 21 12')
     reads('Ward,Ann,Bob / 1st,2nd,3rd / 2nd,1st,3rd', 'Ward|Ann|Bob: 123 213')
+  })
+
+  it('needs no option for codes of flats, or for answers that differ by a number', () => {
+    reads('Apt,Ann,Bob / 1A,1,2 / 2B,2,1', 'Ann|Bob: 12 21')
+    reads('Apt,Ann,Bob / 1A,5,2 / 2A,2,4', 'Ann|Bob: 52 24', SCORE)
+    reads('Precinct,Ann,Bob / 1,x, / 2A,,x / 2B,x, / 3,x,', 'Ann|Bob: 10 01 10 10', APPROVAL)
+    reads('Token,Ann,Bob / 1de52b6a,5,2 / 3b19a80d,2,4', 'Ann|Bob: 52 24', SCORE)
+    reads('Group 1,Group 2 / 5,3 / 4,4', 'Group 1|Group 2: 53 44', SCORE)
+    refuses('Name,Ward 1,Ward 2 / Ann,12,30 / Bob,40,7', /can be an answer/, SCORE)
+    refuses('Ward,Ann,Bob / Y,x, / Y,,x', /"Y" for Ward/, APPROVAL)
+    refuses('Ward,Ann / 1,2 / 1,2', /"Ward" is none of the answers/, { answers: ['Jo Ward', 'Ann'] })
+    refuses('Name,Class / Pia,Red / Jo,Blue', /--places/)
   })
 
   it('does not take ids with a gap for numbers of ballots', () => {
@@ -118,8 +130,8 @@ describe('a list with a column for each answer', () => {
       refuses(`${heading} / Ann,1,1 / Bob,2,3 / Cy,3,2`, /a column for each ballot/)
     refuses('Name,Ann,Bob / Pia,5,3 / Total,5,3', /add up other rows/, SCORE)
     refuses('Ann,Bob / 5,3 / 4,4 / 9,7', /adds up the other rows/, SCORE)
-    refuses('Chair [Ann],Chair [Bob],Clerk [Cy] / 1,2,1', /does not belong to "Chair"/)
-    refuses('Motion / yes / no / yes', /its only answer/, APPROVAL)
+    refuses('Chair [Ann],Chair [Bob],Clerk [Cy] / 1,2,1', /For "Chair", give --leave-out "Clerk \[Cy\]"/)
+    refuses('Motion / yes / no / yes', /--answers "Motion".*--places "Motion"/, APPROVAL)
     refuses('3,1,2 / 1,2,3', /it has no heading/)
     reads('3,1,2 / 1,2,3', '1|2|3: 231 123', { places: ['1', '2', '3'] })
   })
@@ -150,7 +162,7 @@ describe('a list whose answers are given', () => {
   })
 
   it('is refused if it has a row for each answer', () => {
-    refuses('Ann,1,2,3 / Bob,2,3,1 / Cy,3,1,2', /transpose.*--leave-out 1/, { answers })
+    refuses('Ann,1,2,3 / Bob,2,3,1 / Cy,3,1,2', /transpose.*--leave-out "column 1"/, { answers })
   })
 
   it('keeps answers that look like an empty place or a comment', () => {
@@ -370,6 +382,7 @@ describe('ballots for known answers', () => {
   it('are refused with other names, without names, or with a withdrawal', () => {
     for (const text of [
       'Ann,Bop\n1,2',
+      'Ann,Bob,Cy,Di\n2,3,4,1',
       '1st\nBop',
       '[[1,2,3]]',
       '1,2,3\n2,1,3',
@@ -411,8 +424,9 @@ describe('a list that was typed by hand', () => {
   })
 
   it('points out numbers that may or may not count ballots', () => {
-    for (const options of [{}, { answers }])
-      refuses('Qty,Ann,Bob / 12,1,2 / 7,2,1', /head it "ballots"/, options)
+    const text = 'Qty,Ann,Bob,Cy / 12,1,2,3 / 7,2,1,3'
+    refuses(text, /--copies "Qty"/)
+    assert.match(reading(text, { answers }), /each row counts once.*--copies "Qty"/)
     assert.match(reading('1: Ann > Bob / 2: Ann > Bob / 3: Bob > Ann'), /only number the lines/)
     assert.doesNotMatch(reading('1: Ann > Bob / 2: Ann > Bob / 4: Bob > Ann'), /only number the lines/)
   })

@@ -1,0 +1,49 @@
+/** Finds and reads the column that says how many equal ballots each row stands for. */
+import { headingKey } from '../reading/headings.ts'
+import type { Row } from '../reading/table.ts'
+import { columnsOption } from './advice.ts'
+import { isAmong } from './cells.ts'
+import { isCopiesHeading } from './headings.ts'
+import { type Column, columnText, isRising, numbersRows, type Table } from './layout.ts'
+import { fault, quote, type RankingOptions } from './rankings.ts'
+
+/** Whether a column has numbers under a heading such as "Count". */
+export function isHeadedAsCopies({ heading, texts }: Column, { answers }: RankingOptions): boolean {
+  return isCopiesHeading(heading) && !isAmong(heading, answers) && texts.some((text) => /^\p{Nd}/u.test(text))
+}
+
+/** Whether a column that seems to count equal ballots can number the rows instead. */
+export function canBeIds(column: Column): boolean {
+  const heading = headingKey(column.heading)
+  if (heading === 'ballots') return false
+  const namesOneVote = ['vote', 'stimme', 'voto', 'stem', 'голос'].includes(heading)
+  if (namesOneVote || column.heading.endsWith('#')) return column.texts.length > 1
+  return ['voters', 'papers'].includes(heading) ? isRising(column) : numbersRows(column)
+}
+
+/** Whether a column that seems to count equal ballots has the number of marks in each row instead. */
+export function countsMarks({ heading, cells }: Column, used: readonly Column[], { number }: Table): boolean {
+  const marksIn = (row: number): number => used.filter((one) => number(one.cells[row]!) !== 0).length
+  const isMarks = cells.every((cell, row) => number(cell) === marksIn(row))
+  return isMarks && !/ballots|papers|voters|weight/i.test(heading) && cells.some((cell) => number(cell) !== 1)
+}
+
+/** Whether a column that is left out can say how often each of the different ballots was cast. */
+export function canBeCopies({ cells }: Column, used: readonly Column[]): boolean {
+  if (!cells.every((cell) => /^\d+$/.test(cell))) return false
+  const numbers = cells.map(Number).sort((one, other) => one - other)
+  const ballots = new Set(cells.map((_, row) => used.map((one) => one.cells[row]).join('\n')))
+  return ballots.size === cells.length && numbers.some((one, i) => one !== numbers[0]! + i)
+}
+
+/** Returns the number of ballots that a row stands for. */
+export function copiesIn({ number: line, cells }: Row, column: Column, { number }: Table): number {
+  const cell = cells[column.at] ?? ''
+  return (
+    (/^\p{Nd}/u.test(cell) ? number(cell) : undefined) ??
+    fault(
+      `line ${line}: ${quote(cell)} in ${columnText(column)} is no number of ballots; correct it. ` +
+        `To count without the column, give ${columnsOption('--leave-out', column)}`,
+    )
+  )
+}

@@ -1,0 +1,145 @@
+/**
+ * Says which columns are answers, if neither an option nor the form of the headings does. A column is an
+ * answer, or is left out, only if its heading and its cells agree. Every other column is unclear.
+ */
+import { isAmong, isMark, isStamp, numberedHeading, remembering, wordKey } from './cells.ts'
+import { isLabel, isOnlyId, subjectOf } from './headings.ts'
+import { isStrictRanking, KINDS, type Kind } from './kinds.ts'
+import { type Column, hasNames, isRising, numbersRows, type Table } from './layout.ts'
+import type { RankingOptions } from './rankings.ts'
+
+export type Role = 'answer' | 'other' | 'unclear'
+
+/** Match codes such as "2B". In a ranking, one with a small letter can be an ordinal, such as "2e". */
+const CODE = /^\d+\p{LC}$/u
+const CAPITAL_CODE = /^\d+\p{Lu}$/u
+
+/** Matches a cell that can be a mark or a number in a form that the reader does not know. */
+const SHORT = /^(?:.\ufe0f?|[IVX]+|[-+−(]?\p{N}[\p{N}.,/ ]*\S{0,7})$/u
+
+/** Matches a long id, such as a token, a telephone number or an IP address, but no decimal fraction. */
+const TOKEN = /^(?!-?\d+\.\d+$)(?=\D*\d)[\w.+-]{7,}$/
+
+/** Maximum points on the usual scales. Ids up to this number can be points. */
+const USUAL_POINTS_MAX = 100
+
+/** Returns the role of each column. */
+export function rolesOf(table: Table, options: RankingOptions): readonly Role[] {
+  const { columns, number } = table
+  const isRanked = neededKind(options) === 'places'
+  const code = isRanked ? CAPITAL_CODE : CODE
+  const isVote = (text: string): boolean =>
+    isAmong(text, options.grades) || (number(text) !== undefined && !code.test(text))
+  const numeric = columns.filter(({ texts }) => texts.every(isVote))
+  const votes = numeric.filter((column) => !describesRows(column, table, options))
+  const areRankings = isRanked && rankedShare(table.rows, votes, table) > 0.5
+  return columns.map((column) => {
+    const isSuspect = subjectIn(column, table) !== undefined || isBeyond(column, table, options)
+    if (votes.includes(column) && areRankings && !isSuspect) return 'answer'
+    const fit = isRanked ? fitOf(column, votes, table) : 'open'
+    if (fit === 'needed') return votes.includes(column) ? 'answer' : 'unclear'
+    if (!numeric.includes(column)) return isText(column, fit, table, options) ? 'other' : 'unclear'
+    if (!votes.includes(column)) return 'other'
+    const isOdd = isRanked ? fit === 'spoils' : numbersRows(column) || isSum(column, votes, table)
+    return isSuspect || isOdd ? 'unclear' : 'answer'
+  })
+}
+
+/** Returns what the numbers in the cells must mean. */
+export function neededKind({ method = 'stv', grades }: RankingOptions): Kind {
+  return grades === undefined ? KINDS[method] : 'grades'
+}
+
+/** What a column does to the rankings in other columns: it fills gaps, repeats places, or is not missed. */
+type Fit = 'needed' | 'spoils' | 'needless' | 'open'
+
+/** The share of the rows that must be rankings without a column, so that the column is not missed. */
+const NEARLY_ALL = 0.8
+
+/** Compares how many of the rows that fill a column are rankings with it, and without it. */
+export function fitOf(column: Column, votes: readonly Column[], table: Table): Fit {
+  const others = votes.filter((one) => one !== column)
+  const filled = table.rows.filter((_, row) => table.number(column.cells[row]!) !== 0)
+  const within = rankedShare(filled, [...others, column], table)
+  const without = rankedShare(filled, others, table)
+  if (others.length > 0 && within > Math.max(without, 0.5)) return 'needed'
+  if (without > NEARLY_ALL) return within <= 0.5 ? 'spoils' : 'needless'
+  return 'open'
+}
+
+function rankedShare(rows: Table['rows'], columns: readonly Column[], { number }: Table): number {
+  const ballots = rows.map(({ cells }) => columns.map(({ at }) => number(cells[at] ?? '') ?? 0))
+  const cast = ballots.filter((ballot) => ballot.some((place) => place > 0))
+  return cast.filter(isStrictRanking).length / Math.max(1, rows.length)
+}
+
+/** Whether a column of numbers is no answer: it numbers the rows, or it has a label and no possible votes. */
+function describesRows(column: Column, table: Table, options: RankingOptions): boolean {
+  const { at, heading, texts } = column
+  const subject = subjectIn(column, table)
+  const numbers = texts.map((text) => table.number(text)!).sort((one, other) => one - other)
+  if (!numbers.at(-1))
+    return subject !== undefined || (isLabel(heading) && texts.length === 0 && !subjectOf(heading))
+  if (subject !== undefined && isBeyond(column, table, options)) return true
+  if (!table.hasHeading || numbers.length < table.rows.length) return false
+  const isRunning = numbers.at(-1)! - numbers[0]! === numbers.length - 1
+  if (subject === 'id') return isRunning || isRising(column) || isOnlyId(heading)
+  if (neededKind(options) === 'places' && isRunning && numbers.length > table.columns.length) return true
+  return at === 0 && (heading === '' ? isRunning : numbersRows(column))
+}
+
+/** Whether most numbers of a column are too high for votes, and no column without a label has them, too. */
+function isBeyond(column: Column, { columns, number }: Table, options: RankingOptions): boolean {
+  const points = subjectOf(column.heading) === 'id' ? USUAL_POINTS_MAX : Infinity
+  const limits = { places: columns.length, marks: 1, grades: options.grades?.length ?? points, points }
+  const others = columns.filter((one) => one !== column && !isLabel(one.heading))
+  const usual = new Set(others.flatMap(({ texts }) => texts))
+  const most = limits[neededKind(options)]
+  const high = column.cells.filter((cell) => (number(cell) ?? 0) > most && !usual.has(cell))
+  return 2 * high.length > column.cells.length
+}
+
+/** Whether a column has the sum of several others in every row. */
+function isSum({ cells }: Column, votes: readonly Column[], { number }: Table): boolean {
+  const numbersIn = (row: number): readonly number[] => votes.map((one) => number(one.cells[row]!)!)
+  return (
+    cells.length > 1 &&
+    cells.every((cell, row) => numbersIn(row).reduce((sum, one) => sum + one) === 2 * number(cell)!) &&
+    cells.some((_, row) => numbersIn(row).filter((one) => one > 0).length > 2)
+  )
+}
+
+/** Whether a column has texts, rather than votes that are mistyped or written in words. */
+function isText(column: Column, fit: Fit, { number }: Table, { grades }: RankingOptions): boolean {
+  const { at, heading, cells, texts } = column
+  const isLikeVote = remembering(
+    (text: string) => !CODE.test(text) && !isStamp(text) && (number(text) ?? Number(SHORT.test(text))) > 0,
+  )
+  const written = cells.filter((cell) => number(cell) !== 0)
+  const votes = written.filter(isLikeVote).length
+  const hasTokens = 2 * texts.filter((text) => TOKEN.test(text)).length > written.length
+  if (written.every(isStamp) || isOnlyId(heading) || (hasTokens && written.length > 1)) return true
+  // One letter can be a mark, but several different ones are codes.
+  const hasLetters =
+    new Set(texts.map(wordKey)).size > 1 && texts.every((text) => /^\p{L}/u.test(text) && !number(text))
+  const hasCodes = hasLetters || written.filter((cell) => CODE.test(cell)).length >= votes
+  if (isLabel(heading)) return fit !== 'open' || hasCodes || 2 * votes < written.length
+  const namesVoters =
+    at === 0 && texts.length === cells.length && texts.length > Math.max(2, grades?.length ?? 0)
+  const hasWords = written.every((text) => (grades === undefined ? /^\p{L}+$/u : /\p{L}{2}/u).test(text))
+  return votes === 0 && (fit !== 'open' || namesVoters || !hasWords)
+}
+
+/** Returns the subject of a label. "No" beside "Yes" is no label, nor is "Group 1" beside "Group 2". */
+function subjectIn(column: Column, table: Table): ReturnType<typeof subjectOf> {
+  const subject = subjectOf(column.heading)
+  if (subject === undefined) return undefined
+  const others = table.columns.filter((one) => one !== column)
+  if (/^no$/i.test(column.heading) && others.some(({ heading }) => isMark(heading))) return undefined
+  const series = column.texts.length > 0 ? numberedHeading(column.heading)?.rest : undefined
+  const isSeries = series !== undefined && others.some((one) => numberedHeading(one.heading)?.rest === series)
+  // Beside a column of names, "Ward 1" and "Ward 2" can have the totals of these names.
+  const isAside = (one: Column): boolean =>
+    (isLabel(one.heading) || one.texts.every(isStamp)) && !hasNames(one, table)
+  return isSeries && others.every(isAside) ? undefined : subject
+}

@@ -33,6 +33,11 @@ export {
   stepText,
 } from './ceremony/ceremony.ts'
 export { leastStepMs } from './ceremony/ceremony-time.ts'
+export * from './changes/allowed.ts'
+export { isSameChange, isSameRequest } from './changes/changes-ssz.ts'
+export * from './changes/course.ts'
+export * from './changes/limits.ts'
+export { hasSignedRoll, hasSignedSpares } from './changes/spares.ts'
 export * from './elections/board.ts'
 export {
   type AccompaniedDraft,
@@ -53,6 +58,7 @@ export {
 export * from './elections/poll.ts'
 export { recount } from './elections/recount.ts'
 export { resultOf } from './elections/result.ts'
+export * from './elections/series.ts'
 export {
   allTrustees,
   certificateOf,

@@ -42,6 +42,8 @@ const LATER_KINDS: Readonly<Partial<Record<TransactionKind, number>>> = {
   ticketStrike: 3,
   ticketShuffle: 3,
   ticketDecryption: 3,
+  change: 4,
+  draftWithdrawal: 4,
 }
 const takenIn =
   (version: number): VersionRules['takes'] =>

@@ -2,13 +2,16 @@
  * The types of the replicated state machine. Times are block times in milliseconds since 1970; keys are
  * 32-byte Ed25519 keys.
  */
+
 import type { AnyQuestion, BoardHead, Counts } from '../election/index.ts'
+import type { Changes, Course } from './changes/types.ts'
 import type { Mixing } from './mixing/types.ts'
 import type { Paper, PaperAgreement } from './paper/types.ts'
 import type { Tickets } from './tickets/types.ts'
 
 export type * from './blocks/types.ts'
 export type * from './ceremony/types.ts'
+export type * from './changes/types.ts'
 export type * from './mixing/types.ts'
 export type * from './paper/types.ts'
 export type * from './proofs/types.ts'
@@ -206,6 +209,10 @@ export interface ElectionRecord {
   readonly safeguards?: Safeguards
   /** The text of the draft's companion, if it has one. `companionOf` decodes it. */
   readonly companion?: string
+  /** Present if the election's times or voters differ from its draft and roll. */
+  readonly course?: Course
+  /** Present once a registrar has signed spares or a change, or the network stood still during the voting. */
+  readonly changes?: Changes
 }
 
 /**

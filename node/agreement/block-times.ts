@@ -6,7 +6,13 @@
 
 import { type BlockId, maxFaulty } from '../../consensus/index.ts'
 import { RecentMap } from '../../core/base/index.ts'
-import { electionCeremony, liveElections, type State, type WholeBlock } from '../../core/ledger/index.ts'
+import {
+  electionCeremony,
+  liveElections,
+  nextTurnOf,
+  type State,
+  type WholeBlock,
+} from '../../core/ledger/index.ts'
 import type { Chain } from '../chain/chain.ts'
 import { type Clock, sleep } from '../clock.ts'
 import {
@@ -93,10 +99,11 @@ export function maxDelayMs(round: number): number {
  */
 export function isDueWithin(state: State, from: number, to: number): boolean {
   const isWithin = (time: number): boolean => from < time && time <= to
-  return liveElections(state).some(({ phase, draft }) => {
-    if (phase === 'open') return isWithin(draft.closesAt)
-    if (phase !== 'draft' && phase !== 'frozen') return false
-    const deadline = phase === 'draft' ? electionCeremony(state, draft.uuid)?.deadline : undefined
+  return liveElections(state).some((record) => {
+    const { phase, draft } = record
+    if (isWithin(nextTurnOf(record))) return true
+    if (phase !== 'draft') return false
+    const deadline = electionCeremony(state, draft.uuid)?.deadline
     return isWithin(draft.opensAt) || (deadline !== undefined && isWithin(deadline))
   })
 }

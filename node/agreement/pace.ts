@@ -12,6 +12,7 @@ import {
   type ElectionRecord,
   liveElections,
   MAX_BLOCK_BYTES,
+  nextTurnOf,
   type Parameters,
 } from '../../core/ledger/index.ts'
 import type { Chain, Committed } from '../chain/chain.ts'
@@ -121,10 +122,6 @@ export function intervalAfter(
  */
 export function dueAt(records: readonly ElectionRecord[]): number {
   let due = Number.POSITIVE_INFINITY
-  for (const { phase, draft } of records) {
-    if (phase === 'sorting') return 0
-    if (phase === 'draft' || phase === 'frozen') due = Math.min(due, draft.opensAt)
-    if (phase === 'open') due = Math.min(due, draft.closesAt)
-  }
+  for (const record of records) due = Math.min(due, record.phase === 'sorting' ? 0 : nextTurnOf(record))
   return due
 }

@@ -175,6 +175,7 @@ export function slotOf(transaction: Transaction, state: State): Slot | undefined
     case 'acceptance':
       return `acceptance/${toHex(transaction.validator)}`
     case 'draft':
+    case 'change':
     case 'rollChunk':
     case 'rollSignature':
     case 'rollStrike':
@@ -183,6 +184,8 @@ export function slotOf(transaction: Transaction, state: State): Slot | undefined
     case 'ticketShuffle':
     case 'ticketDecryption':
       return `${transaction.uuid}/${transaction.kind}/${transaction.batch}/${toHex(transaction.trustee)}`
+    case 'draftWithdrawal':
+      return `${transaction.uuid}/${transaction.kind}`
     case 'paperTotals':
       return `${transaction.uuid}/${transaction.kind}/${toHex(transaction.registrar)}`
     default:

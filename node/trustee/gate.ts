@@ -1,15 +1,16 @@
 /**
  * Decides whether a trustee may decrypt a tally. All of these conditions must hold (T22):
  *
- * - The election is closed according to this machine's own clock.
+ * - The election is closed according to this machine's own clock. If the closing was moved, the new time
+ *   and the earliest closing that the draft allows have both passed.
  * - This home has never decrypted a different tally for the election. Each decryption is recorded on disk
  *   before the partial decryption is created.
  * - The tally matches the valid ballots on the board. That is, the encrypted sum and the ciphertexts to be
  *   shuffled come from exactly the ballots that count. If trustees shuffle the ballots, each shuffle must be
  *   a valid shuffle of the previous one's output. The {@link TrusteeBoard} checks all this on this machine.
  * - The number of voters who voted reaches the minimum in the operator's settings, or the operator has
- *   allowed this tally.
- * - If the election closed before this home was restored from a backup, the operator has allowed this tally.
+ *   allowed this tally. After an early closing, the same holds for the minimum in the draft.
+ * - If the election can have closed before this home was restored, the operator has allowed this tally.
  *   This is required because the home has no record of decryptions made after the backup.
  *
  * The operator is asked only after the tally has been checked, so that the number of voters shown to the
@@ -20,7 +21,7 @@ import type { ElectionWithCeremony } from '../../client/index.ts'
 import { assert, concat, concatAll, reasonOf, toHex } from '../../core/base/index.ts'
 import { sha256 } from '../../core/crypto/index.ts'
 import { decodeTally, payloadHash, tallyJson } from '../../core/election/index.ts'
-import type { ElectionRecord, MixedRows } from '../../core/ledger/index.ts'
+import { closingOf, type ElectionRecord, type MixedRows, provisionsOf } from '../../core/ledger/index.ts'
 import type { Clock, Timer } from '../clock.ts'
 import type {
   Decryption,
@@ -143,7 +144,8 @@ export class DecryptionGate {
   async rowsToDecrypt(election: ElectionWithCeremony): Promise<MixedRows | undefined> {
     if (this.#isStopped) return undefined
     const { clock, decryptions, onChange } = this.#dependencies
-    const { uuid, closesAt } = election.record.draft
+    const { uuid } = election.record.draft
+    const closesAt = Math.max(closingOf(election.record), earliestClosing(election.record))
     const early = closesAt - clock.now()
     if (early > 0) {
       // Clocks may differ by a few seconds, so only a longer wait is logged as a warning.
@@ -255,16 +257,18 @@ export class DecryptionGate {
   async #isAllowed({ record }: ElectionWithCeremony, decryption: Decryption): Promise<boolean> {
     const { draft } = record
     const { decryptions } = this.#dependencies
-    const { minVoters } = this.#options
+    const isEarly = closingOf(record) < draft.closesAt
+    const leastVoters = isEarly ? provisionsOf(record).closing?.leastVoters : undefined
+    const minVoters = Math.max(this.#options.minVoters, leastVoters ?? 0)
     const { at: _, ...rest } = decryption
     const { election, hash, voters } = decryption
     const restoredAt = await decryptions.restoredAt()
-    const isRestored = restoredAt !== undefined && draft.closesAt <= restoredAt
+    const isRestored = restoredAt !== undefined && earliestClosing(record) <= restoredAt
     if (voters >= minVoters && !isRestored) return true
     if (await decryptions.isAllowed(decryption, hash)) return true
     // If both reasons apply, report `restored`, because the message shows the number of voters anyway.
     const reason = isRestored ? 'restored' : 'few-voters'
-    const closedAt = new Date(draft.closesAt).toISOString()
+    const closedAt = new Date(closingOf(record)).toISOString()
     this.#wait(record, { ...rest, name: draft.name, closedAt, reason })
     this.#tell(election, 'warn', WAITING_TEXTS[reason], {
       voters,
@@ -294,6 +298,11 @@ export class DecryptionGate {
     this.#told.set(election, text)
     this.#dependencies.logger[level](message, { ...(election === '' ? {} : { election }), ...fields })
   }
+}
+
+/** Returns the earliest closing that the draft allows. No change in the record can affect it. */
+function earliestClosing(record: ElectionRecord): number {
+  return provisionsOf(record).closing?.earliest ?? record.draft.closesAt
 }
 
 const CEREMONY_TEXT =

@@ -1,16 +1,18 @@
 /**
- * Encodes and decodes a draft's *companion*: its rules, translations and time zone, for which a Belenios
+ * Encodes and decodes a draft's *companion*: rules, translations and other terms for which a Belenios
  * election has no field. The last line of the election's description names the companion's hash, so the
  * election's hash, and with it every ballot, covers the companion.
  *
  * A companion is JSON with exactly one encoding. So a file cannot show one rule to a person and another one
  * to a program, for example by having a key twice.
  */
+
 import { type Refusal, type Result, sha256Hex, utf8 } from '../../base/index.ts'
 import { checkedJson, fault, list, object, text } from '../../base/json/index.ts'
 import type { AnyQuestion } from '../question-types.ts'
 import { MAX_COMPANION_BYTES, MAX_TAG_LENGTH } from './limits.ts'
 import { rulesOf } from './parse.ts'
+import { type Provisions, provisionsIn, type Series, seriesIn, uuidIn } from './provisions.ts'
 import type { Rules } from './types.ts'
 
 /**
@@ -24,6 +26,10 @@ export interface Companion {
   readonly translations?: Translations
   /** The voters' time zone, such as `Europe/Athens`. A device may not know the name. */
   readonly timeZone?: string
+  readonly provisions?: Provisions
+  readonly series?: Series
+  /** The uuid of the cancelled election of which this one is the corrected copy. */
+  readonly corrects?: string
 }
 
 type Checked<T> = Result<T, Refusal<'draft-invalid'>>
@@ -62,9 +68,17 @@ export function splitDescription(description: string): { readonly text: string; 
 }
 
 /** Writes the JSON. Translations are sorted pairs, because JavaScript reorders keys that look like numbers. */
-function textOf({ rules, timeZone, translations }: Companion): string {
+function textOf({ rules, timeZone, provisions, series, corrects, translations }: Companion): string {
   const pairs = translations && sorted(translations).map(([language, texts]) => [language, sorted(texts)])
-  return JSON.stringify({ format: FORMAT, rules, timeZone, translations: pairs })
+  return JSON.stringify({
+    format: FORMAT,
+    rules,
+    timeZone,
+    provisions,
+    series,
+    corrects,
+    translations: pairs,
+  })
 }
 
 function sorted<T>(map: Readonly<Record<string, T>>): readonly (readonly [string, T])[] {
@@ -75,13 +89,17 @@ function companionOf(encoded: string, questions: readonly AnyQuestion[]): Compan
   const bytes = utf8(encoded).length
   if (bytes > MAX_COMPANION_BYTES)
     fault('rules and translations', `${bytes} bytes altogether, at most ${MAX_COMPANION_BYTES}`)
-  const keys = ['rules', 'timeZone', 'translations']
-  const { format, rules, timeZone, translations } = object(JSON.parse(encoded), 'companion', ['format'], keys)
+  const keys = ['rules', 'timeZone', 'provisions', 'series', 'corrects', 'translations']
+  const fields = object(JSON.parse(encoded), 'companion', ['format'], keys)
+  const { format, rules, timeZone, provisions, series, corrects, translations } = fields
   if (format !== FORMAT) fault('companion', `its format must be ${FORMAT}`)
   const textsOf = (json: unknown, where: string): Translations[string] => mapOf(json, where, text, text)
   return {
     ...(rules !== undefined && { rules: rulesOf(rules, questions) }),
     ...(timeZone !== undefined && { timeZone: tagOf(timeZone, 'timeZone') }),
+    ...(provisions !== undefined && { provisions: provisionsIn(provisions) }),
+    ...(series !== undefined && { series: seriesIn(series) }),
+    ...(corrects !== undefined && { corrects: uuidIn(corrects, 'corrects') }),
     ...(translations !== undefined && { translations: mapOf(translations, 'translations', tagOf, textsOf) }),
   }
 }

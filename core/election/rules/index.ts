@@ -2,4 +2,13 @@
 export * from './companion.ts'
 export * from './limits.ts'
 export { parseRules } from './parse.ts'
+export {
+  type Audience,
+  type ClosingRange,
+  isPlainLine,
+  type Meeting,
+  type PaperSeries,
+  type Provisions,
+  type Series,
+} from './provisions.ts'
 export * from './types.ts'

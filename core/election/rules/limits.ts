@@ -10,3 +10,13 @@ export const MAX_DENOMINATOR = 1_000_000
 export const MAX_CURRENCY_LENGTH = 8
 /** Maximum length of the name of a time zone or of a language tag. */
 export const MAX_TAG_LENGTH = 64
+/** Maximum number of spare codes. Each use of one stands in the record that every voter's device reads. */
+export const MAX_SPARES = 2000
+/** Minimum number of ballots for an early closing. With two, each voter would learn the other's vote. */
+export const MIN_EARLY_VOTERS = 3
+/** How long the count may wait for a reopening at most: a week. */
+export const MAX_REOPEN_MS: number = 7 * 86_400_000
+/** Maximum number of ballot papers or motions in a series. A large university has about 100 papers. */
+export const MAX_SERIES = 128
+/** Maximum length of the name of a series or ballot paper. Each member's companion has all these names. */
+export const MAX_SERIES_NAME_LENGTH = 200

@@ -3,6 +3,7 @@
  * transactions run in order. One invalid transaction makes the whole block invalid, so each validator checks
  * for itself that everything on the chain is valid (T09).
  */
+
 import {
   assert,
   changed,
@@ -18,6 +19,11 @@ import { type AnyBallot, addBallots, ballotId, type WeightedBallot } from '../..
 import { withGrace } from '../ceremony/ceremony-grace.ts'
 import { encodeCeremony } from '../ceremony/ceremony-ssz.ts'
 import { type CeremonyMoment, countedMs } from '../ceremony/ceremony-time.ts'
+import { succeededBy } from '../changes/copy.ts'
+import { currentCredential, provisionsOf } from '../changes/course.ts'
+import { siblingsIn } from '../changes/hold.ts'
+import { MIN_STANDSTILL_MS } from '../changes/limits.ts'
+import { applyChange, applyDraftWithdrawal } from '../changes/requests.ts'
 import { newSafeguards, safeguarded } from '../elections/safeguards.ts'
 import { sorted, sortedBallots } from '../elections/sorting.ts'
 import { applyAcceptance } from '../governance/acceptance.ts'
@@ -51,7 +57,7 @@ import {
 import { encodeRecord } from '../state/record.ts'
 import { findElection, type State, stateRoot, withElection, withKeysAt } from '../state/state.ts'
 import { elementAt } from '../state/vector.ts'
-import { applyTicketDecryption, applyTicketShuffle, withDueBatches } from '../tickets/ticket-batches.ts'
+import { applyTicketDecryption, applyTicketShuffle } from '../tickets/ticket-batches.ts'
 import { applyTicketStrike, awaitsTickets } from '../tickets/tickets.ts'
 import {
   applyBallots,
@@ -61,8 +67,8 @@ import {
   applyRollSignature,
   type CastBallot,
 } from '../transactions/apply.ts'
-import { checkBallotRate, recentBallotsOf, withRecent } from '../transactions/ballot-rate.ts'
-import { checkIn, checkRoom } from '../transactions/check.ts'
+import { recentBallotsOf, withRecent } from '../transactions/ballot-rate.ts'
+import { checkFurtherBallot, checkIn, checkRoom } from '../transactions/check.ts'
 import type { Decoded } from '../transactions/decoded.ts'
 import type { Checked, Rejection, Transaction } from '../transactions/transaction.ts'
 import { dependsOnState, verifyIn } from '../transactions/verify.ts'
@@ -131,13 +137,18 @@ export function openWorkspace(state: State, time: number, inputs: ExecutionInput
     log,
   }
   const stalledMs = Math.max(0, time - state.head.time - countedMs(parameters))
+  const hasStoodStill = hasSafeguards && stalledMs >= MIN_STANDSTILL_MS
+  const now = {
+    ...moment,
+    stalledMs,
+    ...(hasStoodStill && { standstill: { from: state.head.time, to: time } }),
+  }
+  const find: Find = (uuid) => findElection(state, uuid)
+  const others = { find, siblingsOf: siblingsIn(find) }
   let room = MAX_BLOCK_SORTED
   for (const index of state.inside.live) {
     const before = elementAt(state.inside.elections, index)
-    const isClosing = time >= before.record.draft.closesAt
-    const current = hasSafeguards ? safeguarded(before) : before
-    const batched = withDueBatches(current, isClosing, (uuid) => findElection(state, uuid), workspace.log)
-    let after = atTime(batched, { ...moment, stalledMs }, workspace.log)
+    let after = atTime(hasSafeguards ? safeguarded(before) : before, now, others, log)
     if (after.record.phase === 'sorting' && !awaitsTickets(after.record) && room > 0) {
       const begun = sortedBallots(after.record)
       after = sorted(after, room, moment)
@@ -186,7 +197,8 @@ function apply(
     const { draft, administrator, companion } = transaction
     const drafted = newElection(index, draft, administrator, moment)
     const safeguards = hasSafeguards ? newSafeguards(draft, moment.time) : undefined
-    const election = sealed(withRecord(drafted, present({ safeguards, companion })))
+    const course = provisionsOf(transaction).opensByHand && ({ awaitsOpening: true } as const)
+    const election = sealed(withRecord(drafted, present({ safeguards, companion, course })))
     if (companion !== undefined) log.put(companionKey(index), utf8(companion))
     workspace.touched.set(index, election)
     log.put(ceremonyKey(index), encodeCeremony(election.ceremony))
@@ -199,15 +211,17 @@ function apply(
   const found = find(transaction.uuid)
   assert(found !== undefined, 'a checked transaction belongs to an election')
   const election = hasSafeguards ? safeguarded(found) : found
+  const tally = tallyOf(workspace, election)
+  const block = { time: moment.time, tally, log }
   const applied = ((): Result<ElectionState, Rejection> => {
     if (kind === 'rollChunk') return applyRollChunk(election, transaction, log)
     if (kind === 'rollSignature') return applyRollSignature(election, transaction, log)
-    if (kind === 'rollStrike')
-      return applyRollStrike(election, transaction, tallyOf(workspace, election), log)
+    if (kind === 'change') return ok(applyChange(election, transaction, block))
+    if (kind === 'draftWithdrawal') return ok(applyDraftWithdrawal(election, transaction, block))
+    if (kind === 'rollStrike') return applyRollStrike(election, transaction, tally, log)
     if (kind === 'ticketStrike') return ok(applyTicketStrike(election, transaction, id, find, log))
     if (kind === 'ticketShuffle') return ok(applyTicketShuffle(election, transaction, id, find))
-    if (kind === 'ticketDecryption')
-      return ok(applyTicketDecryption(election, transaction, find, tallyOf(workspace, election), log))
+    if (kind === 'ticketDecryption') return ok(applyTicketDecryption(election, transaction, find, tally, log))
     if (kind === 'paperTotals') return ok(applyPaperTotals(election, transaction))
     if (kind === 'partialDecryption') return applyDecryption(election, transaction)
     if (kind === 'mixingPart') return ok(applyMixingPart(election, transaction, moment, log))
@@ -216,6 +230,8 @@ function apply(
   })()
   if (!applied.ok) return applied
   workspace.touched.set(election.index, applied.value)
+  const original = kind === 'rollSignature' ? succeededBy(applied.value, find) : undefined
+  if (original !== undefined) workspace.touched.set(original.index, original)
   return ok(undefined)
 }
 
@@ -232,7 +248,8 @@ function cast(workspace: Workspace, find: Find, one: CastBallot): Checked {
   if (!room.ok) return room
   const own = block.counts.get(place) ?? 0
   if (own > 0 && workspace.hasSafeguards) {
-    const rate = checkBallotRate(own + recentBallotsOf(election.recent, place, workspace.moment.time))
+    const recent = own + recentBallotsOf(election.recent, place, workspace.moment.time)
+    const rate = checkFurtherBallot(election.record, recent)
     if (!rate.ok) return rate
   }
   block.ballots.push(one)
@@ -333,8 +350,8 @@ export function executeWholeBlock(
 
 /**
  * Returns the ids of the ballots that these transactions would remove from the tally. A ballot is removed
- * when a newer ballot replaces it, or when its voter is struck off. The caller must load these ballots before
- * executing the block.
+ * when a newer ballot replaces it, or when its credential is struck off or revoked. The caller must load
+ * these ballots before executing the block.
  */
 export function neededBallots(state: State, transactions: readonly Transaction[]): readonly Uint8Array[] {
   const needed = new Map<string, Uint8Array>()
@@ -347,12 +364,22 @@ export function neededBallots(state: State, transactions: readonly Transaction[]
       needed.set(toHex(id), id)
   }
   for (const transaction of transactions) {
-    if (transaction.kind !== 'ballot' && !('credentials' in transaction)) continue
+    if (transaction.kind !== 'ballot' && !('uuid' in transaction)) continue
     const isBallot = transaction.kind === 'ballot'
     const election = findElection(state, isBallot ? transaction.ballot.uuid : transaction.uuid)
     if (election?.roll === undefined) continue
     if (isBallot) need(election, voterOf(election.roll, transaction.ballot), transaction.ballot)
-    else for (const credential of transaction.credentials) need(election, placeOf(election.roll, credential))
+    else
+      for (const credential of endedCredentials(election, transaction))
+        need(election, placeOf(election.roll, credential))
   }
   return [...needed.values()]
+}
+
+/** Returns the credentials whose ballots would no longer count after this transaction. */
+function endedCredentials({ record }: ElectionState, transaction: Transaction): readonly Uint8Array[] {
+  if ('credentials' in transaction)
+    return transaction.credentials.flatMap((credential) => currentCredential(record, credential) ?? [])
+  const change = transaction.kind === 'change' ? transaction.request.change : undefined
+  return change !== undefined && 'credential' in change ? [change.credential] : []
 }

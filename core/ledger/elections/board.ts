@@ -3,9 +3,11 @@
  * far, in order. The board is append-only (T25), with one exception: when the election closes, the ballots of
  * struck-off voters are removed (sorting.ts).
  */
+
 import { assert, equalBytes, toHex, unwrap } from '../../base/index.ts'
 import * as belenios from '../../election/index.ts'
 import { anyDecryptionJson, anyResultJson, shuffleJson } from '../../election/internal.ts'
+import { hasFinalTally } from '../changes/course.ts'
 import { BOARD_DEPTH, ROLL_DEPTH } from '../limits.ts'
 import { castTallyJson } from '../mixing/mixnet.ts'
 import { rollTextLength, rollTexts } from '../roll/roll.ts'
@@ -104,14 +106,14 @@ async function* entriesOf(
   found: ElectionState,
   text: (id: Uint8Array) => Promise<string>,
 ): AsyncGenerator<belenios.HashedEntry | belenios.LongEntry> {
-  const { board, phase } = found.record
+  const { board } = found.record
   const chain = eventChain()
   yield* setupEntries(found, chain)
   for (const id of keptBallots(found)) {
     yield data(await text(id), id)
     yield chain.event('Ballot', id)
   }
-  if (phase !== 'open' && phase !== 'sorting') yield* tallyEntries(found, chain)
+  if (hasFinalTally(found.record)) yield* tallyEntries(found, chain)
   const head = chain.head()
   assert(
     head !== undefined && board !== undefined && equalBytes(head.hash, board.hash),
@@ -124,10 +126,10 @@ async function* entriesOf(
  */
 function* keptBallots(found: ElectionState): Iterable<Uint8Array> {
   const { record, ballots, voters } = found
-  const isOpen = record.phase === 'open'
-  const length = isOpen ? ballots.length : sortedBallots(record)
+  const isWhole = (record.paper?.leftOut ?? 0) === 0
+  const length = sortedBallots(record)
   for (let position = 0; position < length; position++)
-    if (isOpen || !isStruckOff(found, voterAt(voters, position))) yield valueAt(ballots, position)
+    if (isWhole || !isStruckOff(found, voterAt(voters, position))) yield valueAt(ballots, position)
 }
 
 interface EventChain {

@@ -3,6 +3,8 @@
 import { equalBytes, ok, refuse, remembered, toHex } from '../../base/index.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../../election/index.ts'
 import { exchangeIn, exchangeUuidsWhile } from '../../election/internal.ts'
+import { faultOfCopy } from '../changes/copy.ts'
+import { provisionsOf } from '../changes/course.ts'
 import { genesisAt } from '../governance/amendments.ts'
 import { nextRules } from '../governance/governance.ts'
 import { isReadableName } from '../governance/measure-rules.ts'
@@ -15,6 +17,7 @@ import { faultOfCompanion, type WithCompanion } from './companion.ts'
 import { checkDraft, checkDraftForm, checkExtraDepth } from './draft.ts'
 import { faultOfPlaces } from './draft-places.ts'
 import { electorateUuid, isPollId } from './poll.ts'
+import { faultOfSeries, membershipOf, memberUuid } from './series.ts'
 import { allTrustees } from './trustees.ts'
 
 // Cached, because the transaction pool checks a pending draft repeatedly, and these results do not depend on
@@ -62,6 +65,10 @@ export function checkNewDraft(
     faultOfPlaces(state, administrator, transaction, time) ??
     faultOfAccompaniedExchange(transaction) ??
     faultOfCompanion(transaction) ??
+    faultOfClosingRange(transaction) ??
+    faultOfSeries(state.networkId, administrator, transaction) ??
+    faultOfMotionOrder(transaction, find) ??
+    faultOfCopy(transaction, find) ??
     faultOfExchanges(draft, administrator, find) ??
     faultOfPollId(draft, find)
   return fault === undefined ? ok(undefined) : refuse('draft-invalid', fault)
@@ -73,6 +80,26 @@ function isTyped(question: AnyQuestion): boolean {
 
 function faultOfClosing({ closesAt }: ElectionDraft): string | undefined {
   return closesAt > limits.MAX_CLOSING_MS ? 'closesAt must be before the year 10000' : undefined
+}
+
+function faultOfClosingRange(drafted: WithCompanion): string | undefined {
+  const { closing, opensByHand } = provisionsOf(drafted)
+  if (closing === undefined) return undefined
+  const { opensAt, closesAt } = drafted.draft
+  if (closing.earliest > closesAt || closing.latest < closesAt)
+    return 'closesAt must be between the earliest and the latest closing'
+  if (closing.earliest <= opensAt && !opensByHand) return 'the earliest closing must be after opensAt'
+  return closing.latest > limits.MAX_CLOSING_MS
+    ? 'the latest closing must be before the year 10000'
+    : undefined
+}
+
+/** Refuses a motion after a gap in the numbers, because voters' devices would not find it. */
+function faultOfMotionOrder(drafted: WithCompanion, find: Find): string | undefined {
+  const member = membershipOf(drafted)
+  if (member?.series.kind !== 'meeting' || member.number === 0) return undefined
+  const previous = find(memberUuid(member.id, member.number - 1))?.record
+  return previous && membershipOf(previous) ? undefined : 'the motions of a meeting must be drafted in order'
 }
 
 /** Refuses a companion of an exchange, because no page or command would show it. */

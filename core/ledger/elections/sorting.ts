@@ -7,11 +7,15 @@
  * block handles at most MAX_BLOCK_SORTED ballots. The rebuilding starts only after the trustees have
  * decrypted all tickets of voters who voted on paper (tickets.ts).
  */
+
 import { assert } from '../../base/index.ts'
 import { nextEvent, payloadHash, sizedTallyJson } from '../../election/index.ts'
 import type { CeremonyMoment } from '../ceremony/ceremony-time.ts'
+import { revocationOf } from '../changes/course.ts'
+import { withChanges } from '../changes/update.ts'
 import { mixingBegun } from '../mixing/mixing.ts'
 import { castTallyJson } from '../mixing/mixnet.ts'
+import { rollEntry } from '../roll/roll.ts'
 import { voterAt } from '../roll/voter-places.ts'
 import { type ElectionState, isStruckOff, setupHead, withRecord } from '../state/election-state.ts'
 import { valueAt } from '../state/list-tree.ts'
@@ -38,8 +42,10 @@ export function closed(open: ElectionState, moment: CeremonyMoment): ElectionSta
  * Counts the ballots that the `sorting` phase has processed so far: those on the rebuilt board plus those
  * left out. The board's height equals its number of ballots, because the Setup event has height 0.
  */
-export function sortedBallots({ phase, ballots, board, paper }: ElectionRecord): number {
-  return phase === 'sorting' ? (board?.height ?? 0) + (paper?.leftOut ?? 0) : ballots
+export function sortedBallots({ phase, ballots, board, paper, course }: ElectionRecord): number {
+  // A cancellation can interrupt the sorting.
+  const isUnfinished = phase === 'sorting' || course?.cancelledAt !== undefined
+  return isUnfinished ? (board?.height ?? 0) + (paper?.leftOut ?? 0) : ballots
 }
 
 /**
@@ -47,17 +53,24 @@ export function sortedBallots({ phase, ballots, board, paper }: ElectionRecord):
  * events (`EndBallots` and `EncryptedTally`).
  */
 export function sorted(election: ElectionState, room: number, moment: CeremonyMoment): ElectionState {
-  const { record, ballots, voters } = election
+  const { record, ballots, voters, roll } = election
   const { board, paper } = record
   assert(board !== undefined && paper !== undefined, 'what is sorted has a board, and voters struck off')
   let head = board
   let { leftOut } = paper
   const from = sortedBallots(record)
   const upTo = Math.min(from + room, ballots.length)
-  for (let position = from; position < upTo; position++)
-    if (isStruckOff(election, voterAt(voters, position))) leftOut += 1
-    else head = nextEvent(head, 'Ballot', valueAt(ballots, position)).head
-  const next = withRecord(election, { board: head, paper: { ...paper, leftOut } })
+  let revoked = 0
+  for (let position = from; position < upTo; position++) {
+    const place = voterAt(voters, position)
+    if (isStruckOff(election, place)) {
+      leftOut += 1
+      if (revocationOf(record, rollEntry(roll!, place).credential) !== undefined) revoked += 1
+    } else head = nextEvent(head, 'Ballot', valueAt(ballots, position)).head
+  }
+  const noted =
+    revoked === 0 ? election : withChanges(election, (all) => ({ leftOut: all.leftOut + revoked }))
+  const next = withRecord(noted, { board: head, paper: { ...paper, leftOut } })
   return upTo === ballots.length ? ended(next, moment) : next
 }
 

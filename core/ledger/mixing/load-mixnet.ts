@@ -2,9 +2,11 @@
  * Loads an election's mixnet and its encrypted rankings and grades from the stored state. The election's
  * record has only hashes of this data.
  */
+
 import { equalBytes } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'
 import { decodeLongDecryption, decodeShuffle, isNumbers, type Shuffle } from '../../election/internal.ts'
+import { hasFinalTally } from '../changes/course.ts'
 import { ROLL_DEPTH } from '../limits.ts'
 import type { Roll } from '../roll/roll.ts'
 import type { ElectionState } from '../state/election-state.ts'
@@ -33,8 +35,8 @@ export function loadNumbers(
 /** Adds the mixnet to a loaded election, if the mixing of its ballots has begun. */
 export function withMixnet(election: ElectionState, { mixed, parts }: ElectionParts): ElectionState {
   const { record, tally } = election
-  const { mixing, phase, draft, decryptions, voted } = record
-  const isMixed = mixing !== undefined && phase !== 'open' && phase !== 'sorting'
+  const { mixing, draft, decryptions, voted } = record
+  const isMixed = mixing !== undefined && hasFinalTally(record)
   if (!isMixed || tally === undefined) {
     if (mixed.size > 0 || parts.size > 0) damaged('there are shuffles of no mixnet')
     return election

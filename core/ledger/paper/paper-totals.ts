@@ -10,6 +10,7 @@
 
 import { ok, refuse } from '../../base/index.ts'
 import { type AnyQuestion, choiceCount, isLists, isNumbers } from '../../election/index.ts'
+import { eligibleOf } from '../changes/course.ts'
 import { companionOf, type WithCompanion } from '../elections/companion.ts'
 import { MAX_PAPER_STATEMENTS, MAX_TOTAL_WEIGHT } from '../limits.ts'
 import { type ElectionState, withRecord } from '../state/election-state.ts'
@@ -82,9 +83,11 @@ function formFault({ draft, roll }: ElectionRecord, { ballots, counts }: PaperTo
  * struck-off ticket raises the limit by one ballot, because the ticket's voter may be missing from the roll.
  */
 export function excessOverRoll(
-  { draft, roll, tickets }: ElectionRecord,
+  record: ElectionRecord,
   { ballots, counts, details }: PaperTotals,
 ): string | undefined {
+  const { draft, tickets } = record
+  const roll = eligibleOf(record)
   const byTicket = tickets === undefined ? 0 : tickets.absent + tickets.opened + tickets.waiting
   const voters = (roll?.voters ?? 0) + byTicket
   if (ballots > voters) return `${ballots} paper ballots, but the election has at most ${voters} voters`

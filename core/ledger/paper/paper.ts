@@ -9,9 +9,14 @@
  * voter, that entry is {@link STRUCK_OFF}, so the usual Merkle proof of the entry also proves that the voter
  * is struck off. The voter's ballot is subtracted from the tally at once, and is never decrypted on its own.
  * sorting.ts removes that ballot from the board when the election closes.
+ *
+ * A voter whose code was replaced has had several credentials, and a list may name any of them. The strikes
+ * add up at the first one, and take effect on the current one.
  */
+
 import { equalBytes, ok, type Result, refuse, toHex } from '../../base/index.ts'
 import { compareCredentials } from '../../election/index.ts'
+import { currentCredential, firstCredential, isUnusedSpare } from '../changes/course.ts'
 import { MAX_STRIKES } from '../limits.ts'
 import { ZERO_ROOT } from '../proofs/merkle.ts'
 import { placeOf, weightAt } from '../roll/roll.ts'
@@ -67,9 +72,10 @@ export function strikersCount(strikers: number): number {
  * phase.
  */
 export function checkRollStrike(
-  { roll, strikes, record }: ElectionState,
+  election: ElectionState,
   { registrar, credentials }: TransactionOf<'rollStrike'>,
 ): Checked {
+  const { roll, strikes, record } = election
   if (credentials.length < 1 || credentials.length > MAX_STRIKES)
     return refuse('strike-invalid', `${credentials.length} voters in a list, allowed are 1 to ${MAX_STRIKES}`)
   const bit = 1 << numberOf(record.draft, registrar)
@@ -77,10 +83,12 @@ export function checkRollStrike(
   for (const [i, credential] of credentials.entries()) {
     if (i > 0 && compareCredentials(credentials[i - 1]!, credential) >= 0)
       return refuse('strike-invalid', `voter ${i} of the list does not ascend: unsorted or twice there`)
-    const place = roll && placeOf(roll, credential)
-    if (place === undefined)
+    const places = placesOfVoter(election, credential)
+    if (places === undefined && roll !== undefined && placeOf(roll, credential) !== undefined)
+      return refuse('strike-invalid', `${toHex(credential)} is an unused spare, or its voter was removed`)
+    if (places === undefined)
       return refuse('unknown-credential', `the credential ${toHex(credential)} is not on the roll`)
-    isNew ||= (strikersAt(strikes, place) & bit) === 0
+    isNew ||= (strikersAt(strikes, places.first) & bit) === 0
   }
   return isNew
     ? ok(undefined)
@@ -103,7 +111,7 @@ export function applyRollStrike(
 /**
  * Records that the registrars in the bit mask `by` have struck off these credentials. Bit n stands for
  * registrar n of the draft. Once enough registrars have struck off a voter, the voter's ballot is subtracted
- * from the tally. Skips credentials that are not on the roll.
+ * from the tally. Skips credentials that belong to no voter.
  */
 export function struckOff(
   election: ElectionState,
@@ -112,35 +120,52 @@ export function struckOff(
   tally: TallyChanges,
   log: ChangeLog,
 ): ElectionState {
-  const { index, roll, record } = election
-  const { registrarThreshold } = record.draft
-  let { strikes, counting } = election
-  let { voted, votedWeight } = record
-  const before = paperOf(record)
-  let { named, struck, withdrawn } = before
+  const { draft } = election.record
+  let { named, struck } = paperOf(election.record)
+  let { strikes } = election
+  let next = election
   for (const credential of credentials) {
-    const place = placeOf(roll!, credential)
-    if (place === undefined) continue
-    const known = strikersAt(strikes, place)
+    const places = placesOfVoter(election, credential)
+    if (places === undefined) continue
+    const known = strikersAt(strikes, places.first)
     const strikers = (known | by) >>> 0
     if (strikers === known) continue
-    strikes = withValue(strikes, place, strikersValue(strikers))
-    log.put(strikeKey(index, place), strikersValue(strikers).subarray(0, 4))
+    strikes = withValue(strikes, places.first, strikersValue(strikers))
+    log.put(strikeKey(election.index, places.first), strikersValue(strikers).subarray(0, 4))
     if (known === 0) named += 1
-    if (strikersCount(known) >= registrarThreshold || strikersCount(strikers) < registrarThreshold) continue
+    const needed = draft.registrarThreshold
+    if (strikersCount(known) >= needed || strikersCount(strikers) < needed) continue
     struck += 1
-    const ballot = countingBallot(election, place)
-    if (ballot !== undefined) {
-      const weight = weightAt(roll!, place)
-      tally.withdraw(ballot, weight)
-      withdrawn += 1
-      voted -= 1
-      votedWeight -= weight
-    }
-    counting = withValue(counting, place, STRUCK_OFF)
+    next = withoutVote(next, places.current, tally)
   }
-  const paper: Paper = { ...before, named, struck, withdrawn }
-  return withRecord({ ...election, strikes, counting }, { voted, votedWeight, paper })
+  return withRecord({ ...next, strikes }, { paper: { ...paperOf(next.record), named, struck } })
+}
+
+/** Returns the places of a voter's first and current credential; undefined if there is no such voter. */
+function placesOfVoter(
+  { roll, record }: ElectionState,
+  credential: Uint8Array,
+): { readonly first: number; readonly current: number } | undefined {
+  const valid = currentCredential(record, credential)
+  const current = roll && valid && placeOf(roll, valid)
+  if (roll === undefined || current === undefined || isUnusedSpare(record, current)) return undefined
+  return { first: placeOf(roll, firstCredential(record, credential))!, current }
+}
+
+/** Marks a credential so that none of its ballots counts, and subtracts its last ballot from the tally. */
+export function withoutVote(election: ElectionState, place: number, tally: TallyChanges): ElectionState {
+  const { record, roll, counting } = election
+  const marked = { ...election, counting: withValue(counting, place, STRUCK_OFF) }
+  const ballot = countingBallot(election, place)
+  if (ballot === undefined) return marked
+  const weight = weightAt(roll!, place)
+  tally.withdraw(ballot, weight)
+  const paper = paperOf(record)
+  return withRecord(marked, {
+    voted: record.voted - 1,
+    votedWeight: record.votedWeight - weight,
+    paper: { ...paper, withdrawn: paper.withdrawn + 1 },
+  })
 }
 
 /**

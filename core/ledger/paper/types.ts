@@ -46,11 +46,11 @@ export interface Paper {
    */
   readonly named: number
   readonly struck: number
-  /** Number of voters whose ballot was subtracted from the tally because they were struck off. */
+  /** Number of ballots subtracted from the tally because their credential was struck off or revoked. */
   readonly withdrawn: number
   /**
-   * Number of ballots that were removed from the board when the election closed, because their voters are
-   * struck off. This includes earlier ballots that these voters had replaced by voting again.
+   * Number of ballots that were removed from the board when the election closed, because their credentials
+   * are struck off or revoked. This includes earlier ballots that were replaced by voting again.
    */
   readonly leftOut: number
   /** The latest totals from each registrar, in the order of the draft. */

@@ -40,6 +40,7 @@ export const SUMMARY_FIELDS = [
   'votedWeight',
   'reason',
   'paper',
+  'course',
 ] as const
 export type ElectionSummary = Outline<(typeof SUMMARY_FIELDS)[number]>
 

@@ -1,6 +1,6 @@
 /**
  * Encodes the large parts that protocol version 4 adds to a record: the companion, and the details of paper
- * totals. They form the record's last field, the *annex*. So the other fields keep their bytes, and receipts
+ * totals. They form a field of their own, the *annex*. So the other fields keep their bytes, and receipts
  * and lists of elections carry only the annex's root. Each part is hashed once, however often the record
  * changes.
  */

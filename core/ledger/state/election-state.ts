@@ -230,9 +230,11 @@ export function countingBallot(election: ElectionState, place: number): Uint8Arr
   return equalBytes(id, STRUCK_OFF) ? undefined : id
 }
 
-export function isStruckOff({ counting, strikes }: ElectionState, place: number): boolean {
-  // If no voter was ever struck off, skip the slow lookup in `counting`.
-  return strikes.tree !== undefined && equalBytes(viewAt(counting, place), STRUCK_OFF)
+/** Whether the credential at this place is struck off or revoked. */
+export function isStruckOff({ counting, strikes, record }: ElectionState, place: number): boolean {
+  // If no voter was ever struck off or changed, skip the slow lookup in `counting`.
+  const isPossible = strikes.tree !== undefined || record.course?.eligible !== undefined
+  return isPossible && equalBytes(viewAt(counting, place), STRUCK_OFF)
 }
 
 /** Appends ballots to the election's board. Each voter's last ballot counts from now on. */

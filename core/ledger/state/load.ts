@@ -3,9 +3,11 @@
  * stored value. An election's roots are stored in its record, and the state root is stored in the entry for
  * the last block. If any root differs, loading fails with `state-damaged`.
  */
+
 import { equalBytes, ok, type Refusal, type Result, refuse, toHex } from '../../base/index.ts'
 import { decodeTally } from '../../election/index.ts'
 import { ceremonyRoot, decodeCeremony } from '../ceremony/ceremony-ssz.ts'
+import { currentCredential, madeChanges } from '../changes/course.ts'
 import { checkDraftForm } from '../elections/draft.ts'
 import { decodeAmendments, hasBeenValidator } from '../governance/amendments.ts'
 import { convictionOf } from '../governance/evidence.ts'
@@ -17,7 +19,7 @@ import { strikersCount, strikersValue } from '../paper/paper.ts'
 import { RELEASE, type Release } from '../protocol-version.ts'
 import { newPendingRoll, type PendingRoll, withChunk } from '../roll/pending-roll.ts'
 import { NO_PLACES, withPlaces } from '../roll/place-set.ts'
-import { buildRoll, ENTRY_BYTES, hashedChunk, type Roll, weightIn } from '../roll/roll.ts'
+import { buildRoll, ENTRY_BYTES, hashedChunk, placeOf, type Roll, rollEntry, weightIn } from '../roll/roll.ts'
 import { votersFrom } from '../roll/voter-places.ts'
 import {
   decodeNamedTicket,
@@ -220,8 +222,9 @@ function loadPending(progress: RollProgress, parts: ElectionParts): PendingRoll 
 function loadBoard(
   roll: Roll | undefined,
   { board, strikes: strikers }: ElectionParts,
-  { draft, paper, safeguards }: ElectionRecord,
+  record: ElectionRecord,
 ): Pick<ElectionState, 'ballots' | 'seen' | 'counting' | 'voters' | 'voted' | 'recent' | 'strikes'> {
+  const { paper, safeguards } = record
   const voters = roll?.voters ?? 0
   /** By place on the roll: the position of the voter's last ballot plus one, or 0 if there is none. */
   const last = new Uint32Array(voters)
@@ -244,8 +247,9 @@ function loadBoard(
     const by = strikers.get(voter)
     return by === undefined ? undefined : strikersValue(by)
   })
+  const marked = new Set(roll && markedPlaces(roll, record, strikers))
   const counting = listFrom(ROLL_DEPTH, voters, (voter) => {
-    if (strikersCount(strikers.get(voter) ?? 0) >= draft.registrarThreshold) return STRUCK_OFF
+    if (marked.has(voter)) return STRUCK_OFF
     return last[voter] === 0 ? undefined : idAt(last[voter]! - 1)
   })
   const voterAt = (position: number): number => board.at(position)!.place
@@ -258,6 +262,21 @@ function loadBoard(
     voted: withPlaces(NO_PLACES, placesIn(last)),
     strikes,
   }
+}
+
+/** Yields the places of all credentials that are revoked, or whose voters are struck off. */
+function* markedPlaces(
+  roll: Roll,
+  record: ElectionRecord,
+  strikers: ReadonlyMap<number, number>,
+): Generator<number> {
+  const place = (credential: Uint8Array | undefined): number =>
+    (credential && placeOf(roll, credential)) ?? damaged('a change of voters does not fit the roll')
+  for (const { request } of madeChanges(record))
+    if ('credential' in request.change) yield place(request.change.credential)
+  for (const [first, by] of strikers)
+    if (strikersCount(by) >= record.draft.registrarThreshold)
+      yield place(currentCredential(record, rollEntry(roll, first).credential))
 }
 
 function* placesIn(last: Uint32Array): Generator<number> {

@@ -2,11 +2,13 @@
  * Defines the SSZ encoding of an election's record. The record's `hash_tree_root` is a leaf of the state's
  * Merkle tree. Proofs and the stored state contain the encoded record.
  */
+
 import type { ContainerType } from '@chainsafe/ssz'
 import { assert, refuse } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
 import { SIGNATURE_BYTES } from '../../crypto/index.ts'
 import { type Counts, FACTOR_PROOF_BYTES } from '../../election/index.ts'
+import { CHANGES, COURSE } from '../changes/changes-ssz.ts'
 import { QUESTIONS } from '../elections/questions-ssz.ts'
 import * as limits from '../limits.ts'
 import type {
@@ -194,12 +196,14 @@ export const RECORD_FIELDS: ssz.Fields<AnnexedRecord> = {
   tickets: ssz.optional(TICKETS),
   safeguards: ssz.optional(SAFEGUARDS),
   annex: ssz.optional(ANNEX),
+  course: ssz.optional(COURSE),
+  changes: ssz.optional(CHANGES),
 }
 /**
  * Optional fields that later releases added. Absent fields at the end of this list are not encoded, so
  * records from older releases keep their bytes.
  */
-const LATER_FIELDS = ['paper', 'mixing', 'tickets', 'safeguards', 'annex'] as const
+const LATER_FIELDS = ['paper', 'mixing', 'tickets', 'safeguards', 'annex', 'course', 'changes'] as const
 type LaterField = (typeof LATER_FIELDS)[number]
 const FIRST_FIELDS: number = Object.keys(FIELDS).length
 

@@ -158,6 +158,7 @@ export function awaitedFor(
 
 /** Checks that a batch of tickets is waiting for this trustee's shuffle or decryption. Verifies no proofs. */
 export function checkTicketWork(election: ElectionState, work: Work, find: Find): Checked {
+  if (election.record.phase === 'abandoned') return refuse('wrong-step', 'the election has ended')
   const opening = openingOf(election, work.batch, find)
   if (opening === undefined)
     return refuse('wrong-step', `batch ${work.batch} of tickets is not open: opened already, or not begun`)

@@ -3,6 +3,7 @@
  * transaction. This module refuses a transaction for only two faults, which show up while it is applied: a
  * completed roll with the wrong hash, and a verification key that another trustee already uses.
  */
+
 import {
   assert,
   compareBytes,
@@ -35,6 +36,7 @@ import {
 import type { CeremonyMoment } from '../ceremony/ceremony-time.ts'
 import type { CeremonyTransaction } from '../ceremony/check-ceremony.ts'
 import { convictedBy } from '../ceremony/verify-ceremony.ts'
+import { hasSignedSpares, withSignedSpares, withSpares } from '../changes/spares.ts'
 import { withFactorProof } from '../elections/safeguards.ts'
 import {
   areDecryptionsComplete,
@@ -202,20 +204,21 @@ function withoutSignature(election: ElectionState, registrar: Uint8Array): Elect
 }
 
 /**
- * Adds a registrar's signature to a roll. Once the roll has enough signatures, it is accepted and never
- * changes again (T11, T12).
+ * Adds a registrar's signature to a roll. Once enough signatures name the same spares, the roll is accepted
+ * and never changes again (T11, T12).
  */
 export function applyRollSignature(
   before: ElectionState,
-  { registrar, rollHash }: TransactionOf<'rollSignature'>,
+  { registrar, rollHash, spares }: TransactionOf<'rollSignature'>,
   log: ChangeLog,
 ): Applied {
-  const election = withoutSignature(before, registrar)
+  const election = withSignedSpares(withoutSignature(before, registrar), registrar, spares)
   const pending = election.rolls.find(({ roll, hash }) => roll !== undefined && equalBytes(hash, rollHash))
   assert(pending?.roll !== undefined, 'a checked signature is under a complete roll')
-  const signers = [...pending.signers, registrar]
+  const all = [...pending.signers, registrar]
+  const signers = all.filter((signer) => hasSignedSpares(election.record, signer, spares))
   if (signers.length < election.record.draft.registrarThreshold) {
-    const rolls = election.rolls.map((other) => (other === pending ? { ...pending, signers } : other))
+    const rolls = election.rolls.map((other) => (other === pending ? { ...pending, signers: all } : other))
     return ok({ ...election, rolls })
   }
   for (const other of election.rolls) if (other !== pending) removeChunks(election, other, log)
@@ -232,7 +235,7 @@ export function applyRollSignature(
     },
     { roll: { registrar: pending.registrar, hash, root, isWeighted, voters, totalWeight, signers } },
   )
-  return ok(frozen(accepted))
+  return ok(frozen(withSpares(accepted, roll, spares)))
 }
 
 /**
@@ -351,7 +354,8 @@ export function missingParts({ record, ceremony, roll, rolls }: ElectionState): 
     const threshold = record.draft.registrarThreshold
     const complete = rolls.filter((pending) => pending.roll !== undefined)
     const signatures = Math.max(0, ...complete.map(({ signers }) => signers.length))
-    if (complete.length > 0) parts.push(`the roll is signed by ${signatures} of ${threshold} registrars`)
+    if (signatures >= threshold) parts.push('the registrars have signed different spare codes')
+    else if (complete.length > 0) parts.push(`the roll is signed by ${signatures} of ${threshold} registrars`)
     else parts.push(rolls.length > 0 ? 'no roll is complete' : 'there is no roll')
   }
   return parts.length === 0 ? undefined : parts.join('; ')

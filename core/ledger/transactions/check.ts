@@ -2,9 +2,15 @@
  * Runs the cheap checks on a transaction: whether its author is registered, the election's phase, the roll,
  * and duplicates. These checks come first (T10). `verify.ts` then verifies the signatures and proofs.
  */
+
 import { equalBytes, ok, refuse, toHex } from '../../base/index.ts'
 import { type AnyBallot, ballotId, tracker } from '../../election/index.ts'
+import { readyBy } from '../blocks/clock.ts'
 import { type CeremonyTransaction, checkCeremonyStep } from '../ceremony/check-ceremony.ts'
+import { faultOfCopy } from '../changes/copy.ts'
+import { closingOf, isUnusedSpare, provisionsOf, revocationOf } from '../changes/course.ts'
+import { checkChange, checkDraftWithdrawal } from '../changes/requests.ts'
+import { checkSpares, hasSignedSpares } from '../changes/spares.ts'
 import { checkNewDraft } from '../elections/new-draft.ts'
 import { safeguarded } from '../elections/safeguards.ts'
 import { phaseAfterOpen } from '../elections/sorting.ts'
@@ -85,7 +91,9 @@ export function checkIn(
     const checked = checkRollChunk(election, transaction, time)
     return checked.ok && hasLimits ? checkRollShare(state, transaction.registrar) : checked
   }
-  if (kind === 'rollSignature') return checkRollSignature(election, transaction, time)
+  if (kind === 'rollSignature') return checkRollSignature(election, transaction, time, find)
+  if (kind === 'change') return checkChange(election, transaction, time)
+  if (kind === 'draftWithdrawal') return checkDraftWithdrawal(election, transaction, time)
   if (kind === 'rollStrike') return checkStrike(election, transaction, time)
   if (kind === 'ticketStrike') return checkTickets(election, transaction, time, find)
   if (kind === 'ticketShuffle' || kind === 'ticketDecryption')
@@ -99,31 +107,34 @@ export function checkIn(
 
 /**
  * Returns an election's phase at `time`, even if no block has recorded the change of phase yet. An election
- * is open while opensAt <= time < closesAt.
+ * is open from its opening until just before its closing, and while its count is on hold.
  */
-function phaseAt(record: ElectionRecord, time: number): Phase {
-  const { phase, draft } = record
-  if (phase === 'draft' && time >= draft.opensAt) return 'abandoned'
-  if (phase === 'frozen' && time >= draft.opensAt) return time < draft.closesAt ? 'open' : 'decrypting'
-  return phase === 'open' && time >= draft.closesAt ? phaseAfterOpen(record) : phase
+function phaseAt(election: ElectionState, time: number): Phase {
+  const { record } = election
+  const { phase, draft, course } = record
+  const isOver = time >= closingOf(record) && course?.heldUntil === undefined
+  if (phase === 'draft' && time >= readyBy(election)) return 'abandoned'
+  if (phase === 'frozen' && course?.awaitsOpening) return isOver ? 'abandoned' : phase
+  if (phase === 'frozen' && time >= draft.opensAt) return isOver ? 'decrypting' : 'open'
+  return phase === 'open' && isOver ? phaseAfterOpen(record) : phase
 }
 
-function checkPhase(record: ElectionRecord, time: number, wanted: Phase): Checked {
-  const phase = phaseAt(record, time)
+function checkPhase(election: ElectionState, time: number, wanted: Phase): Checked {
+  const phase = phaseAt(election, time)
   return phase === wanted
     ? ok(undefined)
     : refuse('wrong-phase', `the election is in phase ${phase}, this belongs to ${wanted}`)
 }
 
 function checkCeremony(election: ElectionState, transaction: CeremonyTransaction, time: number): Checked {
-  const phase = checkPhase(election.record, time, 'draft')
+  const phase = checkPhase(election, time, 'draft')
   return phase.ok ? checkCeremonyStep(election, transaction) : phase
 }
 
 function checkRollChunk(election: ElectionState, chunk: TransactionOf<'rollChunk'>, time: number): Checked {
   if (election.roll !== undefined)
     return refuse('roll-exists', 'the roll is accepted and cannot change any more')
-  const phase = checkPhase(election.record, time, 'draft')
+  const phase = checkPhase(election, time, 'draft')
   if (!phase.ok) return phase
   const form = checkChunk(chunk)
   if (!form.ok) return form
@@ -180,21 +191,27 @@ function checkRollSignature(
   election: ElectionState,
   signature: TransactionOf<'rollSignature'>,
   time: number,
+  find: Find,
 ): Checked {
-  const { registrar, rollHash } = signature
+  const { registrar, rollHash, spares } = signature
   if (election.roll !== undefined) return refuse('roll-exists', 'the roll is accepted already')
-  const phase = checkPhase(election.record, time, 'draft')
+  const phase = checkPhase(election, time, 'draft')
   if (!phase.ok) return phase
   const pending = election.rolls.find(({ roll, hash }) => roll !== undefined && equalBytes(hash, rollHash))
-  if (pending === undefined)
+  if (pending?.roll === undefined)
     return refuse('roll-incomplete', `no complete roll has the hash ${toHex(rollHash)}`)
-  return pending.signers.some((key) => equalBytes(key, registrar))
+  const aside = checkSpares(election.record, pending.roll, spares)
+  if (!aside.ok) return aside
+  const fault = faultOfCopy(election.record, find)
+  if (fault !== undefined) return refuse('roll-invalid', fault)
+  const isSigner = pending.signers.some((key) => equalBytes(key, registrar))
+  return isSigner && hasSignedSpares(election.record, registrar, spares)
     ? refuse('already-signed', 'this registrar has signed this roll already')
     : checkStep(signature, stepOf(election.record, signature))
 }
 
 function checkStrike(election: ElectionState, strike: TransactionOf<'rollStrike'>, time: number): Checked {
-  const phase = phaseAt(election.record, time)
+  const phase = phaseAt(election, time)
   return phase === 'frozen' || phase === 'open'
     ? checkRollStrike(election, strike)
     : refuse('wrong-phase', `the election is in phase ${phase}: voters are struck off before it closes`)
@@ -206,7 +223,7 @@ function checkTickets(
   time: number,
   find: Find,
 ): Checked {
-  const phase = phaseAt(election.record, time)
+  const phase = phaseAt(election, time)
   if (phase === 'frozen' || phase === 'open') return checkTicketStrike(election, strike, find)
   return phase === 'draft' || phase === 'abandoned'
     ? refuse('wrong-phase', `the election is in phase ${phase}: voters are struck off once it has its roll`)
@@ -223,7 +240,7 @@ function checkTotals(
   time: number,
   hasLimits: boolean,
 ): Checked {
-  const phase = phaseAt(election.record, time)
+  const phase = phaseAt(election, time)
   return phase === 'sorting' || phase === 'decrypting' || phase === 'tallied'
     ? checkPaperTotals(election, stated, hasLimits)
     : refuse(
@@ -234,26 +251,39 @@ function checkTotals(
 
 function checkBallot(election: ElectionState, ballot: AnyBallot, time: number, hasLimits: boolean): Checked {
   const { record, roll } = election
-  const phase = phaseAt(record, time)
+  const phase = phaseAt(election, time)
   if (phase !== 'open')
     return refuse('not-open', `the election is in phase ${phase}: ballots are taken while it is open`)
+  if (record.course?.heldUntil !== undefined)
+    return refuse('not-open', 'the voting has ended, unless the registrars reopen it')
   if (record.electionHash === undefined || !equalBytes(record.electionHash, ballot.electionHash))
     return refuse('wrong-election', 'the ballot was made for another election')
   const place = roll && voterOf(roll, ballot)
   if (place === undefined)
     return refuse('unknown-credential', `the credential ${toHex(ballot.credential)} is not on the roll`)
   if (isStruckOff(election, place))
-    return refuse('struck-off', `the voter ${toHex(ballot.credential)} is struck off: voted on paper`)
+    return revocationOf(record, ballot.credential) === undefined
+      ? refuse('struck-off', `the voter ${toHex(ballot.credential)} is struck off: voted on paper`)
+      : refuse('revoked', `the registrars have revoked the credential ${toHex(ballot.credential)}`)
+  if (isUnusedSpare(record, place))
+    return refuse('spare-unused', 'this is a spare code that the registrars have not given out')
   // A ballot's id is a hash that includes the credential. So the ballot can be a duplicate only if this voter
   // has voted before.
   if (hasPlace(election.voted, place)) {
     const id = ballotId(ballot)
     if (boardPosition(election, id) !== undefined)
       return refuse('ballot-exists', `the ballot ${tracker(id)} has been on the board before`)
-    const rate = checkBallotRate(hasLimits ? recentBallotsOf(election.recent, place, time) : 0)
+    const rate = checkFurtherBallot(record, hasLimits ? recentBallotsOf(election.recent, place, time) : 0)
     if (!rate.ok) return rate
   }
   return checkRoom(election.ballots.length)
+}
+
+/** Checks that a voter who has voted may vote again, after `recent` ballots in this minute. */
+export function checkFurtherBallot(record: ElectionRecord, recent: number): Checked {
+  return provisionsOf(record).oneBallot
+    ? refuse('already-voted', 'this credential has a ballot, and the election allows only one')
+    : checkBallotRate(recent)
 }
 
 export function checkRoom(ballots: number): Checked {

@@ -17,6 +17,7 @@ import { assert, concat, ok, refuse, utf8 } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
 import { SIGNATURE_BYTES, sha256 } from '../../crypto/index.ts'
 import { ballotId, decodeAnyBallot, encodeAnyBallot, type RollEntry } from '../../election/index.ts'
+import { CHANGE_REASON, REQUEST, SPARES } from '../changes/changes-ssz.ts'
 import { decodeEquivocation, encodeEquivocation } from '../governance/evidence-ssz.ts'
 import { MEASURE } from '../governance/measure.ts'
 import * as limits from '../limits.ts'
@@ -38,8 +39,8 @@ const SIGNING_DOMAIN = utf8('psephos/transaction/1')
 const ID_DOMAIN = utf8('psephos/transaction-id/1')
 
 /**
- * All kinds of transaction. A kind's position determines its first byte, so never reorder them or reuse a
- * position.
+ * The kinds of transaction up to protocol version 3. A kind's position determines its first byte, so never
+ * reorder them or reuse a position.
  */
 const KINDS: readonly TransactionKind[] = [
   'draft',
@@ -78,6 +79,8 @@ const LONGER_KINDS = [
   'paperTotals',
 ] as const
 type LongerKind = (typeof LONGER_KINDS)[number]
+/** The kind for each first byte. The kinds that protocol version 4 adds come last. */
+const NUMBERED: readonly TransactionKind[] = [...KINDS, ...LONGER_KINDS, 'change', 'draftWithdrawal']
 /** Kinds are numbered from 1, so that a buffer of zeros is not a valid transaction. */
 const FIRST_KIND = 1
 
@@ -127,6 +130,13 @@ const STEP: ssz.Schema<number | undefined> = ssz.converted<number | undefined, n
   (step) => (step === 0 ? undefined : step),
 )
 
+/** The schema of a roll's spares. A signature without the property `spares` has an empty list. */
+const ANY_SPARES = ssz.converted<readonly number[] | undefined, readonly number[]>(
+  SPARES,
+  (spares) => spares ?? [],
+  (spares) => (spares.length === 0 ? undefined : spares),
+)
+
 /** Declares an optional property that a longer form always has. */
 function required<V>(schema: ssz.Schema<V>): ssz.Schema<V | undefined> {
   return schema as ssz.Schema<V | undefined>
@@ -134,7 +144,7 @@ function required<V>(schema: ssz.Schema<V>): ssz.Schema<V | undefined> {
 
 const LONGER_BODIES: { readonly [K in LongerKind]: ssz.Codec<Body<K>> } = {
   rollChunk: bodyOf({ ...ROLL_CHUNK, step: STEP }),
-  rollSignature: bodyOf({ ...ROLL_SIGNATURE, step: STEP }),
+  rollSignature: bodyOf({ ...ROLL_SIGNATURE, step: STEP, spares: ANY_SPARES }),
   motion: bodyOf({ ...MOTION, step: STEP }),
   mixingPart: bodyOf({ ...MIXING_PART, step: STEP, factorProof: ssz.optional(FACTOR_PROOF) }),
   partialDecryption: bodyOf({ ...PARTIAL_DECRYPTION, factorProof: required(FACTOR_PROOF) }),
@@ -151,13 +161,15 @@ const LONGER_BODIES: { readonly [K in LongerKind]: ssz.Codec<Body<K>> } = {
 }
 
 type ShortBody<K extends TransactionKind> = K extends LongerKind
-  ? Omit<Body<K>, 'step' | 'factorProof' | 'companion'>
+  ? Omit<Body<K>, 'step' | 'factorProof' | 'companion' | 'spares'>
   : Body<K>
 
 const BODIES: { readonly [K in AuthoredTransaction['kind']]: ssz.Codec<ShortBody<K>> } = {
   draft: bodyOf({ draft: DRAFT, administrator: ssz.BYTES32 }),
   rollChunk: bodyOf(ROLL_CHUNK),
   rollSignature: bodyOf(ROLL_SIGNATURE),
+  change: bodyOf({ ...OFFICE, request: REQUEST, isRetraction: ssz.BOOLEAN }),
+  draftWithdrawal: bodyOf({ uuid: UUID, administrator: ssz.BYTES32, reason: CHANGE_REASON }),
   rollStrike: bodyOf({ ...OFFICE, credentials: ssz.listOf(ssz.BYTES32, limits.MAX_STRIKES) }),
   ticketStrike: bodyOf({ ...OFFICE, tickets: ssz.listOf(ssz.BYTES32, limits.MAX_BATCH_TICKETS) }),
   ticketShuffle: bodyOf({
@@ -202,6 +214,7 @@ function hasLongerForm(kind: TransactionKind): kind is LongerKind {
 export function isInLongerForm(body: Transaction | UnsignedTransaction): boolean {
   if (body.kind === 'draft') return body.companion !== undefined
   if (body.kind === 'paperTotals') return body.totals.details !== undefined
+  if (body.kind === 'rollSignature' && (body.spares ?? []).length > 0) return true
   if (!hasLongerForm(body.kind)) return false
   const { step = 0, factorProof } = body as { readonly step?: number; readonly factorProof?: Uint8Array }
   return step > 0 || factorProof !== undefined
@@ -217,7 +230,7 @@ function encodeBody(body: UnsignedTransaction): readonly [Uint8Array, Uint8Array
 }
 
 function kindByte(kind: TransactionKind): Uint8Array {
-  return Uint8Array.of(KINDS.indexOf(kind) + FIRST_KIND)
+  return Uint8Array.of(NUMBERED.indexOf(kind) + FIRST_KIND)
 }
 
 export function signingBytes(networkId: Uint8Array, body: UnsignedTransaction): Uint8Array {
@@ -250,7 +263,7 @@ export const decodeTransaction: ssz.Decode<Transaction> = (bytes) => {
     return refuse('malformed', `${bytes.length} bytes, at most ${limits.MAX_TRANSACTION_BYTES}`)
   const number = (bytes[0] ?? 0) - FIRST_KIND
   const longer = LONGER_KINDS[number - KINDS.length]
-  const kind = longer ?? KINDS[number]
+  const kind = NUMBERED[number]
   if (kind === undefined) return refuse('malformed', `no kind of transaction is numbered ${bytes[0] ?? 'so'}`)
   if (kind === 'ballot') {
     if (bytes.length > 1 + limits.MAX_BALLOT_BYTES)

@@ -6,7 +6,7 @@ import type { Refusal, Result } from '../../base/index.ts'
 import type { AnyBallot, RollEntry } from '../../election/index.ts'
 import type { Equivocation } from '../governance/evidence-ssz.ts'
 import type { Measure } from '../governance/measure.ts'
-import type { ElectionDraft, PaperTotals } from '../types.ts'
+import type { ChangeRequest, ElectionDraft, PaperTotals } from '../types.ts'
 
 export type Transaction =
   | {
@@ -38,7 +38,27 @@ export type Transaction =
         /** The chunk's voters, strictly ascending by `compareCredentials`, both within and across chunks. */
         readonly entries: readonly RollEntry[]
       })
-  | (RegistrarAct & InStep & { readonly kind: 'rollSignature'; readonly rollHash: Uint8Array })
+  | (RegistrarAct &
+      InStep & {
+        readonly kind: 'rollSignature'
+        readonly rollHash: Uint8Array
+        /** The places of the spare credentials on the roll, ascending. Absent if there are none. */
+        readonly spares?: readonly number[]
+      })
+  /** A registrar signs a request for a change of plans, or retracts that signature; see requests.ts. */
+  | (RegistrarAct & {
+      readonly kind: 'change'
+      readonly request: ChangeRequest
+      readonly isRetraction: boolean
+    })
+  /** The administrator cancels an election whose roll is not accepted yet. */
+  | {
+      readonly kind: 'draftWithdrawal'
+      readonly uuid: string
+      readonly administrator: Uint8Array
+      readonly reason: string
+      readonly signature: Uint8Array
+    }
   /** A registrar strikes off voters who voted on paper; see paper.ts. */
   | (RegistrarAct & {
       readonly kind: 'rollStrike'
@@ -254,6 +274,10 @@ export type RejectionCode =
   | 'strike-invalid'
   | 'already-struck'
   | 'struck-off'
+  | 'change-invalid'
+  | 'spare-unused'
+  | 'revoked'
+  | 'already-voted'
   | 'unknown-ticket'
   | 'too-late'
   | 'shuffle-invalid'

@@ -49,6 +49,8 @@ export function verifyIn(state: State, find: Find, transaction: Transaction): Ch
   switch (transaction.kind) {
     case 'draft':
     case 'rollSignature':
+    case 'change':
+    case 'draftWithdrawal':
     case 'rollStrike':
     case 'ticketStrike':
     case 'paperTotals':

@@ -36,7 +36,7 @@ export const RULED_QUESTIONS: readonly AnyQuestion[] = [
 ]
 
 /** A companion for {@link RULED_QUESTIONS}. */
-export const COMPANION: Required<Companion> = {
+export const COMPANION: Required<Pick<Companion, 'rules' | 'timeZone' | 'translations'>> = {
   rules: {
     questions: [
       {

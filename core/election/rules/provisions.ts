@@ -1,0 +1,136 @@
+/**
+ * Defines what a draft provides for in case plans change, and the series to which it belongs. Both stand in
+ * the draft's companion. Validators run these readers on each draft, so any change of what they accept needs
+ * a new protocol version.
+ */
+import { fault, list, object, oneOf, text, wholeNumber } from '../../base/json/index.ts'
+import { isUuid } from '../election.ts'
+import * as limits from './limits.ts'
+
+/** The changes that registrars may make, and other options that the ledger enforces. */
+export interface Provisions {
+  readonly closing?: ClosingRange
+  /** The election opens only when registrars open it. `opensAt` is then the deadline of the key ceremony. */
+  readonly opensByHand?: true
+  /** Maximum number of spare codes on the roll, and also of voters that registrars may remove. */
+  readonly spares?: number
+  /** Registrars may give notice that a candidate has withdrawn. */
+  readonly withdrawals?: true
+  /** A voter's first ballot is final. */
+  readonly oneBallot?: true
+}
+
+/** The times between which registrars may move the closing, in milliseconds since 1970. */
+export interface ClosingRange {
+  readonly earliest: number
+  readonly latest: number
+  /** How long after a standstill the count waits, so that registrars can reopen the election. */
+  readonly reopenMs: number
+  /** Minimum number of ballots that must count before registrars may bring the closing forward. */
+  readonly leastVoters: number
+}
+
+/** Several elections in which voters use the same voting codes. All members state the same series. */
+export type Series = PaperSeries | Meeting
+
+interface NamedSeries {
+  readonly name: string
+  /** A random uuid, which tells series of the same name apart. */
+  readonly nonce: string
+}
+
+/** The ballot papers of one voting day. Member n is the election named `papers[n]`. */
+export interface PaperSeries extends NamedSeries {
+  readonly kind: 'papers'
+  readonly papers: readonly string[]
+  /** Who gets each paper, so that each registrar can check it by its own list. Null means all voters. */
+  readonly audiences?: readonly (Audience | null)[]
+}
+
+/** The voters who have one of these values in a column of the list of voters. */
+export interface Audience {
+  readonly column: string
+  readonly values: readonly string[]
+}
+
+/** A meeting. Member 0 is its *roster*, which holds the roll and never opens. The motions follow from 1. */
+export interface Meeting extends NamedSeries {
+  readonly kind: 'meeting'
+  /** Maximum number of motions. */
+  readonly motions: number
+}
+
+const TIME = [0, Number.MAX_SAFE_INTEGER] as const
+
+/** Reads provisions from untrusted JSON. Call it only inside `checkedJson`. */
+export function provisionsIn(json: unknown): Provisions {
+  const keys = ['closing', 'opensByHand', 'spares', 'withdrawals', 'oneBallot']
+  const { closing, opensByHand, spares, withdrawals, oneBallot } = object(json, 'provisions', [], keys)
+  return {
+    ...(closing !== undefined && { closing: closingIn(closing) }),
+    ...(opensByHand !== undefined && { opensByHand: flag(opensByHand, 'opensByHand') }),
+    ...(spares !== undefined && { spares: wholeNumber(spares, 'spares', [1, limits.MAX_SPARES]) }),
+    ...(withdrawals !== undefined && { withdrawals: flag(withdrawals, 'withdrawals') }),
+    ...(oneBallot !== undefined && { oneBallot: flag(oneBallot, 'oneBallot') }),
+  }
+}
+
+function flag(json: unknown, where: string): true {
+  return json === true ? json : fault(where, 'must be true or left out')
+}
+
+function closingIn(json: unknown): ClosingRange {
+  const fields = object(json, 'closing', ['earliest', 'latest', 'reopenMs', 'leastVoters'])
+  const voters = [limits.MIN_EARLY_VOTERS, Number.MAX_SAFE_INTEGER] as const
+  return {
+    earliest: wholeNumber(fields.earliest, 'closing, earliest', TIME),
+    latest: wholeNumber(fields.latest, 'closing, latest', TIME),
+    reopenMs: wholeNumber(fields.reopenMs, 'closing, reopenMs', [0, limits.MAX_REOPEN_MS]),
+    leastVoters: wholeNumber(fields.leastVoters, 'closing, leastVoters', voters),
+  }
+}
+
+/** Reads a series from untrusted JSON. Call it only inside `checkedJson`. */
+export function seriesIn(json: unknown): Series {
+  const keys = ['kind', 'name', 'nonce']
+  const fields = object(json, 'series', keys, ['papers', 'audiences', 'motions'])
+  const kind = oneOf(fields.kind, 'series, kind', ['papers', 'meeting'])
+  const named = { name: nameIn(fields.name, 'series, name'), nonce: uuidIn(fields.nonce, 'series, nonce') }
+  if (kind === 'meeting')
+    return { kind, ...named, motions: wholeNumber(fields.motions, 'motions', [1, limits.MAX_SERIES]) }
+  const papers = list(fields.papers, 'papers', [2, limits.MAX_SERIES], nameIn)
+  if (new Set(papers).size < papers.length) fault('papers', 'two ballot papers have the same name')
+  if (fields.audiences === undefined) return { kind, ...named, papers }
+  const audiences = list(fields.audiences, 'audiences', [papers.length, papers.length], audienceIn)
+  return { kind, ...named, papers, audiences }
+}
+
+function audienceIn(json: unknown, where: string): Audience | null {
+  if (json === null) return null
+  const { column, values } = object(json, where, ['column', 'values'])
+  return { column: nameIn(column, where), values: list(values, where, [1, limits.MAX_SERIES], nameIn) }
+}
+
+/** Reads an election's uuid from untrusted JSON. Call it only inside `checkedJson`. */
+export function uuidIn(json: unknown, where: string): string {
+  const uuid = text(json, where)
+  return uuid.length <= limits.MAX_SERIES_NAME_LENGTH && isUuid(uuid) ? uuid : fault(where, 'is not a uuid')
+}
+
+function nameIn(json: unknown, where: string): string {
+  const name = text(json, where)
+  const most = limits.MAX_SERIES_NAME_LENGTH
+  return name.length <= most && isPlainLine(name)
+    ? name
+    : fault(where, `must be one line of 1 to ${most} characters`)
+}
+
+/**
+ * Whether a text is one line that is not blank, without control characters and without marks that override
+ * the direction of writing. The ranges are fixed, because Unicode's tables differ between JavaScript engines.
+ */
+export function isPlainLine(line: string): boolean {
+  // biome-ignore lint/suspicious/noControlCharactersInRegex: the pattern searches for them
+  const unsafe = /[\u0000-\u001f\u007f-\u009f\u2028-\u202e\u2066-\u2069\ud800-\udfff]/u
+  return /[^ ]/.test(line) && !unsafe.test(line)
+}

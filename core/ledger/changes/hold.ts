@@ -1,0 +1,83 @@
+/**
+ * Notes standstills, and decides when the count of an election may begin. Past its closing, an election whose
+ * draft allows a later closing is *on hold* for two reasons, but never beyond its latest closing:
+ *
+ * - The network stood still, and the time that the draft gives registrars to react has not passed. Without
+ *   the hold, the first block after the standstill would end the election before any transaction runs.
+ * - Another electorate of its poll, or another ballot paper of its series, can still get ballots. Without the
+ *   hold, those voters would know a part of the result.
+ */
+import { equalBytes, toHex } from '../../base/index.ts'
+import { electorateUuid, pollIdIn } from '../elections/poll.ts'
+import { membershipOf, memberUuids, seriesIdIn } from '../elections/series.ts'
+import { MAX_ELECTORATES } from '../limits.ts'
+import type { ElectionState, Find } from '../state/election-state.ts'
+import type { ElectionRecord, Standstill } from '../types.ts'
+import { closingOf, provisionsOf } from './course.ts'
+import { MAX_STANDSTILLS } from './limits.ts'
+import { withChanges, withCourse } from './update.ts'
+
+/** Returns the elections that are counted together with an election. */
+export type Siblings = (record: ElectionRecord) => readonly ElectionRecord[]
+
+/** Notes a standstill in an open election, and starts the time in which registrars can reopen it. */
+export function withStandstill(election: ElectionState, standstill: Standstill): ElectionState {
+  const noted = withChanges(election, ({ standstills, unlistedStandstills }) => {
+    const all = [...standstills, standstill]
+    if (all.length <= MAX_STANDSTILLS) return { standstills: all }
+    const shortest = all.reduce((one, other) => (other.to - other.from < one.to - one.from ? other : one))
+    return {
+      standstills: all.filter((one) => one !== shortest),
+      unlistedStandstills: unlistedStandstills + 1,
+    }
+  })
+  const { closing } = provisionsOf(election.record)
+  if (closing === undefined || closing.reopenMs === 0) return noted
+  return withCourse(noted, { reopenUntil: Math.min(closing.latest, standstill.to + closing.reopenMs) })
+}
+
+/** Returns the time from which an open election may be counted, unless plans change before then. */
+export function countableFrom(record: ElectionRecord, siblingsOf: Siblings): number {
+  const { closing } = provisionsOf(record)
+  if (closing === undefined) return closingOf(record)
+  // An election that was drafted during the voting does not count. It would let the administrator alone
+  // delay the result.
+  const others = siblingsOf(record).filter(
+    ({ safeguards }) => (safeguards?.draftedAt ?? 0) < record.draft.opensAt,
+  )
+  return Math.min(closing.latest, Math.max(endOf(record), ...others.map(endOf)))
+}
+
+function endOf(record: ElectionRecord): number {
+  return record.phase === 'open' ? Math.max(closingOf(record), record.course?.reopenUntil ?? 0) : 0
+}
+
+/** Finds siblings in one state. Each poll or series is looked up once, however many members ask. */
+export function siblingsIn(find: Find): Siblings {
+  const known = new Map<string, readonly ElectionRecord[]>()
+  return (record) => {
+    const { draft, administrator } = record
+    const key = `${seriesIdIn(draft.uuid) ?? pollIdIn(draft.uuid)}/${toHex(administrator)}`
+    if (!known.has(key)) {
+      const found = siblingUuids(record, find).flatMap((uuid) => find(uuid)?.record ?? [])
+      known.set(
+        key,
+        found.filter((other) => equalBytes(other.administrator, administrator)),
+      )
+    }
+    return known.get(key)!
+  }
+}
+
+function siblingUuids(record: ElectionRecord, find: Find): readonly string[] {
+  const member = membershipOf(record)
+  if (member?.series.kind === 'papers') return memberUuids(member.id, member.series)
+  const poll = pollIdIn(record.draft.uuid)
+  const uuids: string[] = []
+  while (poll !== undefined && uuids.length < MAX_ELECTORATES) {
+    const uuid = electorateUuid(poll, uuids.length)
+    if (find(uuid) === undefined) break
+    uuids.push(uuid)
+  }
+  return uuids
+}

@@ -1,0 +1,167 @@
+/**
+ * Collects the registrars' signatures under requests, and makes a change once it has `registrarThreshold`.
+ *
+ * No signature can be used twice. The record keeps a request with all its signers, even those that retracted,
+ * until the request expires or is made. The ledger refuses an expired request, and one that was made.
+ */
+import { equalBytes, ok, refuse } from '../../base/index.ts'
+import { isPlainLine } from '../../election/rules/index.ts'
+import { opened } from '../blocks/clock.ts'
+import { numberOf } from '../paper/paper.ts'
+import type { ElectionState, TallyChanges } from '../state/election-state.ts'
+import type { ChangeLog } from '../state/image.ts'
+import { abandoned } from '../transactions/apply.ts'
+import type { Checked, TransactionOf } from '../transactions/transaction.ts'
+import type { ChangeRequest, ElectionRecord, PendingChange } from '../types.ts'
+import { faultOfChange, isVoterChange } from './allowed.ts'
+import { isSameRequest } from './changes-ssz.ts'
+import { closingOf, madeChanges, provisionsOf, supportersOf } from './course.ts'
+import * as limits from './limits.ts'
+import { faultOfCredentials, weightOf, withVoterChange } from './spares.ts'
+import { changesOf, withChanges, withCourse } from './update.ts'
+
+/** The block in which a change is made. */
+interface InBlock {
+  readonly time: number
+  readonly tally: TallyChanges
+  readonly log: ChangeLog
+}
+
+export function checkChange(election: ElectionState, signed: TransactionOf<'change'>, time: number): Checked {
+  const { record } = election
+  const { request } = signed
+  const { change } = request
+  if (time >= request.expiresAt) return checked('the request has expired; make a new one')
+  if (madeChanges(record).some((made) => isSameRequest(made.request, request)))
+    return checked('this change has been made')
+  const signer = numberOf(record.draft, signed.registrar)
+  const pending = pendingOf(record, request)
+  if (signed.isRetraction) {
+    if (!supportersOf(pending).includes(signer)) return checked('this registrar has no signature to retract')
+    return checked(faultOfChange(record, { kind: 'cancel' }, time))
+  }
+  if (pending.signers.includes(signer))
+    return refuse('already-signed', 'this registrar has signed this request before')
+  return checked(
+    faultOfReason(request.reason) ??
+      faultOfChange(record, change, time) ??
+      (isVoterChange(change) ? faultOfCredentials(election, change) : undefined) ??
+      faultOfLimits(record, pending, signer, time),
+  )
+}
+
+export function checkDraftWithdrawal(
+  { record }: ElectionState,
+  { administrator, reason }: TransactionOf<'draftWithdrawal'>,
+  time: number,
+): Checked {
+  if (!equalBytes(administrator, record.administrator))
+    return refuse('unknown-administrator', 'another administrator has drafted this election')
+  if (record.roll !== undefined) return checked('the roll is accepted, so only the registrars can cancel')
+  return checked(faultOfReason(reason) ?? faultOfChange(record, { kind: 'cancel' }, time))
+}
+
+function checked(fault: string | undefined): Checked {
+  return fault === undefined ? ok(undefined) : refuse('change-invalid', fault)
+}
+
+function faultOfReason(reason: string): string | undefined {
+  return isPlainLine(reason) ? undefined : 'the reason must be one line of text without control characters'
+}
+
+/** Limits each registrar separately, so that none can use up the room of the others. */
+function faultOfLimits(
+  record: ElectionRecord,
+  { request, signers }: PendingChange,
+  signer: number,
+  time: number,
+): string | undefined {
+  if (request.expiresAt > time + limits.MAX_REQUEST_MS) return 'the request must expire within four days'
+  const { acts, pending } = changesOf(record)
+  const mostActs = limits.MAX_CHANGE_ACTS + limits.CHANGE_ACTS_PER_SPARE * (provisionsOf(record).spares ?? 0)
+  if (acts[signer]! >= mostActs) return `this registrar has signed or retracted ${mostActs} requests`
+  if (signers.length > 0) return undefined
+  const isAboutVoter = isVoterChange(request.change)
+  const own = pending.filter((one) => one.signers[0] === signer && time < one.request.expiresAt)
+  const alike = own.filter((one) => isVoterChange(one.request.change) === isAboutVoter)
+  const most = isAboutVoter ? limits.MAX_PENDING_REQUESTS : limits.MAX_OTHER_REQUESTS
+  return alike.length < most
+    ? undefined
+    : `this registrar has ${most} such requests that are neither made nor expired; another one must ask`
+}
+
+function pendingOf({ changes }: ElectionRecord, request: ChangeRequest): PendingChange {
+  const known = changes?.pending.find((one) => isSameRequest(one.request, request))
+  return known ?? { request, signers: [], retracted: [] }
+}
+
+export function applyChange(
+  election: ElectionState,
+  signed: TransactionOf<'change'>,
+  block: InBlock,
+): ElectionState {
+  const { draft } = election.record
+  const signer = numberOf(draft, signed.registrar)
+  const before = pendingOf(election.record, signed.request)
+  const after = signed.isRetraction
+    ? { ...before, retracted: [...before.retracted, signer] }
+    : { ...before, signers: [...before.signers, signer] }
+  const isMade = supportersOf(after).length >= draft.registrarThreshold
+  const noted = withChanges(election, ({ acts, pending }) => {
+    const others = pending.filter((one) => one !== before && block.time < one.request.expiresAt)
+    return { acts: acts.with(signer, acts[signer]! + 1), pending: isMade ? others : [...others, after] }
+  })
+  return isMade ? withMade(noted, after.request, supportersOf(after), block) : noted
+}
+
+export function applyDraftWithdrawal(
+  election: ElectionState,
+  { reason }: TransactionOf<'draftWithdrawal'>,
+  block: InBlock,
+): ElectionState {
+  return withMade(election, { change: { kind: 'cancel' }, reason, expiresAt: block.time }, [], block)
+}
+
+function withMade(
+  election: ElectionState,
+  request: ChangeRequest,
+  signers: readonly number[],
+  block: InBlock,
+): ElectionState {
+  const next = withEffect(election, request, block)
+  const entry = {
+    request,
+    signers,
+    time: block.time,
+    ballots: election.ballots.length,
+    weight: isVoterChange(request.change) ? weightOf(election, request.change) : 0n,
+    hadBallot: next.record.voted < election.record.voted,
+  }
+  return withChanges(next, ({ made }) => ({ made: [...made, entry] }))
+}
+
+const NO_HOLD = { reopenUntil: undefined, heldUntil: undefined }
+
+function withEffect(
+  election: ElectionState,
+  { change, reason }: ChangeRequest,
+  { time, tally, log }: InBlock,
+): ElectionState {
+  switch (change.kind) {
+    case 'cancel':
+      return withCourse(abandoned(election, `cancelled: ${reason}`, log), { ...NO_HOLD, cancelledAt: time })
+    case 'open':
+      return withCourse(opened(election), { awaitsOpening: undefined, openedAt: time })
+    case 'close': {
+      const closesAt = Math.min(closingOf(election.record), time + limits.CLOSING_NOTICE_MS)
+      return withCourse(election, { closesAt, reopenUntil: undefined })
+    }
+    case 'move':
+      return withCourse(election, { ...NO_HOLD, closesAt: change.to })
+    case 'withdraw':
+      // Ballots and tally stay as they are. The count reads the withdrawal from the list of changes.
+      return election
+    default:
+      return withVoterChange(election, change, tally)
+  }
+}

@@ -1,0 +1,123 @@
+/**
+ * Gives out spare credentials and revokes others. Belenios' roll never changes, so it includes the spares from
+ * the start, and registrars sign their places with it. The ledger refuses the ballots of a spare until it is
+ * given out. In the archive, an unused spare or a revoked credential is a voter who abstained.
+ */
+import { assert, equalBytes, ok, refuse } from '../../base/index.ts'
+import { sha256 } from '../../crypto/index.ts'
+import { numberOf, withoutVote } from '../paper/paper.ts'
+import { ZERO_ROOT } from '../proofs/merkle.ts'
+import { placeOf, type Roll, weightAt } from '../roll/roll.ts'
+import { type ElectionState, isStruckOff, type TallyChanges } from '../state/election-state.ts'
+import type { Checked } from '../transactions/transaction.ts'
+import type { ElectionRecord, VoterChange } from '../types.ts'
+import { eligibleOf, isUnusedSpare, provisionsOf } from './course.ts'
+import { changesOf, withChanges, withCourse } from './update.ts'
+
+type Spares = readonly number[] | undefined
+
+function hashOf(spares: Spares): Uint8Array {
+  return spares === undefined || spares.length === 0 ? ZERO_ROOT : sha256(spares.join())
+}
+
+/** Whether a registrar's last signature under a roll named these spares. */
+export function hasSignedSpares(record: ElectionRecord, registrar: Uint8Array, spares: Spares): boolean {
+  const signed = changesOf(record).signedSpares[numberOf(record.draft, registrar)]
+  return signed !== undefined && equalBytes(signed, hashOf(spares))
+}
+
+/** Whether a registrar has signed the accepted or pending roll with this hash and these spares. */
+export function hasSignedRoll(
+  record: ElectionRecord,
+  registrar: Uint8Array,
+  hash: Uint8Array,
+  spares: Spares,
+): boolean {
+  const rolls = record.roll === undefined ? record.rolls : [record.roll]
+  const signers = rolls.flatMap((roll) => (equalBytes(roll.hash, hash) ? roll.signers : []))
+  return signers.some((key) => equalBytes(key, registrar)) && hasSignedSpares(record, registrar, spares)
+}
+
+/** Checks the spares that a signature under this roll names. */
+export function checkSpares(record: ElectionRecord, { voters }: Roll, spares: Spares = []): Checked {
+  const most = provisionsOf(record).spares ?? 0
+  if (spares.length > most)
+    return refuse('roll-invalid', `${spares.length} spare codes, but the draft allows ${most}`)
+  if (spares.some((place, i) => place >= voters || place <= (spares[i - 1] ?? -1)))
+    return refuse('roll-invalid', 'the spare codes are not ascending places on the roll')
+  return spares.length < voters ? ok(undefined) : refuse('roll-invalid', 'the roll has only spare codes')
+}
+
+export function withSignedSpares(
+  election: ElectionState,
+  registrar: Uint8Array,
+  spares: Spares,
+): ElectionState {
+  if (hasSignedSpares(election.record, registrar, spares)) return election
+  const number = numberOf(election.record.draft, registrar)
+  return withChanges(election, ({ signedSpares }) => ({
+    signedSpares: signedSpares.with(number, hashOf(spares)),
+  }))
+}
+
+/** Sets the spares aside when the roll is accepted. */
+export function withSpares(election: ElectionState, roll: Roll, spares: Spares = []): ElectionState {
+  if (spares.length === 0) return election
+  const weight = spares.reduce((sum, place) => sum + weightAt(roll, place), 0n)
+  const aside = withChanges(election, () => ({ unusedSpares: spares }))
+  return withMoreEligible(aside, -spares.length, -weight)
+}
+
+/** Describes why the credentials of a change do not fit the roll; undefined if they do. */
+export function faultOfCredentials(election: ElectionState, change: VoterChange): string | undefined {
+  const { record } = election
+  const { roll, voter, spare } = placesIn(election, change)
+  if ('spare' in change && (spare === undefined || !isUnusedSpare(record, spare)))
+    return 'the new code is not an unused spare of this roll'
+  if (change.kind === 'add') return undefined
+  if (voter === undefined || isUnusedSpare(record, voter)) return 'no voter on the roll has this credential'
+  if (isStruckOff(election, voter)) return 'this voter has voted on paper'
+  const isEqual = spare === undefined || weightAt(roll, spare) === weightAt(roll, voter)
+  return isEqual ? undefined : 'the spare code has another weight than the voter'
+}
+
+/** Returns the weight of the voter in a checked change. */
+export function weightOf(election: ElectionState, change: VoterChange): bigint {
+  const { roll, voter, spare } = placesIn(election, change)
+  return weightAt(roll, voter ?? spare!)
+}
+
+export function withVoterChange(
+  election: ElectionState,
+  change: VoterChange,
+  tally: TallyChanges,
+): ElectionState {
+  const { voter, spare } = placesIn(election, change)
+  const weight = weightOf(election, change)
+  const revoked =
+    voter === undefined ? election : withMoreEligible(withoutVote(election, voter, tally), -1, -weight)
+  if (spare === undefined) return revoked
+  return withChanges(withMoreEligible(revoked, 1, weight), ({ unusedSpares }) => ({
+    unusedSpares: unusedSpares.filter((place) => place !== spare),
+  }))
+}
+
+interface Places {
+  readonly roll: Roll
+  readonly voter: number | undefined
+  readonly spare: number | undefined
+}
+
+function placesIn({ roll }: ElectionState, change: VoterChange): Places {
+  assert(roll !== undefined, 'voters change only after the roll is accepted')
+  return {
+    roll,
+    voter: 'credential' in change ? placeOf(roll, change.credential) : undefined,
+    spare: 'spare' in change ? placeOf(roll, change.spare) : undefined,
+  }
+}
+
+function withMoreEligible(election: ElectionState, people: number, weight: bigint): ElectionState {
+  const { voters, totalWeight } = eligibleOf(election.record)!
+  return withCourse(election, { eligible: { voters: voters + people, totalWeight: totalWeight + weight } })
+}

@@ -8,12 +8,17 @@ import {
   areSameTotals,
   companionOf,
   type ElectionRecord,
+  eligibleOf,
+  hasFinalTally,
+  madeChanges,
   type PaperDetails,
   type PaperTotals,
   pollIdIn,
   resultOf,
   undecidedStrikes,
   votersOnPaper,
+  type Withdrawal,
+  withdrawalsOf,
 } from '../../core/ledger/index.ts'
 import { readDescription } from '../questions/translations.ts'
 import {
@@ -23,11 +28,14 @@ import {
   lacksPaperTotals,
   type PaperFigures,
 } from '../result/figures.ts'
+import { dependsOnEligible } from '../rules/index.ts'
 import type { CertifiedPoll } from '../types.ts'
 
 /** Returns the figures that the validators certified. */
 export function recordFigures(record: ElectionRecord): Figures {
-  const { draft, roll, ballots, voted, votedWeight } = record
+  const { draft, ballots, voted, votedWeight } = record
+  const roll = eligibleOf(record)
+  const withdrawn = [...withdrawalsOf(record)].sort(byPlaceOnBallot)
   const { uuid, name, description, questions } = draft
   const known = { ...splitVotes(questions, resultOf(record)), ...(roll && { roll }) }
   const paper = paperFigures(record)
@@ -41,12 +49,31 @@ export function recordFigures(record: ElectionRecord): Figures {
     voted,
     votedWeight,
     ...(paper && { paper }),
-    ...ruleFigures(draft, record.companion === undefined ? undefined : companionOf(record)),
+    ...(withdrawn.length > 0 && { withdrawn }),
+    ...statedRules(draft, record.companion === undefined ? undefined : companionOf(record)),
   }
 }
 
-/** Returns an election's rules, and any reason why they give no verdict for this election. */
+function byPlaceOnBallot(one: Withdrawal, other: Withdrawal): number {
+  return (
+    one.question - other.question ||
+    one.answer - other.answer ||
+    (one.candidate ?? -1) - (other.candidate ?? -1)
+  )
+}
+
+/** Returns the rules for an archive's figures, and any reason why they give no verdict. */
 export function ruleFigures(
+  election: Pick<Figures, 'uuid' | 'description'>,
+  companion: Companion | undefined,
+): Pick<Figures, 'rules' | 'gap' | 'isPart'> {
+  const { provisions = {}, rules } = companion ?? {}
+  const needsVoters = provisions.spares !== undefined && rules !== undefined && dependsOnEligible(rules)
+  const stated = statedRules(election, companion)
+  return provisions.withdrawals || needsVoters ? { ...stated, gap: 'changes' } : stated
+}
+
+function statedRules(
   { uuid, description }: Pick<Figures, 'uuid' | 'description'>,
   companion: Companion | undefined,
 ): Pick<Figures, 'rules' | 'gap' | 'isPart'> {
@@ -70,13 +97,17 @@ export function splitVotes(
 }
 
 function paperFigures(record: ElectionRecord): PaperFigures | undefined {
-  const { paper, phase } = record
+  const { paper, tickets, changes } = record
   const struck = votersOnPaper(record)
-  if (paper === undefined && struck === 0) return undefined
+  // A record also has the field `paper` if it only counts the ballots of revoked credentials.
+  const isUsed = paper !== undefined && (paper.named > 0 || paper.totals.length > 0 || tickets !== undefined)
+  if (!isUsed && struck === 0) return undefined
   const totals = agreedTotals(record)
-  const isUnsorted = phase === 'open' || phase === 'sorting'
-  const leftOut = (isUnsorted ? paper?.withdrawn : paper?.leftOut) ?? 0
-  const offRoll = record.tickets?.absent ?? 0
+  const revoked = madeChanges(record).filter(({ hadBallot }) => hadBallot).length
+  const leftOut = hasFinalTally(record)
+    ? (paper?.leftOut ?? 0) - (changes?.leftOut ?? 0)
+    : (paper?.withdrawn ?? 0) - revoked
+  const offRoll = tickets?.absent ?? 0
   const undecided = undecidedStrikes(record)
   const isRestated =
     totals && paper?.totals.some((one) => one.number > 1 || !areSameTotals(one.totals, totals))
@@ -134,6 +165,8 @@ function pollGap(electorates: readonly Figures[]): Gap | undefined {
   if (faulty !== undefined) return faulty.gap
   if (new Set(electorates.map(({ rules }) => JSON.stringify(rules))).size > 1) return 'other-rules'
   if (electorates.some(({ result }) => result === undefined)) return 'electorates'
+  if (new Set(electorates.map(({ withdrawn }) => JSON.stringify(withdrawn))).size > 1)
+    return 'other-candidates'
   return electorates.some(lacksPaperTotals) ? 'paper' : undefined
 }
 

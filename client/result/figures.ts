@@ -4,7 +4,7 @@
  */
 import type { AnyQuestion, Counts } from '../../core/election/index.ts'
 import type { Rules } from '../../core/election/rules/index.ts'
-import type { PaperTotals } from '../../core/ledger/index.ts'
+import type { PaperTotals, Withdrawal } from '../../core/ledger/index.ts'
 import type { Numbers } from '../counting/counted.ts'
 
 /** The figures of an election, or the sum of several elections with the same questions. */
@@ -20,6 +20,7 @@ export interface Figures {
    * Missing if there is no result yet, or no ranked or graded question.
    */
   readonly numbers?: readonly Numbers[]
+  /** The people on the roll. Figures from a record leave out unused spares and revoked credentials. */
   readonly roll?: { readonly voters: number; readonly totalWeight: bigint; readonly isWeighted: boolean }
   readonly ballots: number
   readonly voted: number
@@ -29,6 +30,8 @@ export interface Figures {
   readonly paper?: PaperFigures
   /** The rules that decide the election, if its draft has any. */
   readonly rules?: Rules
+  /** The candidates that have withdrawn, in the order of the ballot. Missing if there are none. */
+  readonly withdrawn?: readonly Withdrawal[]
   /** Set if these figures must not lead to a verdict. */
   readonly gap?: Gap
   /** Set if the rules are those of a poll, but the figures lack some of its electorates. */
@@ -44,6 +47,8 @@ export interface Figures {
  * - `part-of-poll`: the figures are those of one electorate of a poll.
  * - `electorates`: an electorate of the poll has no result.
  * - `other-rules`: the electorates of the poll have different rules.
+ * - `other-candidates`: a candidate has withdrawn in only some electorates of the poll.
+ * - `changes`: the draft allows spare codes or withdrawals, but the figures do not show the changes.
  * - `unverified`: the record has failed a check.
  */
 export type Gap =
@@ -54,6 +59,8 @@ export type Gap =
   | 'part-of-poll'
   | 'electorates'
   | 'other-rules'
+  | 'other-candidates'
+  | 'changes'
   | 'unverified'
 
 /** The figures of voting on paper. */

@@ -2,6 +2,7 @@
  * Applies an election's rules to its figures. It withholds the verdict while any figure that could change the
  * verdict is missing.
  */
+
 import type { QuestionRule, Quorum } from '../../core/election/rules/index.ts'
 import {
   apportionSeats,
@@ -14,7 +15,8 @@ import {
   neededFor,
   sumOf,
 } from '../../core/election/verdict/index.ts'
-import { countNumbers } from '../counting/counted.ts'
+import type { Withdrawal } from '../../core/ledger/index.ts'
+import { type Counted, countNumbers } from '../counting/counted.ts'
 import {
   type ElectionResult,
   type Figures,
@@ -26,7 +28,7 @@ import {
   type VotesResult,
 } from '../result/index.ts'
 import { baseName, dependsOnEligible, majoritiesOf } from '../rules/index.ts'
-import { answerRows, candidateRows } from './rows.ts'
+import { answerRows, candidateRows, withdrawnAnswers, withdrawnCandidates } from './rows.ts'
 import type { DecidedNumbers, DecidedVotes, Decision, NoDecision, NoVerdict, QuorumFigures } from './types.ts'
 
 const NO_VERDICT: NoVerdict = { kind: 'none', status: 'none', equal: [] }
@@ -34,6 +36,7 @@ const NO_VERDICT: NoVerdict = { kind: 'none', status: 'none', equal: [] }
 /** The facts about a question that its own votes do not show. A number is undefined if it is unknown. */
 interface Setting {
   readonly rule: QuestionRule
+  readonly withdrawn: readonly Withdrawal[]
   /** Replaces the question's verdict. */
   readonly obstacle: NoDecision | NoVerdict | undefined
   /** The total weight of all ballots, of the invalid ballots, and of the eligible voters. */
@@ -53,6 +56,7 @@ export function decide(figures: Figures, source: 'network' | 'archive' = 'networ
   const questions = result.questions.map((question, i) => {
     const setting: Setting = {
       rule: rules?.questions[i] ?? { kind: 'none' },
+      withdrawn: (figures.withdrawn ?? []).filter((one) => one.question === i),
       obstacle,
       ballots: result.base?.votes,
       invalid: hasPaperVotes ? paper?.totals?.details?.invalid[i] : 0n,
@@ -68,8 +72,9 @@ export function decide(figures: Figures, source: 'network' | 'archive' = 'networ
     mayLackPaper: source === 'archive',
     isPaperUnfinished: paper?.isUnfinished === true,
     isPaperRestated: paper?.isRestated === true,
+    undecidedStrikes: paper?.undecided ?? 0,
     offRoll: BigInt(paper?.offRoll ?? 0),
-    isWeightUnderstated: gap === undefined && isWeightUnderstated(figures),
+    isWeightUnderstated: gap === undefined && (isWeightUnderstated(figures) || hasUncountedVoters(figures)),
   }
 }
 
@@ -86,6 +91,12 @@ function isWeightUnderstated({ roll, rules }: Figures): boolean {
   // Each eligible voter who is not on the roll weighs at least 1.
   const others = BigInt(eligible.people - roll.voters)
   return isNeeded && others > 0n && BigInt(eligible.weight) < roll.totalWeight + others
+}
+
+/** Whether a rule needs the eligible voters, and voters on paper show that there are more of them. */
+function hasUncountedVoters({ roll, rules, paper }: Figures): boolean {
+  if (roll === undefined || rules === undefined || paper?.offRoll === undefined) return false
+  return dependsOnEligible(rules) && roll.voters + paper.offRoll > (rules.eligible?.people ?? 0)
 }
 
 function quorumFigures(
@@ -147,8 +158,9 @@ function decideVotes(result: VotesResult, setting: Setting): DecidedVotes {
   return {
     ...result,
     rule,
+    withdrawn: setting.withdrawn,
     // A rule that needs an unknown base has an obstacle, so no verdict depends on these zeros.
-    verdict: obstacle ?? verdictOn(result, rule, { valid: valid ?? 0n, ballots: ballots ?? 0n, eligible }),
+    verdict: obstacle ?? verdictOn(result, setting, { valid: valid ?? 0n, ballots: ballots ?? 0n, eligible }),
     ...(votes !== undefined && { base: { name: baseName(rule.kind, shown), votes } }),
     invalid,
   }
@@ -165,15 +177,17 @@ function validVotes(result: VotesResult, { rule, ballots, invalid }: Setting): b
   return ballots - invalid - (rows.find(({ kind }) => kind === 'blank')?.sum ?? 0n)
 }
 
-function verdictOn(result: VotesResult, rule: QuestionRule, bases: Bases): DecidedVotes['verdict'] {
-  const votes = answerRows(result).map(({ sum }) => sum)
+function verdictOn(result: VotesResult, { rule, withdrawn }: Setting, bases: Bases): DecidedVotes['verdict'] {
+  // A withdrawn answer cannot win, just like one without votes. Its votes stay in the bases.
+  const gone = withdrawnAnswers(withdrawn)
+  const votes = answerRows(result).map(({ sum }, answer) => (gone.includes(answer) ? 0n : sum))
   switch (rule.kind) {
     case 'motion':
       return decideMotion(rule, votes, bases)
     case 'seats':
       return electAnswers(rule, votes, bases)
     case 'lists':
-      return apportionSeats(rule, listVotes(result))
+      return apportionSeats(rule, listVotes(result, withdrawn))
     case 'budget':
       return fundProjects(rule, votes)
     case 'none':
@@ -184,23 +198,35 @@ function verdictOn(result: VotesResult, rule: QuestionRule, bases: Bases): Decid
   }
 }
 
-function listVotes(result: VotesResult): readonly ListVotes[] {
-  return answerRows(result).map((row) => ({
+function listVotes(result: VotesResult, withdrawn: readonly Withdrawal[]): readonly ListVotes[] {
+  return answerRows(result).map((row, list) => ({
     votes: row.sum,
+    isWithdrawn: withdrawnAnswers(withdrawn).includes(list),
+    withdrawn: withdrawnCandidates(withdrawn, list),
     ...(row.kind === 'list' && { candidates: candidateRows(result, row).map(({ sum }) => sum) }),
   }))
 }
 
 function decideNumbers(result: NumbersResult, setting: Setting): DecidedNumbers {
-  return { ...result, rule: setting.rule, verdict: setting.obstacle ?? countVerdict(result, setting) }
+  const { rule, withdrawn, obstacle, invalid = 0n } = setting
+  const ruled = { ...result, rule, withdrawn }
+  return { ...ruled, verdict: obstacle ?? countVerdict(ruled, invalid) }
 }
 
-function countVerdict(
-  { question, ballots, lacksPaper }: NumbersResult,
-  { rule, invalid = 0n }: Setting,
-): DecidedNumbers['verdict'] {
+type RuledNumbers = Omit<DecidedNumbers, 'verdict'>
+
+/** Counts a ranked or graded question by its rule, without the withdrawn answers. */
+export function countByRule({ question, ballots, rule, withdrawn }: RuledNumbers): Counted | undefined {
+  return countNumbers(question, ballots, {
+    ...(rule.kind === 'ranked' && { mistakes: rule.mistakes }),
+    ...(withdrawn.length > 0 && { withdrawn: withdrawnAnswers(withdrawn) }),
+  })
+}
+
+function countVerdict(ruled: RuledNumbers, invalid: bigint): DecidedNumbers['verdict'] {
+  const { ballots, lacksPaper } = ruled
   if (lacksPaper) return withheld('paper')
-  const counted = countNumbers(question, ballots, rule.kind === 'ranked' ? { mistakes: rule.mistakes } : {})
+  const counted = countByRule(ruled)
   if (counted === undefined) return NO_VERDICT
   // Paper ballots that registrars stated as invalid have no content. They are numbered after all others.
   const onPaper = Array.from({ length: Number(invalid) }, (_, i) => ballots.length + i)

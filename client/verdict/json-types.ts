@@ -33,6 +33,8 @@ export interface NamedAnswer {
 }
 
 export interface QuestionDecision {
+  /** The names of the answers, lists or candidates that have withdrawn, if any have. */
+  readonly withdrawn?: readonly string[]
   readonly question: string
   /** `none` if the question has no rule. `tied` if a tie leaves a seat or a project undecided. */
   readonly status:

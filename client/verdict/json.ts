@@ -1,9 +1,11 @@
 /** Turns a decision into data for programs. */
+
 import { exchangeIn } from '../../core/election/internal.ts'
 import type { Hurdle, ListsVerdict, SeatsVerdict } from '../../core/election/verdict/index.ts'
-import { blankIn, type Counted, countNumbers } from '../counting/counted.ts'
+import { blankIn, type Counted } from '../counting/counted.ts'
 import { countView } from '../counting/view.ts'
 import { answerNames, baseName } from '../rules/index.ts'
+import { countByRule } from './decide.ts'
 import type {
   DecidedList,
   DecidedTie,
@@ -11,7 +13,7 @@ import type {
   NamedAnswer,
   QuestionDecision,
 } from './json-types.ts'
-import { answerRows, candidateNames } from './rows.ts'
+import { answerRows, candidateNames, withdrawnNames } from './rows.ts'
 import type { DecidedNumbers, DecidedQuestion, DecidedVotes, Decision } from './types.ts'
 import { resultView } from './view.ts'
 import { ENGLISH_VERDICTS } from './words.ts'
@@ -37,6 +39,7 @@ export function decisionJson(decision: Decision): ElectionDecision {
         winners: [],
         ties: [],
         ...(one.kind === 'votes' && votesFields(one)),
+        ...(one.withdrawn.length > 0 && { withdrawn: withdrawnNames(one.question, one.withdrawn) }),
         ...verdictFields(one),
       }
     }),
@@ -178,9 +181,9 @@ function namedTies(ties: readonly NumberedTie[], names: readonly string[]): read
  * Returns the count of a ranked or graded question; undefined if its method is unknown. Without a verdict,
  * the count elects nobody, but keeps the tables that programs expect.
  */
-export function publishedCount({ question, ballots, rule, verdict }: DecidedNumbers): Counted | undefined {
-  if (verdict.kind === 'count') return verdict.counted
-  const counted = countNumbers(question, ballots, rule.kind === 'ranked' ? { mistakes: rule.mistakes } : {})
+export function publishedCount(one: DecidedNumbers): Counted | undefined {
+  if (one.verdict.kind === 'count') return one.verdict.counted
+  const counted = countByRule(one)
   if (counted === undefined) return undefined
   const outcome = { ...counted.outcome, winners: [] }
   if (outcome.kind !== 'rounds') return { ...counted, outcome }

@@ -1,6 +1,7 @@
 /** Finds the rows of a result by the numbers that rules and verdicts give to answers and candidates. */
+import type { Withdrawal } from '../../core/ledger/index.ts'
 import type { ResultRow, VotesResult } from '../result/index.ts'
-import type { Answers } from '../rules/index.ts'
+import { type Answers, answerNames } from '../rules/index.ts'
 
 /** Returns the row of each answer or list, in the order of the question. */
 export function answerRows({ rows }: VotesResult): readonly ResultRow[] {
@@ -16,4 +17,19 @@ export function candidateRows({ rows }: VotesResult, list: ResultRow): readonly 
 export function candidateNames({ answers }: Answers, list: number): readonly string[] {
   const names = answers[list]!
   return typeof names === 'string' ? [] : names.slice(1)
+}
+
+/** Returns the answers or whole lists among a question's withdrawals. */
+export function withdrawnAnswers(withdrawn: readonly Withdrawal[]): readonly number[] {
+  return withdrawn.filter(({ candidate }) => candidate === undefined).map(({ answer }) => answer)
+}
+
+export function withdrawnCandidates(withdrawn: readonly Withdrawal[], list: number): readonly number[] {
+  return withdrawn.filter(({ answer }) => answer === list).flatMap(({ candidate }) => candidate ?? [])
+}
+
+export function withdrawnNames(question: Answers, withdrawn: readonly Withdrawal[]): readonly string[] {
+  return withdrawn.map(({ answer, candidate }) =>
+    candidate === undefined ? answerNames(question)[answer]! : candidateNames(question, answer)[candidate]!,
+  )
 }

@@ -3,7 +3,7 @@ import { compareVotes } from '../../core/election/verdict/index.ts'
 import { sideOf } from '../format/shares.ts'
 import { type Amounts, amountsOf, barPercent, type ResultRow, rowCells, rowName } from '../result/index.ts'
 import { amountText, majoritiesOf } from '../rules/index.ts'
-import { answerRows, candidateRows } from './rows.ts'
+import { answerRows, candidateRows, withdrawnAnswers, withdrawnCandidates } from './rows.ts'
 import type { DecidedVotes, Decision } from './types.ts'
 import type { VotesRow, VotesTable } from './view-types.ts'
 import type { VerdictWords } from './words.ts'
@@ -103,11 +103,12 @@ function byVotes(rows: readonly ResultRow[]): readonly (readonly [number, Result
 }
 
 function answerMark(
-  { rule, verdict }: DecidedVotes,
+  { rule, verdict, withdrawn }: DecidedVotes,
   answer: number,
   votes: bigint,
   { verdict: { marks } }: VerdictWords,
 ): Mark {
+  if (withdrawnAnswers(withdrawn).includes(answer)) return { mark: marks.withdrawn, isWinner: false }
   const openTie =
     verdict.status === 'tied' ? (verdict.kind === 'budget' ? verdict.ties.at(-1) : verdict.tie) : undefined
   const others = openTie?.answers.includes(answer) === true ? { mark: marks.tied, isWinner: false } : UNMARKED
@@ -131,11 +132,13 @@ function answerMark(
 }
 
 function candidateMark(
-  { verdict }: DecidedVotes,
+  { verdict, withdrawn }: DecidedVotes,
   list: number,
   candidate: number,
   { verdict: { marks }, format }: VerdictWords,
 ): Mark {
+  if (withdrawnCandidates(withdrawn, list).includes(candidate))
+    return { mark: marks.withdrawn, isWinner: false }
   if (verdict.kind !== 'lists') return UNMARKED
   const { elected, substitutes } = verdict.lists[list]!
   if (elected.includes(candidate)) return { mark: marks.elected, isWinner: true }

@@ -1,4 +1,5 @@
 /** The types of a decision: an election's result with the verdict on each question. */
+
 import type { QuestionRule, Quorum, Rules } from '../../core/election/rules/index.ts'
 import type {
   BudgetVerdict,
@@ -6,6 +7,7 @@ import type {
   MotionVerdict,
   SeatsVerdict,
 } from '../../core/election/verdict/index.ts'
+import type { Withdrawal } from '../../core/ledger/index.ts'
 import type { Counted } from '../counting/counted.ts'
 import type { ElectionResult, Gap, NumbersResult, VotesResult } from '../result/index.ts'
 import type { BaseName } from '../rules/index.ts'
@@ -21,9 +23,11 @@ export interface Decision extends ElectionResult {
   readonly isPaperUnfinished: boolean
   /** Whether registrars have stated paper totals more than once, so that the result may have changed. */
   readonly isPaperRestated: boolean
+  /** Number of voters whom too few registrars have struck off, so that their electronic ballots count. */
+  readonly undecidedStrikes: number
   /** The voters on paper who are not on the roll. */
   readonly offRoll: bigint
-  /** Whether the verdict relies on a stated weight of the eligible voters that the roll contradicts. */
+  /** Whether the verdict relies on a stated number or weight of eligible voters that the record contradicts. */
   readonly isWeightUnderstated: boolean
 }
 
@@ -36,6 +40,7 @@ export interface QuorumFigures {
 export type DecidedQuestion = DecidedVotes | DecidedNumbers
 
 export interface DecidedVotes extends VotesResult {
+  readonly withdrawn: readonly Withdrawal[]
   readonly rule: QuestionRule
   readonly verdict: NoDecision | NoVerdict | MotionVerdict | SeatsVerdict | ListsVerdict | BudgetVerdict
   /** The votes of which the answers' percentages are shares. Missing if their number is unknown. */
@@ -45,6 +50,7 @@ export interface DecidedVotes extends VotesResult {
 }
 
 export interface DecidedNumbers extends NumbersResult {
+  readonly withdrawn: readonly Withdrawal[]
   readonly rule: QuestionRule
   readonly verdict: NoDecision | NoVerdict | CountVerdict
 }

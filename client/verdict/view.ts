@@ -1,7 +1,9 @@
 /** Turns a decision into the sentences, tables and pictures that every screen draws. */
+
 import { explainDetails, explainNumbers, givenNumbers, tieLines, winnersPart } from '../counting/explain.ts'
 import { type CountPart, textPart, winnerLines } from '../counting/parts.ts'
 import { answerNames, quorumLines, ruleLines } from '../rules/index.ts'
+import { withdrawnNames } from './rows.ts'
 import { verdictSentences } from './sentences.ts'
 import { votesTable } from './table.ts'
 import type { DecidedNumbers, DecidedQuestion, DecidedVotes, Decision } from './types.ts'
@@ -23,6 +25,8 @@ function questionView(one: DecidedQuestion, decision: Decision, words: VerdictWo
     one.kind === 'votes' ? votesContent(one, decision, words) : numbersContent(one, decision, words)
   const { kind } = one.verdict
   const reasons = [...content.reasons, ...(content.headline.length > 0 ? paperDoubts(decision, words) : [])]
+  const withdrawn = withdrawnNames(one.question, one.withdrawn).map(words.name)
+  if (withdrawn.length > 0) reasons.unshift(words.verdict.withdrawn({ names: words.format.all(withdrawn) }))
   if (kind === 'no-quorum') reasons.push(...quorumFigureLines(decision, words))
   if (decision.isWeightUnderstated && kind !== 'none') reasons.push(words.verdict.weightUnderstated)
   const isConditional = decision.mayLackPaper && kind !== 'none' && kind !== 'withheld'
@@ -141,14 +145,15 @@ function quorumFigureLines({ quorum }: Decision, { verdict: t, format }: Verdict
   ]
 }
 
-/** Says so if the paper count was restated, or has more or fewer ballots than there are struck-off voters. */
+/** Says so if strikes are unfinished, or if the paper count was restated or does not fit the strikes. */
 function paperDoubts(
-  { turnout, isPaperUnfinished, isPaperRestated }: Decision,
+  { turnout, isPaperUnfinished, isPaperRestated, undecidedStrikes }: Decision,
   { verdict: t, format }: VerdictWords,
 ): readonly string[] {
   const ballots = turnout.ballots.paper
   const voters = turnout.voters.paper ?? 0n
-  const restated = isPaperRestated ? [t.paperRestated] : []
-  if (ballots === undefined || ballots === voters || isPaperUnfinished) return restated
-  return [t.paperDiffers({ ballots: format.number(ballots), voters: format.number(voters) }), ...restated]
+  const others = isPaperRestated ? [t.paperRestated] : []
+  if (undecidedStrikes > 0) others.push(t.undecidedStrikes({ voters: format.number(undecidedStrikes) }))
+  if (ballots === undefined || ballots === voters || isPaperUnfinished) return others
+  return [t.paperDiffers({ ballots: format.number(ballots), voters: format.number(voters) }), ...others]
 }

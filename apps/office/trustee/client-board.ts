@@ -23,6 +23,7 @@ import { assert, equalBytes, RecentMap, toHex } from '../../../core/base/index.t
 import { exchangeUuid } from '../../../core/election/internal.ts'
 import {
   allTrustees,
+  closingOf,
   decodeTransaction,
   type ElectionRecord,
   isLastCounting,
@@ -112,11 +113,11 @@ export function createClientBoard(
       else if (!own.has(uuid) && !settled.has(uuid)) unread.set(uuid, administrators[i] ?? '')
     const wanted = new Set(elections.filter(({ phase }) => mayHaveDuty(phase)).map(({ uuid }) => uuid))
     const known = [...own.values()].filter(
-      ({ record: { phase, draft } }) =>
-        mayHaveDuty(phase) ||
-        wanted.has(draft.uuid) ||
-        clock.now() >= draft.closesAt ||
-        hasExchange.get(draft.uuid) === true,
+      ({ record }) =>
+        mayHaveDuty(record.phase) ||
+        wanted.has(record.draft.uuid) ||
+        clock.now() >= closingOf(record) ||
+        hasExchange.get(record.draft.uuid) === true,
     )
     const owners = new Map(known.map(({ record }) => [record.draft.uuid, toHex(record.administrator)]))
     const readsOf = (uuids: readonly string[], of: ReadonlyMap<string, string>): Read[] =>

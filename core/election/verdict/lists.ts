@@ -21,6 +21,10 @@ export interface ListVotes {
   readonly votes: bigint
   /** The personal votes of each candidate. Missing if the ballot names no candidates. */
   readonly candidates?: readonly bigint[]
+  /** Whether the whole list has withdrawn. Its votes then count only in the base of the threshold. */
+  readonly isWithdrawn?: boolean
+  /** The candidates that have withdrawn. The list keeps its votes. */
+  readonly withdrawn?: readonly number[]
 }
 
 /** The outcome for one list. Candidates are numbered from 0 within their list. */
@@ -53,8 +57,12 @@ export interface ListsVerdict {
 export function apportionSeats(rule: ListsRule, lists: readonly ListVotes[]): ListsVerdict {
   const total = sumOf(lists.map(({ votes }) => votes))
   const hurdle = rule.threshold && hurdleOf({ ...rule.threshold, base: 'valid' }, total)
-  const admitted = lists.map(({ votes }) => (votes >= (hurdle?.needed ?? 1n) ? votes : 0n))
-  const sizes = lists.map(({ candidates }) => candidates?.length ?? rule.seats)
+  const admitted = lists.map(({ votes, isWithdrawn }) =>
+    !isWithdrawn && votes >= (hurdle?.needed ?? 1n) ? votes : 0n,
+  )
+  const sizes = lists.map(
+    ({ candidates, withdrawn = [] }) => (candidates?.length ?? rule.seats) - withdrawn.length,
+  )
   const outcome =
     rule.unfilled === 'pass-on' ? apportionUpTo(rule, admitted, sizes) : apportion(rule, admitted)
   const seats = seatsByList(outcome, lists.length)
@@ -63,8 +71,8 @@ export function apportionSeats(rule: ListsRule, lists: readonly ListVotes[]): Li
   return {
     kind: 'lists',
     status: statusOf(outcome),
-    lists: lists.map(({ candidates = [] }, list) => ({
-      ...seatCandidates(rule, candidates, seats[list]!),
+    lists: lists.map((votes, list) => ({
+      ...seatCandidates(rule, votes, seats[list]!),
       ...(tied.includes(list) && { substitutes: [] }),
     })),
     ...(outcome.tie && { tie: outcome.tie }),
@@ -116,11 +124,15 @@ function* highestQuotients(votes: readonly bigint[], step: bigint): Generator<re
   }
 }
 
-function seatCandidates(rule: ListsRule, votes: readonly bigint[], seats: number): ListSeats {
+function seatCandidates(rule: ListsRule, list: ListVotes, seats: number): ListSeats {
+  const { candidates: votes = [], withdrawn = [] } = list
   if (seats === 0) return { seats, elected: [], substitutes: [] }
   const listOrder = [...votes.keys()]
-  const groups =
+  const ranked =
     rule.candidates === 'personal-votes' ? groupsByVotes(votes, 0n) : listOrder.map((one) => [one])
+  const groups = ranked
+    .map((group) => group.filter((one) => !withdrawn.includes(one)))
+    .filter(({ length }) => length > 0)
   const { seated, tie } = seatGroups(groups, seats, { tieOrder: listOrder })
   return { seats, elected: seated, substitutes: groups.flat().slice(seats), ...(tie && { tie }) }
 }

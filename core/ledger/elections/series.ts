@@ -18,6 +18,8 @@ const PREFIX = 'Set'
 /** Length of the hash in base58 characters. With 164 bits, no attacker can find two series with one id. */
 const HASH_LENGTH = 28
 const NUMBER_LENGTH = 2
+/** The digits of a member's number. They have one case, because uuids name folders on Windows and macOS. */
+const DIGITS = '123456789ABCDEFG'
 
 /** The fields of a draft that say who signs the roll and who can decrypt. */
 export type Officers = Pick<
@@ -56,7 +58,7 @@ function papersOf({ papers, audiences }: PaperSeries): readonly unknown[] {
 }
 
 export function memberUuid(id: string, number: number): string {
-  return id + base58Digits(BigInt(number), NUMBER_LENGTH)
+  return id + DIGITS.charAt(Math.floor(number / DIGITS.length)) + DIGITS.charAt(number % DIGITS.length)
 }
 
 /** Returns the uuids of all members that a series can have, by number. */

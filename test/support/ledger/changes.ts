@@ -1,0 +1,107 @@
+/** Builds elections whose plans can change, and the registrars' requests. */
+import { equalBytes } from '../../../core/base/index.ts'
+import { compareCredentials, publicCredential } from '../../../core/election/index.ts'
+import type { ClosingRange } from '../../../core/election/rules/index.ts'
+import type { AccompaniedDraft, ChangeRequest, PlanChange, Transaction } from '../../../core/ledger/index.ts'
+import {
+  aBallot,
+  aPreparation,
+  aRoll,
+  beleniosOf,
+  cast,
+  extend,
+  GENESIS_TIME,
+  keyOf,
+  secretOf,
+  signed,
+  type TestChain,
+} from './ledger-builders.ts'
+
+export const atSecond = (second: number): number => GENESIS_TIME + second * 1000
+export const credentialOf = (voter: number): Uint8Array => publicCredential(secretOf(voter))
+
+/** A range around the closing of `aDraft`, which opens at second 10 and closes at second 20. */
+export const RANGE: ClosingRange = {
+  earliest: atSecond(14),
+  latest: atSecond(300),
+  reopenMs: 10_000,
+  leastVoters: 3,
+}
+
+/** Size of the rolls here. Spares are taken from the end. */
+export const ROLL_SIZE = 7
+
+/** Returns the places of these test voters on the sorted roll. */
+export function placesOf(voters: readonly number[]): readonly number[] {
+  const sorted = aRoll(ROLL_SIZE)
+    .map(({ credential }) => credential)
+    .sort(compareCredentials)
+  return [...sorted.keys()].filter((place) =>
+    voters.some((voter) => equalBytes(credentialOf(voter), sorted[place]!)),
+  )
+}
+
+/** Publishes a draft with its key and roll. Returns a function that makes a signature under that roll. */
+export function published(
+  chain: TestChain,
+  draft: AccompaniedDraft,
+  weights?: readonly bigint[],
+): (registrar: number, spares?: readonly number[], step?: number) => Transaction {
+  const all = aPreparation(chain.networkId, draft, aRoll(ROLL_SIZE, weights), weights !== undefined)
+  extend(chain, [all.draft])
+  extend(chain, [...all.keys, ...all.chunks])
+  const { rollHash } = all.chunks.find((chunk) => chunk.kind === 'rollChunk')!
+  return (registrar, spares = [], step = 0) => {
+    const name = `registrar ${registrar}`
+    return signed(
+      chain.networkId,
+      { kind: 'rollSignature', uuid: draft.uuid, registrar: keyOf(name), rollHash, spares, step },
+      name,
+    )
+  }
+}
+
+/** Brings a draft to `frozen`, with these test voters as spares. Returns its uuid. */
+export function frozenWith(
+  chain: TestChain,
+  draft: AccompaniedDraft,
+  spares: readonly number[] = [],
+  weights?: readonly bigint[],
+): string {
+  const signature = published(chain, draft, weights)
+  extend(chain, [signature(1, placesOf(spares)), signature(2, placesOf(spares))])
+  return draft.uuid
+}
+
+export function aRequest(change: PlanChange, more: Partial<ChangeRequest> = {}): ChangeRequest {
+  return { change, reason: 'The board has decided so', expiresAt: atSecond(3600), ...more }
+}
+
+export function aSignature(
+  { networkId }: TestChain,
+  uuid: string,
+  registrar: number,
+  request: ChangeRequest,
+  isRetraction = false,
+): Transaction {
+  const name = `registrar ${registrar}`
+  return signed(networkId, { kind: 'change', uuid, registrar: keyOf(name), request, isRetraction }, name)
+}
+
+/** Returns the two signatures that make a change. */
+export function agreed(chain: TestChain, uuid: string, change: PlanChange): readonly Transaction[] {
+  return [1, 2].map((registrar) => aSignature(chain, uuid, registrar, aRequest(change)))
+}
+
+export function replacing(voter: number, spare: number): PlanChange {
+  return { kind: 'replace', credential: credentialOf(voter), spare: credentialOf(spare) }
+}
+
+export function aVote(
+  chain: TestChain,
+  uuid: string,
+  voter: number,
+  answer: 'Yes' | 'No' = 'Yes',
+): Transaction {
+  return cast(aBallot(beleniosOf(chain, uuid), voter, [answer === 'Yes' ? [1, 0] : [0, 1]]))
+}

@@ -1,0 +1,23 @@
+import type { Provisions } from '../../../../core/election/rules/index.ts'
+import type { PlanChange } from '../../../../core/ledger/index.ts'
+import { aRequest, aSignature, atSecond, frozenWith } from '../../../support/ledger/changes.ts'
+import { aDraftWith } from '../../../support/ledger/companions.ts'
+import { extend, type TestChain } from '../../../support/ledger/ledger-builders.ts'
+import { aNewestChain } from '../../../support/ledger/newest-chain.ts'
+import { assertRefused } from '../../../support/ledger/refusals.ts'
+
+/** Opens an election. If it may have spares, these are the test voters 5 and 6. */
+export function openWith(
+  provisions: Provisions,
+  weights?: readonly bigint[],
+): { chain: TestChain; uuid: string } {
+  const chain = aNewestChain()
+  const uuid = frozenWith(chain, aDraftWith({ provisions }), provisions.spares ? [5, 6] : [], weights)
+  extend(chain, [], atSecond(10))
+  return { chain, uuid }
+}
+
+export function assertImpossible(chain: TestChain, uuid: string, change: PlanChange, detail: RegExp): void {
+  const request = aRequest(change, { reason: 'Another try' })
+  assertRefused(chain, aSignature(chain, uuid, 3, request), 'change-invalid', 'check', detail)
+}

@@ -1,0 +1,224 @@
+import { strict as assert } from 'node:assert'
+import type { Series } from '../../../../core/election/rules/index.ts'
+import {
+  CLOSING_NOTICE_MS,
+  closingOf,
+  MAX_MOVES,
+  MAX_STANDSTILLS,
+  memberUuid,
+  memberUuids,
+  type PlanChange,
+  pollDrafts,
+  seriesId,
+} from '../../../../core/ledger/index.ts'
+import { agreed, atSecond, aVote, frozenWith, published, RANGE } from '../../../support/ledger/changes.ts'
+import { aDraftWith, draftBy } from '../../../support/ledger/companions.ts'
+import {
+  aDecryption,
+  aDraft,
+  anOpenElection,
+  aPaperCount,
+  aStrike,
+  extend,
+  keyOf,
+  recordOf,
+  signed,
+  type TestChain,
+} from '../../../support/ledger/ledger-builders.ts'
+import { aNewestChain, restart } from '../../../support/ledger/newest-chain.ts'
+import { assertRefused } from '../../../support/ledger/refusals.ts'
+import { assertImpossible, openWith } from './stage.ts'
+
+const moving = (from: number, to: number): PlanChange => ({
+  kind: 'move',
+  from: atSecond(from),
+  to: atSecond(to),
+})
+
+function phaseAt(chain: TestChain, uuid: string, second: number): string {
+  extend(chain, [], atSecond(second))
+  const { phase, course } = recordOf(chain, uuid)
+  return course?.heldUntil === undefined ? phase : 'held'
+}
+
+describe('the closing', () => {
+  it('moves within the range of the draft', () => {
+    const { chain, uuid } = openWith({ closing: RANGE })
+    assertImpossible(chain, uuid, moving(20, 301), /latest/)
+    assertImpossible(chain, uuid, moving(20, 13), /earliest/)
+    extend(chain, agreed(chain, uuid, moving(20, 30)))
+    assertImpossible(chain, uuid, moving(20, 25), /has moved/)
+    extend(chain, [aVote(chain, uuid, 0)], atSecond(25))
+    assert.equal(phaseAt(chain, uuid, 30), 'decrypting')
+    assertImpossible(chain, uuid, moving(30, 40), /count has begun/)
+  })
+
+  it('T46 is not moved again by old signatures, and only so often', () => {
+    const { chain, uuid } = openWith({ closing: RANGE })
+    const later = agreed(chain, uuid, moving(20, 100))
+    extend(chain, [...later, ...agreed(chain, uuid, moving(100, 20))])
+    assertRefused(chain, later[0]!, 'change-invalid', 'check', /has been made/)
+    for (let i = 0; i < MAX_MOVES - 2; i++) extend(chain, agreed(chain, uuid, moving(20 + i, 21 + i)))
+    assertImpossible(chain, uuid, moving(18 + MAX_MOVES, 200), /32 times/)
+  })
+
+  it('T48 comes early only if enough ballots hide each other', () => {
+    const { chain, uuid } = openWith({ closing: RANGE })
+    extend(chain, [aVote(chain, uuid, 0), aVote(chain, uuid, 1)], atSecond(14))
+    assertImpossible(chain, uuid, { kind: 'close' }, /needs 3 ballots/)
+    assertImpossible(chain, uuid, moving(20, 18), /needs 3 ballots/)
+    extend(chain, [aVote(chain, uuid, 2)])
+    extend(chain, [...agreed(chain, uuid, { kind: 'close' }), aVote(chain, uuid, 3)], atSecond(15))
+    assert.equal(closingOf(recordOf(chain, uuid)), atSecond(15) + CLOSING_NOTICE_MS)
+    assert.equal(phaseAt(chain, uuid, 16), 'decrypting')
+  })
+
+  it('must lie in its range', () => {
+    const chain = aNewestChain()
+    for (const wrong of [
+      { earliest: atSecond(21) },
+      { latest: atSecond(19) },
+      { earliest: atSecond(10) },
+      { latest: 2 ** 52 },
+    ])
+      assertRefused(
+        chain,
+        draftBy(chain, aDraftWith({ provisions: { closing: { ...RANGE, ...wrong } } })),
+        'draft-invalid',
+        'check',
+        /closing/,
+      )
+  })
+})
+
+describe('a standstill', () => {
+  it('T48 over the closing holds the count, so that registrars can reopen', () => {
+    const { chain, uuid } = openWith({ closing: RANGE })
+    assert.equal(phaseAt(chain, uuid, 100), 'held')
+    restart(chain)
+    assertRefused(chain, aVote(chain, uuid, 0), 'not-open', 'check')
+    assertRefused(chain, aDecryption(chain, uuid, 'validator 1'), 'wrong-phase', 'check')
+    assertRefused(
+      chain,
+      aPaperCount(chain, uuid, 'registrar 1', { ballots: 1, counts: [[1n, 0n]] }),
+      'wrong-phase',
+      'check',
+    )
+    extend(chain, [aStrike(chain, uuid, 'registrar 1', [1])])
+    extend(chain, [...agreed(chain, uuid, moving(20, 105)), aVote(chain, uuid, 0)])
+    assert.equal(phaseAt(chain, uuid, 105), 'decrypting')
+    assert.deepEqual(recordOf(chain, uuid).changes?.standstills, [{ from: atSecond(10), to: atSecond(100) }])
+  })
+
+  it('holds the count for the stated time, also if it ends just before the closing', () => {
+    const { chain, uuid } = openWith({ closing: RANGE })
+    extend(chain, agreed(chain, uuid, moving(20, 101)))
+    assert.deepEqual(
+      [100, 101, 109, 110].map((second) => phaseAt(chain, uuid, second)),
+      ['open', 'held', 'held', 'decrypting'],
+    )
+  })
+
+  it('does not hold the count once registrars decide against reopening', () => {
+    const { chain, uuid } = openWith({ closing: RANGE })
+    extend(chain, agreed(chain, uuid, { kind: 'close' }), atSecond(100))
+    assert.equal(phaseAt(chain, uuid, 101), 'decrypting')
+    assert.equal(closingOf(recordOf(chain, uuid)), atSecond(20))
+  })
+
+  it('is only noted if the closing is fixed, or the latest closing has passed', () => {
+    for (const { chain, uuid } of [openWith({}), openWith({ closing: RANGE })]) {
+      assert.equal(phaseAt(chain, uuid, 300), 'decrypting')
+      assert.equal(recordOf(chain, uuid).changes?.standstills.length, 1)
+    }
+  })
+
+  it('displaces the shortest one from a full list', () => {
+    const chain = aNewestChain()
+    const uuid = anOpenElection(chain, { draft: { closesAt: atSecond(100_000) } })
+    for (let i = 0; i <= MAX_STANDSTILLS; i++)
+      extend(chain, [], chain.state.head.time + (i === 9 ? 20_000 : 30_000))
+    const { standstills, unlistedStandstills } = recordOf(chain, uuid).changes!
+    assert.equal(standstills.filter(({ from, to }) => to - from === 30_000).length, MAX_STANDSTILLS)
+    assert.equal(unlistedStandstills, 1)
+  })
+})
+
+const NAMED = { name: 'Town', nonce: aDraft().uuid }
+const PAPERS: Series = { kind: 'papers', ...NAMED, papers: ['Mayor', 'Council'] }
+const MEETING: Series = { kind: 'meeting', ...NAMED, motions: 128 }
+
+function aMember(chain: TestChain, series: Series, number: number): ReturnType<typeof aDraftWith> {
+  const uuid = memberUuid(seriesId(chain.networkId, keyOf('administrator 1'), aDraft(), series), number)
+  return series.kind === 'papers'
+    ? aDraftWith({ series, provisions: { closing: RANGE } }, { uuid, name: series.papers[number] ?? 'More' })
+    : aDraftWith({ series, provisions: { opensByHand: true } }, { uuid })
+}
+
+describe('elections that belong together', () => {
+  for (const kind of ['poll', 'series'])
+    it(`T48 are not counted while another one of their ${kind} takes ballots`, () => {
+      const chain = aNewestChain()
+      const draft = aDraftWith({ provisions: { closing: RANGE } })
+      const poll = pollDrafts(
+        chain.networkId,
+        keyOf('administrator 1'),
+        { poll: 'Bridge', electorates: ['North', 'South'] },
+        [draft, draft],
+      )
+      const drafts = kind === 'poll' ? poll.drafts : [0, 1].map((number) => aMember(chain, PAPERS, number))
+      const [first, second] = drafts.map((one) => frozenWith(chain, one))
+      extend(chain, agreed(chain, second!, moving(20, 30)), atSecond(10))
+      assert.deepEqual(
+        [20, 29, 30].map((time) => phaseAt(chain, first!, time)),
+        ['held', 'held', 'decrypting'],
+      )
+      assert.equal(recordOf(chain, second!).phase, 'decrypting')
+    })
+
+  it('T49 cannot be joined by a draft with other officers, or one that the series does not list', () => {
+    const chain = aNewestChain({ administrators: 2 })
+    const paper = aMember(chain, PAPERS, 1)
+    const others = [
+      { ...paper, registrarThreshold: 1 },
+      { ...paper, mandatoryTrustees: paper.mandatoryTrustees.slice(1) },
+      { ...paper, name: 'Other' },
+      aMember(chain, PAPERS, 2),
+      aDraft({ uuid: paper.uuid }),
+      aDraft({ uuid: paper.uuid.slice(0, -2) }),
+    ]
+    for (const other of others)
+      assertRefused(chain, draftBy(chain, other), 'draft-invalid', 'check', /series/)
+    const { companion, ...draft } = paper
+    const foreign = signed(
+      chain.networkId,
+      { kind: 'draft', draft, companion, administrator: keyOf('administrator 2') },
+      'administrator 2',
+    )
+    assertRefused(chain, foreign, 'draft-invalid', 'check', /series/)
+  })
+
+  it('have uuids that differ on a disk that ignores case', () => {
+    assert.equal(new Set(memberUuids('Set', MEETING).map((uuid) => uuid.toLowerCase())).size, 129)
+  })
+
+  it('open by hand in a meeting, in which the roll may be signed after the deadline for the key', () => {
+    const chain = aNewestChain()
+    const motion = aMember(chain, MEETING, 1)
+    assertRefused(chain, draftBy(chain, motion), 'draft-invalid', 'check', /in order/)
+    const roster = frozenWith(chain, aMember(chain, MEETING, 0))
+    const signature = published(chain, motion)
+    assertImpossible(chain, roster, { kind: 'open' }, /only holds the roll/)
+    assertImpossible(chain, motion.uuid, { kind: 'open' }, /lacks/)
+    extend(chain, [signature(1), signature(2)], atSecond(12))
+    assertRefused(chain, aVote(chain, motion.uuid, 0), 'not-open', 'check')
+    extend(
+      chain,
+      [...agreed(chain, motion.uuid, { kind: 'open' }), aVote(chain, motion.uuid, 0)],
+      atSecond(13),
+    )
+    restart(chain)
+    assert.deepEqual(recordOf(chain, motion.uuid).course, { openedAt: atSecond(13) })
+    assert.equal(phaseAt(chain, roster, 20), 'abandoned')
+  })
+})

@@ -1,0 +1,108 @@
+/** Decides from a list of voters who gets which ballot paper. */
+import type { Audience, PaperSeries } from '../../../core/election/rules/index.ts'
+import { OfficeError } from '../error.ts'
+import { type Message, someOf, textOf, warn } from '../message.ts'
+import type { Prompter } from '../prompter.ts'
+import { oneLine, table } from '../text.ts'
+import { labelOf } from '../voters/compare.ts'
+import { nameKey } from '../voters/names.ts'
+import type { Voter, VoterList } from '../voters/voter-list.ts'
+
+type List = Pick<VoterList, 'voters' | 'otherColumns'>
+
+export interface Allotment {
+  /** For each paper, the places of its voters on the list, in ascending order. */
+  readonly places: readonly (readonly number[])[]
+  /** The reasons why the list cannot be used. */
+  readonly faults: readonly Message[]
+  /** Warnings about values that no paper names. Such a value may be mistyped. */
+  readonly doubts: readonly Message[]
+}
+
+/** Returns the voters for whom a paper is meant; undefined if it is for all. */
+export function audienceOf({ audiences }: PaperSeries, paper: number): Audience | undefined {
+  return audiences?.[paper] ?? undefined
+}
+
+/** Writes an audience as `Ward = 3 | 4`. */
+export function audienceText(audience: Audience | undefined): string {
+  return audience === undefined ? 'all voters' : oneLine(`${audience.column} = ${audience.values.join(' | ')}`)
+}
+
+/** Gives each voter the papers that name the voter's value. Ignores case, spaces and leading zeros. */
+export function allot(series: PaperSeries, { voters, otherColumns }: List): Allotment {
+  const audiences = series.papers.map((_, i) => audienceOf(series, i))
+  const columnOf = ({ column }: Audience): number => otherColumns.map(nameKey).indexOf(nameKey(column))
+  const limited = audiences.filter((one) => one !== undefined)
+  const lacking = limited.find((one) => columnOf(one) < 0)
+  if (lacking !== undefined)
+    return { places: [], faults: [(t) => t.papers.noColumn({ column: lacking.column })], doubts: [] }
+  const groups = new Map([...new Set(limited.map(columnOf))].map((at) => [at, groupsIn(voters, at)]))
+  const placesOf = (audience: Audience, value: string): readonly number[] =>
+    groups.get(columnOf(audience))!.get(valueKey(value))?.places ?? []
+  const places = audiences.map((audience) => {
+    const own = audience?.values.flatMap((value) => placesOf(audience, value)) ?? voters.keys()
+    return [...new Set(own)].sort((a, b) => a - b)
+  })
+  const served = new Set(places.flat())
+  const without = voters.filter((_, i) => !served.has(i)).map(labelOf)
+  const empty = series.papers.filter((_, i) => places[i]!.length === 0)
+  const faults: Message[] = []
+  if (without.length > 0) faults.push((t) => t.papers.noPaper({ names: someOf(t, without, quoted) }))
+  if (empty.length > 0) faults.push((t) => t.papers.noVoters({ papers: someOf(t, empty, quoted) }))
+  const doubts = [...groups].flatMap(([at, found]) => {
+    const named = limited.filter((one) => columnOf(one) === at).flatMap(({ values }) => values)
+    return doubtsOf(otherColumns[at]!, named, found)
+  })
+  return { places, faults, doubts }
+}
+
+/** The voters who have the same value in a column, by the key of the value. */
+type Groups = ReadonlyMap<string, { readonly value: string; readonly places: number[] }>
+
+function groupsIn(voters: readonly Voter[], column: number): Groups {
+  const groups = new Map<string, { value: string; places: number[] }>()
+  for (const [place, { others }] of voters.entries()) {
+    const value = others?.[column] ?? ''
+    const key = valueKey(value)
+    if (!groups.has(key)) groups.set(key, { value, places: [] })
+    groups.get(key)!.places.push(place)
+  }
+  return groups
+}
+
+/** Names the values that only the list has, rarest first, and the values that only the papers have. */
+function doubtsOf(column: string, named: readonly string[], found: Groups): readonly Message[] {
+  const keys = new Set(named.map(valueKey))
+  const unused = [...found.values()]
+    .filter(({ value }) => !keys.has(valueKey(value)))
+    .sort((a, b) => a.places.length - b.places.length)
+    .map(({ value, places }) => `${quoted(value)} (${places.length})`)
+  const unmet = [...new Set(named)].filter((value) => !found.has(valueKey(value)))
+  const doubts: Message[] = []
+  if (unused.length > 0) doubts.push((t) => t.papers.unused({ column, values: someOf(t, unused, String) }))
+  if (unmet.length > 0) doubts.push((t) => t.papers.unmet({ column, values: someOf(t, unmet, quoted) }))
+  return doubts
+}
+
+function valueKey(value: string): string {
+  return nameKey(value).replace(/^0+(?=\d+$)/, '')
+}
+
+function quoted(text: string): string {
+  return `"${oneLine(text)}"`
+}
+
+/** Shows how many voters get each paper, and returns their places. Throws if the list does not fit. */
+export async function confirmAllotment(
+  series: PaperSeries,
+  list: List,
+  prompter: Pick<Prompter, 'confirms' | 'warn'>,
+): Promise<Allotment['places']> {
+  const { places, faults, doubts } = allot(series, list)
+  for (const doubt of doubts) warn(prompter, doubt)
+  if (faults.length > 0) throw new OfficeError('voters-invalid', faults.map((one) => textOf(one)).join(' '))
+  const rows = series.papers.map((name, i) => [name, audienceText(audienceOf(series, i)), places[i]!.length])
+  if (await prompter.confirms(table([['ballot paper', 'for', 'voters'], ...rows]).split('\n'))) return places
+  throw new OfficeError('not-confirmed', 'nothing was done. Correct the list of voters, then repeat the command')
+}

@@ -1,0 +1,92 @@
+/** Implements `psephos election draft`, `show` and `result` for several ballot papers. */
+import { custodyOf, recordFigures } from '../../../client/index.ts'
+import { courseLines, ENGLISH_CHANGES } from '../../../client/changes/index.ts'
+import { decide } from '../../../client/verdict/index.ts'
+import { isoTime } from '../../../core/base/index.ts'
+import { closingOf, type ElectionRecord, eligibleOf, openingOf } from '../../../core/ledger/index.ts'
+import { OfficeError, orFail, usageError } from '../../office/error.ts'
+import { clockTime, localTime } from '../../office/local-time.ts'
+import { type NetworkOptions, withNetwork } from '../../office/network.ts'
+import { custodyText } from '../../office/records/custody.ts'
+import { ballotsText, whyNoResult } from '../../office/records/election-text.ts'
+import { paperText } from '../../office/records/paper-text.ts'
+import type { SaveOptions } from '../../office/records/result-file.ts'
+import { resultFields, resultText } from '../../office/records/result-text.ts'
+import { audienceOf, audienceText } from '../../office/series/allot.ts'
+import { fetchPapers, papersJson } from '../../office/series/papers.ts'
+import type { PlannedPapers } from '../../office/series/papers-file.ts'
+import { oneLine, table, toIntegers } from '../../office/text.ts'
+import type { Context } from '../context.ts'
+
+export function reportDraftedPapers({ id, drafts }: PlannedPapers, context: Context): void {
+  const { opensAt, closesAt } = drafts[0]!
+  context.say(
+    `The ballot papers ${id} are drafted.`,
+    `They open on ${localTime(opensAt)} and close on ${localTime(closesAt)}.`,
+    '',
+    table([['uuid', 'ballot paper'], ...drafts.map(({ uuid, name }) => [uuid, name])]),
+    '',
+    'Their trustees make the keys by themselves. Before they open, a registrar makes the codes:',
+    `  psephos election show ${id} --json ... > papers.json`,
+    `  psephos credentials generate --voters voters.csv --election ${id} --draft papers.json --out ./letters`,
+  )
+  const papers = drafts.map(({ uuid, name }) => ({ election: uuid, name }))
+  context.end({ ok: true, election: id, opensAt: isoTime(opensAt), closesAt: isoTime(closesAt), papers })
+}
+
+export function runShowPapers(id: string, options: NetworkOptions, context: Context): Promise<void> {
+  return withNetwork(options, context, async ({ client }) => {
+    const certified = await fetchPapers(client, id)
+    const { series, papers } = certified
+    context.say(
+      `${oneLine(series.name)}: ${papers.length} ballot papers\n`,
+      ...papers.flatMap(({ record }, i) => [
+        `${oneLine(record.draft.name)}, for ${audienceText(audienceOf(series, i))}`,
+        ...standingLines(record).map((line) => `  ${line}`),
+      ]),
+      '',
+      ...custodyText(custodyOf(papers[0]!, orFail(await client.genesis()))),
+      'psephos election show UUID has the details of a paper.',
+    )
+    context.end({ ok: true, ...papersJson(certified) })
+  })
+}
+
+function standingLines(record: ElectionRecord): readonly string[] {
+  const voters = eligibleOf(record)?.voters
+  const turnout = voters === undefined ? 'no accepted roll' : `${record.voted} of ${voters} have voted electronically`
+  return [
+    `${record.draft.uuid}, from ${clockTime(openingOf(record))} to ${clockTime(closingOf(record))}`,
+    ...(record.course?.cancelledAt === undefined ? [`${record.phase}; ${turnout}`] : []),
+    ...courseLines(record, ENGLISH_CHANGES),
+  ]
+}
+
+export async function runPapersResult(id: string, options: NetworkOptions & SaveOptions, context: Context): Promise<void> {
+  if (options.out !== undefined)
+    throw usageError(`--out saves the result of one ballot paper; psephos election show ${id} has their uuids`)
+  await withNetwork(options, context, async ({ client }) => {
+    const { series, papers } = await fetchPapers(client, id)
+    const awaited = papers.find(({ record }) => record.phase !== 'abandoned') ?? papers[0]!
+    if (papers.every(({ record }) => record.result === undefined))
+      throw new OfficeError('not-tallied', whyNoResult(awaited))
+    context.say(oneLine(series.name))
+    const views: object[] = []
+    for (const read of papers) {
+      const { draft, phase } = read.record
+      const paper = { election: draft.uuid, name: draft.name, phase }
+      context.say(`\nBALLOT PAPER: ${oneLine(draft.name)}\n`)
+      if (read.record.result === undefined) {
+        context.say(`No result: ${whyNoResult(read)}`)
+        views.push(paper)
+        continue
+      }
+      const { record, result } = orFail(await client.result(draft.uuid))
+      const decision = decide(recordFigures(record))
+      context.say(resultText(decision), `\n${ballotsText(record)}`, paperText(record) ?? '')
+      views.push({ ...paper, result: toIntegers(result), ...resultFields(decision), voted: record.voted })
+    }
+    context.say('To recount the ballots: psephos verify.')
+    context.end({ ok: true, election: id, papers: views })
+  })
+}

@@ -1,0 +1,93 @@
+/** Implements `psephos credentials generate` and the `roll` commands for several ballot papers. */
+import { toHex } from '../../../core/base/index.ts'
+import { undecidedStrikes } from '../../../core/ledger/index.ts'
+import { usageError } from '../../office/error.ts'
+import { withNetwork } from '../../office/network.ts'
+import { withOffice } from '../../office/offices.ts'
+import { generatePapers } from '../../office/series/codes.ts'
+import { fetchPapers, loadPapers } from '../../office/series/papers.ts'
+import { withPapersRegisters } from '../../office/series/people.ts'
+import { comparePapers, type PaperRolls, type PapersSigning, showPapers, signPapers } from '../../office/series/rolls.ts'
+import { strikeOffPapers } from '../../office/series/strike.ts'
+import { table } from '../../office/text.ts'
+import type { CredentialsOptions } from '../../office/voters/credentials.ts'
+import { readPaperVoters, warnOfRepeated } from '../../office/voters/paper-voters.ts'
+import type { RollCheckOptions } from '../../office/voters/roll-signing.ts'
+import { standingOf } from '../../office/voters/roll-transactions.ts'
+import type { StrikeOptions } from '../../office/voters/strike.ts'
+import type { Context } from '../context.ts'
+
+export async function runGeneratePapers(options: CredentialsOptions & { readonly draft?: string }, context: Context): Promise<void> {
+  const { election: id, draft } = options
+  if (options.reserve !== undefined) throw usageError('ballot papers have no exchanges; leave out --reserve')
+  const plan = draft === undefined ? undefined : await loadPapers(draft)
+  if (plan?.id !== id)
+    throw usageError(`save your own "psephos election show ${id} --json" in a file, and give it with --draft FILE`)
+  const made = await generatePapers(plan, options, context)
+  context.say(
+    `${made.voters} credentials for the ${made.papers.length} ballot papers ${id}:`,
+    `  ${options.out}  PRIVATE: psephos credentials letters prints them, credentials forget removes them`,
+    `  ${made.registers}  CONFIDENTIAL: all rolls and registers, for the other registrars`,
+    `    psephos roll publish ${id} ${made.registers} --voters ${options.voters} --key REGISTRAR.key ...`,
+  )
+  context.end({ ok: true, election: id, ...made })
+}
+
+export function runCheckPapers(id: string, file: string, options: RollCheckOptions, context: Context): Promise<void> {
+  return withNetwork(options, context, async (connection) => {
+    const certified = await fetchPapers(connection.client, id)
+    showPapers(certified, context)
+    reportRolls(id, await comparePapers(connection, certified, file, options, context), context)
+  })
+}
+
+export async function runSignPapers(id: string, file: string, options: PapersSigning, context: Context): Promise<void> {
+  if (options.voters === undefined && !options.publishes)
+    throw usageError('only your own list of voters shows who must get which ballot paper; add --voters FILE')
+  reportRolls(id, await signPapers(id, file, options, context), context)
+}
+
+function reportRolls(id: string, { all, papers }: PaperRolls, context: Context): void {
+  const views = papers.map(({ record, roll }) => {
+    const { accepted = false, signers = [] } = standingOf(record, roll) ?? {}
+    const { uuid: election, name } = record.draft
+    return { election, name, voters: roll.entries.length, hash: toHex(roll.hash), accepted, signatures: signers.length }
+  })
+  const accepted = views.every((paper) => paper.accepted)
+  const { registrarThreshold } = papers[0]!.record.draft
+  context.say(
+    table([['ballot paper', 'voters', 'signatures'], ...views.map((one) => [one.name, one.voters, one.signatures])]),
+    '',
+    accepted
+      ? 'These rolls are accepted.'
+      : `${registrarThreshold} registrars must sign: psephos roll sign ${id} FILE --voters LIST --key REGISTRAR.key ...`,
+    all.compared === 'people'
+      ? 'By the registers, each paper has exactly the people who get it by your list. This does not show ' +
+          'that they have their codes, or that the maker of the codes has deleted them.'
+      : 'NOT COMPARED: who gets which paper. Add --voters FILE.',
+  )
+  context.end({ ok: true, election: id, accepted, registrarThreshold, compared: all.compared, papers: views })
+}
+
+export async function runStrikePapers(id: string, file: string, options: StrikeOptions, context: Context): Promise<void> {
+  await withOffice('registrar', options, context, (connection, registrar) =>
+    withPapersRegisters(connection.client, id, options.register ?? [], async (registers) => {
+      const voters = await readPaperVoters(id, file, [registers.all], options, context)
+      warnOfRepeated(file, voters, context)
+      const records = await strikeOffPapers(connection, registrar, { registers, voters }, options, context)
+      if (records === undefined) {
+        context.say('\nNobody was struck off. To strike them off, repeat the command with --yes')
+        return context.end({ ok: true, done: false, voters: voters.length })
+      }
+      const papers = records.map((record) => ({
+        election: record.draft.uuid,
+        name: record.draft.name,
+        struck: record.paper?.struck ?? 0,
+        undecided: undecidedStrikes(record),
+      }))
+      const rows = papers.map(({ name, struck, undecided }) => [name, struck, undecided])
+      context.say('\nDone, and final.', table([['ballot paper', 'struck off', 'awaiting other registrars'], ...rows]))
+      context.end({ ok: true, done: true, election: id, voters: voters.length, papers })
+    }),
+  )
+}

@@ -1,0 +1,64 @@
+/**
+ * The draft of several ballot papers. The form keeps one list of questions, and each question can begin a
+ * new paper.
+ */
+import { MAX_SERIES } from '../../../core/election/rules/index.ts'
+import type { Texts } from '../../locales/compiled/desk.ts'
+import type { Html } from '../../office/html.ts'
+import { nameKey } from '../../office/voters/names.ts'
+import { accessOf, type DraftContent, linesOf, type PaperHead } from '../draft/content.ts'
+import type { Form } from '../forms.ts'
+import { block } from '../frame/components.ts'
+import { field } from '../frame/fields.ts'
+import type { Mistakes } from '../page.ts'
+
+/** Draws the fields with which question `number` begins a paper. They are hidden for a single paper. */
+export function paperFields({ papers: t }: Texts, { paperHeads }: DraftContent, number: number, mistakes: Mistakes): Html {
+  const { name = '', column = '', values = [] } = paperHeads?.[number - 1] ?? {}
+  const hint = number === 1 ? {} : { hint: t.nameHint }
+  return block({ class: 'paper-head' }, [
+    field({ name: `paper-${number}`, label: t.name, ...hint, value: name }, mistakes),
+    field({ name: `column-${number}`, label: t.column, hint: t.columnHint, value: column }, mistakes),
+    field({ name: `values-${number}`, label: t.values, hint: t.valuesHint, value: values.join('\n'), lines: 2 }, mistakes),
+  ])
+}
+
+/** Reads these fields for the `count` questions that the draft has after the pressed button. */
+export function paperHeadsFrom(form: Form, count: number): DraftContent['paperHeads'] {
+  if (form.text('lists') !== 'papers') return undefined
+  const heads = Array.from({ length: count + 1 }, (_, i): PaperHead => ({
+    name: form.text(`paper-${i + 1}`),
+    column: form.text(`column-${i + 1}`),
+    values: linesOf(form.text(`values-${i + 1}`)),
+  }))
+  const removed = heads.findIndex((_, i) => form.text('does') === `remove-question-${i + 1}`)
+  if (removed < 0) return heads.slice(0, count)
+  // If the paper has a further question, that question begins the paper now.
+  return heads.toSpliced(heads[removed + 1]?.name === '' ? removed + 1 : removed, 1)
+}
+
+export function mistakesInPapers(draft: DraftContent, { papers: { mistakes: t } }: Texts): Mistakes {
+  if (draft.paperHeads === undefined) return {}
+  const mistakes: Record<string, string> = {}
+  const names = new Set<string>()
+  for (const [i, { name, column, values }] of draft.paperHeads.entries()) {
+    const number = i + 1
+    const lacksName = name === '' && (i === 0 || column !== '')
+    if (lacksName || names.has(nameKey(name))) mistakes[`paper-${number}`] = t.name({ number })
+    if ((column === '') !== (values.length === 0)) mistakes[`column-${number}`] = t.audience({ number })
+    if (name !== '') names.add(nameKey(name))
+  }
+  if (names.size < 2 || names.size > MAX_SERIES) mistakes['paper-1'] ??= t.count({ max: MAX_SERIES })
+  if (accessOf(draft) !== 'letters') mistakes[''] = t.access
+  return mistakes
+}
+
+/** Returns the draft as `psephos election draft` reads it. */
+export function papersFile({ uuid, questions, paperHeads = [], ...common }: DraftContent): object {
+  const starts = paperHeads.flatMap(({ name }, i) => (name === '' && i > 0 ? [] : [i]))
+  const papers = starts.map((start, i) => {
+    const { name, column, values } = paperHeads[start]!
+    return { name, ...(column !== '' && { for: { [column]: values } }), questions: questions.slice(start, starts[i + 1]) }
+  })
+  return { ...common, nonce: uuid, papers }
+}

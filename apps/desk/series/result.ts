@@ -1,0 +1,61 @@
+/** The page with the results of all ballot papers. */
+import { lacksPaperTotals } from '../../../client/index.ts'
+import { closingOf, type ElectionRecord } from '../../../core/ledger/index.ts'
+import type { Texts } from '../../locales/compiled/desk.ts'
+import { foreign } from '../../office/html.ts'
+import { checkedFigures } from '../afterwards/journal.ts'
+import { noticeText, oneLine, resultHtml } from '../afterwards/tables.ts'
+import { electionPage, unknownElection } from '../elections/election-page.ts'
+import { phaseText } from '../elections/poll.ts'
+import type { ElectionVisit } from '../elections/situation.ts'
+import { ElectionFolder } from '../folder/election.ts'
+import { formatOf } from '../format.ts'
+import { type Content, heading, link, panel, paragraph, withLink } from '../frame/components.ts'
+import { readyText } from '../frame/fields.ts'
+import { textLanguageForm } from '../frame/language.ts'
+import { votersTexts } from '../languages.ts'
+import { type Answer, linkTo, type Page, type Visit } from '../page.ts'
+
+export const papersResultPage: Page = electionPage({ path: 'papers-result', show })
+
+async function show(visit: Visit, { uuid, papers, journal }: ElectionVisit): Promise<Answer> {
+  if (papers === undefined) return unknownElection(visit)
+  const { texts } = visit
+  const t = texts.afterwards.result
+  const own = await votersTexts(visit, journal.letters)
+  const records = papers.papers.map(({ record }) => record)
+  const results = await Promise.all(records.map((record) => resultOf(visit, own, record)))
+  return {
+    title: t.title,
+    body: [
+      results.map(({ content }, i) => [heading(foreign(records[i]!.draft.name)), content]),
+      records.some(({ result }) => result !== undefined) && [
+        heading(t.announce),
+        readyText(texts, 'notice', t.notice, results.map(({ notice }) => notice).join('\n\n')),
+        textLanguageForm(texts, own, { page: 'papers-result', id: 'notice', query: { election: uuid } }),
+      ],
+    ],
+  }
+}
+
+/** Returns a paper's part of the page, and its part of the announcement in the voters' language `own`. */
+async function resultOf({ texts, folder }: Visit, own: Texts, record: ElectionRecord): Promise<{ readonly content: Content; readonly notice: string }> {
+  const t = texts.afterwards.result
+  const { uuid, name } = record.draft
+  const to = (path: string): string => linkTo(path, { election: uuid })
+  if (record.result === undefined) {
+    const why = (words: Texts): string =>
+      record.phase === 'abandoned' ? phaseText(words, { ...record, ...record.draft }) : words.afterwards.result.notYet
+    return { content: panel(link(to('election'), why(texts))), notice: oneLine(`${name}: ${why(own)}`) }
+  }
+  const figures = await checkedFigures(new ElectionFolder(folder, uuid), record)
+  const [page] = (await folder.settings.read()).page
+  return {
+    content: [
+      lacksPaperTotals(figures) && panel(withLink(t.paperMissing, to('totals'), texts.elections.tasks.totals)),
+      await resultHtml(texts, figures),
+      paragraph(link(to('result'), t.recount)),
+    ],
+    notice: await noticeText(own, figures, formatOf(own).time(closingOf(record)), page),
+  }
+}

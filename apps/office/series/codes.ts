@@ -1,0 +1,69 @@
+/**
+ * Makes one set of voting codes for several ballot papers. The directory is that of an ordinary election
+ * whose uuid is the series' id, so letters and e-mails need nothing else. Its own roll is never published. It
+ * also has `registers.zip`, and an ordinary directory for each paper, named by the paper's uuid.
+ */
+import { join } from 'node:path'
+import { memberUuids } from '../../../core/ledger/index.ts'
+import { OfficeError } from '../error.ts'
+import { readText } from '../files.ts'
+import { ROLL_BYTES_MAX } from '../limits.ts'
+import { warn } from '../message.ts'
+import type { Prompter } from '../prompter.ts'
+import { type CredentialsOptions, entriesOf, type IssuedFiles, issueWithProgress, linksFor, tableOf, writeIssued, writeRoll } from '../voters/credentials.ts'
+import { postalDoubtsOf } from '../voters/doubts.ts'
+import { pointsFor } from '../voters/issue.ts'
+import { warnOfWeights } from '../voters/roll.ts'
+import { isRollOf } from '../voters/roll-forms.ts'
+import { votersIn } from '../voters/voters-in.ts'
+import { confirmAllotment } from './allot.ts'
+import { loadPapers, type PapersPlan } from './papers.ts'
+import { packRegisters, REGISTERS_FILE, type RollFiles } from './registers.ts'
+
+export interface PapersCodes extends IssuedFiles {
+  readonly voters: number
+  /** The path of the file for the other registrars. */
+  readonly registers: string
+  readonly papers: readonly { readonly election: string; readonly name: string; readonly voters: number }[]
+}
+
+/** Reads the voters, and writes a code for each voter and a roll for each paper. */
+export async function generatePapers({ id, series }: PapersPlan, options: CredentialsOptions, prompter: Prompter): Promise<PapersCodes> {
+  const { out } = options
+  const writing = { ...options, linkOf: linksFor(options) }
+  const list = await votersIn(options.voters, options, prompter)
+  for (const doubt of postalDoubtsOf(list)) warn(prompter, doubt)
+  const places = await confirmAllotment(series, list, prompter)
+  const table = tableOf(list)
+  const made = await issueWithProgress(id, table.voters, prompter)
+  const issued = await writeIssued(out, table, made, writing)
+  const roll = await writeRoll(out, entriesOf(table.voters, made), table.isWeighted)
+  const files = new Map<string, RollFiles>([[id, { roll, register: issued.register }]])
+  const uuids = memberUuids(id, series)
+  for (const [i, election] of uuids.entries()) {
+    const directory = join(out, election)
+    const voters = places[i]!.map((place) => table.voters[place]!)
+    const own = pointsFor(election, places[i]!.map((place) => made.credentials[place]!))
+    const { register } = await writeIssued(directory, { ...table, voters }, own, { ...writing, election, listOnly: true })
+    files.set(election, { register, roll: await writeRoll(directory, entriesOf(voters, own), table.isWeighted) })
+    warnOfWeights(voters, prompter)
+  }
+  const registers = join(out, REGISTERS_FILE)
+  await packRegisters(registers, files)
+  const papers = uuids.map((election, i) => ({ election, name: series.papers[i]!, voters: places[i]!.length }))
+  return { ...issued, voters: table.voters.length, registers, papers }
+}
+
+/** Fails if the saved output of `election show` says that a paper has accepted a roll of other codes. */
+export async function requireAcceptedCodes(directory: string, shown: string): Promise<void> {
+  const papers = await loadPapers(shown)
+  for (const uuid of papers ? memberUuids(papers.id, papers.series) : []) {
+    const [file, accepted] = [join(directory, uuid, 'roll.json'), papers?.rolls.get(uuid)]
+    if (accepted !== undefined && !isRollOf(await readText(file, ROLL_BYTES_MAX), accepted))
+      throw new OfficeError(
+        'roll-differs',
+        `${file}: this ballot paper has accepted another roll, so these codes cannot vote on it. ` +
+          `Print the letters from the directory whose ${REGISTERS_FILE} was published`,
+      )
+  }
+}

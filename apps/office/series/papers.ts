@@ -1,0 +1,88 @@
+/** Reads the ballot papers of a series from the network, or from a file for commands that work offline. */
+import * as z from 'zod'
+import { type CertifiedElection, type CertifiedSeries, type Client, readSeries } from '../../../client/index.ts'
+import { isoTime, present, toHex } from '../../../core/base/index.ts'
+import { checkedJson } from '../../../core/base/json/index.ts'
+import { MAX_SPARES, type PaperSeries, seriesIn } from '../../../core/election/rules/index.ts'
+import { closingOf, companionOf, eligibleOf, isSeriesId, memberUuid, openingOf, provisionsOf } from '../../../core/ledger/index.ts'
+import { OfficeError, ofFile, orFail } from '../error.ts'
+import { readBytesAs } from '../files.ts'
+import { DRAFT_BYTES_MAX } from '../limits.ts'
+import { readStructured } from '../reading/structured.ts'
+
+/** What a registrar must know of a series to make its codes. */
+export interface PapersPlan {
+  readonly id: string
+  readonly series: PaperSeries
+  readonly spares: number
+}
+
+export interface CertifiedPapers extends PapersPlan {
+  /** The election of each paper. For a corrected paper, it is the copy. */
+  readonly papers: readonly CertifiedElection[]
+}
+
+/** Returns the papers of a series; undefined for a meeting, or if a paper is not drafted yet. */
+export function papersIn({ id, series, members }: CertifiedSeries): CertifiedPapers | undefined {
+  if (series.kind !== 'papers' || members.length < series.papers.length) return undefined
+  const papers = members.map(({ read }) => read)
+  const spares = Math.min(...papers.map(({ record }) => provisionsOf(record).spares ?? 0))
+  return { id, series, spares, papers }
+}
+
+export async function fetchPapers(client: Client, id: string): Promise<CertifiedPapers> {
+  const read = await readSeries(async (uuid) => orFail(await client.election(uuid)), id)
+  const papers = papersIn(read)
+  if (papers !== undefined) return papers
+  throw new OfficeError(
+    'unknown-election',
+    read.series.kind === 'meeting'
+      ? `${id} is a meeting; use psephos meeting, or give the uuid of its roster, ${memberUuid(id, 0)}`
+      : `only ${read.members.length} ballot papers of ${id} are drafted; ` +
+          'the administrator must repeat psephos election draft with the same file',
+  )
+}
+
+/** Returns the output of `election show --json`. Its times are those at which all papers are open. */
+export function papersJson({ id, series, spares, papers }: CertifiedPapers): object {
+  const records = papers.map(({ record }) => record)
+  const live = records.filter(({ phase }) => phase !== 'abandoned')
+  const timed = live.length > 0 ? live : records
+  return {
+    election: id,
+    name: series.name,
+    opensAt: isoTime(Math.max(...timed.map(openingOf))),
+    closesAt: isoTime(Math.min(...timed.map(closingOf))),
+    ...present({ timeZone: companionOf(records[0]!).timeZone }),
+    series,
+    spares,
+    papers: records.map((record) => ({
+      election: record.draft.uuid,
+      name: record.draft.name,
+      phase: record.phase,
+      ...(record.roll && { roll: toHex(record.roll.hash), voters: eligibleOf(record)?.voters }),
+      voted: record.voted,
+    })),
+  }
+}
+
+const SHOWN = z.looseObject({
+  election: z.string().refine(isSeriesId),
+  series: z.unknown(),
+  spares: z.int().min(0).max(MAX_SPARES),
+  papers: z.array(z.looseObject({ election: z.string(), roll: z.string().optional() })),
+})
+
+export interface ShownPapers extends PapersPlan {
+  /** The hashes of the accepted rolls, by uuid. */
+  readonly rolls: ReadonlyMap<string, string | undefined>
+}
+
+/** Loads the saved output of `election show --json`; undefined if it is not about ballot papers. */
+export async function loadPapers(file: string): Promise<ShownPapers | undefined> {
+  const { data } = SHOWN.safeParse(await readBytesAs(file, DRAFT_BYTES_MAX, readStructured))
+  if (data === undefined) return undefined
+  const series = ofFile(file, checkedJson('election-invalid', () => seriesIn(data.series)))
+  const rolls = new Map(data.papers.map(({ election, roll }) => [election, roll]))
+  return series.kind === 'papers' ? { id: data.election, series, spares: data.spares, rolls } : undefined
+}

@@ -1,0 +1,78 @@
+/** Finds the credentials that a voter has on each ballot paper. */
+import type { CertifiedElection, Client } from '../../../client/index.ts'
+import { toHex } from '../../../core/base/index.ts'
+import { OfficeError, usageError } from '../error.ts'
+import { oneLine } from '../text.ts'
+import { labelOf } from '../voters/compare.ts'
+import { personKey } from '../voters/directory.ts'
+import { readRegister, readRegisterFile } from '../voters/register.ts'
+import { fetchPapers } from './papers.ts'
+import { REGISTERS_FILE, withRegisters } from './registers.ts'
+
+/** A paper that is not abandoned, with the path of its register. */
+export interface RegisteredPaper {
+  readonly read: CertifiedElection
+  readonly register: string
+}
+
+export interface PapersRegisters {
+  /** The path of the register of all voters. Its credentials only identify people, and are on no roll. */
+  readonly all: string
+  readonly papers: readonly RegisteredPaper[]
+}
+
+/** Runs `use` with the registers in these files: a `registers.zip`, then those of corrected papers. */
+export async function withPapersRegisters<T>(
+  client: Client,
+  id: string,
+  [packed, ...loose]: readonly string[],
+  use: (registers: PapersRegisters) => Promise<T>,
+): Promise<T> {
+  if (packed === undefined) throw usageError(`${id} has several ballot papers; add --register ${REGISTERS_FILE}`)
+  const certified = await fetchPapers(client, id)
+  const ofCopies = new Map<string | undefined, string>()
+  for (const file of loose) ofCopies.set((await readRegisterFile('', file)).proven()?.uuid, file)
+  return withRegisters(packed, certified, (files) => {
+    const live = certified.papers.filter(({ record }) => record.phase !== 'abandoned')
+    const papers = live.map((read) => {
+      const { uuid, name } = read.record.draft
+      const register = files.get(uuid)?.register ?? ofCopies.get(uuid)
+      if (register !== undefined) return { read, register }
+      throw usageError(`"${oneLine(name)}" was corrected; after ${packed}, also give the register of its copy ${uuid}`)
+    })
+    return use({ all: files.get(id)!.register, papers })
+  })
+}
+
+export interface PaperPeople extends RegisteredPaper {
+  /** The credentials on this paper, by the hexadecimal credentials in the register of all voters. */
+  readonly credentials: ReadonlyMap<string, Uint8Array>
+}
+
+/** Matches the register of each paper with the register of all voters. */
+export async function peopleOnPapers({ all, papers }: PapersRegisters): Promise<readonly PaperPeople[]> {
+  const known = new Map<string, string>()
+  for (const person of await readRegister('', all)) {
+    if (known.has(personKey(person)))
+      throw new OfficeError('register-unfit', `the register has "${labelOf(person)}" twice; use the one that you signed with`)
+    known.set(personKey(person), toHex(person.credentialOf()))
+  }
+  const found: PaperPeople[] = []
+  for (const paper of papers) {
+    const credentials = new Map<string, Uint8Array>()
+    for (const person of await readRegister(paper.read.record.draft.uuid, paper.register)) {
+      const key = known.get(personKey(person))
+      if (key !== undefined) credentials.set(key, person.credentialOf())
+    }
+    found.push({ ...paper, credentials })
+  }
+  return found
+}
+
+/** Returns those of the voters who get a paper, each with the credential on that paper. */
+export function onPaper<T extends { readonly credential: Uint8Array }>({ credentials }: PaperPeople, voters: readonly T[]): readonly T[] {
+  return voters.flatMap((voter) => {
+    const credential = credentials.get(toHex(voter.credential))
+    return credential === undefined ? [] : [{ ...voter, credential }]
+  })
+}

@@ -29,6 +29,7 @@ import { paperPage } from './polling/paper.ts'
 import { paperCodesPage } from './polling/paper-codes.ts'
 import { strikePage } from './polling/strike.ts'
 import { votingPage } from './polling/voting.ts'
+import { papersResultPage } from './series/result.ts'
 import { trialLetterPage } from './trial/letter.ts'
 import { trialPage } from './trial/page.ts'
 import { trialDraftsPage, trialResultsPage, votersTrialPage } from './trial/voters-page.ts'
@@ -60,6 +61,7 @@ export const PAGES: readonly Page[] = [
   totalsPage,
   resultPage,
   pollResultPage,
+  papersResultPage,
   putAwayPage,
   destroyPage,
   keptPage,

@@ -73,6 +73,8 @@ export const VOTER_NAME_LENGTH_MAX = 200
  * a weight and a link of 130 characters.
  */
 export const CREDENTIALS_BYTES_MAX: number = 288 * 1024 * 1024
+/** Maximum size of `registers.zip`. It has room for a million voters with four ballot papers each. */
+export const REGISTERS_BYTES_MAX: number = 1024 * 1024 * 1024
 /**
  * Maximum size of a file of voters' enrolments: 1,048,576 entries in JSON, each with a name of 100
  * characters, a public credential and a proof.

@@ -3,12 +3,14 @@
  * `template` and `forget`.
  */
 import { join } from 'node:path'
+import { isSeriesId } from '../../../core/ledger/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { readLanguage } from '../../office/letters/language.ts'
 import { type LettersOptions, templateIn, writeLetters } from '../../office/letters/letters.ts'
 import type { LetterContent } from '../../office/letters/page.ts'
 import { hasField } from '../../office/letters/template.ts'
 import { ENROLMENT_FAULTS_MAX, LETTERS_IN_FILE_MAX } from '../../office/limits.ts'
+import { requireAcceptedCodes } from '../../office/series/codes.ts'
 import { table } from '../../office/text.ts'
 import { type CollectOptions, collectRoll } from '../../office/voters/collect.ts'
 import type { CredentialsOptions, IssuedFiles } from '../../office/voters/credentials.ts'
@@ -17,10 +19,12 @@ import { forgetCredentials } from '../../office/voters/forget.ts'
 import { MATCHES_SHOWN_MAX, matchRows } from '../../office/voters/matches.ts'
 import { generateTickets, type TicketsOptions } from '../../office/voters/tickets.ts'
 import type { Context } from '../context.ts'
+import { runGeneratePapers } from '../series/registrar.ts'
 
 /** Makes a private credential for each voter, and the public roll. */
 export async function runGenerate(options: CredentialsOptions, context: Context): Promise<void> {
   const { election, reserve } = options
+  if (isSeriesId(election)) return runGeneratePapers(options, context)
   const { files, isWeighted, ...made } = await generateCredentials(options, context)
   const weighted = isWeighted ? `, total weight ${made.totalWeight}` : ''
   context.say(
@@ -128,6 +132,7 @@ export async function runLetters(
   context: Context,
 ): Promise<void> {
   const { out } = options
+  await requireAcceptedCodes(directory, options.draft)
   const written = await writeLetters(directory, options, context)
   warnOfUnchecked(options.draft, context)
   const { letters, files, uuid, language, opens, closes, pages } = written

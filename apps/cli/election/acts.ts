@@ -9,6 +9,7 @@ import { statePaperCount } from '../../office/records/paper-count.ts'
 import { fateText, paperText, paperView } from '../../office/records/paper-text.ts'
 import { oneLine, table } from '../../office/text.ts'
 import type { Context } from '../context.ts'
+import { reportDraftedPapers } from '../series/election.ts'
 
 export async function runDraft(file: string, options: DraftOptions, context: Context): Promise<void> {
   const drafted = await draftFromFile(file, options, context)
@@ -16,6 +17,7 @@ export async function runDraft(file: string, options: DraftOptions, context: Con
     context.say('Nothing was drafted, because of --dry-run.')
     return context.end({ ok: true, done: false })
   }
+  if (drafted.papers !== undefined) return reportDraftedPapers(drafted.papers, context)
   const { draft, height, poll, weights, exchanges } = drafted
   const times = { opensAt: isoTime(draft.opensAt), closesAt: isoTime(draft.closesAt) }
   if (poll !== undefined) {

@@ -6,7 +6,7 @@ import { type CertifiedGenesis, type CertifiedPoll, custodyOf, recordFigures } f
 import { decide, POLL_HEADING, pollRows, resultHeading, resultRows } from '../../../client/verdict/index.ts'
 import { addCounts } from '../../../core/election/index.ts'
 import { checkedExchangesAmong, exchangeIn } from '../../../core/election/internal.ts'
-import { agreedTotals, type ElectionRecord } from '../../../core/ledger/index.ts'
+import { agreedTotals, type ElectionRecord, isSeriesId } from '../../../core/ledger/index.ts'
 import { OfficeError, orFail } from '../../office/error.ts'
 import { type NetworkOptions, withNetwork } from '../../office/network.ts'
 import { custodyText } from '../../office/records/custody.ts'
@@ -25,6 +25,7 @@ import { resultFileOf, type SaveOptions, saveResult } from '../../office/records
 import { resultFields, resultText } from '../../office/records/result-text.ts'
 import { oneLine, table, toIntegers } from '../../office/text.ts'
 import type { Context } from '../context.ts'
+import { runPapersResult, runShowPapers } from '../series/election.ts'
 
 export async function runList(options: NetworkOptions, context: Context): Promise<void> {
   const { elections, administrators, height, omitted, exchanges } = await withNetwork(
@@ -70,6 +71,7 @@ export async function runList(options: NetworkOptions, context: Context): Promis
 }
 
 export async function runShow(id: string, options: NetworkOptions, context: Context): Promise<void> {
+  if (isSeriesId(id)) return runShowPapers(id, options, context)
   await withNetwork(options, context, async ({ client }) => {
     const poll = await pollOf(client, id)
     const read = poll === undefined ? orFail(await client.election(id)) : undefined
@@ -100,6 +102,7 @@ function pollCustody({ electorates }: CertifiedPoll, genesis: CertifiedGenesis):
 export type ResultOptions = NetworkOptions & SaveOptions
 
 export async function runResult(id: string, options: ResultOptions, context: Context): Promise<void> {
+  if (isSeriesId(id)) return runPapersResult(id, options, context)
   const file = await resultFileOf(options)
   await withNetwork(options, context, async ({ client }) => {
     const poll = await pollOf(client, id)

@@ -26,6 +26,8 @@ A roll has no names. With --voters alone, only the number of voters of each weig
 list, with their weights. For an exchange, give the registers of all exchanges whose rolls are published: no
 person may be in two groups.
 
+For several ballot papers, give their common id, and registers.zip in place of roll.json and --register.
+
 No comparison stops a registrar who made the credentials from voting with them, from sending wrong ones, or
 from naming the wrong owners in the register. Voters who make their own credentials prevent the first two.`
 const SIGNING = `${COMPARING}
@@ -142,6 +144,9 @@ that they have checked. If your list grows, give the longer file again: the comm
 
 Give the register with which you signed the roll, never a newer file from another registrar: the register
 decides whose ballot is taken out. If you signed with --register, the command refuses any other.
+
+For several ballot papers, give their common id and --register registers.zip. Voters are struck off all
+their papers.
 
 A voter who has not enrolled can have the name of one who has. The command knows such voters from --voters,
 or from the missing.csv beside the register. It refuses a line that fits several voters, or whose number or

@@ -1,6 +1,6 @@
 /** Implements `psephos roll check`, `publish`, `sign` and `strike`. */
 import { toHex } from '../../../core/base/index.ts'
-import { MIN_BATCH_TICKETS, undecidedStrikes } from '../../../core/ledger/index.ts'
+import { isSeriesId, MIN_BATCH_TICKETS, undecidedStrikes } from '../../../core/ledger/index.ts'
 import { usageError } from '../../office/error.ts'
 import { custodyText } from '../../office/records/custody.ts'
 import { votersAre } from '../../office/records/paper-text.ts'
@@ -13,9 +13,11 @@ import type {
 import { checkRoll, publishRollFile, signRollFile } from '../../office/voters/roll-signing.ts'
 import { type StrikeOptions, strikeVoters } from '../../office/voters/strike.ts'
 import type { Context } from '../context.ts'
+import { runCheckPapers, runSignPapers, runStrikePapers } from '../series/registrar.ts'
 
 export async function runCheck(file: string, options: RollCheckOptions, context: Context): Promise<void> {
   const { voters: list, election } = options
+  if (election !== undefined && isSeriesId(election)) return runCheckPapers(election, file, options, context)
   if (election === undefined && (options.home ?? options.genesis ?? options.peer) !== undefined)
     throw usageError('say with --election UUID which election of the network the roll is for')
   const {
@@ -91,7 +93,9 @@ type Act = (uuid: string, file: string, options: SigningOptions, context: Contex
 const reporting =
   (act: typeof signRollFile): Act =>
   async (uuid, file, options, context) =>
-    report(uuid, await act(uuid, file, options, context), options.voters, context)
+    isSeriesId(uuid)
+      ? runSignPapers(uuid, file, { ...options, publishes: act === publishRollFile }, context)
+      : report(uuid, await act(uuid, file, options, context), options.voters, context)
 
 export const runPublish: Act = reporting(publishRollFile)
 export const runSign: Act = reporting(signRollFile)
@@ -124,6 +128,7 @@ export async function runStrike(
   options: StrikeOptions,
   context: Context,
 ): Promise<void> {
+  if (isSeriesId(uuid)) return runStrikePapers(uuid, file, options, context)
   const { voters, struck: done } = await strikeVoters(uuid, file, options, context)
   if (done === undefined) {
     context.say('\nNobody was struck off. To strike them off, repeat the command with --yes')

@@ -1,6 +1,6 @@
 /** Implements `psephos election draft`, `show` and `result` for several ballot papers. */
+
 import { custodyOf, recordFigures } from '../../../client/index.ts'
-import { courseLines, ENGLISH_CHANGES } from '../../../client/changes/index.ts'
 import { decide } from '../../../client/verdict/index.ts'
 import { isoTime } from '../../../core/base/index.ts'
 import { closingOf, type ElectionRecord, eligibleOf, openingOf } from '../../../core/ledger/index.ts'
@@ -10,7 +10,7 @@ import { type NetworkOptions, withNetwork } from '../../office/network.ts'
 import { custodyText } from '../../office/records/custody.ts'
 import { ballotsText, whyNoResult } from '../../office/records/election-text.ts'
 import { paperText } from '../../office/records/paper-text.ts'
-import type { SaveOptions } from '../../office/records/result-file.ts'
+import { resultFileOf, type SaveOptions } from '../../office/records/result-file.ts'
 import { resultFields, resultText } from '../../office/records/result-text.ts'
 import { audienceOf, audienceText } from '../../office/series/allot.ts'
 import { fetchPapers, papersJson } from '../../office/series/papers.ts'
@@ -54,17 +54,23 @@ export function runShowPapers(id: string, options: NetworkOptions, context: Cont
 
 function standingLines(record: ElectionRecord): readonly string[] {
   const voters = eligibleOf(record)?.voters
-  const turnout = voters === undefined ? 'no accepted roll' : `${record.voted} of ${voters} have voted electronically`
+  const turnout =
+    voters === undefined ? 'no accepted roll' : `${record.voted} of ${voters} have voted electronically`
   return [
     `${record.draft.uuid}, from ${clockTime(openingOf(record))} to ${clockTime(closingOf(record))}`,
     ...(record.course?.cancelledAt === undefined ? [`${record.phase}; ${turnout}`] : []),
-    ...courseLines(record, ENGLISH_CHANGES),
   ]
 }
 
-export async function runPapersResult(id: string, options: NetworkOptions & SaveOptions, context: Context): Promise<void> {
-  if (options.out !== undefined)
-    throw usageError(`--out saves the result of one ballot paper; psephos election show ${id} has their uuids`)
+export async function runPapersResult(
+  id: string,
+  options: NetworkOptions & SaveOptions,
+  context: Context,
+): Promise<void> {
+  if ((await resultFileOf(options)) !== undefined)
+    throw usageError(
+      `--save writes the result of one ballot paper; psephos election show ${id} has their uuids`,
+    )
   await withNetwork(options, context, async ({ client }) => {
     const { series, papers } = await fetchPapers(client, id)
     const awaited = papers.find(({ record }) => record.phase !== 'abandoned') ?? papers[0]!

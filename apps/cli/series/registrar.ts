@@ -7,7 +7,13 @@ import { withOffice } from '../../office/offices.ts'
 import { generatePapers } from '../../office/series/codes.ts'
 import { fetchPapers, loadPapers } from '../../office/series/papers.ts'
 import { withPapersRegisters } from '../../office/series/people.ts'
-import { comparePapers, type PaperRolls, type PapersSigning, showPapers, signPapers } from '../../office/series/rolls.ts'
+import {
+  comparePapers,
+  type PaperRolls,
+  type PapersSigning,
+  showPapers,
+  signPapers,
+} from '../../office/series/rolls.ts'
 import { strikeOffPapers } from '../../office/series/strike.ts'
 import { table } from '../../office/text.ts'
 import type { CredentialsOptions } from '../../office/voters/credentials.ts'
@@ -17,12 +23,17 @@ import { standingOf } from '../../office/voters/roll-transactions.ts'
 import type { StrikeOptions } from '../../office/voters/strike.ts'
 import type { Context } from '../context.ts'
 
-export async function runGeneratePapers(options: CredentialsOptions & { readonly draft?: string }, context: Context): Promise<void> {
+export async function runGeneratePapers(
+  options: CredentialsOptions & { readonly draft?: string },
+  context: Context,
+): Promise<void> {
   const { election: id, draft } = options
   if (options.reserve !== undefined) throw usageError('ballot papers have no exchanges; leave out --reserve')
   const plan = draft === undefined ? undefined : await loadPapers(draft)
   if (plan?.id !== id)
-    throw usageError(`save your own "psephos election show ${id} --json" in a file, and give it with --draft FILE`)
+    throw usageError(
+      `save your own "psephos election show ${id} --json" in a file, and give it with --draft FILE`,
+    )
   const made = await generatePapers(plan, options, context)
   context.say(
     `${made.voters} credentials for the ${made.papers.length} ballot papers ${id}:`,
@@ -33,7 +44,12 @@ export async function runGeneratePapers(options: CredentialsOptions & { readonly
   context.end({ ok: true, election: id, ...made })
 }
 
-export function runCheckPapers(id: string, file: string, options: RollCheckOptions, context: Context): Promise<void> {
+export function runCheckPapers(
+  id: string,
+  file: string,
+  options: RollCheckOptions,
+  context: Context,
+): Promise<void> {
   return withNetwork(options, context, async (connection) => {
     const certified = await fetchPapers(connection.client, id)
     showPapers(certified, context)
@@ -41,7 +57,12 @@ export function runCheckPapers(id: string, file: string, options: RollCheckOptio
   })
 }
 
-export async function runSignPapers(id: string, file: string, options: PapersSigning, context: Context): Promise<void> {
+export async function runSignPapers(
+  id: string,
+  file: string,
+  options: PapersSigning,
+  context: Context,
+): Promise<void> {
   if (options.voters === undefined && !options.publishes)
     throw usageError('only your own list of voters shows who must get which ballot paper; add --voters FILE')
   reportRolls(id, await signPapers(id, file, options, context), context)
@@ -51,12 +72,22 @@ function reportRolls(id: string, { all, papers }: PaperRolls, context: Context):
   const views = papers.map(({ record, roll }) => {
     const { accepted = false, signers = [] } = standingOf(record, roll) ?? {}
     const { uuid: election, name } = record.draft
-    return { election, name, voters: roll.entries.length, hash: toHex(roll.hash), accepted, signatures: signers.length }
+    return {
+      election,
+      name,
+      voters: roll.entries.length,
+      hash: toHex(roll.hash),
+      accepted,
+      signatures: signers.length,
+    }
   })
   const accepted = views.every((paper) => paper.accepted)
   const { registrarThreshold } = papers[0]!.record.draft
   context.say(
-    table([['ballot paper', 'voters', 'signatures'], ...views.map((one) => [one.name, one.voters, one.signatures])]),
+    table([
+      ['ballot paper', 'voters', 'signatures'],
+      ...views.map((one) => [one.name, one.voters, one.signatures]),
+    ]),
     '',
     accepted
       ? 'These rolls are accepted.'
@@ -69,7 +100,12 @@ function reportRolls(id: string, { all, papers }: PaperRolls, context: Context):
   context.end({ ok: true, election: id, accepted, registrarThreshold, compared: all.compared, papers: views })
 }
 
-export async function runStrikePapers(id: string, file: string, options: StrikeOptions, context: Context): Promise<void> {
+export async function runStrikePapers(
+  id: string,
+  file: string,
+  options: StrikeOptions,
+  context: Context,
+): Promise<void> {
   await withOffice('registrar', options, context, (connection, registrar) =>
     withPapersRegisters(connection.client, id, options.register ?? [], async (registers) => {
       const voters = await readPaperVoters(id, file, [registers.all], options, context)
@@ -86,7 +122,10 @@ export async function runStrikePapers(id: string, file: string, options: StrikeO
         undecided: undecidedStrikes(record),
       }))
       const rows = papers.map(({ name, struck, undecided }) => [name, struck, undecided])
-      context.say('\nDone, and final.', table([['ballot paper', 'struck off', 'awaiting other registrars'], ...rows]))
+      context.say(
+        '\nDone, and final.',
+        table([['ballot paper', 'struck off', 'awaiting other registrars'], ...rows]),
+      )
       context.end({ ok: true, done: true, election: id, voters: voters.length, papers })
     }),
   )

@@ -4,7 +4,8 @@
  */
 import { readdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
-import { codesIn, registersIn } from '../../office/voters/forget.ts'
+import { exists } from '../../../node/home/home.ts'
+import { codesIn, placesIn, registersIn } from '../../office/voters/forget.ts'
 import type { ElectionFolder } from '../folder/election.ts'
 import { attendanceUntil, deleteAttendance } from '../polling/attendance-file.ts'
 
@@ -72,7 +73,7 @@ async function lists(folder: string): Promise<readonly string[]> {
  * registrars' rolls.
  */
 async function registers(folder: string): Promise<readonly string[]> {
-  return [...(await registersIn(join(folder, 'credentials'))), ...(await named(/^register-/)(folder))]
+  return [...(await inCredentials(folder, registersIn)), ...(await named(/^register-/)(folder))]
 }
 
 /**
@@ -80,8 +81,12 @@ async function registers(folder: string): Promise<readonly string[]> {
  * in use.
  */
 async function codes(folder: string): Promise<readonly string[]> {
-  return [
-    ...(await codesIn(join(folder, 'credentials'))),
-    ...(await named(/^credentials\.(new|roll)-/)(folder)),
-  ]
+  return [...(await inCredentials(folder, codesIn)), ...(await named(/^credentials\.(new|roll)-/)(folder))]
+}
+
+/** Searches the directory of the codes, and those of its ballot papers. */
+async function inCredentials(folder: string, find: Place['find']): Promise<readonly string[]> {
+  const directory = join(folder, 'credentials')
+  const places = (await exists(directory)) ? await placesIn(directory) : []
+  return (await Promise.all(places.map(find))).flat()
 }

@@ -27,6 +27,7 @@ import {
 import { button, electionForm, field, hidden } from '../frame/fields.ts'
 import { workReport } from '../frame/working.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
+import { paperLinks } from '../series/parts.ts'
 import { CLOSED } from '../tasks/task.ts'
 import { type Afterwards, afterwardsFile, contestDay, placesLeft, stateOf } from './journal.ts'
 import { KEPT, type KeptFile, type KeptId, keptFiles, zippedFiles, zipWith } from './kept.ts'
@@ -135,6 +136,7 @@ async function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistake
     body: [
       workReport(visit, linkTo('put-away', { election: uuid })),
       record.result !== undefined && [heading(t.keep), await keeping(visit, election, record, after)],
+      election.papers && paperLinks(texts, election.papers, 'put-away', () => t.keep),
       heading(t.destroy),
       await destroying(visit, election, record, after, mistakes),
     ],

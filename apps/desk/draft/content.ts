@@ -40,6 +40,14 @@ export type ProvisionFields = Readonly<
   Partial<Record<ClosingField | 'spares' | 'withdrawals' | 'oneBallot', unknown>>
 >
 
+/** The ballot paper that a question begins. Without a name, the question stays on the paper before. */
+export interface PaperHead {
+  readonly name: string
+  /** The column of the list of voters that must have one of the `values`; empty if all voters get it. */
+  readonly column: string
+  readonly values: readonly string[]
+}
+
 /** The content of `draft.json`. Other fields of the file, such as `trustees`, are kept. */
 export interface DraftContent extends ProvisionFields {
   readonly uuid: string
@@ -48,6 +56,8 @@ export interface DraftContent extends ProvisionFields {
   readonly name: string
   readonly description: string
   readonly questions: readonly DraftQuestion[]
+  /** One for each question, if there are several ballot papers. */
+  readonly paperHeads?: readonly PaperHead[] | undefined
   readonly quorum?: unknown
   readonly eligible?: unknown
   /**
@@ -108,6 +118,9 @@ export const draftContent: z.ZodType<DraftContent> = z.looseObject({
   opensAt: z.string().default(''),
   closesAt: z.string().default(''),
   timeZone: z.string().default(machineTimeZone),
+  paperHeads: z
+    .array(z.object({ name: z.string(), column: z.string(), values: z.array(z.string()) }))
+    .optional(),
   electorates: z.array(z.union([z.string(), z.looseObject({ name: z.string() })])).optional(),
   exchange: z.union([z.boolean(), z.looseObject({})]).optional(),
 }) as z.ZodType<DraftContent>

@@ -8,6 +8,7 @@ import { actions, block, heading, paragraph, remark, stack } from '../frame/comp
 import { button, checkbox, electionForm, field, fieldGroup, hidden, rowButton } from '../frame/fields.ts'
 import { timeFields, timeFrom } from '../frame/time-fields.ts'
 import type { Mistakes } from '../page.ts'
+import { paperFields, paperHeadsFrom } from '../series/draft.ts'
 import { accessField, exchangeFrom } from './access.ts'
 import {
   type DraftContent,
@@ -58,7 +59,7 @@ export function draftForm(texts: Texts, view: DraftView): Html {
     draft.questions.map((question, i) => questionPart(texts, question, i, view)),
     actions(button(t.addQuestion, 'add-question', 'secondary')),
     !hasRules && remark(texts.decision.noRules),
-    votersFields(texts, draft, mistakes),
+    votersFields(texts, draft, mistakes, hasRules),
     accessField(texts, draft, mistakes),
     hasRules && quorumFields(texts, draft, mistakes),
     heading(t.dates),
@@ -105,6 +106,7 @@ function questionPart(
     ruled && costField(ruled, k),
   ])
   return fieldGroup(heading(count === 1 ? t.question : t.questionOf({ number })), [
+    hasRules && paperFields(texts, draft, number, mistakes),
     field({ name: questionField(i), label: t.questionText, value: question, lines: 2 }, mistakes),
     answerRows,
     actions(button(t.addAnswer, `add-answer-${number}`, 'secondary')),
@@ -197,6 +199,7 @@ export function draftFrom(form: Form, before: DraftContent): DraftContent {
     name: form.text('name').replace(/\s+/g, ' '),
     description: form.text('description'),
     questions,
+    paperHeads: paperHeadsFrom(form, questions.length),
     ...quorumFrom(form),
     ...times,
     ...provisionsFrom(form, times),

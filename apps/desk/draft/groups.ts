@@ -6,17 +6,20 @@
 import { join } from 'node:path'
 import * as z from 'zod'
 import { ok, type Refusal, type Result, toHex } from '../../../core/base/index.ts'
-import type { AccompaniedDraft } from '../../../core/ledger/index.ts'
+import { type AccompaniedDraft, isSeriesId } from '../../../core/ledger/index.ts'
 import { type DraftSurroundings, readDraft } from '../../office/drafts/draft-file.ts'
 import { withoutExchange } from '../../office/drafts/exchange-field.ts'
 import { identifiedDrafts, readPollDraft } from '../../office/drafts/poll-file.ts'
 import { orFail } from '../../office/error.ts'
 import { replaceFile } from '../../office/files.ts'
+import { type Origin, planPapers } from '../../office/series/papers-file.ts'
 import { membersOf } from '../elections/members.ts'
 import { ElectionFolder } from '../folder/election.ts'
 import type { DeskFolder } from '../folder/folder.ts'
 import { JsonFile } from '../folder/json-file.ts'
 import type { NetworkCache } from '../network/network-cache.ts'
+import { papersAt } from '../series/combined.ts'
+import { papersFile } from '../series/draft.ts'
 import { keepProofreader, proofreaderOf } from '../trial/record.ts'
 import type { DraftContent } from './content.ts'
 
@@ -53,6 +56,7 @@ export async function publishedPoll(
   network: NetworkCache,
 ): Promise<string | undefined> {
   const { poll } = await groupsFile(folder).read()
+  if (isSeriesId(poll)) return (await papersAt(network, poll)).value?.id
   return poll !== '' && (await membersOf(network, poll)) !== undefined ? poll : undefined
 }
 
@@ -100,11 +104,30 @@ export interface ReadyPoll {
   readonly keep: () => Promise<void>
 }
 
+/** Writes the file of several ballot papers and computes their ids. They share one folder. */
+export async function preparePapers(
+  desk: DeskFolder,
+  folder: ElectionFolder,
+  origin: Origin,
+  surroundings: DraftSurroundings,
+): Promise<ReadyPoll> {
+  const draft = await folder.draft.read()
+  const content = papersFile(draft)
+  const file = join(folder.path, 'papers.json')
+  await replaceFile(file, `${JSON.stringify(content, null, 2)}\n`, 0o600)
+  const { id, drafts } = orFail(planPapers(content, origin, surroundings))
+  const keep = async (): Promise<void> => {
+    await new ElectionFolder(desk, id).draft.change(() => ({ ...draft, uuid: id }))
+    await groupsFile(folder).change((groups) => ({ ...groups, poll: id }))
+  }
+  return { file, drafts, keep }
+}
+
 /** Writes the file of a poll and computes its ids. */
 export async function preparePoll(
   desk: DeskFolder,
   folder: ElectionFolder,
-  origin: { readonly networkId: Uint8Array; readonly administrator: Uint8Array },
+  origin: Origin,
   surroundings: DraftSurroundings,
 ): Promise<ReadyPoll> {
   const draft = await folder.draft.read()

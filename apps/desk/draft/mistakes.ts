@@ -9,6 +9,7 @@ import { readTime } from '../../office/reading/times.ts'
 import { nameKey } from '../../office/voters/names.ts'
 import { partsOf } from '../frame/time-fields.ts'
 import type { Mistakes } from '../page.ts'
+import { mistakesInPapers } from '../series/draft.ts'
 import { type DraftContent, isCounted } from './content.ts'
 import { groupNames } from './groups.ts'
 import { mistakesInProvisions } from './provision-fields.ts'
@@ -45,6 +46,7 @@ export function mistakesOf(draft: DraftContent, now: number, texts: Texts): Mist
     ...mistakes,
     ...mistakesInRules(draft, texts),
     ...mistakeInGroups(draft, texts),
+    ...mistakesInPapers(draft, texts),
     ...mistakesInTimes(draft, now, texts),
     ...mistakesInProvisions(draft, texts),
   }

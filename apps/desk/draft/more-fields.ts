@@ -15,13 +15,20 @@ import { groupNames } from './groups.ts'
  * Draws the field that asks whether there are several groups of voters. A second field, for the groups'
  * names, is hidden until the clerk chooses several groups.
  */
-export function votersFields(texts: Texts, draft: DraftContent, mistakes: Mistakes): Html {
+export function votersFields(
+  texts: Texts,
+  draft: DraftContent,
+  mistakes: Mistakes,
+  hasPapers: boolean,
+): Html {
   const t = texts.draft
   const options = [
     { value: 'one', text: t.oneList },
+    ...(hasPapers ? [{ value: 'papers', text: texts.papers.choice, hint: texts.papers.choiceHint }] : []),
     { value: 'several', text: t.severalGroups, hint: t.severalGroupsHint },
   ]
-  const value = draft.electorates === undefined ? 'one' : 'several'
+  const ofOneList = draft.paperHeads === undefined ? 'one' : 'papers'
+  const value = draft.electorates === undefined ? ofOneList : 'several'
   const names = groupNames(draft).join('\n')
   return stack([
     choices({ name: 'lists', legend: t.whoVotes, value, options }),

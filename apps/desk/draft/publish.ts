@@ -10,7 +10,8 @@ import type { DraftSurroundings } from '../../office/drafts/draft-file.ts'
 import { checkEligible } from '../../office/drafts/eligible.ts'
 import type { ExchangePlan, PlanRefusal } from '../../office/drafts/exchange-plan.ts'
 import { rulesIn } from '../../office/drafts/preview.ts'
-import { foreign, html, listed } from '../../office/html.ts'
+import { foreign, type Html, html, listed } from '../../office/html.ts'
+import { type PlannedPapers, planPapers } from '../../office/series/papers-file.ts'
 import { nameKey } from '../../office/voters/names.ts'
 import { custodySection } from '../elections/custody.ts'
 import { electionPage } from '../elections/election-page.ts'
@@ -35,6 +36,8 @@ import { workReport } from '../frame/working.ts'
 import { isPassphrase } from '../keys/offices.ts'
 import { risksHtml } from '../network/risks.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Visit } from '../page.ts'
+import { papersFile } from '../series/draft.ts'
+import { eachPaperHtml } from '../series/parts.ts'
 import { keepProofreader } from '../trial/record.ts'
 import { viewList } from '../voters/list.ts'
 import { accessFacts, planOf } from './access.ts'
@@ -94,7 +97,7 @@ async function checking(
       sheet([
         heading(foreign(draft.name)),
         draft.description !== '' && paragraph(foreign(draft.description), { class: 'lines' }),
-        questionsHtml(await draftWords(texts), read.value.draft.questions, rulesIn(read.value.draft)),
+        await ballotHtml(texts, read.value),
       ]),
       factsOf(visit, read.value, draft),
       await custodySection(visit, {
@@ -138,6 +141,7 @@ async function checking(
 interface Planned {
   readonly draft: AccompaniedDraft
   readonly plan: ExchangePlan | undefined
+  readonly papers?: PlannedPapers
 }
 
 /**
@@ -162,6 +166,12 @@ function planned(
   surroundings: DraftSurroundings,
   listed: readonly bigint[] | undefined,
 ): Result<Planned, Refusal & Pick<PlanRefusal, 'obstacle'>> {
+  if (content.paperHeads !== undefined) {
+    // The preview shows no ids, so any origin will do.
+    const origin = { networkId: new Uint8Array(), administrator: new Uint8Array() }
+    const papers = planPapers(papersFile(content), origin, surroundings)
+    return papers.ok ? ok({ draft: papers.value.drafts[0]!, plan: undefined, papers: papers.value }) : papers
+  }
   const read = readFirst(content, surroundings)
   if (!read.ok) return read
   const eligible = checkEligible(rulesIn(read.value), [], listed)
@@ -169,6 +179,14 @@ function planned(
   const { now, genesis } = surroundings
   const plan = planOf(content, read.value, { now, parameters: genesis.parameters, listed })
   return plan.ok ? ok({ draft: read.value, plan: plan.value }) : plan
+}
+
+async function ballotHtml(texts: Texts, { draft, papers }: Planned): Promise<Html> {
+  const words = await draftWords(texts)
+  const questionsOf = (one: AccompaniedDraft): Html => questionsHtml(words, one.questions, rulesIn(one))
+  if (papers === undefined) return questionsOf(draft)
+  const contents = papers.drafts.map((one) => [lead(foreign(one.name)), questionsOf(one)])
+  return eachPaperHtml(texts, papers.series, contents)
 }
 
 function factsOf(

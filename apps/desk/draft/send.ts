@@ -10,7 +10,7 @@ import type { ElectionVisit } from '../elections/situation.ts'
 import { signingOptions } from '../keys/offices.ts'
 import type { Visit } from '../page.ts'
 import { codeOf } from '../problem.ts'
-import { preparePoll, type ReadyPoll } from './groups.ts'
+import { preparePapers, preparePoll, type ReadyPoll } from './groups.ts'
 import { surroundingsOf } from './surroundings.ts'
 
 /**
@@ -68,8 +68,10 @@ export async function sendDraft(visit: Visit, election: ElectionVisit, prompter:
 }
 
 async function pollOf(visit: Visit, { folder, situation }: ElectionVisit): Promise<ReadyPoll | undefined> {
-  if ((await folder.draft.read()).electorates === undefined) return undefined
+  const { electorates, paperHeads } = await folder.draft.read()
+  if (electorates === undefined && paperHeads === undefined) return undefined
   const { trust } = visit.network!
   const origin = { networkId: trust.networkId, administrator: situation.administrator! }
-  return preparePoll(visit.folder, folder, origin, await surroundingsOf(visit))
+  const prepare = paperHeads === undefined ? preparePoll : preparePapers
+  return prepare(visit.folder, folder, origin, await surroundingsOf(visit))
 }

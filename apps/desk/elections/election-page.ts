@@ -6,6 +6,7 @@ import type { Form } from '../forms.ts'
 import { linkButton, paragraph } from '../frame/components.ts'
 import { workingScreen } from '../frame/working.ts'
 import { type Answer, linkTo, type Page, type Screen, type Visit } from '../page.ts'
+import { detourOf } from '../series/routes.ts'
 import { type ElectionVisit, visitElection } from './situation.ts'
 
 /** Handles a form. If the handler returns undefined, the browser loads the page again. */
@@ -37,14 +38,14 @@ export function electionPage(page: ElectionPage): Page {
   const show: Page['show'] = async (visit) => {
     const uuid = visit.query.election ?? ''
     const working = waitsFor.map((one) => workingScreen(visit, linkTo(one, { election: uuid })))
-    return working.find(Boolean) ?? withElection(visit, uuid, (election) => page.show(visit, election))
+    return working.find(Boolean) ?? withElection(visit, uuid, path, (election) => page.show(visit, election))
   }
   const take: Page['take'] = async (visit, sent) => {
     const uuid = sent.text('election')
     const does = sent.text('does')
     const action = Object.hasOwn(actions, does) ? actions[does] : page.take
     if (readsAnew) visit.network?.forget(uuid)
-    return withElection(visit, uuid, async (election) => {
+    return withElection(visit, uuid, path, async (election) => {
       const answer = await action?.(visit, election, sent)
       return answer ?? { goTo: linkTo(path, { election: uuid }) }
     })
@@ -60,11 +61,12 @@ export function electionPage(page: ElectionPage): Page {
 async function withElection(
   visit: Visit,
   uuid: string,
+  path: string,
   answerOf: (election: ElectionVisit) => Answer | Promise<Answer>,
 ): Promise<Answer> {
   const election = await visitElection(visit, uuid)
   if (election === undefined) return unknownElection(visit)
-  const answer = await answerOf(election)
+  const answer = detourOf(visit, election, path) ?? (await answerOf(election))
   if (!('body' in answer) || answer.isWaiting || answer.back !== undefined) return answer
   return { ...answer, back: [linkTo('election', { election: uuid }), visit.texts.draft.toTasks] }
 }

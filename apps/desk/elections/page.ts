@@ -2,7 +2,7 @@
 
 import { fromHex } from '../../../core/base/index.ts'
 import { checkedExchangesAmong } from '../../../core/election/internal.ts'
-import { type ElectionSummary, pollIdIn } from '../../../core/ledger/index.ts'
+import { type ElectionSummary, isSeriesId, pollIdIn } from '../../../core/ledger/index.ts'
 import { foreign, type Html, html } from '../../office/html.ts'
 import { foundersOf, nameOf } from '../../office/names.ts'
 import { publishedPoll } from '../draft/groups.ts'
@@ -26,6 +26,7 @@ import {
 import type { Listed, NetworkCache } from '../network/network-cache.ts'
 import { linkTo, type Page, type Visit } from '../page.ts'
 import { dueLists } from '../polling/attendance-file.ts'
+import { withPapersJoined } from '../series/entries.ts'
 import { membersAmong } from './members.ts'
 import { type Entry, entriesOf, phaseText } from './poll.ts'
 
@@ -38,7 +39,10 @@ export const electionsPage: Page = {
     const published = await withoutExchanges(network!, reading.value ?? [])
     const known = new Set(published.map(({ uuid }) => uuid))
     const local = (await electionsIn(folder)).filter((uuid) => !known.has(uuid))
-    const entries = entriesOf(published, await membersAmong(network!, published))
+    const entries = await withPapersJoined(
+      network!,
+      entriesOf(published, await membersAmong(network!, published)),
+    )
     const drafts = await Promise.all(local.map((uuid) => draftRow(visit, uuid)))
     const authors = await authorsOf(network!, published)
     const rowsIn = (phases: readonly ElectionSummary['phase'][]): readonly Html[] =>
@@ -103,7 +107,7 @@ async function draftRow({ texts, folder, network }: Visit, uuid: string): Promis
   const election = new ElectionFolder(folder, uuid)
   // A registrar's desk can have files for an election that was drafted elsewhere. Such an election gets no
   // row here. Nor does a group's election, because it appears under its poll.
-  if (pollIdIn(uuid) !== undefined || !(await election.hasDraft())) return undefined
+  if (pollIdIn(uuid) !== undefined || isSeriesId(uuid) || !(await election.hasDraft())) return undefined
   if ((await publishedPoll(election, network!)) !== undefined) return undefined
   const { name } = await election.draft.read()
   return rowOf(uuid, name || texts.elections.unnamed, texts.elections.isDraft)

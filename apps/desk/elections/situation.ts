@@ -11,8 +11,9 @@ import { readText } from '../../office/files.ts'
 import type { Html } from '../../office/html.ts'
 import { LETTERS_IN_FILE_MAX, ROLL_BYTES_MAX } from '../../office/limits.ts'
 import { foundersOf, nameOf } from '../../office/names.ts'
+import type { CertifiedPapers } from '../../office/series/papers.ts'
 import { formHash } from '../../office/voters/roll-forms.ts'
-import { isPutAway } from '../afterwards/journal.ts'
+import { isPutAway, placesLeft } from '../afterwards/journal.ts'
 import { accessOf } from '../draft/content.ts'
 import { publishedPoll, sentGroups } from '../draft/groups.ts'
 import { mistakesOf } from '../draft/mistakes.ts'
@@ -26,6 +27,8 @@ import type { Reading } from '../network/network-cache.ts'
 import type { Visit } from '../page.ts'
 import { attendanceUntil } from '../polling/attendance-file.ts'
 import { paperFileOf, waitingIn } from '../polling/paper-file.ts'
+import { combine, papersAt } from '../series/combined.ts'
+import { eachPaperHtml } from '../series/parts.ts'
 import type { DeskFiles, Situation } from '../tasks/index.ts'
 import { isTried } from '../trial/record.ts'
 import { settleCodes } from '../voters/code-sets.ts'
@@ -42,6 +45,8 @@ export interface ElectionVisit {
   readonly situation: Situation
   /** The id of the poll, if this draft has several groups and was published as a poll. */
   readonly poll?: string | undefined
+  /** The ballot papers, if `uuid` is the id of their series. `reading` then stands for all of them. */
+  readonly papers?: CertifiedPapers | undefined
   /** The election's name; empty if the draft has none yet. */
   readonly name: string
   /**
@@ -56,8 +61,9 @@ export async function visitElection(visit: Visit, uuid: string): Promise<Electio
   if (!isUuid(uuid)) return undefined
   const { network, now } = visit
   const folder = new ElectionFolder(visit.folder, uuid)
+  const { value: papers, ...state } = await papersAt(network!, uuid)
   const [read, offices, held, hasDraft] = await Promise.all([
-    network!.election(uuid),
+    papers ? { ...state, value: await combine(folder, papers) } : network!.election(uuid),
     network!.offices(),
     heldOffices(visit.folder),
     folder.hasDraft(),
@@ -72,7 +78,7 @@ export async function visitElection(visit: Visit, uuid: string): Promise<Electio
   const reading = unlessTaken(read, journal)
   const draft = await folder.draft.read()
   const roll = await folder.roll()
-  const exchanges = reading.value && (await network!.exchanges(reading.value)).value
+  const exchanges = papers ? [] : reading.value && (await network!.exchanges(reading.value)).value
   const paper = await paperFileOf(folder).read()
   const counted = await countedIn(folder)
   const keyOf = (office: string): Uint8Array | undefined =>
@@ -80,7 +86,7 @@ export async function visitElection(visit: Visit, uuid: string): Promise<Electio
   const files: DeskFiles = {
     hasDraft,
     isDraftComplete: hasDraft && Object.keys(mistakesOf(draft, now, visit.texts)).length === 0,
-    isForGroups: draft.electorates !== undefined,
+    isForGroups: (draft.electorates ?? draft.paperHeads) !== undefined,
     logsIn: accessOf(draft) !== 'letters' || counted !== undefined,
     exchangesWithVoters: counted && exchangesWithVoters(counted),
     isTried: await isTried(folder, draft),
@@ -90,7 +96,7 @@ export async function visitElection(visit: Visit, uuid: string): Promise<Electio
     isPrinted:
       journal.voters !== undefined &&
       journal.printed.length >= Math.ceil(journal.voters.voters / LETTERS_IN_FILE_MAX),
-    isPutAway: await isPutAway(folder),
+    isPutAway: papers ? (await placesLeft(folder)).length === 0 : await isPutAway(folder),
     paper: {
       waiting: waitingIn(paper).length,
       sent: paper.sent.length,
@@ -101,6 +107,7 @@ export async function visitElection(visit: Visit, uuid: string): Promise<Electio
   const situation: Situation = {
     now,
     election: reading.value,
+    papers: papers?.papers,
     files,
     exchanges: exchanges?.map(({ read }) => read) ?? [],
     administrator: keyOf('administrator'),
@@ -109,7 +116,9 @@ export async function visitElection(visit: Visit, uuid: string): Promise<Electio
   }
   const administratorOf = ({ record }: CertifiedElection): string =>
     nameOf(offices.value ?? foundersOf(network!.trust), 'administrator', record.administrator)
-  const poll = draft.electorates && (await publishedPoll(folder, network!))
+  const termsOf = async (one: CertifiedElection): Promise<Html> =>
+    termsSection(await draftWords(visit.texts), one.record, administratorOf(one), draft.timeZone)
+  const poll = (draft.electorates ?? draft.paperHeads) && (await publishedPoll(folder, network!))
   return {
     uuid,
     folder,
@@ -117,15 +126,13 @@ export async function visitElection(visit: Visit, uuid: string): Promise<Electio
     reading,
     situation,
     poll,
+    papers,
     custody:
       reading.value &&
       stack([
-        termsSection(
-          await draftWords(visit.texts),
-          reading.value.record,
-          administratorOf(reading.value),
-          draft.timeZone,
-        ),
+        papers
+          ? eachPaperHtml(visit.texts, papers.series, await Promise.all(papers.papers.map(termsOf)))
+          : await termsOf(reading.value),
         await custodySection(visit, reading.value),
       ]),
     name: reading.value?.record.draft.name ?? draft.name,

@@ -21,13 +21,15 @@ import {
 import { button, form, hidden, readyText } from '../frame/fields.ts'
 import { linkTo, type Page, type Screen, type Visit } from '../page.ts'
 import { problemHtml } from '../problem.ts'
+import { paperLinks, seriesOfPaper } from '../series/parts.ts'
+import { TASKS_OF_PAPER } from '../series/routes.ts'
 import { mayLogIn } from '../tasks/enrolment.ts'
 import { type DeskFiles, type Task, type TaskId, tasksOf } from '../tasks/index.ts'
 import { filesHtml } from '../voters/files.ts'
 import { outdatedListHtml } from '../voters/outdated-list.ts'
 import { unknownElection } from './election-page.ts'
 import { newId } from './new.ts'
-import { pollScreen } from './poll.ts'
+import { phaseText, pollScreen } from './poll.ts'
 import { type ElectionVisit, takenId, visitElection } from './situation.ts'
 
 export const tasksPage: Page = {
@@ -80,7 +82,8 @@ function screenOf(visit: Visit, election: ElectionVisit): Screen {
   const back = ['elections', t.title] as const
   if (record?.phase === 'abandoned')
     return { title, back, body: abandoned(visit, uuid, situation.files, record.reason) }
-  const tasks = tasksOf(situation)
+  const series = seriesOfPaper(record)
+  const tasks = tasksOf(situation).filter(({ id }) => series === undefined || TASKS_OF_PAPER.includes(id))
   const next = tasks.find(({ state, isOptional }) => state === 'todo' && isOptional !== true)
   const to = linkTo('enrolment', { election: uuid })
   const evidence = link(to, texts.enrolment.bringTitle)
@@ -102,6 +105,7 @@ function screenOf(visit: Visit, election: ElectionVisit): Screen {
           reading.readAt ? t.asOf({ time: formatOf(texts).recentTime(reading.readAt, now) }) : t.ownFiles,
         ),
       outdatedListHtml(texts, election),
+      series !== undefined && paragraph(link(linkTo('election', { election: series }), texts.papers.toAll)),
       next === undefined
         ? paragraph(t.nothing)
         : paragraph(
@@ -109,6 +113,8 @@ function screenOf(visit: Visit, election: ElectionVisit): Screen {
           ),
       mayLogIn(situation) && paragraph(html`${texts.enrolment.ifLogIn} ${evidence}`),
       parts,
+      election.papers &&
+        paperLinks(texts, election.papers, 'election', (one) => phaseText(texts, { ...one, ...one.draft })),
     ],
   }
 }

@@ -116,7 +116,9 @@ export class NetworkCache {
 
   /** Marks the cached answers about an election as outdated, so that the next read asks the network. */
   forget(uuid: string): void {
-    for (const key of ['elections', `election ${uuid}`, `exchanges ${uuid}`]) {
+    // The uuids of a series' members begin with its id.
+    const records = [...this.#entries.keys()].filter((key) => key.startsWith(`election ${uuid}`))
+    for (const key of ['elections', ...records, `exchanges ${uuid}`]) {
       const { value, readAt } = this.#entries.get(key) ?? {}
       if (readAt !== undefined) this.#entries.set(key, { value, readAt, isOutdated: true })
     }

@@ -14,6 +14,7 @@ import { actions, heading, list, panel, paragraph, stack } from '../frame/compon
 import { button, electionForm } from '../frame/fields.ts'
 import { workReport } from '../frame/working.ts'
 import { linkTo, type Visit } from '../page.ts'
+import { boxesOf } from '../series/people.ts'
 import { nameHtml, uncheckedAmong } from './checked.ts'
 import { type PaperFile, paperFileOf, waitingIn } from './paper-file.ts'
 import { paperPeopleOf } from './people.ts'
@@ -24,17 +25,24 @@ import type { KnownVoter } from './search.ts'
  * Asks the network, because other registrars also strike voters off.
  */
 async function lateIn(
-  { network, work }: Visit,
+  visit: Visit,
+  election: ElectionVisit,
   file: PaperFile,
   record: ElectionRecord,
 ): Promise<readonly KnownVoter[]> {
   const waiting = waitingIn(file)
   const doubtful = undecidedStrikes(record) > 0 ? [...waiting, ...file.sent] : waiting
   if (doubtful.length === 0 || (record.paper ?? record.tickets) === undefined) return doubtful
-  const struck = await withNetwork(network!.options, work.prompter, ({ client }) =>
-    struckKeys(client, record.draft.uuid),
+  const boxes = await boxesOf(visit, election)
+  const struck = await withNetwork(visit.network!.options, visit.work.prompter, ({ client }) =>
+    Promise.all(boxes.map(({ uuid }) => struckKeys(client, uuid))),
   )
-  return doubtful.filter((voter) => !isAmong(struck, voter))
+  return doubtful.filter((voter) =>
+    boxes.some(({ credentialOf }, i) => {
+      const credential = credentialOf(voter.credential)
+      return credential !== undefined && !isAmong(struck[i]!, { ...voter, credential })
+    }),
+  )
 }
 
 /**
@@ -62,7 +70,7 @@ export async function lateHtml(
   const t = visit.texts.paper
   const { waiting, sent, twice } = file
   const top = stack([heading(t.lateTitle), workReport(visit, linkTo('paper', { election: uuid }))])
-  const late = await lateIn(visit, file, record).catch((error: unknown) => {
+  const late = await lateIn(visit, election, file, record).catch((error: unknown) => {
     if (!(error instanceof OfficeError)) throw error
     return undefined
   })
@@ -92,18 +100,24 @@ export async function lateHtml(
 /** Finds the voters who have voted both on paper and electronically, and saves them in `paper.json`. */
 export async function lookForTwice(
   visit: Visit,
-  { uuid, folder }: ElectionVisit,
+  election: ElectionVisit,
   record: ElectionRecord,
 ): Promise<void> {
+  const { uuid, folder } = election
   const paper = paperFileOf(folder)
   await visit.work.begin(linkTo('paper', { election: uuid }), async (prompter) => {
-    const late = await lateIn(visit, await paper.read(), record)
-    const voters = late.map(({ name, credential, isTicket }) => ({
-      name,
-      credential: fromHex(credential)!,
-      isTicket,
-    }))
-    const found = new Set(await votedTwice(uuid, voters, visit.network!.options, prompter))
-    await paper.change((before) => ({ ...before, twice: late.filter((_, i) => found.has(voters[i]!)) }))
+    const late = await lateIn(visit, election, await paper.read(), record)
+    const twice = new Set<KnownVoter>()
+    for (const box of await boxesOf(visit, election)) {
+      const own = late.filter(({ credential }) => box.credentialOf(credential) !== undefined)
+      const voters = own.map(({ name, credential, isTicket }) => ({
+        name,
+        credential: fromHex(box.credentialOf(credential)!)!,
+        isTicket,
+      }))
+      const found = new Set(await votedTwice(box.uuid, voters, visit.network!.options, prompter))
+      for (const [i, voter] of own.entries()) if (found.has(voters[i]!)) twice.add(voter)
+    }
+    await paper.change((before) => ({ ...before, twice: [...twice] }))
   })
 }

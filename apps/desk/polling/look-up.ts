@@ -25,6 +25,7 @@ import {
 } from '../frame/components.ts'
 import { button, electionForm, field } from '../frame/fields.ts'
 import { linkTo, type Mistakes, type Visit } from '../page.ts'
+import { type BallotBox, boxesOf } from '../series/people.ts'
 import { caseOf } from './case.ts'
 import { paperFileOf } from './paper-file.ts'
 import { type DeskElectorate, peopleOf } from './people.ts'
@@ -124,11 +125,24 @@ export function voterButton({ name, about, credential }: KnownVoter): Html {
 }
 
 async function standingHtml(visit: Visit, election: ElectionVisit, voter: KnownVoter): Promise<Html> {
+  const parts = [subheading(withDetail(foreign(voter.name), foreign(voter.about)))]
+  for (const box of await boxesOf(visit, election))
+    if (box.credentialOf(voter.credential) !== undefined)
+      parts.push(await standingIn(box, visit, election, voter))
+  return stack(parts)
+}
+
+async function standingIn(
+  box: BallotBox,
+  visit: Visit,
+  election: ElectionVisit,
+  voter: KnownVoter,
+): Promise<Html> {
   const { texts, network } = visit
   const { uuid, folder } = election
   const t = texts.voting
-  const reading = await network!.voter(uuid, fromHex(voter.credential)!)
-  const top = subheading(withDetail(foreign(voter.name), foreign(voter.about)))
+  const reading = await network!.voter(box.uuid, fromHex(box.credentialOf(voter.credential)!)!)
+  const top = box.paper !== undefined && subheading(foreign(box.paper))
   // Do not fall back to a cached answer, because the voter may have voted since.
   if (reading.value === undefined || reading.problem !== undefined)
     return stack([top, panel(texts.errors['no-peer'])])

@@ -181,6 +181,8 @@ async function kindOf(
   { uuid, situation }: ElectionVisit,
   credential: Uint8Array,
 ): Promise<Kind | undefined> {
+  // For several ballot papers, only a register knows the voters.
+  if (situation.papers !== undefined) return 'unknown'
   const held = heldExchanges(situation).filter(({ record }) => record.phase === 'tallied')
   for (const place of [...held.map(({ record }) => record.draft.uuid), uuid]) {
     const { value } = await network.voter(place, credential)

@@ -120,7 +120,7 @@ async function screenOf(visit: Visit, election: ElectionVisit, outcome: Outcome 
             bringHtml(visit, uuid, mistakes),
           ],
       (people === undefined || record.draft.registrars.length > 1) && takeOverHtml(visit, uuid, mistakes),
-      paperCodesLink(visit, uuid),
+      election.papers === undefined && paperCodesLink(visit, uuid),
       waitingHtml(visit, uuid, file, people),
       sourcesHtml(visit, uuid, file),
       othersHtml(visit, election, record, file),

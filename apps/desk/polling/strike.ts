@@ -18,6 +18,7 @@ import { button, choices, electionForm, hidden, passphraseField } from '../frame
 import { workReport } from '../frame/working.ts'
 import { isPassphrase, signingOptions } from '../keys/offices.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Visit } from '../page.ts'
+import { strikeAtDesk } from '../series/people.ts'
 import { nameHtml, uncheckedAmong } from './checked.ts'
 import { digestOf, paperFileOf, struckOff, waitingIn } from './paper-file.ts'
 import { paperPeopleOf } from './people.ts'
@@ -122,7 +123,9 @@ async function take(visit: Visit, election: ElectionVisit, sent: Form): Promise<
     place,
     async (prompter) => {
       try {
-        const { struck } = await strikePaperVoters(uuid, voters, paper.path, options, prompter)
+        const struck = election.papers
+          ? await strikeAtDesk(visit, election, voters, prompter)
+          : (await strikePaperVoters(uuid, voters, paper.path, options, prompter)).struck
         const leftOut = new Set(struck?.leftOut.map(({ credential }) => toHex(credential)))
         const done = waiting.filter(({ credential }) => !leftOut.has(credential))
         await paper.change((before) => struckOff(before, done))

@@ -12,6 +12,7 @@ import { readyText } from '../frame/fields.ts'
 import { textLanguageForm } from '../frame/language.ts'
 import { votersTexts } from '../languages.ts'
 import { linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
+import { paperLinks, seriesOfPaper } from '../series/parts.ts'
 import { CLOSED, isRegistrar } from '../tasks/task.ts'
 import { helpHtml, takeHelp } from './look-up.ts'
 import { registerOf } from './people.ts'
@@ -45,8 +46,10 @@ async function screenOf(
     body: [
       reading.problem &&
         panel(texts.elections.asOf({ time: formatOf(texts).recentTime(reading.readAt!, now) })),
-      await turnoutHtml(visit, election, value),
-      !isOver && (await helpHtml(visit, election, help)),
+      election.papers
+        ? paperLinks(texts, election.papers, 'voting', (one) => turnoutText(texts, turnoutOf(one)))
+        : await turnoutHtml(visit, election, value),
+      !isOver && seriesOfPaper(value.record) === undefined && (await helpHtml(visit, election, help)),
       (mayList || situation.files.attendance !== undefined) &&
         paragraph(link(linkTo('attendance', { election: uuid }), texts.attendance.title)),
     ],

@@ -8,7 +8,15 @@ import * as z from 'zod'
 import { type CertifiedElection, readSeries } from '../../../client/index.ts'
 import { concatAll, equalBytes, fromHex, present, toHex } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
-import { closingOf, type ElectionRecord, isSeriesId, memberUuid, type Phase, seriesIdIn, undecidedStrikes } from '../../../core/ledger/index.ts'
+import {
+  closingOf,
+  type ElectionRecord,
+  isSeriesId,
+  memberUuid,
+  type Phase,
+  seriesIdIn,
+  undecidedStrikes,
+} from '../../../core/ledger/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { type CertifiedPapers, papersIn } from '../../office/series/papers.ts'
 import type { ElectionFolder } from '../folder/election.ts'
@@ -42,23 +50,44 @@ function rollSetsFile({ path }: ElectionFolder): JsonFile<{ readonly sets: RollS
 }
 
 /** Records which rolls belong together. Throws if the roll of all voters already belongs to other rolls. */
-export async function noteRolls(folder: ElectionFolder, all: Uint8Array, papers: ReadonlyMap<string, Uint8Array>): Promise<void> {
+export async function noteRolls(
+  folder: ElectionFolder,
+  all: Uint8Array,
+  papers: ReadonlyMap<string, Uint8Array>,
+): Promise<void> {
   const hashes = [...papers].map(([uuid, hash]) => [uuid, toHex(hash)] as const)
   await rollSetsFile(folder).change((before) => {
     const set = before.sets[toHex(all)] ?? Object.fromEntries(hashes)
     if (hashes.some(([uuid, hash]) => set[uuid] !== hash))
-      throw new OfficeError('register-unfit', 'this desk knows the same codes with other rolls; ask for new codes')
+      throw new OfficeError(
+        'register-unfit',
+        'this desk knows the same codes with other rolls; ask for new codes',
+      )
     return { ...before, sets: { ...before.sets, [toHex(all)]: set } }
   })
 }
 
-const PHASES: readonly Phase[] = ['draft', 'frozen', 'open', 'sorting', 'decrypting', 'tallied', 'abandoned']
+/** The phases in the order in which a paper reaches them. */
+export const PHASES: readonly Phase[] = [
+  'draft',
+  'frozen',
+  'open',
+  'sorting',
+  'decrypting',
+  'tallied',
+  'abandoned',
+]
 
 /** Returns the one election that stands for all papers. It has no result, and its counts are one paper's. */
-export async function combine(folder: ElectionFolder, { id, series, papers }: CertifiedPapers): Promise<CertifiedElection> {
+export async function combine(
+  folder: ElectionFolder,
+  { id, series, papers }: CertifiedPapers,
+): Promise<CertifiedElection> {
   const rank = ({ record, ceremony }: CertifiedElection): number =>
     2 * PHASES.indexOf(record.phase) + Number(ceremony.step === 'done')
-  const slowest = papers.toSorted((a, b) => rank(a) - rank(b) || closingOf(b.record) - closingOf(a.record))[0]!
+  const slowest = papers.toSorted(
+    (a, b) => rank(a) - rank(b) || closingOf(b.record) - closingOf(a.record),
+  )[0]!
   const records = papers.map(({ record }) => record)
   const live = records.filter(({ phase }) => phase !== 'abandoned')
   const [struck] = live.filter(({ paper }) => paper).sort((a, b) => undecidedStrikes(b) - undecidedStrikes(a))
@@ -76,7 +105,10 @@ export async function combine(folder: ElectionFolder, { id, series, papers }: Ce
 
 type PaperRoll = Pick<ElectionRecord['rolls'][number], 'hash' | 'signers'> | undefined
 
-function combineRolls(records: readonly ElectionRecord[], sets: RollSets): Pick<ElectionRecord, 'roll' | 'rolls'> {
+function combineRolls(
+  records: readonly ElectionRecord[],
+  sets: RollSets,
+): Pick<ElectionRecord, 'roll' | 'rolls'> {
   const joined = (rolls: readonly PaperRoll[]): NonNullable<PaperRoll> => {
     const fits = (set: RollSets[string]): boolean =>
       rolls.every((roll, i) => roll === undefined || set[records[i]!.draft.uuid] === toHex(roll.hash))

@@ -13,24 +13,35 @@ import { field } from '../frame/fields.ts'
 import type { Mistakes } from '../page.ts'
 
 /** Draws the fields with which question `number` begins a paper. They are hidden for a single paper. */
-export function paperFields({ papers: t }: Texts, { paperHeads }: DraftContent, number: number, mistakes: Mistakes): Html {
+export function paperFields(
+  { papers: t }: Texts,
+  { paperHeads }: DraftContent,
+  number: number,
+  mistakes: Mistakes,
+): Html {
   const { name = '', column = '', values = [] } = paperHeads?.[number - 1] ?? {}
   const hint = number === 1 ? {} : { hint: t.nameHint }
   return block({ class: 'paper-head' }, [
     field({ name: `paper-${number}`, label: t.name, ...hint, value: name }, mistakes),
     field({ name: `column-${number}`, label: t.column, hint: t.columnHint, value: column }, mistakes),
-    field({ name: `values-${number}`, label: t.values, hint: t.valuesHint, value: values.join('\n'), lines: 2 }, mistakes),
+    field(
+      { name: `values-${number}`, label: t.values, hint: t.valuesHint, value: values.join('\n'), lines: 2 },
+      mistakes,
+    ),
   ])
 }
 
 /** Reads these fields for the `count` questions that the draft has after the pressed button. */
 export function paperHeadsFrom(form: Form, count: number): DraftContent['paperHeads'] {
   if (form.text('lists') !== 'papers') return undefined
-  const heads = Array.from({ length: count + 1 }, (_, i): PaperHead => ({
-    name: form.text(`paper-${i + 1}`),
-    column: form.text(`column-${i + 1}`),
-    values: linesOf(form.text(`values-${i + 1}`)),
-  }))
+  const heads = Array.from(
+    { length: count + 1 },
+    (_, i): PaperHead => ({
+      name: form.text(`paper-${i + 1}`),
+      column: form.text(`column-${i + 1}`),
+      values: linesOf(form.text(`values-${i + 1}`)),
+    }),
+  )
   const removed = heads.findIndex((_, i) => form.text('does') === `remove-question-${i + 1}`)
   if (removed < 0) return heads.slice(0, count)
   // If the paper has a further question, that question begins the paper now.
@@ -58,7 +69,11 @@ export function papersFile({ uuid, questions, paperHeads = [], ...common }: Draf
   const starts = paperHeads.flatMap(({ name }, i) => (name === '' && i > 0 ? [] : [i]))
   const papers = starts.map((start, i) => {
     const { name, column, values } = paperHeads[start]!
-    return { name, ...(column !== '' && { for: { [column]: values } }), questions: questions.slice(start, starts[i + 1]) }
+    return {
+      name,
+      ...(column !== '' && { for: { [column]: values } }),
+      questions: questions.slice(start, starts[i + 1]),
+    }
   })
   return { ...common, nonce: uuid, papers }
 }

@@ -32,9 +32,17 @@ export function eachPaperHtml(texts: Texts, series: PaperSeries, contents: reado
 }
 
 /** Shows how many voters of a list get each paper, and what is wrong or doubtful about that. */
-export function allotmentHtml(texts: Texts, series: PaperSeries, { places, faults, doubts }: Allotment): Html {
+export function allotmentHtml(
+  texts: Texts,
+  series: PaperSeries,
+  { places, faults, doubts }: Allotment,
+): Html {
   const t = texts.papers
-  const rows = places.map((own, i) => [foreign(series.papers[i]!), audienceHtml(texts, series, i), own.length])
+  const rows = places.map((own, i) => [
+    foreign(series.papers[i]!),
+    audienceHtml(texts, series, i),
+    own.length,
+  ])
   return stack([
     rows.length > 0 && table({ caption: t.title, columns: [t.name, t.audience, texts.voters.count], rows }),
     [...faults, ...doubts].map((message) => panel(textOf(message, texts.tag))),
@@ -42,7 +50,12 @@ export function allotmentHtml(texts: Texts, series: PaperSeries, { places, fault
 }
 
 /** Links to the page `path` of each paper. */
-export function paperLinks(texts: Texts, { papers }: CertifiedPapers, path: string, about: (record: ElectionRecord) => Part): Html {
+export function paperLinks(
+  texts: Texts,
+  { papers }: CertifiedPapers,
+  path: string,
+  about: (record: ElectionRecord) => Part,
+): Html {
   const rows = papers.map(({ record }) =>
     rowLink(linkTo(path, { election: record.draft.uuid }), foreign(record.draft.name), about(record)),
   )

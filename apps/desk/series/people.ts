@@ -23,9 +23,14 @@ export async function papersRegisters(visit: Visit, election: ElectionVisit): Pr
   for (const read of election.papers!.papers) {
     const { draft, roll, phase } = read.record
     if (phase === 'abandoned' || roll === undefined) continue
-    const ofMember = isOwn ? join(folder.credentials, draft.uuid, 'register.csv') : keptPath(folder, roll.hash)
+    const ofMember = isOwn
+      ? join(folder.credentials, draft.uuid, 'register.csv')
+      : keptPath(folder, roll.hash)
     const isCopy = seriesIdIn(draft.uuid) === undefined
-    papers.push({ read, register: isCopy ? await requireRegister((await visitElection(visit, draft.uuid))!) : ofMember })
+    papers.push({
+      read,
+      register: isCopy ? await requireRegister((await visitElection(visit, draft.uuid))!) : ofMember,
+    })
   }
   return { all, papers }
 }
@@ -33,7 +38,10 @@ export async function papersRegisters(visit: Visit, election: ElectionVisit): Pr
 async function requireRegister(election: ElectionVisit): Promise<string> {
   const register = (await registerOf(election)) ?? (await keptRegister(election))
   if (register !== undefined) return register
-  throw new OfficeError('file-not-found', `this desk has no register of "${election.name}"; use a desk that has signed its roll`)
+  throw new OfficeError(
+    'file-not-found',
+    `this desk has no register of "${election.name}"; use a desk that has signed its roll`,
+  )
 }
 
 /** An election in which voters cast ballots. */
@@ -47,7 +55,8 @@ export interface BallotBox {
 
 /** Returns a box for each ballot paper, or the only box of an ordinary election. */
 export async function boxesOf(visit: Visit, election: ElectionVisit): Promise<readonly BallotBox[]> {
-  if (election.papers === undefined) return [{ uuid: election.uuid, credentialOf: (registered) => registered }]
+  if (election.papers === undefined)
+    return [{ uuid: election.uuid, credentialOf: (registered) => registered }]
   return (await peopleOnPapers(await papersRegisters(visit, election))).map(({ read, credentials }) => ({
     uuid: read.record.draft.uuid,
     paper: read.record.draft.name,
@@ -59,7 +68,12 @@ export async function boxesOf(visit: Visit, election: ElectionVisit): Promise<re
 }
 
 /** Strikes voters off all their papers. */
-export async function strikeAtDesk(visit: Visit, election: ElectionVisit, voters: readonly PaperVoter[], prompter: Prompter): Promise<undefined> {
+export async function strikeAtDesk(
+  visit: Visit,
+  election: ElectionVisit,
+  voters: readonly PaperVoter[],
+  prompter: Prompter,
+): Promise<undefined> {
   const registers = await papersRegisters(visit, election)
   // The desk uses only registers that it has made or kept, and a kept one has another fingerprint.
   const options = { ...signingOptions(visit, 'registrar'), despiteRegister: true }

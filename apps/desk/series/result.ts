@@ -39,20 +39,27 @@ async function show(visit: Visit, { uuid, papers, journal }: ElectionVisit): Pro
 }
 
 /** Returns a paper's part of the page, and its part of the announcement in the voters' language `own`. */
-async function resultOf({ texts, folder }: Visit, own: Texts, record: ElectionRecord): Promise<{ readonly content: Content; readonly notice: string }> {
+async function resultOf(
+  { texts, folder }: Visit,
+  own: Texts,
+  record: ElectionRecord,
+): Promise<{ readonly content: Content; readonly notice: string }> {
   const t = texts.afterwards.result
   const { uuid, name } = record.draft
   const to = (path: string): string => linkTo(path, { election: uuid })
   if (record.result === undefined) {
     const why = (words: Texts): string =>
-      record.phase === 'abandoned' ? phaseText(words, { ...record, ...record.draft }) : words.afterwards.result.notYet
+      record.phase === 'abandoned'
+        ? phaseText(words, { ...record, ...record.draft })
+        : words.afterwards.result.notYet
     return { content: panel(link(to('election'), why(texts))), notice: oneLine(`${name}: ${why(own)}`) }
   }
   const figures = await checkedFigures(new ElectionFolder(folder, uuid), record)
   const [page] = (await folder.settings.read()).page
   return {
     content: [
-      lacksPaperTotals(figures) && panel(withLink(t.paperMissing, to('totals'), texts.elections.tasks.totals)),
+      lacksPaperTotals(figures) &&
+        panel(withLink(t.paperMissing, to('totals'), texts.elections.tasks.totals)),
       await resultHtml(texts, figures),
       paragraph(link(to('result'), t.recount)),
     ],

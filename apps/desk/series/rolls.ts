@@ -15,7 +15,11 @@ import { keepRegister } from '../voters/kept-register.ts'
 import { noteRolls } from './combined.ts'
 
 /** Publishes and signs the rolls of the codes that are in use at this desk. */
-export async function publishPapers(visit: Visit, { uuid: id, folder, papers }: ElectionVisit, prompter: Prompter): Promise<void> {
+export async function publishPapers(
+  visit: Visit,
+  { uuid: id, folder, papers }: ElectionVisit,
+  prompter: Prompter,
+): Promise<void> {
   const hashIn = async (directory: string): Promise<Uint8Array> =>
     (await readRoll(join(folder.credentials, directory, 'roll.json'))).hash
   const hashes = new Map<string, Uint8Array>()
@@ -26,15 +30,28 @@ export async function publishPapers(visit: Visit, { uuid: id, folder, papers }: 
 }
 
 /** Compares another registrar's `registers.zip` with this desk's list, keeps its registers, and signs. */
-export async function cosignPapers(visit: Visit, { uuid: id, folder, journal }: ElectionVisit, packed: Uint8Array, prompter: Prompter): Promise<void> {
+export async function cosignPapers(
+  visit: Visit,
+  { uuid: id, folder, journal }: ElectionVisit,
+  packed: Uint8Array,
+  prompter: Prompter,
+): Promise<void> {
   const list = journal.voters!
   const offered = join(folder.path, 'register-offered.zip')
   const keep = async ({ all, papers }: PaperRolls): Promise<void> => {
-    await noteRolls(folder, all.roll.hash, new Map(papers.map((one) => [one.record.draft.uuid, one.roll.hash])))
+    await noteRolls(
+      folder,
+      all.roll.hash,
+      new Map(papers.map((one) => [one.record.draft.uuid, one.roll.hash])),
+    )
     for (const { roll, people } of [...papers, all]) await keepRegister(folder, roll.hash, people)
     await noteComparedList(folder, all.roll.hash, list, false)
   }
-  const options = { ...signingOptions(visit, 'registrar'), ...list.options, voters: join(folder.path, list.file) }
+  const options = {
+    ...signingOptions(visit, 'registrar'),
+    ...list.options,
+    voters: join(folder.path, list.file),
+  }
   try {
     await replaceFile(offered, packed, 0o600)
     await signPapers(id, offered, { ...options, publishes: false, keep }, prompter)

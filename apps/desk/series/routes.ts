@@ -1,11 +1,23 @@
 /** Says which pages are about all ballot papers together, and which are about a single paper. */
 import type { ElectionVisit } from '../elections/situation.ts'
 import { type Answer, linkTo, type Visit } from '../page.ts'
-import { tasksOf } from '../tasks/index.ts'
+import { type TaskId, tasksOf } from '../tasks/index.ts'
 import { paperLinks, seriesOfPaper } from './parts.ts'
 
 /** The pages about voters, who are the same people on all papers. */
-const OF_ALL: readonly string[] = ['voters', 'codes', 'compare', 'letters', 'mail', 'paper', 'strike', 'spares']
+const OF_ALL: readonly string[] = [
+  'voters',
+  'codes',
+  'compare',
+  'letters',
+  'mail',
+  'paper',
+  'strike',
+  'spares',
+]
+
+/** The tasks that each paper has for itself. */
+export const TASKS_OF_PAPER: readonly TaskId[] = ['draft', 'key', 'voting', 'totals', 'result', 'put-away']
 
 /** Returns the answer that replaces the page `path`, if that page is not meant for this series or paper. */
 export function detourOf({ texts }: Visit, election: ElectionVisit, path: string): Answer | undefined {

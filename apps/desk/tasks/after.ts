@@ -28,6 +28,11 @@ export function areTotalsDue(record: ElectionRecord, { files }: Situation): bool
  * registrar has already reported totals.
  */
 const totals: Rule = (situation) => {
+  if (situation.papers !== undefined) {
+    const held = situation.papers.filter(({ record }) => record.phase !== 'abandoned')
+    const all = held.flatMap((election) => totals({ ...situation, election, papers: undefined }) ?? [])
+    return all.find(({ state }) => state === 'todo') ?? all.find(({ state }) => state !== 'done') ?? all[0]
+  }
   const { election, registrar, nameOf } = situation
   const record = election?.record
   if (record === undefined) return undefined

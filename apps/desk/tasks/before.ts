@@ -97,7 +97,9 @@ function hasOthersCodes(situation: Situation): boolean {
  * Whether another desk has published a roll with this clerk's key. In that case, only the other desk has the
  * voting codes.
  */
-function hasCodesElsewhere({ election, files, registrar }: Situation): boolean {
+function hasCodesElsewhere({ election, files, registrar, papers }: Situation): boolean {
+  // After an interrupted replacement, some ballot papers still have this desk's earlier rolls.
+  if (papers !== undefined && files.roll !== undefined) return false
   const rolls = election === undefined ? [] : rollsOf(election.record)
   return (
     rolls.some(({ publisher }) => registrar !== undefined && equalBytes(publisher, registrar)) &&
@@ -124,6 +126,9 @@ export function mayReplaceRoll(situation: Situation): boolean {
   const { election, files } = situation
   const isOpen = election?.record.phase === 'draft' && election.record.roll === undefined
   if (!isOpen || !isRegistrar(situation) || logsIn(situation)) return false
+  // All ballot papers need the same codes, so one paper's second signature fixes them.
+  if (situation.papers?.some((paper) => paper.record.roll || isCosigned({ ...situation, election: paper })))
+    return false
   return files.roll !== undefined || hasCodesElsewhere(situation)
 }
 

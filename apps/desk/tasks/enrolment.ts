@@ -6,7 +6,7 @@
 import type { ElectionWithCeremony } from '../../../client/index.ts'
 import { equalBytes, toHex } from '../../../core/base/index.ts'
 import { exchangeIn, isReserveOf } from '../../../core/election/internal.ts'
-import type { ElectionRecord } from '../../../core/ledger/index.ts'
+import { companionOf, type ElectionRecord } from '../../../core/ledger/index.ts'
 import { awaitedForResult } from './after.ts'
 import { blocked, done, isRegistrar, type Rule, type Situation, type Task, todo } from './task.ts'
 
@@ -22,6 +22,7 @@ export function logsIn({ files, exchanges = [] }: Situation): boolean {
  */
 export function mayLogIn(situation: Situation): boolean {
   const { election, files } = situation
+  if (election !== undefined && companionOf(election.record).series !== undefined) return false
   const isOpen = election?.record.phase === 'draft' && election.record.roll === undefined
   return isOpen && isRegistrar(situation) && !logsIn(situation) && !files.hasDraft && files.roll === undefined
 }

@@ -78,6 +78,8 @@ export interface Situation {
   readonly election?: ElectionWithCeremony | undefined
   /** The certified records of the election's exchanges, if it has any. */
   readonly exchanges?: readonly ElectionWithCeremony[]
+  /** The certified records of the ballot papers, if `election` stands for several. */
+  readonly papers?: readonly ElectionWithCeremony[] | undefined
   readonly files: DeskFiles
   /** The clerk's public keys as administrator and as registrar; undefined for a role that the clerk lacks. */
   readonly administrator?: Uint8Array | undefined

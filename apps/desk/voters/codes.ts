@@ -3,7 +3,8 @@
  * roll contains no names.
  */
 
-import { CREDENTIALS_BYTES_MAX, ROLL_BYTES_MAX } from '../../office/limits.ts'
+import { CREDENTIALS_BYTES_MAX, REGISTERS_BYTES_MAX, ROLL_BYTES_MAX } from '../../office/limits.ts'
+import { REGISTERS_FILE } from '../../office/series/registers.ts'
 import { publishRollFile } from '../../office/voters/roll-signing.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
@@ -14,6 +15,7 @@ import { button, electionForm, passphraseField } from '../frame/fields.ts'
 import { workReport } from '../frame/working.ts'
 import { isPassphrase, signingOptions } from '../keys/offices.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
+import { publishPapers } from '../series/rolls.ts'
 import { mayMakeCodes, type Situation, tasksOf } from '../tasks/index.ts'
 import { filesHtml } from './files.ts'
 import { replaceRoll, writeCodes } from './replace.ts'
@@ -37,6 +39,12 @@ export const rollPage: Page = electionPage({
     if (roll === undefined) return unknownElection(visit)
     const read = (bytesMax: number, name: string): Promise<Uint8Array> =>
       visit.folder.read(bytesMax, 'elections', election.uuid, 'credentials', name)
+    if (election.papers !== undefined)
+      return {
+        content: await read(REGISTERS_BYTES_MAX, REGISTERS_FILE),
+        type: 'application/zip',
+        saveAs: REGISTERS_FILE,
+      }
     if (visit.query.register === undefined)
       return {
         content: await read(ROLL_BYTES_MAX, 'roll.json'),
@@ -113,10 +121,11 @@ async function take(visit: Visit, election: ElectionVisit, sent: Form): Promise<
       if (areOutdated(election)) return replaceRoll(visit, election, journal.voters!, prompter)
       const roll =
         (await folder.roll()) ??
-        (await writeCodes(visit, folder, journal.voters!, folder.credentials, prompter))
+        (await writeCodes(visit, election, journal.voters!, folder.credentials, prompter))
       const options = signingOptions(visit, 'registrar')
       try {
-        await publishRollFile(uuid, roll, options, prompter)
+        if (election.papers !== undefined) await publishPapers(visit, election, prompter)
+        else await publishRollFile(uuid, roll, options, prompter)
       } finally {
         network!.forget(uuid)
       }

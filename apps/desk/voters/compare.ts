@@ -36,6 +36,7 @@ import { workReport } from '../frame/working.ts'
 import { isPassphrase, signingOptions } from '../keys/offices.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
 import { codeOf } from '../problem.ts'
+import { cosignPapers } from '../series/rolls.ts'
 import { foreignRolls, hasSignedForeign, mayMakeCodes, tasksOf } from '../tasks/index.ts'
 import { noteComparedList } from './compared-list.ts'
 import { keepRegister, keptPath, keptRegister } from './kept-register.ts'
@@ -60,7 +61,7 @@ export async function comparingOf(election: ElectionVisit): Promise<'sign' | 'ke
 
 async function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistakes = {}): Promise<Screen> {
   const { texts } = visit
-  const { uuid, situation, journal } = election
+  const { uuid, situation, journal, papers } = election
   const t = texts.compare
   const rolls = foreignRolls(situation)
   const [roll] = rolls
@@ -101,9 +102,18 @@ async function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistake
       paragraph(t.limitsStory),
       list(t.limitsList),
       electionFileForm('compare', uuid, [
-        field({ name: 'roll', label: t.file, hint: t.fileHint, type: 'file' }, mistakes),
-        field({ name: 'register', label: t.register, hint: t.registerHint, type: 'file' }, mistakes),
-        trustHtml(visit, place),
+        papers === undefined &&
+          field({ name: 'roll', label: t.file, hint: t.fileHint, type: 'file' }, mistakes),
+        field(
+          {
+            name: 'register',
+            label: t.register,
+            hint: papers ? texts.papers.fileHint : t.registerHint,
+            type: 'file',
+          },
+          mistakes,
+        ),
+        papers === undefined && trustHtml(visit, place),
         passphraseField(texts, 'registrar', mistakes),
         actions(button(comparing === 'sign' ? t.sign : t.keep)),
       ]),
@@ -147,7 +157,8 @@ async function take(visit: Visit, election: ElectionVisit, sent: Form): Promise<
   const comparing = await comparingOf(election)
   if (comparing === undefined || journal.voters === undefined) return { goTo: place }
   const roll = await sent.file('roll')
-  if (roll === undefined) return screenOf(visit, election, { roll: texts.compare.noFile })
+  if (roll === undefined && election.papers === undefined)
+    return screenOf(visit, election, { roll: texts.compare.noFile })
   const register = await sent.file('register')
   if (register === undefined) return screenOf(visit, election, { register: texts.compare.noRegister })
   const passphrase = sent.exact('passphrase')
@@ -157,7 +168,8 @@ async function take(visit: Visit, election: ElectionVisit, sent: Form): Promise<
   await work.begin(
     place,
     async (prompter) => {
-      const path = await compareAndKeep(visit, election, roll.bytes, register.bytes, unproven, prompter)
+      if (election.papers !== undefined) return cosignPapers(visit, election, register.bytes, prompter)
+      const path = await compareAndKeep(visit, election, roll!.bytes, register.bytes, unproven, prompter)
       const list = await exchangeList(election, path)
       const options = { ...signingOptions(visit, 'registrar'), ...list, earlyReserve: 'refuse' as const }
       try {

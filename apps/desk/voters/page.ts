@@ -11,6 +11,7 @@ import { weightsWithoutExchange } from '../../office/exchange/weights.ts'
 import { foreign, type Html, html, type Part } from '../../office/html.ts'
 import { textOf } from '../../office/message.ts'
 import { optionOf } from '../../office/reading/unclear.ts'
+import { allot } from '../../office/series/allot.ts'
 import { doubtsOf, postalDoubtsOf } from '../../office/voters/doubts.ts'
 import { mayFixRegister } from '../../office/voters/fixed-registers.ts'
 import type { VoterList } from '../../office/voters/voter-list.ts'
@@ -38,6 +39,7 @@ import { reasonHtml } from '../frame/reason.ts'
 import { workReport } from '../frame/working.ts'
 import { isPassphrase } from '../keys/offices.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
+import { allotmentHtml } from '../series/parts.ts'
 import { isCosigned, mayReplaceRoll, type Situation } from '../tasks/index.ts'
 import { optionsForm, optionsFrom } from './choices.ts'
 import { useList } from './code-sets.ts'
@@ -186,6 +188,8 @@ function understood(
     ({ record }) => exchangeIn(record.draft.questions) ?? [],
   )
   const left = weightsWithoutExchange(exchanges, voters)
+  const series = election.papers?.series
+  const allotment = series && allot(series, list)
   const differences = earlier && differencesOf(earlier.voters, voters)
   const some = (names: readonly string[]): Part =>
     names.length === 0
@@ -216,10 +220,12 @@ function understood(
     [...doubtsOf(list), ...postalDoubtsOf(list)].map((doubt) => panel(textOf(doubt, texts.tag))),
     warning !== undefined && panel(textOf(warning, texts.tag)),
     left.length > 0 && panel(texts.enrolment.noExchange({ votes: left.join(', ') })),
-    electionForm('voters', election.uuid, [
-      hidden('seen', versionOf(election.journal.offered)),
-      taking(visit, election, voters.length, mistakes),
-    ]),
+    allotment && allotmentHtml(texts, series, allotment),
+    !allotment?.faults.length &&
+      electionForm('voters', election.uuid, [
+        hidden('seen', versionOf(election.journal.offered)),
+        taking(visit, election, voters.length, mistakes),
+      ]),
   ])
 }
 
@@ -317,6 +323,7 @@ async function accept(visit: Visit, election: ElectionVisit, sent: Form): Promis
   if (offered === undefined || versionOf(offered) !== sent.text('seen')) return { goTo }
   const { list } = await viewList(folder, offered)
   if (!list.ok) return { goTo }
+  if (election.papers && allot(election.papers.series, list.value).faults.length > 0) return { goTo }
   const voters = { ...offered, voters: list.value.voters.length }
   if (!replacesRoll(situation)) {
     await adoptIfFitting(election, voters, list.value.voters)

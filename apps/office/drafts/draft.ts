@@ -16,6 +16,9 @@ import type { Prompter } from '../prompter.ts'
 import { readStructured } from '../reading/structured.ts'
 import { custodyText } from '../records/custody.ts'
 import { risksText, versionIn } from '../risks.ts'
+import { confirmAllotment } from '../series/allot.ts'
+import { draftPapers, papersPreview } from '../series/draft.ts'
+import { isPapersFile, type PlannedPapers, planPapers } from '../series/papers-file.ts'
 import { oneLine } from '../text.ts'
 import { warnOfWeights } from '../voters/roll.ts'
 import type { VoterOptions } from '../voters/voter-list.ts'
@@ -54,6 +57,7 @@ export interface Drafted {
   /** The exchanges of an election, in the order of their numbers. */
   readonly exchanges?: readonly ElectionDraft[]
   readonly poll?: DraftedPoll
+  readonly papers?: PlannedPapers
 }
 
 /**
@@ -87,9 +91,10 @@ export async function draftFromFile(
     custody: (draft: ElectionDraft) => Custody,
     drafts: readonly ElectionDraft[],
     more: readonly string[] = [],
+    preview: readonly string[] = draftPreview(drafts[0]!, timeZone),
   ): Promise<boolean> => {
     warnOfMidnight(drafts[0]!, timeZone, prompter)
-    const lines = [...draftPreview(drafts[0]!, timeZone), ...more, ...custodyPreview(drafts, custody)]
+    const lines = [...preview, ...more, ...custodyPreview(drafts, custody)]
     if (options.dryRun === true) {
       for (const line of lines) prompter.progress(line)
       return false
@@ -97,9 +102,9 @@ export async function draftFromFile(
     if (await prompter.confirms([...lines, '', 'A draft cannot be changed afterwards.'])) return true
     throw new OfficeError('not-confirmed', `nothing was drafted; correct ${file}, then repeat the command`)
   }
-  const keepTranslations = async ({ description }: ElectionDraft): Promise<void> => {
+  const keepTranslations = async ({ description }: ElectionDraft, written = json): Promise<void> => {
     if (readDescription(description).file === undefined) return
-    const path = await saveTranslations(json, options.home ?? '.')
+    const path = await saveTranslations(written, options.home ?? '.')
     if (path !== undefined)
       prompter.progress(
         `translations: ${path}. Copy this file to translations/ in the home ` +
@@ -117,6 +122,15 @@ export async function draftFromFile(
     const surroundings = { genesis, version, now: Date.now(), newUuid }
     const { parameters } = genesis
     const around = { now: surroundings.now, timeZone: timeZoneOf(json), parameters }
+    if (isPapersFile(json)) {
+      const origin = { networkId: connection.trust.networkId, administrator: administrator.publicKey }
+      const papers = ofFile(file, planPapers(json, origin, surroundings))
+      if (list !== undefined) await confirmAllotment(papers.series, list, prompter)
+      if (!(await isWanted(custody, papers.drafts, [], papersPreview(papers, timeZone)))) return undefined
+      await draftPapers(connection, papers, administrator, options.timeout, prompter)
+      for (const [i, draft] of papers.drafts.entries()) await keepTranslations(draft, papers.files[i])
+      return { draft: papers.drafts[0]!, papers }
+    }
     if (isPollFile(content)) {
       if (exchange !== undefined && list !== undefined)
         throw usageError(

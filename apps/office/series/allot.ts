@@ -26,7 +26,9 @@ export function audienceOf({ audiences }: PaperSeries, paper: number): Audience 
 
 /** Writes an audience as `Ward = 3 | 4`. */
 export function audienceText(audience: Audience | undefined): string {
-  return audience === undefined ? 'all voters' : oneLine(`${audience.column} = ${audience.values.join(' | ')}`)
+  return audience === undefined
+    ? 'all voters'
+    : oneLine(`${audience.column} = ${audience.values.join(' | ')}`)
 }
 
 /** Gives each voter the papers that name the voter's value. Ignores case, spaces and leading zeros. */
@@ -104,5 +106,8 @@ export async function confirmAllotment(
   if (faults.length > 0) throw new OfficeError('voters-invalid', faults.map((one) => textOf(one)).join(' '))
   const rows = series.papers.map((name, i) => [name, audienceText(audienceOf(series, i)), places[i]!.length])
   if (await prompter.confirms(table([['ballot paper', 'for', 'voters'], ...rows]).split('\n'))) return places
-  throw new OfficeError('not-confirmed', 'nothing was done. Correct the list of voters, then repeat the command')
+  throw new OfficeError(
+    'not-confirmed',
+    'nothing was done. Correct the list of voters, then repeat the command',
+  )
 }

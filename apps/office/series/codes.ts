@@ -10,7 +10,16 @@ import { readText } from '../files.ts'
 import { ROLL_BYTES_MAX } from '../limits.ts'
 import { warn } from '../message.ts'
 import type { Prompter } from '../prompter.ts'
-import { type CredentialsOptions, entriesOf, type IssuedFiles, issueWithProgress, linksFor, tableOf, writeIssued, writeRoll } from '../voters/credentials.ts'
+import {
+  type CredentialsOptions,
+  entriesOf,
+  type IssuedFiles,
+  issueWithProgress,
+  linksFor,
+  tableOf,
+  writeIssued,
+  writeRoll,
+} from '../voters/credentials.ts'
 import { postalDoubtsOf } from '../voters/doubts.ts'
 import { pointsFor } from '../voters/issue.ts'
 import { warnOfWeights } from '../voters/roll.ts'
@@ -28,7 +37,11 @@ export interface PapersCodes extends IssuedFiles {
 }
 
 /** Reads the voters, and writes a code for each voter and a roll for each paper. */
-export async function generatePapers({ id, series }: PapersPlan, options: CredentialsOptions, prompter: Prompter): Promise<PapersCodes> {
+export async function generatePapers(
+  { id, series }: PapersPlan,
+  options: CredentialsOptions,
+  prompter: Prompter,
+): Promise<PapersCodes> {
   const { out } = options
   const writing = { ...options, linkOf: linksFor(options) }
   const list = await votersIn(options.voters, options, prompter)
@@ -43,14 +56,28 @@ export async function generatePapers({ id, series }: PapersPlan, options: Creden
   for (const [i, election] of uuids.entries()) {
     const directory = join(out, election)
     const voters = places[i]!.map((place) => table.voters[place]!)
-    const own = pointsFor(election, places[i]!.map((place) => made.credentials[place]!))
-    const { register } = await writeIssued(directory, { ...table, voters }, own, { ...writing, election, listOnly: true })
-    files.set(election, { register, roll: await writeRoll(directory, entriesOf(voters, own), table.isWeighted) })
+    const own = pointsFor(
+      election,
+      places[i]!.map((place) => made.credentials[place]!),
+    )
+    const { register } = await writeIssued(directory, { ...table, voters }, own, {
+      ...writing,
+      election,
+      listOnly: true,
+    })
+    files.set(election, {
+      register,
+      roll: await writeRoll(directory, entriesOf(voters, own), table.isWeighted),
+    })
     warnOfWeights(voters, prompter)
   }
   const registers = join(out, REGISTERS_FILE)
   await packRegisters(registers, files)
-  const papers = uuids.map((election, i) => ({ election, name: series.papers[i]!, voters: places[i]!.length }))
+  const papers = uuids.map((election, i) => ({
+    election,
+    name: series.papers[i]!,
+    voters: places[i]!.length,
+  }))
   return { ...issued, voters: table.voters.length, registers, papers }
 }
 

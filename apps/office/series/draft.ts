@@ -1,7 +1,8 @@
 /** Drafts several ballot papers. */
-import { OfficeError, orFail } from '../error.ts'
-import { knownUuids, sendDrafts } from '../drafts/send-drafts.ts'
+
 import { draftPreview } from '../drafts/preview.ts'
+import { knownUuids, sendDrafts } from '../drafts/send-drafts.ts'
+import { OfficeError, orFail } from '../error.ts'
 import type { Connection } from '../network.ts'
 import type { SigningKey } from '../offices.ts'
 import type { Prompter } from '../prompter.ts'

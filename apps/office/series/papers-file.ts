@@ -69,7 +69,11 @@ export function isPapersFile(json: unknown): boolean {
  * Turns the JSON of a draft file into a draft for each paper. The same file with the same times gives the
  * same uuids, so that an interrupted command can be repeated.
  */
-export function planPapers(json: unknown, origin: Origin, surroundings: DraftSurroundings): Planned<PlannedPapers> {
+export function planPapers(
+  json: unknown,
+  origin: Origin,
+  surroundings: DraftSurroundings,
+): Planned<PlannedPapers> {
   const parsed = FILE.safeParse(json)
   if (!parsed.success) {
     const [issue] = parsed.error.issues
@@ -83,7 +87,10 @@ export function planPapers(json: unknown, origin: Origin, surroundings: DraftSur
   const originals = Object.values(translations ?? {}).flatMap(Object.keys)
   const stray = originals.find((original) => !texts.some((own) => own.has(original)))
   if (stray !== undefined)
-    return refuse('draft-invalid', `"translations": no ballot paper has the text "${stray}"; correct or remove it`)
+    return refuse(
+      'draft-invalid',
+      `"translations": no ballot paper has the text "${stray}"; correct or remove it`,
+    )
   const files = untranslated.map((file, i) => ({ ...file, translations: among(texts[i]!, translations) }))
   const first = alone.value[0]!
   const content = JSON.stringify([parsed.data, first.opensAt, first.closesAt])

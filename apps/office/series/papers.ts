@@ -1,10 +1,23 @@
 /** Reads the ballot papers of a series from the network, or from a file for commands that work offline. */
 import * as z from 'zod'
-import { type CertifiedElection, type CertifiedSeries, type Client, readSeries } from '../../../client/index.ts'
+import {
+  type CertifiedElection,
+  type CertifiedSeries,
+  type Client,
+  readSeries,
+} from '../../../client/index.ts'
 import { isoTime, present, toHex } from '../../../core/base/index.ts'
 import { checkedJson } from '../../../core/base/json/index.ts'
 import { MAX_SPARES, type PaperSeries, seriesIn } from '../../../core/election/rules/index.ts'
-import { closingOf, companionOf, eligibleOf, isSeriesId, memberUuid, openingOf, provisionsOf } from '../../../core/ledger/index.ts'
+import {
+  closingOf,
+  companionOf,
+  eligibleOf,
+  isSeriesId,
+  memberUuid,
+  openingOf,
+  provisionsOf,
+} from '../../../core/ledger/index.ts'
 import { OfficeError, ofFile, orFail } from '../error.ts'
 import { readBytesAs } from '../files.ts'
 import { DRAFT_BYTES_MAX } from '../limits.ts'
@@ -82,7 +95,10 @@ export interface ShownPapers extends PapersPlan {
 export async function loadPapers(file: string): Promise<ShownPapers | undefined> {
   const { data } = SHOWN.safeParse(await readBytesAs(file, DRAFT_BYTES_MAX, readStructured))
   if (data === undefined) return undefined
-  const series = ofFile(file, checkedJson('election-invalid', () => seriesIn(data.series)))
+  const series = ofFile(
+    file,
+    checkedJson('election-invalid', () => seriesIn(data.series)),
+  )
   const rolls = new Map(data.papers.map(({ election, roll }) => [election, roll]))
   return series.kind === 'papers' ? { id: data.election, series, spares: data.spares, rolls } : undefined
 }

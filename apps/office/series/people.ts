@@ -28,7 +28,8 @@ export async function withPapersRegisters<T>(
   [packed, ...loose]: readonly string[],
   use: (registers: PapersRegisters) => Promise<T>,
 ): Promise<T> {
-  if (packed === undefined) throw usageError(`${id} has several ballot papers; add --register ${REGISTERS_FILE}`)
+  if (packed === undefined)
+    throw usageError(`${id} has several ballot papers; add --register ${REGISTERS_FILE}`)
   const certified = await fetchPapers(client, id)
   const ofCopies = new Map<string | undefined, string>()
   for (const file of loose) ofCopies.set((await readRegisterFile('', file)).proven()?.uuid, file)
@@ -38,7 +39,9 @@ export async function withPapersRegisters<T>(
       const { uuid, name } = read.record.draft
       const register = files.get(uuid)?.register ?? ofCopies.get(uuid)
       if (register !== undefined) return { read, register }
-      throw usageError(`"${oneLine(name)}" was corrected; after ${packed}, also give the register of its copy ${uuid}`)
+      throw usageError(
+        `"${oneLine(name)}" was corrected; after ${packed}, also give the register of its copy ${uuid}`,
+      )
     })
     return use({ all: files.get(id)!.register, papers })
   })
@@ -54,7 +57,10 @@ export async function peopleOnPapers({ all, papers }: PapersRegisters): Promise<
   const known = new Map<string, string>()
   for (const person of await readRegister('', all)) {
     if (known.has(personKey(person)))
-      throw new OfficeError('register-unfit', `the register has "${labelOf(person)}" twice; use the one that you signed with`)
+      throw new OfficeError(
+        'register-unfit',
+        `the register has "${labelOf(person)}" twice; use the one that you signed with`,
+      )
     known.set(personKey(person), toHex(person.credentialOf()))
   }
   const found: PaperPeople[] = []
@@ -70,7 +76,10 @@ export async function peopleOnPapers({ all, papers }: PapersRegisters): Promise<
 }
 
 /** Returns those of the voters who get a paper, each with the credential on that paper. */
-export function onPaper<T extends { readonly credential: Uint8Array }>({ credentials }: PaperPeople, voters: readonly T[]): readonly T[] {
+export function onPaper<T extends { readonly credential: Uint8Array }>(
+  { credentials }: PaperPeople,
+  voters: readonly T[],
+): readonly T[] {
   return voters.flatMap((voter) => {
     const credential = credentials.get(toHex(voter.credential))
     return credential === undefined ? [] : [{ ...voter, credential }]

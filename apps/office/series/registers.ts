@@ -2,8 +2,9 @@
  * Packs and unpacks `registers.zip`, the one file that the maker of a series' codes hands to the other
  * registrars. It has `roll.json` and the register of the series and of each paper, in a folder for each uuid.
  */
-import { mkdtemp, rm, writeFile } from 'node:fs/promises'
+
 import { createReadStream } from 'node:fs'
+import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { unzipSync } from 'fflate'

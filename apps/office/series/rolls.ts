@@ -52,13 +52,25 @@ export async function comparePapers(
     throw usageError(`leave out --register and --missing: ${file} has the registers of all voters`)
   const list = options.voters === undefined ? undefined : await votersIn(options.voters, options, prompter)
   const places = list && (await confirmAllotment(certified.series, list, prompter))
-  const compare = async (files: RollFiles, listed: readonly Voter[] | undefined, record?: ElectionRecord): Promise<ComparedRoll> => {
+  const compare = async (
+    files: RollFiles,
+    listed: readonly Voter[] | undefined,
+    record?: ElectionRecord,
+  ): Promise<ComparedRoll> => {
     const read = await readRoll(files.roll)
     const roll = record ? asAccepted(read, record) : read
     if (record?.roll !== undefined && standingOf(record, roll) === undefined)
       throw new OfficeError('roll-exists', 'it has accepted another roll. Go on with the file of that roll')
-    const given = { ...options, listed, register: listed ? [files.register] : [], unproven: 'refuse' as const }
-    return { roll, ...(await compareWithList({ ...roll, file }, record && { client, record }, given, prompter)) }
+    const given = {
+      ...options,
+      listed,
+      register: listed ? [files.register] : [],
+      unproven: 'refuse' as const,
+    }
+    return {
+      roll,
+      ...(await compareWithList({ ...roll, file }, record && { client, record }, given, prompter)),
+    }
   }
   return withRegisters(file, certified, async (files) => {
     const all = await compare(files.get(certified.id)!, list?.voters)
@@ -67,13 +79,16 @@ export async function comparePapers(
     for (const [i, { record }] of certified.papers.entries()) {
       const own = files.get(record.draft.uuid)
       if (own === undefined || record.phase === 'abandoned') continue
-      const listed = places?.[i]!.map((place) => list!.voters[place]!)
+      const listed = places?.[i]?.map((place) => list!.voters[place]!)
       const paper = { ...(await compare(own, listed, record).catch(ofPaper(record))), record }
       requireSameLines(lines, paper)
       papers.push(paper)
     }
     if (papers.length > 0) return { all, papers }
-    throw new OfficeError('refused', `no ballot paper of ${certified.id} can take these rolls any more; draft new ones`)
+    throw new OfficeError(
+      'refused',
+      `no ballot paper of ${certified.id} can take these rolls any more; draft new ones`,
+    )
   })
 }
 
@@ -86,7 +101,11 @@ function ofPaper({ draft }: ElectionRecord): (error: unknown) => never {
     if (!(error instanceof PeopleDiffer))
       throw new OfficeError(error.code, `ballot paper "${paper}": ${error.message}`, error)
     const { strangers, missing, reweighted } = error.differences
-    throw new PeopleDiffer({ strangers: mark(strangers), missing: mark(missing), reweighted: mark(reweighted) })
+    throw new PeopleDiffer({
+      strangers: mark(strangers),
+      missing: mark(missing),
+      reweighted: mark(reweighted),
+    })
   }
 }
 
@@ -116,7 +135,12 @@ export interface PapersSigning extends OfficeOptions, ListOptions {
 }
 
 /** Signs the rolls in a `registers.zip`, and returns them with the records after the signatures. */
-export function signPapers(id: string, file: string, options: PapersSigning, prompter: Prompter): Promise<PaperRolls> {
+export function signPapers(
+  id: string,
+  file: string,
+  options: PapersSigning,
+  prompter: Prompter,
+): Promise<PaperRolls> {
   const { key, timeout, publishes } = options
   return withOffice('registrar', options, prompter, async (connection, registrar, genesis) => {
     const certified = await fetchPapers(connection.client, id)
@@ -145,7 +169,11 @@ export function signPapers(id: string, file: string, options: PapersSigning, pro
   })
 }
 
-async function requirePublished({ client }: Connection, id: string, papers: readonly PaperRoll[]): Promise<void> {
+async function requirePublished(
+  { client }: Connection,
+  id: string,
+  papers: readonly PaperRoll[],
+): Promise<void> {
   const firstMissing = async (): Promise<PaperRoll | undefined> => {
     const now = (await fetchPapers(client, id)).papers.map(({ record }) => record)
     return papers.find(({ record: { draft }, roll }) =>

@@ -9,7 +9,14 @@ import { rankingsText } from '../records/paper-text.ts'
 import { oneLine, table } from '../text.ts'
 import { quotedNames } from '../voters/compare.ts'
 import type { PaperVoter } from '../voters/paper-voters.ts'
-import { checkRegisters, namesText, requireAllStruck, requireOpen, type StrikeOptions, strikeOff } from '../voters/strike.ts'
+import {
+  checkRegisters,
+  namesText,
+  requireAllStruck,
+  requireOpen,
+  type StrikeOptions,
+  strikeOff,
+} from '../voters/strike.ts'
 import { onPaper, type PapersRegisters, peopleOnPapers } from './people.ts'
 
 export interface PapersStrike {
@@ -47,7 +54,10 @@ export async function strikeOffPapers(
   const what = [
     `${voters.length} voters will be struck off their ballot papers.`,
     ...namesText(voters),
-    table([['ballot paper', 'voters'], ...papers.map((one) => [one.record.draft.name, one.credentials.length])]),
+    table([
+      ['ballot paper', 'voters'],
+      ...papers.map((one) => [one.record.draft.name, one.credentials.length]),
+    ]),
     ...new Set([...notes, ...papers.flatMap(({ record }) => rankingsText(record))]),
     'After that, no electronic ballot from them counts on these papers. This cannot be undone.',
   ]

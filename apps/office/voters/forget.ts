@@ -20,6 +20,7 @@ const REGISTERS: readonly string[] = [
   'reserve-register.csv',
   'reserve-register.xlsx',
   'register-for-mails.csv',
+  'registers.zip',
 ]
 const LOST_REGISTER =
   '  Voters who vote on paper cannot be struck off, ' +
@@ -76,8 +77,8 @@ export async function forgetCredentials(
   return { files: files.length, done: true }
 }
 
-/** Returns `directory` and its per-exchange subdirectories, which `tickets.ts` creates. */
-async function placesIn(directory: string): Promise<readonly string[]> {
+/** Returns `directory` and its subdirectories for exchanges or ballot papers. */
+export async function placesIn(directory: string): Promise<readonly string[]> {
   const entries = await readdir(directory, { withFileTypes: true }).catch((error: unknown) => {
     throw unreadable(directory, error)
   })

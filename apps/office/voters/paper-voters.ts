@@ -144,6 +144,16 @@ export async function readPaperVoters(
   )
 }
 
+/** Warns of each voter who is on several lines of the file. */
+export function warnOfRepeated(file: string, voters: readonly PaperVoter[], prompter: Prompter): void {
+  for (const { name, registered = name, lines } of voters)
+    if (lines !== undefined)
+      prompter.warn(
+        `${file}: lines ${lines.join(', ')} mean the same voter, "${registered}". ` +
+          'Find out whether more than one paper ballot was handed out for this voter.',
+      )
+}
+
 /** Returns each voter once, with the line numbers if the voter is in the file more than once. */
 function eachOnce(found: readonly (readonly [line: number, voter: PaperVoter])[]): readonly PaperVoter[] {
   const groups = new Map<string, { readonly voter: PaperVoter; readonly lines: number[] }>()

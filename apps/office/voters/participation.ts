@@ -5,14 +5,18 @@
  * see it.
  */
 
+import { dirname, join } from 'node:path'
 import { archivedBallots, type Client } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
+import { isSeriesId } from '../../../core/ledger/index.ts'
 import { fetchArchive } from '../audit/export.ts'
 import { sourceOfShared } from '../audit/file-source.ts'
 import { withTemporaryFile } from '../audit/temporary-file.ts'
 import { OfficeError, ofFile, orFail } from '../error.ts'
 import { type NetworkOptions, withNetwork } from '../network.ts'
 import type { Prompter } from '../prompter.ts'
+import { peopleOnPapers, withPapersRegisters } from '../series/people.ts'
+import { REGISTERS_FILE } from '../series/registers.ts'
 import type { Person } from './directory.ts'
 import { readRegister } from './register.ts'
 
@@ -38,10 +42,9 @@ export async function readParticipation(
 ): Promise<readonly Participant[]> {
   const people = await readRegister(uuid, register)
   return withNetwork(options, prompter, async ({ client }) => {
-    const electronic = await voterCredentials(client, uuid, prompter)
-    // Read the struck-off voters after the ballots, so that a voter who is struck off between the two reads
-    // is listed as a paper voter.
-    const paper = orFail(await client.struckOff(uuid))
+    const { electronic, paper } = isSeriesId(uuid)
+      ? await votersOfPapers(client, uuid, register, prompter)
+      : await votersOf(client, uuid, prompter)
     const voters = people.map(({ credentialOf, ...person }): Participant => {
       const credential = toHex(credentialOf())
       const way = paper.has(credential) ? 'paper' : electronic.has(credential) ? 'electronic' : 'none'
@@ -55,6 +58,31 @@ export async function readParticipation(
       `${strangers} people have voted who are not in ${register}: ` +
         'it belongs to another roll than the one that the registrars have accepted',
     )
+  })
+}
+
+/** The hexadecimal credentials of those who have voted. */
+type Voted = Readonly<Record<'electronic' | 'paper', ReadonlySet<string>>>
+
+async function votersOf(client: Client, uuid: string, prompter: Prompter): Promise<Voted> {
+  const electronic = await voterCredentials(client, uuid, prompter)
+  // Read the struck-off voters after the ballots, so that a voter who is struck off between the two reads
+  // is listed as a paper voter.
+  const paper = orFail(await client.struckOff(uuid))
+  return { electronic, paper }
+}
+
+/** Finds those who have voted on any ballot paper of a series. `registers.zip` lies beside the register. */
+function votersOfPapers(client: Client, id: string, register: string, prompter: Prompter): Promise<Voted> {
+  return withPapersRegisters(client, id, [join(dirname(register), REGISTERS_FILE)], async (registers) => {
+    const all = { electronic: new Set<string>(), paper: new Set<string>() }
+    for (const { read, credentials } of await peopleOnPapers(registers)) {
+      const owners = new Map([...credentials].map(([owner, credential]) => [toHex(credential), owner]))
+      const voted = await votersOf(client, read.record.draft.uuid, prompter)
+      for (const way of ['electronic', 'paper'] as const)
+        for (const credential of voted[way]) all[way].add(owners.get(credential) ?? credential)
+    }
+    return all
   })
 }
 

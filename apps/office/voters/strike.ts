@@ -27,7 +27,7 @@ import { rankingsText } from '../records/paper-text.ts'
 import { oneLine } from '../text.ts'
 import { DoubtfulRefusal, send } from '../transact.ts'
 import { canBeExchanged, fingerprintOf, fixedRegisters, heldExchanges } from './fixed-registers.ts'
-import { listed, type PaperVoter, readPaperVoters } from './paper-voters.ts'
+import { listed, type PaperVoter, readPaperVoters, warnOfRepeated } from './paper-voters.ts'
 import { readRegister } from './register.ts'
 import { waitForLists } from './strike-wait.ts'
 import { withoutUnusedRegisters } from './unused-registers.ts'
@@ -80,12 +80,7 @@ export async function strikeVoters(
     register: await withoutUnusedRegisters(uuid, given.register ?? [], given, prompter),
   }
   const voters = await readPaperVoters(uuid, file, options.register, options, prompter)
-  for (const { name, registered = name, lines } of voters)
-    if (lines !== undefined)
-      prompter.warn(
-        `${file}: lines ${lines.join(', ')} mean the same voter, "${registered}". ` +
-          'Find out whether more than one paper ballot was handed out for this voter.',
-      )
+  warnOfRepeated(file, voters, prompter)
   const strike = await strikePaperVoters(uuid, voters, file, options, prompter)
   requireAllStruck(strike.struck)
   return strike
@@ -180,7 +175,7 @@ export async function checkRegisters(
 const UNCONFIRMED = '. NOT CHECKED: no list of your own (--voters) shows that this is the same person'
 
 /** Lists every name for the user to check, because a workbook can display one name but contain another. */
-function namesText(voters: readonly PaperVoter[]): readonly string[] {
+export function namesText(voters: readonly PaperVoter[]): readonly string[] {
   const nameless = voters.filter(({ isNameless }) => isNameless).length
   return [
     ...voters.map(({ name, label = name, registered, isUnconfirmed }) => {
@@ -275,7 +270,8 @@ function ticketsText(tickets: number): readonly string[] {
       ]
 }
 
-function requireOpen({ phase, draft }: ElectionRecord): void {
+/** Fails unless voters can be struck off now. */
+export function requireOpen({ phase, draft }: ElectionRecord): void {
   if (phase === 'frozen' || phase === 'open') return
   throw new OfficeError(
     'wrong-phase',
@@ -286,7 +282,7 @@ function requireOpen({ phase, draft }: ElectionRecord): void {
 }
 
 /** Packs credentials and tickets into lists of paper voters, sends them, and waits until they are final. */
-async function strikeOff(
+export async function strikeOff(
   connection: Pick<Connection, 'client' | 'trust'>,
   before: ElectionRecord,
   { credentials, tickets, held }: Named,

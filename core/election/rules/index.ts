@@ -10,5 +10,6 @@ export {
   type PaperSeries,
   type Provisions,
   type Series,
+  seriesIn,
 } from './provisions.ts'
 export * from './types.ts'

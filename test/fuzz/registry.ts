@@ -50,6 +50,8 @@ export const READERS: Readonly<Record<string, string>> = {
   'core/election/ceremony/share.ts openShare': 'shareWithin',
   'apps/office/audit/companion.ts readCompanion': 'decodeCompanion',
   'apps/office/audit/proofs.ts readProofs': 'decodeProofsFile',
+  'client/questions/series.ts readSeries': 'decodeElectionProof',
+  'client/questions/series.ts readMember': 'decodeElectionProof',
   'client/blocks.ts readBlocks': 'decodeCertifiedBlock, decodeBlock',
   'client/blocks.ts readOldBlocks': 'decodeCertifiedBlock, decodeBlock',
   'client/voter.ts openLightClient': 'parseGenesis, openLightStore',

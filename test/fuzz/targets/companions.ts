@@ -27,9 +27,10 @@ const RULES: Rules = {
 
 export function companions(): readonly Target[] {
   const questions = [...RULED_QUESTIONS, ...QUESTIONS, ...QUESTIONS]
-  const vectors = JSON.parse(
-    readFileSync(new URL('../../vectors/ledger/annex.json', import.meta.url), 'utf8'),
+  const [vectors, changes] = ['annex', 'changes'].map((name) =>
+    JSON.parse(readFileSync(new URL(`../../vectors/ledger/${name}.json`, import.meta.url), 'utf8')),
   )
+  const changed = unwrap(ledger.decodeRecord(fromHex(changes.record)!))
   const pinned = (...names: readonly string[]): readonly Uint8Array[] =>
     names.map((name) => fromHex(vectors[name])!)
   const record = unwrap(ledger.decodeRecord(pinned('record with an annex')[0]!))
@@ -41,7 +42,7 @@ export function companions(): readonly Target[] {
       {
         name: 'companion',
         covers: 'core/election/rules/companion.ts decodeCompanion',
-        samples: [unwrap(encodeCompanion({ ...COMPANION, rules: RULES }, questions))],
+        samples: [unwrap(encodeCompanion({ ...COMPANION, rules: RULES }, questions)), changes.companion],
       },
       // The description names every input, so that the hash does not stop it.
       (text) => decodeCompanion(text, { description: withCompanionLine('', text), questions }),
@@ -62,7 +63,25 @@ export function companions(): readonly Target[] {
       ledger.encodeTransaction,
     ),
     ofBytes(
-      { name: 'record with an annex', covers: [], samples: pinned('record with an annex') },
+      {
+        name: 'change of plans',
+        covers: [],
+        samples: changes.transactions.map((hex: string) => fromHex(hex)),
+      },
+      (bytes) => {
+        const decoded = ledger.decodeTransaction(bytes)
+        if (decoded.ok && decoded.value.kind === 'change')
+          ledger.faultOfChange(changed, decoded.value.request.change, changed.draft.closesAt)
+        return decoded
+      },
+      ledger.encodeTransaction,
+    ),
+    ofBytes(
+      {
+        name: 'record with an annex',
+        covers: [],
+        samples: [...pinned('record with an annex'), fromHex(changes.record)!],
+      },
       ledger.decodeRecord,
       ledger.encodeRecord,
     ),

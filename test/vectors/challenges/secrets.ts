@@ -15,6 +15,7 @@ import { logInNonce } from '../../../core/election/log-in.ts'
 import { withCompanionLine } from '../../../core/election/rules/index.ts'
 import { commitmentTo, sharesRoot } from '../../../core/ledger/ceremony/ceremony.ts'
 import { pollDrafts } from '../../../core/ledger/elections/poll.ts'
+import { seriesId } from '../../../core/ledger/elections/series.ts'
 import type { ElectionDraft } from '../../../core/ledger/index.ts'
 import { seal } from '../../../node/keys/keystore.ts'
 import {
@@ -130,6 +131,16 @@ export const SECRETS: Readonly<Record<string, Row>> = {
     const names = { poll: 'A poll', electorates: [the.text('names')] }
     const draft = { ...commonOf(the), description: withCompanionLine('', the.text('companion')) }
     return pollDrafts(the.bytes('network'), the.bytes('administrator'), names, [draft]).id
+  },
+  'the id of a series': (the) => {
+    const officers = { ...aDraft(), registrars: [the.bytes('officers')] }
+    const series = {
+      kind: 'papers',
+      name: the.text('name'),
+      nonce: the.text('nonce'),
+      papers: [the.text('members')],
+    } as const
+    return seriesId(the.bytes('network'), DESK_KEY, officers, series)
   },
   'the fingerprint of a register': (the) => {
     const credential = the.bytes('credentials')

@@ -36,3 +36,7 @@ export const CONTEST_MS: number = 30 * 86_400_000
 export const OTHER_DESK_WAIT_MS = 5_000
 /** How long to wait for another desk to finish writing its lock file. */
 export const LOCK_WRITING_MS = 500
+/** How long an answer about a meeting is used. It is short, because the whole hall waits for each step. */
+export const MEETING_FRESH_MS = 200
+/** How long keys stay unlocked for a meeting. */
+export const UNLOCKED_MS: number = 4 * 3_600_000

@@ -121,11 +121,7 @@ async function awaitEnd(): Promise<void> {
   for (;;) {
     await new Promise((resolve) => setTimeout(resolve, LOOK_MS))
     const { status, response } = await look(location.href)
-    if (status === STILL_WAITING)
-      for (const part of document.querySelectorAll('[data-live]')) {
-        const now = (response as Document | null)?.getElementById(part.id)
-        if (now) part.replaceWith(document.importNode(now, true))
-      }
+    if (status === STILL_WAITING) updateLive(response)
     else if (status >= 200 && status < 300) {
       location.replace(location.href)
       return
@@ -147,3 +143,31 @@ function look(page: string): Promise<XMLHttpRequest> {
   })
 }
 if (document.body.dataset.waits !== undefined) void awaitEnd()
+
+function updateLive(page: Document | null): void {
+  for (const part of document.querySelectorAll('[data-live]')) {
+    const now = page?.getElementById(part.id)
+    if (now && !now.isEqualNode(part)) part.replaceWith(document.importNode(now, true))
+  }
+}
+
+/** How long to wait between two checks of a meeting. */
+const FOLLOW_MS = 300
+
+/** Loads the page in `data-follows` when its `data-version` changes, unless the clerk types or has clicked. */
+async function follow({ id, dataset }: HTMLElement): Promise<void> {
+  let isLeaving = false
+  addEventListener('submit', () => {
+    isLeaving = true
+  })
+  const fields = [...document.querySelectorAll<HTMLInputElement>('main input:not([type=hidden])')]
+  for (;;) {
+    await new Promise((resolve) => setTimeout(resolve, FOLLOW_MS))
+    const page = (await look(dataset.follows!)).response as Document | null
+    const version = page?.getElementById(id)?.dataset.version
+    if (version === undefined || isLeaving) continue
+    if (version === dataset.version) updateLive(page)
+    else if (fields.every(({ value }) => value === '')) return location.replace(dataset.follows!)
+  }
+}
+for (const part of document.querySelectorAll<HTMLElement>('[data-follows]')) void follow(part)

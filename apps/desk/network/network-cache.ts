@@ -13,10 +13,11 @@ import type {
   Trust,
   VoterStanding,
 } from '../../../client/index.ts'
+import { followMeeting, type Proceedings } from '../../../client/index.ts'
 import { type Refusal, type Result, reasonOf, toHex } from '../../../core/base/index.ts'
 import type { ElectionSummary } from '../../../core/ledger/index.ts'
-import { genesisPeers, type NetworkOptions, openClient } from '../../office/network.ts'
-import { READING_FRESH_MS, READING_WAIT_MS, SILENT_WAIT_MS } from '../limits.ts'
+import { type Connection, genesisPeers, type NetworkOptions, openClient } from '../../office/network.ts'
+import { MEETING_FRESH_MS, READING_FRESH_MS, READING_WAIT_MS, SILENT_WAIT_MS } from '../limits.ts'
 
 /** An answer from the network, with the time at which it was read. */
 export interface Reading<T> {
@@ -104,6 +105,13 @@ export class NetworkCache {
     return this.#read(`poll ${id}`, (client) => client.poll(id))
   }
 
+  /** Reads how far a meeting has come. */
+  meeting(id: string): Promise<Reading<Proceedings>> {
+    const key = `meeting ${id}`
+    const before = this.#entries.get(key)?.value as Proceedings | undefined
+    return this.#read(key, (client) => followMeeting(client, id, before), MEETING_FRESH_MS)
+  }
+
   /** Reads the network's current validators, administrators and registrars. */
   offices(): Promise<Reading<CertifiedGenesis>> {
     return this.#read('offices', (client) => client.genesis())
@@ -118,7 +126,7 @@ export class NetworkCache {
   forget(uuid: string): void {
     // The uuids of a series' members begin with its id.
     const records = [...this.#entries.keys()].filter((key) => key.startsWith(`election ${uuid}`))
-    for (const key of ['elections', ...records, `exchanges ${uuid}`]) {
+    for (const key of ['elections', ...records, `exchanges ${uuid}`, `meeting ${uuid}`]) {
       const { value, readAt } = this.#entries.get(key) ?? {}
       if (readAt !== undefined) this.#entries.set(key, { value, readAt, isOutdated: true })
     }
@@ -130,9 +138,13 @@ export class NetworkCache {
     await connection?.close()
   }
 
-  async #read<T>(key: string, question: Question<T | undefined>): Promise<Reading<T>> {
+  async #read<T>(
+    key: string,
+    question: Question<T | undefined>,
+    freshMs = READING_FRESH_MS,
+  ): Promise<Reading<T>> {
     const { running, readAt = 0, ...before } = this.#entries.get(key) ?? {}
-    const isFresh = Date.now() - readAt < READING_FRESH_MS && before.isOutdated !== true
+    const isFresh = Date.now() - readAt < freshMs && before.isOutdated !== true
     if (running === undefined && isFresh && before.problem === undefined)
       return this.#entries.get(key) as Reading<T>
     const begun = Date.now()
@@ -149,8 +161,8 @@ export class NetworkCache {
   #ask(key: string, question: Question<unknown>): Promise<void> {
     const ask = async (): Promise<void> => {
       const { running: _, ...before } = this.#entries.get(key) ?? {}
-      const answer = await this.#client()
-        .then(question)
+      const answer = await this.connection()
+        .then(({ client }) => question(client))
         .catch((error: unknown) => ({ ok: false as const, error: refusalOf(error) }))
       this.#isSilent = !answer.ok && answer.error.code === 'no-peer'
       if (!this.#isSilent) this.#answeredAt = Date.now()
@@ -164,18 +176,17 @@ export class NetworkCache {
     return running
   }
 
-  async #client(): Promise<Client> {
+  /** Returns the desk's open connection. */
+  connection(): Promise<Connection> {
     this.#connection ??= openClient(this.trust, this.#peers, {
       warn: () => {},
       signal: () => this.#stop.signal,
     })
     const connection = this.#connection
-    return (
-      await connection.catch((error: unknown) => {
-        if (this.#connection === connection) this.#connection = undefined
-        throw error
-      })
-    ).client
+    return connection.catch((error: unknown) => {
+      if (this.#connection === connection) this.#connection = undefined
+      throw error
+    })
   }
 }
 

@@ -4,6 +4,7 @@
  * - `ID`: an election or a poll.
  * - `ID/records`: an election's history.
  * - `ID/recount`: an election's recount.
+ * - `ID/hall`: the screen for the hall of a meeting.
  * - `recount`: the recount of an archive file. This screen works without the network.
  */
 
@@ -84,6 +85,10 @@ async function show(): Promise<void> {
   }))
   try {
     if (place === 'recount') return await showRecount(own, id)
+    if (place === 'hall') {
+      const { showHall } = await part(import('./hall/page.ts'))
+      return await showHall({ words, frame, network: await network(), id, isShown: () => own === visit })
+    }
     const { observe, observeRecords } = await part(import('./observing.ts'))
     const read = async (): ReturnType<typeof observe> =>
       (place === 'records' ? observeRecords : observe)(await network(), id, words)

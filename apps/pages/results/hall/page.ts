@@ -1,0 +1,118 @@
+/**
+ * The screen for the hall of a meeting: the motion, its turnout and then its verdict, in large type. It shows
+ * only motions that the registrars have signed, so that the administrator alone cannot write on it.
+ */
+import {
+  currentMotion,
+  followMeeting,
+  type Motion,
+  type Proceedings,
+  readDescription,
+  recordFigures,
+  STALE_AFTER_MS,
+  turnoutOf,
+} from '../../../../client/index.ts'
+import { cancellationOf } from '../../../../core/ledger/index.ts'
+import { type Child, element, foreign } from '../../parts/element.ts'
+import type { Frame, Screen } from '../../parts/frame.ts'
+import { answered, type Network } from '../network.ts'
+import { quorumPart } from '../turnout.ts'
+import { drawnLater } from '../verdict/place.ts'
+import type { Words } from '../words.ts'
+
+/** How long the screen waits before it asks the network again. */
+const FOLLOW_MS = 500
+
+export interface Hall {
+  readonly words: () => Words
+  readonly frame: Frame
+  readonly network: Network
+  readonly id: string
+  /** Whether the visitor is still on this screen. */
+  readonly isShown: () => boolean
+}
+
+/** Shows a meeting and follows it until the visitor leaves. Throws only if the first reading fails. */
+export async function showHall({ words, frame, network, id, isShown }: Hall): Promise<void> {
+  const { client, trust } = network
+  let meeting = await answered(followMeeting(client, id))
+  if (!isShown()) return
+  const isStale = (): boolean =>
+    Date.now() - meeting.roster.time > trust.genesis.parameters.heartbeatMs + STALE_AFTER_MS
+  const draw = (): Screen => hallScreen(words(), meeting, isStale())
+  let drawn = ''
+  const update = (): void => {
+    const motion = shownMotion(meeting)
+    const voted = motion && turnoutOf(recordFigures(motion.record)).voters.sum
+    const now = [motion?.number, motion?.stage, voted, meeting.roster.record.phase, isStale()].join()
+    if (now !== drawn && isShown()) frame.redraw()
+    drawn = now
+  }
+  frame.show(draw)
+  // The warning must also appear while a question to the network hangs.
+  const watch = setInterval(update, FOLLOW_MS)
+  while (isShown()) {
+    await new Promise((resolve) => setTimeout(resolve, FOLLOW_MS))
+    meeting = await answered(followMeeting(client, id, meeting)).catch(() => meeting)
+    update()
+  }
+  clearInterval(watch)
+}
+
+function shownMotion({ motions }: Proceedings): Motion | undefined {
+  return currentMotion(motions.filter(({ record }) => record.roll !== undefined))
+}
+
+function hallScreen(words: Words, meeting: Proceedings, isStale: boolean): Screen {
+  const t = words.texts.hall
+  const { record, time } = meeting.roster
+  const motion = shownMotion(meeting)
+  const isOver = record.phase === 'abandoned'
+  const hall = element(
+    'div',
+    { class: 'hall' },
+    isStale &&
+      element('p', { class: 'panel', role: 'alert' }, t.stale({ time: words.format.timeWithZone(time) })),
+    element(
+      'p',
+      { class: 'hall-top' },
+      element('a', { href: `#${meeting.id}` }, foreign(record.draft.name)),
+      isOver && motion && element('span', {}, t.over),
+      motion && element('span', {}, t.motion({ number: motion.number })),
+    ),
+    ...(motion ? motionParts(words, motion) : [element('h1', {}, isOver ? t.over : t.none)]),
+  )
+  return { title: record.draft.name, body: [hall] }
+}
+
+function motionParts(words: Words, { record, stage }: Motion): readonly Child[] {
+  const { texts, format } = words
+  const figures = recordFigures(record)
+  const question = record.draft.questions[0]!
+  const wording = element('h1', {}, foreign(question.question))
+  if (stage === 'decided')
+    return [wording, drawnLater(words, (drawer) => [...drawer.result(figures), ...drawer.turnout(figures)])]
+  const said = texts.hall.stages[stage === 'unsigned' || stage === 'keying' ? 'ready' : stage]
+  const standing = element('p', { class: `hall-stage is-${stage}` }, said)
+  if (record.phase === 'abandoned')
+    return [wording, standing, element('p', {}, foreign(cancellationOf(record)?.request.reason ?? ''))]
+  const { roll = 0, voters } = turnoutOf(figures)
+  const voted = texts.hall.voted({ voted: format.number(voters.sum), all: format.number(roll) })
+  const turnout = [
+    element('p', { class: 'hall-turnout' }, voted),
+    element('progress', { max: `${roll}`, value: `${voters.sum}`, 'aria-label': texts.turnout }),
+  ]
+  return [
+    wording,
+    element('p', { class: 'description' }, foreign(readDescription(record.draft.description).text)),
+    element(
+      'ul',
+      { class: 'hall-answers' },
+      ...question.answers.flat().map((one) => element('li', {}, foreign(one))),
+    ),
+    standing,
+    ...(stage === 'open' || stage === 'counting' ? turnout : []),
+    drawnLater(words, (drawer) => drawer.rule(question, figures.rules?.questions[0])),
+    quorumPart(words, figures),
+  ]
+}

@@ -1,0 +1,105 @@
+/** Follows a meeting from motion to motion, with few enough questions to repeat them every second. */
+import { ok, type Result } from '../../core/base/index.ts'
+import {
+  CLOSING_NOTICE_MS,
+  closingOf,
+  isRoster,
+  isSeriesId,
+  membershipOf,
+  memberUuid,
+  memberUuids,
+} from '../../core/ledger/index.ts'
+import type { Client } from '../client.ts'
+import type { ClientError } from '../error.ts'
+import type { CertifiedElection } from '../types.ts'
+
+/** A meeting as far as it has come. */
+export interface Proceedings {
+  readonly id: string
+  readonly roster: CertifiedElection
+  /** The uuids of all motions that the meeting can have. */
+  readonly uuids: readonly string[]
+  /** The motions in order, up to the first number that is not drafted. */
+  readonly motions: readonly Motion[]
+}
+
+export interface Motion extends CertifiedElection {
+  /** Counts from 1. */
+  readonly number: number
+  readonly stage: MotionStage
+}
+
+/** `keying` waits for the trustees' key. `lapsed` ended without a result and without a cancellation. */
+export type MotionStage =
+  | 'unsigned'
+  | 'keying'
+  | 'ready'
+  | 'open'
+  | 'counting'
+  | 'decided'
+  | 'cancelled'
+  | 'lapsed'
+
+/** Reads a meeting. Motions that had ended in `before` are not read again. */
+export async function followMeeting(
+  client: Pick<Client, 'election' | 'result'>,
+  id: string,
+  before?: Proceedings,
+): Promise<Result<Proceedings, ClientError>> {
+  const roster = isSeriesId(id) ? await client.election(memberUuid(id, 0)) : undefined
+  if (roster?.ok === false) return roster
+  if (roster === undefined || !isRoster(roster.value.record))
+    return { ok: false, error: { code: 'unknown-election', detail: `"${id}" is not the id of a meeting` } }
+  const uuids = memberUuids(id, membershipOf(roster.value.record)!.series).slice(1)
+  const motions = [...(before?.motions ?? [])]
+  for (const [i, uuid] of uuids.entries()) {
+    const known = motions[i]
+    if (known !== undefined && !isUnderWay(known)) continue
+    const read = await client.election(uuid)
+    if (!read.ok && read.error.code === 'unknown-election') break
+    if (!read.ok) return read
+    if (known !== undefined && read.value.height < known.height) continue
+    // This recomputes the result from the trustees' decryptions.
+    const result = read.value.record.phase === 'tallied' ? await client.result(uuid) : undefined
+    if (result?.ok === false) return result
+    motions[i] = { ...read.value, number: i + 1, stage: stageOf(read.value) }
+  }
+  const isOlder = before !== undefined && roster.value.height < before.roster.height
+  return ok({ id, roster: isOlder ? before.roster : roster.value, uuids, motions })
+}
+
+function stageOf({ record, time }: CertifiedElection): MotionStage {
+  switch (record.phase) {
+    case 'draft':
+      return record.roll === undefined ? 'unsigned' : 'keying'
+    case 'frozen':
+      return 'ready'
+    case 'open':
+      // A signed closing takes effect after a short notice.
+      return time + CLOSING_NOTICE_MS < closingOf(record) ? 'open' : 'counting'
+    case 'sorting':
+    case 'decrypting':
+      return 'counting'
+    case 'tallied':
+      return 'decided'
+    case 'abandoned':
+      return record.course?.cancelledAt === undefined ? 'lapsed' : 'cancelled'
+  }
+}
+
+function isUnderWay({ stage }: Motion): boolean {
+  return !['decided', 'cancelled', 'lapsed'].includes(stage)
+}
+
+/** Whether the motion is still to be opened or closed. */
+export function isOnFloor(motion: Motion): boolean {
+  return isUnderWay(motion) && motion.stage !== 'counting'
+}
+
+/**
+ * Returns the first motion on the floor, or else the last motion. So the administrator cannot push a motion
+ * aside by drafting the next one.
+ */
+export function currentMotion(motions: readonly Motion[]): Motion | undefined {
+  return motions.find(isOnFloor) ?? motions.at(-1)
+}

@@ -126,3 +126,8 @@ export const TIME_LENGTH_MAX = 200
 
 /** Maximum number of voters or lines that one warning names. It counts the others. */
 export const NAMED_IN_WARNING_MAX = 50
+
+/** How long a request for a change waits for signatures: over a weekend, and less than the ledger allows. */
+export const REQUEST_MS: number = 3 * 86_400_000
+/** How long a request to open or close "now" waits. A later signature would not do what the first one meant. */
+export const PROMPT_REQUEST_MS: number = 30 * 60_000

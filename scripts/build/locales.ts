@@ -32,7 +32,7 @@ const STAMP = `${TARGET}/inputs.txt`
  * into this folder.
  */
 const CLIENT_TARGET = 'client/compiled'
-const CLIENT_PARTS = ['counting', 'custody', 'rules', 'verdict']
+const CLIENT_PARTS = ['changes', 'counting', 'custody', 'rules', 'verdict']
 
 /**
  * The sets of messages that are needed synchronously and so cannot be loaded with a dynamic import. Their

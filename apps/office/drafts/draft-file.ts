@@ -5,6 +5,7 @@
  */
 import * as z from 'zod'
 import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
+import type { Provisions, Series } from '../../../core/election/rules/index.ts'
 import {
   type AccompaniedDraft,
   type ElectionDraft,
@@ -16,6 +17,7 @@ import {
 import { canShowTimesIn } from '../local-time.ts'
 import { readTime as readAnyTime } from '../reading/times.ts'
 import { partyCalled, readTrustees } from './draft-trustees.ts'
+import { PROVISION_FIELDS, writtenProvisions } from './provisions.ts'
 import { readRuled } from './rules.ts'
 import { accompanied, TRANSLATIONS_FIELD } from './translations.ts'
 
@@ -40,6 +42,8 @@ const FILE = z.strictObject({
   opensAt: z.string(),
   closesAt: z.string(),
   timeZone: z.string().optional(),
+  ...PROVISION_FIELDS,
+  corrects: z.string().optional(),
   registrars: z.array(z.string()).optional(),
   registrarThreshold: z.int().optional(),
   trustees: TRUSTEES,
@@ -63,12 +67,16 @@ export interface DraftSurroundings {
   readonly now: number
   /** Generates a uuid if the file does not specify one. */
   readonly newUuid: () => string
+  /** The series to which the election belongs. */
+  readonly series?: Series
+  /** Provisions that are added to those of the file. */
+  readonly provisions?: Provisions
 }
 
 /** Parses the JSON value of a draft file, and checks the draft against the ledger's limits. */
 export function readDraft(
   json: unknown,
-  { genesis, now, newUuid, version = NEWEST_VERSION }: DraftSurroundings,
+  { genesis, now, newUuid, version = NEWEST_VERSION, series, provisions: added }: DraftSurroundings,
 ): Result<AccompaniedDraft, Refusal<'draft-invalid'>> {
   const parsed = FILE.safeParse(json)
   if (!parsed.success) return refuse('draft-invalid', issueOf(parsed.error))
@@ -106,7 +114,12 @@ export function readDraft(
     opensAt: opensAt.value,
     closesAt: closesAt.value,
   }
-  return accompanied(draft, { rules, translations: file.translations, timeZone: file.timeZone }, version)
+  const written = writtenProvisions(file, draft, now)
+  if (!written.ok) return written
+  const all = { ...written.value, ...added }
+  const provisions = Object.keys(all).length === 0 ? undefined : all
+  const { translations, timeZone, corrects } = file
+  return accompanied(draft, { rules, translations, timeZone, provisions, series, corrects }, version)
 }
 
 /** Describes the first error and the field in which it occurs. Lists unknown fields by name. */

@@ -1,12 +1,18 @@
 /** Shows a draft as voters will see it, so that the administrator can check it before it becomes final. */
 
+import { ENGLISH_CHANGES, originLines, provisionLines } from '../../../client/changes/index.ts'
 import { readDescription } from '../../../client/index.ts'
 import { amountText, ENGLISH_RULES, quorumLines, ruleLines } from '../../../client/rules/index.ts'
 import type { Method } from '../../../core/election/counting/index.ts'
 import { type AnyQuestion, isLists, isNumbers, type NumbersQuestion } from '../../../core/election/index.ts'
 import { exchangeIn, statedMethod } from '../../../core/election/internal.ts'
 import type { QuestionRule, Rules } from '../../../core/election/rules/index.ts'
-import { type AccompaniedDraft, companionOf, pollIdIn } from '../../../core/ledger/index.ts'
+import {
+  type AccompaniedDraft,
+  companionOf,
+  pollIdIn,
+  type WithCompanion,
+} from '../../../core/ledger/index.ts'
 import { localTimeText } from '../local-time.ts'
 import { tieLines } from '../records/ties.ts'
 import { count, oneLine } from '../text.ts'
@@ -41,7 +47,15 @@ export function draftPreview(
     '',
     `opens   ${localTimeText(opensAt, timeZone)}`,
     `closes  ${localTimeText(closesAt, timeZone)}, ${durationText(closesAt - opensAt)} later`,
+    ...provisionsPreview({ ...draft, draft }, timeZone),
   ]
+}
+
+/** Returns the lines about an election's series, the election that it corrects, and its provisions. */
+export function provisionsPreview(election: WithCompanion, timeZone: string): readonly string[] {
+  const words = { ...ENGLISH_CHANGES, timeZone }
+  const lines = [...originLines(election, words), ...provisionLines(election, words)]
+  return lines.length === 0 ? [] : ['', ...lines.map(oneLine)]
 }
 
 /** Returns the lines about the rules of the whole election. */

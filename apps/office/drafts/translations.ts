@@ -1,6 +1,6 @@
 /**
- * Attaches rules, translations and the time zone to a draft. From protocol version 4 on, they form the
- * draft's companion. Translations that no companion can carry go into a file
+ * Attaches rules, provisions, translations and the time zone to a draft. From protocol version 4 on, they
+ * form the draft's companion. Translations that no companion can carry go into a file
  * (`client/questions/translations.ts`).
  */
 
@@ -10,7 +10,7 @@ import * as z from 'zod'
 import { certifyTranslations, TRANSLATIONS_BYTES_MAX, type Translations } from '../../../client/index.ts'
 import { ok, present, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
 import type { AnyQuestion } from '../../../core/election/index.ts'
-import { encodeCompanion, type Rules, withCompanionLine } from '../../../core/election/rules/index.ts'
+import { type Companion, encodeCompanion, withCompanionLine } from '../../../core/election/rules/index.ts'
 import {
   type AccompaniedDraft,
   checkDraft,
@@ -34,47 +34,52 @@ interface Texts {
 }
 
 /** The parts of a draft file for which a Belenios election has no field. */
-export interface Attachments {
-  readonly rules?: Rules | undefined
-  readonly translations?: Translations | undefined
-  readonly timeZone?: string | undefined
-}
+export type Attachments = { readonly [Part in keyof Companion]?: Companion[Part] | undefined }
 
 type Accompanied = Result<AccompaniedDraft, Refusal<'draft-invalid'>>
 
 /**
  * Returns the draft as a network with this protocol version takes it, checked against the ledger's limits.
- * Before version 4, it refuses rules and leaves out the time zone.
+ * Before version 4, it refuses rules and provisions, and leaves out the time zone.
  */
 export function accompanied(draft: ElectionDraft, attachments: Attachments, version: number): Accompanied {
   if (lacksCompanion({ draft }))
     return refuse('draft-invalid', '"description": remove its last line; psephos adds "Companion:" itself')
-  const { rules, translations, timeZone } = attachments
-  const description = certifiedDescription(draft, translations)
+  const description = certifiedDescription(draft, attachments.translations)
   if (!description.ok) return description
   const withFile = { ...draft, description: description.value }
-  if (rulesOf(RELEASE, version)?.hasSafeguards !== true)
-    return rules === undefined ? checked(withFile) : refuse('draft-invalid', rulesNeedUpgrade(version))
+  if (rulesOf(RELEASE, version)?.hasSafeguards !== true) {
+    const part = BINDING_PARTS.find(([key]) => attachments[key] !== undefined)
+    return part === undefined ? checked(withFile) : refuse('draft-invalid', needsUpgrade(part[1], version))
+  }
   const whole = withCompanion(draft, attachments)
-  return whole.ok ? whole : withCompanion(withFile, { rules, timeZone })
+  return whole.ok ? whole : withCompanion(withFile, { ...attachments, translations: undefined })
 }
 
-function rulesNeedUpgrade(version: number): string {
+/** The parts that only a companion can carry, with their names in an error. */
+const BINDING_PARTS: readonly (readonly [keyof Companion, string])[] = [
+  ['series', 'several ballot papers and meetings'],
+  ['rules', 'rules such as seats, a majority or a quorum'],
+  ['provisions', 'earliestClosing, latestClosing, spares, withdrawals and oneBallot'],
+  ['corrects', 'links to a corrected election ("corrects")'],
+]
+
+function needsUpgrade(what: string, version: number): string {
   return (
-    'rules such as seats, a majority or a quorum need protocol version 4, but this network has ' +
-    `version ${version}. Ask its validators to upgrade (psephos governance --help), or leave the rules out`
+    `${what} need protocol version 4, but this network has version ${version}. ` +
+    'Ask its validators to upgrade (psephos governance --help), or leave them out'
   )
 }
 
-function withCompanion(draft: ElectionDraft, { rules, translations, timeZone }: Attachments): Accompanied {
-  const companion = present({ rules, translations, timeZone })
+function withCompanion(draft: ElectionDraft, attachments: Attachments): Accompanied {
+  const companion = present(attachments)
   if (Object.keys(companion).length === 0) return checked(draft)
   const text = encodeCompanion(companion, draft.questions)
   if (!text.ok) return text
   const description = withCompanionLine(draft.description, text.value)
   const whole = checked({ ...draft, description, companion: text.value })
   // A time zone alone must not make a draft too long that earlier releases accept.
-  return !whole.ok && rules === undefined && translations === undefined ? checked(draft) : whole
+  return !whole.ok && Object.keys(companion).join() === 'timeZone' ? checked(draft) : whole
 }
 
 function checked(draft: AccompaniedDraft): Accompanied {

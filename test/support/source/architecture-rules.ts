@@ -82,6 +82,7 @@ const EXCEPTIONS: Readonly<Record<string, readonly string[]>> = {
  * and threads start faster, or holds exports that pages should not load.
  */
 export const SECOND_DOORS: readonly string[] = [
+  'client/changes/index.ts',
   'client/counting/index.ts',
   'client/custody/index.ts',
   'client/drawing/index.ts',

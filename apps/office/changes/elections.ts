@@ -1,0 +1,15 @@
+/** Finds the elections that a change is about. */
+import { type Client, readSeries } from '../../../client/index.ts'
+import { type ElectionRecord, isSeriesId } from '../../../core/ledger/index.ts'
+import { orFail } from '../error.ts'
+import { pollOf } from '../records/poll-text.ts'
+
+/** Returns an election, all electorates of a poll, or the members of a series as last corrected. */
+export async function electionsOf(client: Client, id: string): Promise<readonly ElectionRecord[]> {
+  if (isSeriesId(id)) {
+    const { members } = await readSeries(async (uuid) => orFail(await client.election(uuid)), id)
+    return members.map(({ read }) => read.record)
+  }
+  const poll = await pollOf(client, id)
+  return poll?.electorates.map(({ read }) => read.record) ?? [orFail(await client.election(id)).record]
+}

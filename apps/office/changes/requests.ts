@@ -1,0 +1,239 @@
+/**
+ * Plans, signs and retracts registrars' requests for changes, in one election or in several at once. Each
+ * function can be repeated after an interruption: it sends only the signatures that are missing.
+ */
+import { equalBytes, utf8 } from '../../../core/base/index.ts'
+import { isPlainLine } from '../../../core/election/rules/index.ts'
+import {
+  type ChangeRequest,
+  type ElectionRecord,
+  faultOfChange,
+  isSameChange,
+  isSameRequest,
+  MAX_CHANGE_REASON_BYTES,
+  madeChanges,
+  type PlanChange,
+  signTransaction,
+} from '../../../core/ledger/index.ts'
+import { OfficeError, orFail, usageError } from '../error.ts'
+import { PROMPT_REQUEST_MS, REQUEST_MS } from '../limits.ts'
+import type { Connection } from '../network.ts'
+import type { SigningKey } from '../offices.ts'
+import { oneLine } from '../text.ts'
+import { send } from '../transact.ts'
+import {
+  awaitedBy,
+  type Outcome,
+  outcomeOf,
+  retractorsOf,
+  type Signing,
+  waitingRequests,
+} from './standing.ts'
+
+/** A change that a registrar wants in one election. */
+export interface Wish {
+  readonly record: ElectionRecord
+  readonly change: PlanChange
+}
+
+type Network = Pick<Connection, 'client' | 'trust'>
+type Signer = Pick<SigningKey, 'publicKey'>
+
+/**
+ * Returns the request to sign for each wish: a waiting one with the same change and reason, or else a new
+ * one. Without `reason`, it takes the reason of a waiting request, which the caller must show to the signer.
+ */
+export function planRequests(
+  wishes: readonly Wish[],
+  reason: string | undefined,
+  signer: Signer,
+  now: number = Date.now(),
+): readonly Signing[] {
+  const stated = reason === undefined ? undefined : checkedReason(reason)
+  return wishes.map(({ record, change }) => {
+    const own = requireRegistrar(record, signer)
+    requirePossible({ record, change }, now)
+    const [joined] = waitingRequests([record], now)
+      .filter(({ request }) => isSameChange(request.change, change))
+      .filter(({ request }) => stated === undefined || request.reason === stated)
+      .filter((one) => !retractorsOf(one).includes(own) && awaitedBy(one).length >= one.missing)
+      .sort((a, b) => lackedAfter(a, own) - lackedAfter(b, own))
+    if (joined !== undefined) return { record, request: joined.request }
+    if (stated === undefined)
+      throw usageError(`${electionName(record)}: no request for this change waits; give a --reason`)
+    return { record, request: newRequest({ record, change }, stated, now) }
+  })
+}
+
+/** Returns the number of signatures that a request lacks once this registrar has signed it. */
+function lackedAfter({ missing, signers }: Outcome, own: number): number {
+  return signers.includes(own) ? missing : missing - 1
+}
+
+/** Makes a request. Its expiry is rounded, so registrars who ask at the same moment make the same one. */
+function newRequest({ record, change }: Wish, reason: string, now: number): ChangeRequest {
+  const lifetime = change.kind === 'open' || change.kind === 'close' ? PROMPT_REQUEST_MS : REQUEST_MS
+  const step = lifetime / 12
+  const used = [...madeChanges(record), ...(record.changes?.pending ?? [])]
+  for (let expiresAt = Math.ceil((now + lifetime) / step) * step; ; expiresAt++) {
+    const request = { change, reason, expiresAt }
+    if (!used.some((one) => isSameRequest(one.request, request))) return request
+  }
+}
+
+/** Signs requests, and waits until each has the signature, is made, or has become impossible. */
+export async function signRequests(
+  network: Network,
+  signings: readonly Signing[],
+  key: SigningKey,
+  timeoutS: number,
+): Promise<readonly Outcome[]> {
+  for (const signing of signings)
+    if (retractorsOf(signing).includes(requireRegistrar(signing.record, key)))
+      throw refused(signing.record, 'you have retracted from this request; ask for the change again')
+  return act(network, signings, { key, timeoutS, isRetraction: false })
+}
+
+/** Takes signatures back. An outcome is `made` if other registrars completed the request first. */
+export async function retractRequests(
+  network: Network,
+  signings: readonly Signing[],
+  key: SigningKey,
+  timeoutS: number,
+): Promise<readonly Outcome[]> {
+  return act(network, signings, { key, timeoutS, isRetraction: true })
+}
+
+/** Plans and signs requests in one step. */
+export async function requestChanges(
+  network: Network,
+  wishes: readonly Wish[],
+  reason: string,
+  key: SigningKey,
+  timeoutS: number,
+): Promise<readonly Outcome[]> {
+  return signRequests(network, planRequests(wishes, reason, key), key, timeoutS)
+}
+
+interface Act {
+  readonly key: SigningKey
+  readonly timeoutS: number
+  readonly isRetraction: boolean
+}
+
+async function act(
+  network: Network,
+  signings: readonly Signing[],
+  { key, timeoutS, isRetraction }: Act,
+): Promise<readonly Outcome[]> {
+  const isDone = ({ record, request }: Signing): boolean => {
+    if (madeChanges(record).some((one) => isSameRequest(one.request, request))) return true
+    const pending = record.changes?.pending.find((one) => isSameRequest(one.request, request))
+    const own = requireRegistrar(record, key)
+    const hasSigned = pending?.signers.includes(own) === true
+    return isRetraction ? !hasSigned || pending.retracted.includes(own) : hasSigned
+  }
+  const transactions = signings
+    .filter((signing) => !isDone(signing))
+    .map(({ record: { draft }, request }) => {
+      const body = { uuid: draft.uuid, registrar: key.publicKey, request, isRetraction }
+      return signTransaction(network.trust.networkId, { kind: 'change', ...body }, key.privateKey)
+    })
+  if (transactions.length > 0) await send(network, transactions).catch((error) => partly(error, signings))
+  const outcomes: Outcome[] = []
+  for (const { record: before, request } of signings) {
+    // The count can begin, or another request can make the same change, before the signature is in a block.
+    const isOvertaken = (record: ElectionRecord): boolean =>
+      !['draft', 'frozen', 'open', 'sorting'].includes(record.phase) ||
+      (!isRetraction &&
+        madeChanges(record)
+          .slice(madeChanges(before).length)
+          .some((one) => isSameChange(one.request.change, request.change)))
+    const isSettled = (record: ElectionRecord): boolean => isDone({ record, request }) || isOvertaken(record)
+    const { record, time } = orFail(
+      await network.client.waitFor(before.draft.uuid, isSettled, timeoutS * 1000),
+    )
+    outcomes.push(outcomeOf({ record, request }, time))
+  }
+  return outcomes
+}
+
+/** Rethrows the refusal of one of several transactions, and adds that the others may have been accepted. */
+function partly(error: unknown, all: readonly unknown[]): never {
+  if (all.length === 1 || !(error instanceof OfficeError)) throw error
+  const advice = 'Other elections may have accepted your signature; psephos change list shows which'
+  throw new OfficeError(error.code, `${error.message}. ${advice}`, error)
+}
+
+/** Fails unless the administrator can still withdraw this draft alone. */
+export function requireWithdrawable(record: ElectionRecord, { publicKey }: Signer): void {
+  if (!equalBytes(record.administrator, publicKey))
+    throw new OfficeError('unknown-administrator', `another administrator drafted ${electionName(record)}`)
+  requirePossible({ record, change: { kind: 'cancel' } }, Date.now())
+  if (record.roll !== undefined)
+    throw refused(record, 'its roll is accepted, so only the registrars can end it: psephos change cancel')
+}
+
+/** Withdraws drafts as their administrator, and returns the records once that is final. */
+export async function withdrawDrafts(
+  network: Network,
+  records: readonly ElectionRecord[],
+  reason: string,
+  key: SigningKey,
+  timeoutS: number,
+): Promise<readonly ElectionRecord[]> {
+  const body = {
+    kind: 'draftWithdrawal',
+    administrator: key.publicKey,
+    reason: checkedReason(reason),
+  } as const
+  for (const record of records) requireWithdrawable(record, key)
+  const signed = records.map(({ draft }) =>
+    signTransaction(network.trust.networkId, { ...body, uuid: draft.uuid }, key.privateKey),
+  )
+  await send(network, signed).catch((error) => partly(error, records))
+  const isSettled = ({ course, roll }: ElectionRecord): boolean =>
+    course?.cancelledAt !== undefined || roll !== undefined
+  const withdrawn: ElectionRecord[] = []
+  for (const { draft } of records) {
+    const { record } = orFail(await network.client.waitFor(draft.uuid, isSettled, timeoutS * 1000))
+    if (record.phase !== 'abandoned')
+      partly(refused(record, 'the registrars accepted its roll first, so only they can cancel it'), records)
+    withdrawn.push(record)
+  }
+  return withdrawn
+}
+
+/** Returns a reason without blanks around it. Fails if the ledger would refuse it. */
+export function checkedReason(typed: string): string {
+  const reason = typed.trim()
+  if (!isPlainLine(reason)) throw usageError('the reason must be one line of text, and not empty')
+  const bytes = utf8(reason).length
+  if (bytes <= MAX_CHANGE_REASON_BYTES) return reason
+  throw usageError(`the reason has ${bytes} bytes; shorten it to ${MAX_CHANGE_REASON_BYTES}`)
+}
+
+/** Returns the index of a registrar in an election's draft; -1 if the draft does not name the key. */
+export function registrarIndex({ draft }: ElectionRecord, { publicKey }: Signer): number {
+  return draft.registrars.findIndex((key) => equalBytes(key, publicKey))
+}
+
+function requireRegistrar(record: ElectionRecord, signer: Signer): number {
+  const index = registrarIndex(record, signer)
+  if (index >= 0) return index
+  throw new OfficeError('unknown-registrar', `you are no registrar of ${electionName(record)}`)
+}
+
+function requirePossible({ record, change }: Wish, now: number): void {
+  const fault = faultOfChange(record, change, now)
+  if (fault !== undefined) throw refused(record, fault)
+}
+
+function refused(record: ElectionRecord, fault: string): OfficeError {
+  return new OfficeError('change-invalid', `${electionName(record)}: ${fault}`)
+}
+
+/** Names an election. The uuid comes first, so no name can pose as it. */
+export function electionName({ draft }: ElectionRecord): string {
+  return `${draft.uuid} "${oneLine(draft.name)}"`
+}

@@ -1,0 +1,4 @@
+/** Puts an election's provisions and changes into words, in any language and for all screens. */
+export * from './lines.ts'
+export * from './provisions.ts'
+export * from './words.ts'

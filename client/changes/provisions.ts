@@ -1,0 +1,57 @@
+/** Writes what a draft says about changes of plans, and about the elections to which it is linked. */
+import {
+  companionOf,
+  type Membership,
+  membershipOf,
+  provisionsOf,
+  type WithCompanion,
+} from '../../core/ledger/index.ts'
+import { type ChangeWords, changeTime } from './words.ts'
+
+/** Returns a sentence for each provision of a draft. */
+export function provisionLines(election: WithCompanion, words: ChangeWords): readonly string[] {
+  const t = words.changes.provisions
+  const { opensByHand, spares, withdrawals, oneBallot } = provisionsOf(election)
+  const powers = [
+    ...(opensByHand ? [t.opensByHand] : []),
+    ...closingLines(election, words),
+    ...(spares === undefined ? [] : [t.spares({ count: spares })]),
+    ...(withdrawals ? [t.withdrawals] : []),
+  ]
+  return [
+    ...(oneBallot ? [t.oneBallot] : []),
+    ...powers,
+    ...(powers.length === 0 ? [] : [t.signatures({ count: election.draft.registrarThreshold })]),
+  ]
+}
+
+function closingLines(election: WithCompanion, words: ChangeWords): readonly string[] {
+  const { closing } = provisionsOf(election)
+  if (closing === undefined) return []
+  const t = words.changes.provisions
+  const { earliest, latest, reopenMs, leastVoters } = closing
+  const { closesAt } = election.draft
+  const count = words.format.number(leastVoters)
+  return [
+    ...(earliest < closesAt ? [t.earlier({ count, time: changeTime(earliest, words) })] : []),
+    ...(latest > closesAt ? [t.later({ time: changeTime(latest, words) })] : []),
+    ...(reopenMs > 0 ? [t.reopen({ duration: words.format.duration(reopenMs) })] : []),
+  ]
+}
+
+/** Returns the sentences that name an election's series, and the election that it corrects. */
+export function originLines(election: WithCompanion, words: ChangeWords): readonly string[] {
+  const member = membershipOf(election)
+  const { corrects } = companionOf(election)
+  return [
+    ...(member === undefined ? [] : [memberLine(member, words)]),
+    ...(corrects === undefined ? [] : [words.changes.origin.corrects({ uuid: corrects })]),
+  ]
+}
+
+function memberLine({ number, series }: Membership, words: ChangeWords): string {
+  const t = words.changes.origin
+  const name = words.name(series.name)
+  if (series.kind === 'papers') return t.paper({ name, number: number + 1, count: series.papers.length })
+  return number === 0 ? t.roster({ name, count: series.motions }) : t.motion({ name, number })
+}

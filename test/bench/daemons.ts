@@ -99,7 +99,7 @@ const SETTLE_S = 600
  * final. If the signal is aborted, it ends early.
  */
 export async function cast(
-  daemons: Daemons,
+  daemons: Connection & { readonly network: { readonly nodes: readonly { readonly address: string }[] } },
   load: Omit<Load, 'settle'>,
   signal: AbortSignal = new AbortController().signal,
 ): Promise<LoadOutcome> {

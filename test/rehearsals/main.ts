@@ -10,6 +10,7 @@ import { days } from './days.ts'
 import { logIn } from './log-in.ts'
 import { michigan } from './michigan.ts'
 import { million } from './million.ts'
+import { municipal } from './municipal.ts'
 import { russia } from './russia.ts'
 import { town } from './town.ts'
 import { tsukuba } from './tsukuba.ts'
@@ -62,6 +63,11 @@ const SCENARIOS: Readonly<Record<string, Scenario>> = {
     what: '14,000 people can log in with their card; 1,506 vote, and a tenth of them vote again',
     options: ['scale', 'validators'],
     hold: tsukuba,
+  },
+  municipal: {
+    what: '20,000 voters with one letter each for a mayor, 12 wards and a referendum',
+    options: ['scale', 'validators'],
+    hold: municipal,
   },
   russia: {
     what: '1,700 elections at once, 500 ballots a second over ten minutes',

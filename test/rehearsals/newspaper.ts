@@ -28,10 +28,10 @@ export class Checks {
   }
 
   /** Has the official tool verify an archive. */
-  official(name: string, archive: Uint8Array, uuid: string): void {
+  official(name: string, archive: Uint8Array, uuid: string, ballotsMax: number = OFFICIAL_BALLOTS): void {
     const what = `the official tool accepts the record: ${name}`
     if (beleniosTool === undefined) this.add(what, 'belenios-tool is not installed')
-    else this.add(what, officialRefusals(archive, uuid, OFFICIAL_BALLOTS).join('; ') || undefined)
+    else this.add(what, officialRefusals(archive, uuid, ballotsMax).join('; ') || undefined)
   }
 
   /** Prints what a newspaper would, and all checks. Fails if a check did. */

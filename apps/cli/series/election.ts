@@ -1,5 +1,6 @@
 /** Implements `psephos election draft`, `show` and `result` for several ballot papers. */
 
+import { courseLines, ENGLISH_CHANGES } from '../../../client/changes/index.ts'
 import { custodyOf, recordFigures } from '../../../client/index.ts'
 import { decide } from '../../../client/verdict/index.ts'
 import { isoTime } from '../../../core/base/index.ts'
@@ -59,6 +60,7 @@ function standingLines(record: ElectionRecord): readonly string[] {
   return [
     `${record.draft.uuid}, from ${clockTime(openingOf(record))} to ${clockTime(closingOf(record))}`,
     ...(record.course?.cancelledAt === undefined ? [`${record.phase}; ${turnout}`] : []),
+    ...courseLines(record, ENGLISH_CHANGES),
   ]
 }
 
@@ -87,12 +89,13 @@ export async function runPapersResult(
         views.push(paper)
         continue
       }
-      const { record, result } = orFail(await client.result(draft.uuid))
+      const { record } = orFail(await client.result(draft.uuid))
       const decision = decide(recordFigures(record))
       context.say(resultText(decision), `\n${ballotsText(record)}`, paperText(record) ?? '')
-      views.push({ ...paper, result: toIntegers(result), ...resultFields(decision), voted: record.voted })
+      views.push({ ...paper, ...resultFields(decision), voted: record.voted })
     }
     context.say('To recount the ballots: psephos verify.')
-    context.end({ ok: true, election: id, papers: views })
+    const result = papers.map(({ record }) => (record.result ? toIntegers(record.result) : null))
+    context.end({ ok: true, election: id, result, papers: views })
   })
 }

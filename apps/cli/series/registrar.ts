@@ -38,8 +38,8 @@ export async function runGeneratePapers(
   context.say(
     `${made.voters} credentials for the ${made.papers.length} ballot papers ${id}:`,
     `  ${options.out}  PRIVATE: psephos credentials letters prints them, credentials forget removes them`,
-    `  ${made.registers}  CONFIDENTIAL: all rolls and registers, for the other registrars`,
-    `    psephos roll publish ${id} ${made.registers} --voters ${options.voters} --key REGISTRAR.key ...`,
+    `  ${made.roll}  CONFIDENTIAL: all rolls and registers, for the other registrars`,
+    `    psephos roll publish ${id} ${made.roll} --voters ${options.voters} --key REGISTRAR.key ...`,
   )
   context.end({ ok: true, election: id, ...made })
 }
@@ -97,7 +97,18 @@ function reportRolls(id: string, { all, papers }: PaperRolls, context: Context):
           'that they have their codes, or that the maker of the codes has deleted them.'
       : 'NOT COMPARED: who gets which paper. Add --voters FILE.',
   )
-  context.end({ ok: true, election: id, accepted, registrarThreshold, compared: all.compared, papers: views })
+  context.end({
+    ok: true,
+    election: id,
+    hash: toHex(all.roll.hash),
+    voters: all.roll.entries.length,
+    totalWeight: all.roll.entries.reduce((sum, { weight }) => sum + weight, 0n),
+    signatures: Math.min(...views.map(({ signatures }) => signatures)),
+    accepted,
+    registrarThreshold,
+    compared: all.compared,
+    papers: views,
+  })
 }
 
 export async function runStrikePapers(

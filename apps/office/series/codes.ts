@@ -31,8 +31,9 @@ import { packRegisters, REGISTERS_FILE, type RollFiles } from './registers.ts'
 
 export interface PapersCodes extends IssuedFiles {
   readonly voters: number
-  /** The path of the file for the other registrars. */
-  readonly registers: string
+  readonly totalWeight: bigint
+  /** The path of `registers.zip`, which takes the place of a roll. */
+  readonly roll: string
   readonly papers: readonly { readonly election: string; readonly name: string; readonly voters: number }[]
 }
 
@@ -78,7 +79,8 @@ export async function generatePapers(
     name: series.papers[i]!,
     voters: places[i]!.length,
   }))
-  return { ...issued, voters: table.voters.length, registers, papers }
+  const totalWeight = table.voters.reduce((sum, { weight }) => sum + weight, 0n)
+  return { ...issued, voters: table.voters.length, totalWeight, roll: registers, papers }
 }
 
 /** Fails if the saved output of `election show` says that a paper has accepted a roll of other codes. */

@@ -1,0 +1,153 @@
+/** Several ballot papers at the desk, from the form to the result. */
+import { strict as assert } from 'node:assert'
+import { readdir, readFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { utf8 } from '../../../core/base/index.ts'
+import { memberUuid } from '../../../core/ledger/index.ts'
+import {
+  countPapers,
+  generated,
+  openPapers,
+  type PapersScene,
+  SWAPPED_LIST,
+  succeeded,
+  voteOn,
+  WARD_LIST,
+  withPapers,
+} from '../../support/desk/ballot-papers.ts'
+import { atADesk, type Browser, PASSPHRASE as passphrase } from '../../support/desk/desk.ts'
+import { beginDraft, formFields, WRITTEN } from '../../support/desk/desk-drafts.ts'
+import { recordOf } from '../../support/ledger/ledger-builders.ts'
+
+const words = ({ text }: { readonly text: string }): string => text.replace(/(<[^>]+>|\s)+/g, ' ')
+
+/** Imports a list if the page offers that, and returns the preview. */
+async function bring({ browser, id: election }: PapersScene, list: string): Promise<string> {
+  const page = await browser.send('voters', { election, does: 'bring', list: utf8(list) })
+  await browser.send('voters', { election, does: 'take', seen: formFields(page.text).seen ?? '', passphrase })
+  return words(page)
+}
+
+async function choose(browser: Browser, page: string, election: string, name: string): Promise<string> {
+  const found = await browser.send(page, { election, does: 'find', name })
+  return words(
+    await browser.send(page, { election, voter: /name="voter" value="(\w+)"/.exec(found.text)![1]! }),
+  )
+}
+
+describe('several ballot papers at the desk', () => {
+  it('are written in one form, published together and listed once @long', () =>
+    atADesk(
+      async ({ browser, chain }) => {
+        const questions = [2, 3, 4].flatMap((n) => [
+          [`question-${n}`, `Seat ${n}?`],
+          [`answer-${n}-1`, 'Ada'],
+          [`answer-${n}-2`, 'Ben'],
+        ])
+        const first = await beginDraft(browser)
+        const heads = { lists: 'papers', 'paper-1': 'Bridge', 'paper-2': 'North', 'column-2': 'Ward' }
+        const wrong = await browser.send('draft', {
+          ...first,
+          ...WRITTEN,
+          ...Object.fromEntries(questions),
+          ...heads,
+          does: 'check',
+        })
+        assert.match(wrong.text, /At question 2, write both the column and its values/)
+        await browser.send('draft', {
+          ...formFields(wrong.text),
+          ...heads,
+          'values-2': '1',
+          does: 'remove-question-2',
+        })
+        const election = first.election!
+        assert.match(
+          words(await browser.open(`publish?election=${election}`)),
+          /1 of 2 Who gets it: All voters Bridge.*2 of 2 Who gets it: Ward = 1 North/,
+        )
+        const tasks = await browser.send('publish', { election, name: WRITTEN.name, passphrase })
+        assert.match(tasks.text, /Next: Import the list of voters/)
+        const north = memberUuid(tasks.page.split('=')[1]!, 1)
+        assert.deepEqual(
+          recordOf(chain, north).draft.questions.map(({ question }) => question),
+          ['Seat 3?', 'Seat 4?'],
+        )
+        assert.equal((await browser.open('elections')).text.match(/href="election\?/g)?.length, 1)
+        assert.equal(
+          (await browser.open(`voters?election=${north}`)).page,
+          tasks.page.replace('election?', 'voters?'),
+        )
+      },
+      { protocolVersion: 4 },
+    ))
+
+  it('have one list, one set of letters and one result page @long', () =>
+    withPapers(async (scene) => {
+      const { id: election, as, save } = scene
+      let { browser } = scene
+      const refused = await bring(scene, 'Name,Ward\nAda,1\nBen,1')
+      assert.match(refused, /No voter would get these ballot papers/)
+      assert.doesNotMatch(refused, /Import 2 voters/)
+      assert.match(
+        await bring(scene, SWAPPED_LIST),
+        /Mayor All voters 5 &lt;North&gt; Ward = 1 2 South Ward = 2 3/,
+      )
+      assert.match(words(await browser.send('codes', { election, passphrase })), /The codes are made/)
+      await bring(scene, WARD_LIST)
+      const file = await save('registers.zip', (await browser.open(`roll?election=${election}`)).bytes)
+      succeeded(
+        await as('registrar 2', 'roll', 'sign', election, file, '--voters', await save('own.csv', WARD_LIST)),
+      )
+      openPapers(scene)
+      const folder = join(scene.folder, 'elections', election)
+      await voteOn(scene, join(folder, 'credentials'), 2, 1)
+      browser = await scene.restart()
+      assert.match((await browser.open(`election?election=${election}`)).text, /Next: Print the letters/)
+      const settings = formFields((await browser.open(`letters?election=${election}`)).text)
+      await browser.send('letters', { ...settings, language: 'en', page: 'https://vote.example/' })
+      assert.match(words(await browser.open(`letters-file?election=${election}&batch=1`)), /Town day.*Dora/)
+      assert.match(
+        await choose(browser, 'voting', election, 'Ben'),
+        /Mayor No ballot has arrived.*North&gt; A ballot from this person/,
+      )
+      await choose(browser, 'paper', election, 'Ben')
+      countPapers(scene)
+      browser = await scene.restart()
+      assert.match(words(await browser.send('paper', { election, does: 'twice' })), /Ben/)
+      assert.match(
+        words(await browser.open(`result?election=${election}`)),
+        /Mayor.*Yes 0.*North&gt;.*Yes 1.*South.*Yes 0/,
+      )
+      for (const what of ['codes', 'register', 'lists']) await browser.send('destroy', { election, what })
+      assert.deepEqual(
+        (await readdir(folder, { recursive: true })).filter((name) => /\.(?!json)/.test(name)),
+        [],
+      )
+    }))
+
+  it('are compared from one file by a second registrar, who can then strike voters off @long', () =>
+    withPapers(async (scene) => {
+      const { id: election, records } = scene
+      let { browser } = scene
+      const file = join(await generated(scene), 'registers.zip')
+      succeeded(await scene.as('registrar 2', 'roll', 'publish', election, file))
+      const form = { election, register: await readFile(file), passphrase }
+      await bring(scene, SWAPPED_LIST)
+      assert.match(words(await browser.send('compare', form)), /North&gt;: Ben \(13\)/)
+      assert.ok(records().every(({ roll }) => roll === undefined))
+      await bring(scene, WARD_LIST)
+      await browser.send('compare', form)
+      assert.ok(records().every(({ roll }) => roll !== undefined))
+      openPapers(scene)
+      browser = await scene.restart()
+      await choose(browser, 'paper', election, 'Cy')
+      await browser.send('strike', {
+        ...formFields((await browser.open(`strike?election=${election}`)).text),
+        passphrase,
+      })
+      assert.deepEqual(
+        records().map(({ paper }) => paper?.named ?? 0),
+        [1, 0, 1],
+      )
+    }))
+})

@@ -1,0 +1,119 @@
+/** The draft file of several ballot papers, and who gets which. */
+import { strict as assert } from 'node:assert'
+import { truncate, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { REGISTERS_BYTES_MAX } from '../../../apps/office/limits.ts'
+import { textOf } from '../../../apps/office/message.ts'
+import { allot } from '../../../apps/office/series/allot.ts'
+import { planPapers } from '../../../apps/office/series/papers-file.ts'
+import { withRegisters } from '../../../apps/office/series/registers.ts'
+import { readVoterList } from '../../../apps/office/voters/voter-list.ts'
+import { unwrap, utf8 } from '../../../core/base/index.ts'
+import { MAX_SERIES } from '../../../core/election/rules/index.ts'
+import { companionOf } from '../../../core/ledger/index.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { aGenesis, aTrustee, keyOf, QUESTIONS as questions } from '../../support/ledger/ledger-builders.ts'
+
+const MAYOR = { name: 'Mayor', questions }
+const NORTH = { name: 'North', for: { Ward: 1 }, questions }
+const SOUTH = { name: 'South', for: { Ward: [2, 'Old town'] }, questions }
+
+function plan(changes: object = {}, now = 0): ReturnType<typeof planPapers> {
+  const file = {
+    name: 'Town',
+    opensAt: '2030-05-01T08:00Z',
+    closesAt: '2030-05-09T08:00Z',
+    papers: [MAYOR, NORTH, SOUTH],
+  }
+  const origin = { networkId: new Uint8Array(32), administrator: keyOf('administrator 1') }
+  const genesis = aGenesis({ trustees: [aTrustee('trustee 1')] })
+  return planPapers({ ...file, ...changes }, origin, { genesis, now, newUuid: () => '11111111111111' })
+}
+
+function faultOf(changes: object): string {
+  const planned = plan(changes)
+  return planned.ok ? '' : planned.error.detail
+}
+
+function allotted(list: string, changes?: object): { places: unknown; faults: string; doubts: string } {
+  const { places, faults, doubts } = allot(unwrap(plan(changes)).series, unwrap(readVoterList(utf8(list))))
+  return {
+    places,
+    faults: faults.map((one) => textOf(one)).join(),
+    doubts: doubts.map((one) => textOf(one)).join(),
+  }
+}
+
+describe('the draft of several ballot papers', () => {
+  it('has the same id when it is repeated, and another after any change', () => {
+    assert.equal(unwrap(plan()).id, unwrap(plan({}, 5000)).id)
+    for (const changes of [
+      { description: 'Vote!' },
+      { nonce: 2 },
+      { papers: [MAYOR, { ...NORTH, for: { Ward: 3 } }, SOUTH] },
+    ])
+      assert.notEqual(unwrap(plan(changes)).id, unwrap(plan()).id)
+    assert.notEqual(unwrap(plan({ opensAt: '+1h' })).id, unwrap(plan({ opensAt: '+1h' }, 60_000)).id)
+  })
+
+  it('gives each paper the translations of its own texts', () => {
+    const { drafts } = unwrap(plan({ translations: { de: { North: 'Nord', Yes: 'Ja' } } }))
+    const [mayor, north] = drafts.map((draft) => ({ ...companionOf({ ...draft, draft }).translations?.de }))
+    assert.deepEqual([mayor, north], [{ Yes: 'Ja' }, { North: 'Nord', Yes: 'Ja' }])
+    assert.match(faultOf({ translations: { de: { East: 'Ost' } } }), /no ballot paper has the text "East"/)
+  })
+
+  it('says what is wrong, and where', () => {
+    assert.match(faultOf({ papers: [MAYOR] }), /from 2 to/)
+    assert.match(faultOf({ papers: [MAYOR, MAYOR] }), /same name/)
+    assert.match(faultOf({ papers: [MAYOR, { ...NORTH, for: { Ward: 1, Age: 2 } }] }), /one column/)
+    assert.match(faultOf({ papers: [MAYOR, { ...NORTH, questions: [] }] }), /^paper "North"/)
+    assert.match(faultOf({ exchange: true }), /need voting codes/)
+  })
+
+  it('has a limited number of papers @long', () => {
+    const papers = (length: number): object[] =>
+      Array.from({ length }, (_, i) => ({ ...NORTH, name: `Council of ward ${i}` }))
+    assert.equal(faultOf({ papers: papers(MAX_SERIES) }), '')
+    assert.match(faultOf({ papers: papers(MAX_SERIES + 1) }), /from 2 to/)
+  })
+})
+
+describe('a list of voters for several ballot papers', () => {
+  it('is read without regard to case and leading zeros', () => {
+    assert.deepEqual(allotted('Name,ward\nAda,OLD TOWN\nBen,01\nCy,2'), {
+      places: [[0, 1, 2], [1], [0, 2]],
+      faults: '',
+      doubts: '',
+    })
+  })
+
+  it('has its unused and missing values named', () => {
+    assert.match(
+      allotted('Name,Ward\nAda,1\nBen,2\nCy,22\nDora,').doubts,
+      /"22" \(1\), "" \(1\).*no voter has them: "Old town"/,
+    )
+  })
+
+  it('is refused without the column, with a voter who has no paper, or with a paper that has no voter', () => {
+    assert.match(allotted('Name,Street\nAda,Hill').faults, /column "Ward"/)
+    assert.match(
+      allotted('Name,Ward\nAda,1\nBen,2\nCy,3', { papers: [NORTH, SOUTH] }).faults,
+      /no ballot paper: "Cy"\./,
+    )
+    assert.match(allotted('Name,Ward\nAda,1\nBen,1').faults, /these ballot papers: "South"\./)
+  })
+})
+
+describe('the file with all registers', () => {
+  it('is refused if it is damaged or too large', () =>
+    inTemporaryDirectory(async (directory) => {
+      const file = join(directory, 'registers.zip')
+      const unpack = (): Promise<void> =>
+        withRegisters(file, { ...unwrap(plan()), spares: 0 }, async () => {})
+      await writeFile(file, 'name,credential')
+      await assert.rejects(unpack, { code: 'register-unfit' })
+      await truncate(file, REGISTERS_BYTES_MAX + 1)
+      await assert.rejects(unpack, { code: 'file-too-large' })
+    }))
+})

@@ -68,7 +68,7 @@ interface Scene {
   readonly checks: Checks
 }
 
-export function municipal({ scale, validators }: Size): Promise<void> {
+export function municipal({ scale, validators = 4 }: Size): Promise<void> {
   return withDirectoryAndClock(async (directory, skipTo) => {
     const town = await aTown(join(directory, 'town'), validators)
     try {

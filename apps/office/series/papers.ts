@@ -82,7 +82,7 @@ export function papersJson({ id, series, spares, papers }: CertifiedPapers): obj
 const SHOWN = z.looseObject({
   election: z.string().refine(isSeriesId),
   series: z.unknown(),
-  spares: z.int().min(0).max(MAX_SPARES),
+  spares: z.coerce.number().int().min(0).max(MAX_SPARES),
   papers: z.array(z.looseObject({ election: z.string(), roll: z.string().optional() })),
 })
 

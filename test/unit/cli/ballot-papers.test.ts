@@ -142,6 +142,6 @@ describe('commands for several ballot papers', () => {
       assert.deepEqual(result, [[[1, 0]], [[1, 0]], [[0, 0]]])
       const voted = join(out, 'voted.csv')
       succeeded(await as('', 'roll', 'voted', id, '--register', join(out, 'register.csv'), '--out', voted))
-      assert.match(await readFile(voted, 'utf8'), /Ada,11,electronic.*\nAda,12,.*paper\n$/)
+      assert.match(await readFile(voted, 'utf8'), /Ada,11,electronic.*\nAda,12,"on paper"\n$/)
     }))
 })

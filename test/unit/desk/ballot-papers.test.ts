@@ -108,7 +108,7 @@ describe('several ballot papers at the desk', () => {
       assert.match(words(await browser.open(`letters-file?election=${election}&batch=1`)), /Town day.*Dora/)
       assert.match(
         await choose(browser, 'voting', election, 'Ben'),
-        /Mayor No ballot has arrived.*North&gt; A ballot from this person/,
+        /Mayor This person can vote.*North&gt; A ballot from this person/,
       )
       await choose(browser, 'paper', election, 'Ben')
       countPapers(scene)

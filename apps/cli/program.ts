@@ -12,6 +12,7 @@ import { defineFounding, defineKeys, defineTestnet } from './founding/commands.t
 import { defineGovernance } from './governance/commands.ts'
 import { defineLight } from './light/commands.ts'
 import { defineLoad } from './load/commands.ts'
+import { defineMeeting } from './meeting/commands.ts'
 import { defineBackup, defineConfig, defineNode, defineRepair } from './operating/commands.ts'
 import { definePages } from './pages/commands.ts'
 import { defineRoll } from './roll/commands.ts'
@@ -48,6 +49,7 @@ const GROUPS: Readonly<Record<string, readonly Definition[]>> = {
     [defineCredentials, 'credentials'],
     [defineEnrolment, 'enrolment'],
     [defineRoll, 'roll'],
+    [defineMeeting, 'meeting'],
   ],
   'Vote:': [[defineVoting, 'vote', 'receipt', 'challenge']],
   'Check an election:': [

@@ -21,6 +21,9 @@ import { mailingPage } from './mail/mailing.ts'
 import { mailPage, unreachedPage } from './mail/page.ts'
 import { mailServerPage } from './mail/server.ts'
 import { mailVoterPage } from './mail/voter.ts'
+import { newMeetingPage } from './meeting/new.ts'
+import { chairPage } from './meeting/page.ts'
+import { motionPage } from './meeting/word.ts'
 import { networkPage } from './network/page.ts'
 import type { Page } from './page.ts'
 import { attendanceFilePage, attendancePage } from './polling/attendance.ts'
@@ -77,6 +80,9 @@ export const PAGES: readonly Page[] = [
   paperFilePage,
   attendancePage,
   attendanceFilePage,
+  newMeetingPage,
+  chairPage,
+  motionPage,
   networkPage,
   languagePage,
   closePage,

@@ -8,6 +8,7 @@ import { parseArgs } from 'node:util'
 import { away } from './away.ts'
 import { days } from './days.ts'
 import { logIn } from './log-in.ts'
+import { meeting } from './meeting.ts'
 import { michigan } from './michigan.ts'
 import { million } from './million.ts'
 import { municipal } from './municipal.ts'
@@ -48,6 +49,11 @@ const SCENARIOS: Readonly<Record<string, Scenario>> = {
     what: '25 voters log in on the page and by command; a telephone is lost, and a desk dies',
     options: ['scale', 'out'],
     hold: logIn,
+  },
+  meeting: {
+    what: '500 members vote on ten motions, which a chair and a second registrar open and close',
+    options: ['scale', 'out'],
+    hold: meeting,
   },
   verneuil: {
     what: 'three communes with a desk each, 4,097 voters at home and on paper, a receipt for each vote',

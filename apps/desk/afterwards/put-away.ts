@@ -26,6 +26,7 @@ import {
 } from '../frame/components.ts'
 import { button, electionForm, field, hidden } from '../frame/fields.ts'
 import { workReport } from '../frame/working.ts'
+import { isPastMeeting } from '../meeting/entries.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
 import { paperLinks } from '../series/parts.ts'
 import { CLOSED } from '../tasks/task.ts'
@@ -118,7 +119,7 @@ async function dayOf(id: PlaceId, folder: ElectionFolder, record: ElectionRecord
   const { phase, draft } = record
   const own = await PLACES[id].until?.(folder)
   if (own !== undefined && own !== '') return own
-  if (phase !== 'abandoned' && PLACES[id].isEvidence)
+  if ((phase !== 'abandoned' || isPastMeeting(record)) && PLACES[id].isEvidence)
     return contestDay(await afterwardsFile(folder).read(), record)
   return isoTime(phase === 'abandoned' ? draft.opensAt : draft.closesAt).slice(0, 10)
 }

@@ -9,6 +9,7 @@ import { publishedPoll } from '../draft/groups.ts'
 import { ElectionFolder, electionsIn } from '../folder/election.ts'
 import { formatOf } from '../format.ts'
 import {
+  actions,
   type Content,
   details,
   heading,
@@ -23,6 +24,7 @@ import {
   stack,
   withLink,
 } from '../frame/components.ts'
+import { withoutMotions } from '../meeting/entries.ts'
 import type { Listed, NetworkCache } from '../network/network-cache.ts'
 import { linkTo, type Page, type Visit } from '../page.ts'
 import { dueLists } from '../polling/attendance-file.ts'
@@ -41,7 +43,7 @@ export const electionsPage: Page = {
     const local = (await electionsIn(folder)).filter((uuid) => !known.has(uuid))
     const entries = await withPapersJoined(
       network!,
-      entriesOf(published, await membersAmong(network!, published)),
+      await withoutMotions(network!, entriesOf(published, await membersAmong(network!, published))),
     )
     const drafts = await Promise.all(local.map((uuid) => draftRow(visit, uuid)))
     const authors = await authorsOf(network!, published)
@@ -71,7 +73,7 @@ export const electionsPage: Page = {
             ),
           ),
         ),
-        paragraph(linkButton('new', t.new)),
+        actions(linkButton('new', t.new), linkButton('new-meeting', texts.meeting.new, 'secondary')),
         shown.length === 0 && reading.problem === undefined && paragraph(t.none),
         shown.map(([title, rows]) => stack([heading(title), list(rows, 'tasks')])),
       ],

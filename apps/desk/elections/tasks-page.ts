@@ -19,6 +19,7 @@ import {
   stack,
 } from '../frame/components.ts'
 import { button, form, hidden, readyText } from '../frame/fields.ts'
+import { toMeeting } from '../meeting/entries.ts'
 import { linkTo, type Page, type Screen, type Visit } from '../page.ts'
 import { problemHtml } from '../problem.ts'
 import { paperLinks, seriesOfPaper } from '../series/parts.ts'
@@ -41,6 +42,8 @@ export const tasksPage: Page = {
     const election = await visitElection(visit, uuid)
     if (election?.poll !== undefined) return { goTo: linkTo('election', { election: election.poll }) }
     if (election === undefined) return unknownElection(visit)
+    const meeting = toMeeting(election.reading.value?.record)
+    if (meeting !== undefined) return meeting
     const screen = screenOf(visit, election)
     const taken = await takenId(visit, election)
     if (taken === undefined) return screen
@@ -63,6 +66,7 @@ const PAGES: Readonly<Partial<Record<TaskId, string>>> = {
   enrolment: 'enrolment',
   exchanged: 'exchanged',
   voting: 'voting',
+  meeting: 'meeting',
   paper: 'paper',
   attendance: 'attendance',
   totals: 'totals',

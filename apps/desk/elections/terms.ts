@@ -4,7 +4,13 @@
  */
 
 import { readDescription } from '../../../client/index.ts'
-import { companionOf, lacksCompanion, pollIdIn, type WithCompanion } from '../../../core/ledger/index.ts'
+import {
+  companionOf,
+  isRoster,
+  lacksCompanion,
+  pollIdIn,
+  type WithCompanion,
+} from '../../../core/ledger/index.ts'
 import { foreign, type Html, html } from '../../office/html.ts'
 import { isShortElection } from '../../office/records/terms.ts'
 import { type DraftWords, questionsHtml } from '../draft/preview.ts'
@@ -32,7 +38,7 @@ export function termsSection(
     sheet([
       heading(foreign(name)),
       description !== '' && paragraph(foreign(description), { class: 'lines' }),
-      questionsHtml(words, questions, rules),
+      !isRoster(record) && questionsHtml(words, questions, rules),
       Object.entries(translations).map(([language, pairs]) => [
         subheading(texts.decision.translations({ language })),
         list(

@@ -5,6 +5,7 @@ import { equalBytes } from '../../../core/base/index.ts'
 import {
   allTrustees,
   type ElectionRecord,
+  isRoster,
   missingDecryptions,
   votersOnPaper,
 } from '../../../core/ledger/index.ts'
@@ -50,6 +51,7 @@ const totals: Rule = (situation) => {
 
 const result: Rule = ({ election }) => {
   const phase = election?.record.phase
+  if (election !== undefined && isRoster(election.record)) return undefined
   if (phase === 'tallied') return done('result')
   if (election === undefined || phase === undefined || !CLOSED.includes(phase))
     return blocked('result', 'not-closed')

@@ -3,11 +3,13 @@
  * election's certified record, this desk's files and the clerk's keys. They are therefore correct at every
  * desk, even after an interruption.
  */
+
+import { isRoster } from '../../../core/ledger/index.ts'
 import { AFTER } from './after.ts'
 import { BEFORE } from './before.ts'
 import { DURING } from './during.ts'
 import { MAIL_BEFORE, MAIL_DURING } from './mail.ts'
-import type { Situation, Task } from './task.ts'
+import { blocked, type Rule, type Situation, type Task, todo } from './task.ts'
 
 export {
   foreignRolls,
@@ -19,11 +21,15 @@ export {
 } from './before.ts'
 export type { DeskFiles, Obstacle, Situation, Task, TaskId } from './task.ts'
 
+const meeting: Rule = ({ election }) =>
+  election?.record.roll === undefined ? blocked('meeting', 'roll-not-accepted') : todo('meeting')
+
 /** Returns all tasks. The clerk's next task is the first required one with the state `todo`. */
 export function tasksOf(situation: Situation): readonly Task[] {
+  const isMeeting = situation.election !== undefined && isRoster(situation.election.record)
   const parts = {
     before: [...BEFORE, ...MAIL_BEFORE],
-    during: [...DURING, ...MAIL_DURING],
+    during: isMeeting ? [meeting] : [...DURING, ...MAIL_DURING],
     after: AFTER,
   } as const
   return Object.entries(parts).flatMap(([part, rules]) =>

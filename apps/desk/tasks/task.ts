@@ -105,6 +105,7 @@ export type TaskId =
   | 'remind'
   | 'unreached'
   | 'voting'
+  | 'meeting'
   | 'paper'
   | 'totals'
   | 'result'

@@ -10,6 +10,7 @@ import type { QuestionRule, Rules } from '../../../core/election/rules/index.ts'
 import {
   type AccompaniedDraft,
   companionOf,
+  isRoster,
   pollIdIn,
   type WithCompanion,
 } from '../../../core/ledger/index.ts'
@@ -31,7 +32,8 @@ export function draftPreview(
   timeZone: string,
   describe: (text: string) => string = (text) => text,
 ): readonly string[] {
-  const { uuid, name, questions, opensAt, closesAt } = draft
+  const { uuid, name, opensAt, closesAt } = draft
+  const questions = isRoster({ ...draft, draft }) ? [] : draft.questions
   const { text } = readDescription(draft.description)
   const rules = rulesIn(draft)
   const quorum = quorumPreview(uuid, rules)

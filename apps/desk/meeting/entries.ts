@@ -1,0 +1,39 @@
+/** Fits meetings into the list of elections, and into the tasks of an election. */
+import {
+  type ElectionRecord,
+  isRoster,
+  membershipOf,
+  memberUuid,
+  seriesIdIn,
+} from '../../../core/ledger/index.ts'
+import type { Entry } from '../elections/poll.ts'
+import type { NetworkCache } from '../network/network-cache.ts'
+import { linkTo, type Onward } from '../page.ts'
+
+/** Leaves only the roster of each meeting. The ledger abandons a roster at its end, which is no failure. */
+export async function withoutMotions(
+  network: NetworkCache,
+  entries: readonly Entry[],
+): Promise<readonly Entry[]> {
+  const kept = entries.map(async (entry): Promise<readonly Entry[]> => {
+    const id = seriesIdIn(entry.id)
+    const roster = id === undefined ? undefined : (await network.election(memberUuid(id, 0))).value?.record
+    if (roster === undefined || !isRoster(roster)) return [entry]
+    if (entry.id !== roster.draft.uuid) return []
+    const hasEnded = isPastMeeting(roster) && roster.course?.cancelledAt === undefined
+    return [hasEnded ? { ...entry, first: { ...entry.first, phase: 'tallied' } } : entry]
+  })
+  return (await Promise.all(kept)).flat()
+}
+
+/** Whether a record is the roster of a meeting that had its roll and is over. */
+export function isPastMeeting(record: ElectionRecord): boolean {
+  return isRoster(record) && record.phase === 'abandoned' && record.roll !== undefined
+}
+
+/** Leads from a motion or a past meeting to the meeting's page, because neither has tasks of its own. */
+export function toMeeting(record: ElectionRecord | undefined): Onward | undefined {
+  const member = record && membershipOf(record)
+  if (member?.series.kind !== 'meeting' || (member.number === 0 && !isPastMeeting(record!))) return undefined
+  return { goTo: linkTo('meeting', { election: memberUuid(member.id, 0) }) }
+}

@@ -1,0 +1,141 @@
+/** Draws the motion on the floor, and the buttons with which a registrar takes it to its next stage. */
+import {
+  isOnFloor,
+  type Motion,
+  type Proceedings,
+  readDescription,
+  recordFigures,
+  turnoutOf,
+} from '../../../client/index.ts'
+import {
+  cancellationOf,
+  companionOf,
+  hasSignedRoll,
+  openRequests,
+  provisionsOf,
+  supportersOf,
+} from '../../../core/ledger/index.ts'
+import type { Texts } from '../../locales/compiled/desk.ts'
+import { foreign, html } from '../../office/html.ts'
+import { requestsFor } from '../../office/meeting/acts.ts'
+import { unusualTerms } from '../../office/meeting/drafts.ts'
+import { type MotionRolls, motionRoll } from '../../office/meeting/rolls.ts'
+import { foundersOf, namesOf } from '../../office/names.ts'
+import { standingOf } from '../../office/voters/roll-transactions.ts'
+import { resultHtml } from '../afterwards/tables.ts'
+import { draftWords, questionsHtml } from '../draft/preview.ts'
+import { formatOf } from '../format.ts'
+import {
+  actions,
+  block,
+  type Content,
+  details,
+  lead,
+  panel,
+  paragraph,
+  remark,
+  reminder,
+  sheet,
+} from '../frame/components.ts'
+import { button, electionForm, hidden } from '../frame/fields.ts'
+import type { Visit } from '../page.ts'
+
+/** Draws the wording as the network has it, or the verdict. */
+export async function motionHtml(texts: Texts, { record, stage }: Motion): Promise<Content> {
+  if (stage === 'decided') return resultHtml(texts, recordFigures(record))
+  const { text } = readDescription(record.draft.description)
+  const reason = cancellationOf(record)?.request.reason
+  return [
+    sheet([
+      text !== '' && paragraph(foreign(text), { class: 'lines' }),
+      questionsHtml(await draftWords(texts), record.draft.questions, companionOf(record).rules),
+    ]),
+    reason !== undefined && paragraph(foreign(reason)),
+  ]
+}
+
+/** Draws the turnout, which the page updates without reloading. */
+export function turnoutHtml(texts: Texts, { record, stage }: Motion): Content {
+  if (stage !== 'open' && stage !== 'counting') return undefined
+  const { roll = 0, voters } = turnoutOf(recordFigures(record))
+  const { number } = formatOf(texts)
+  const voted = texts.meeting.voted({ voted: number(voters.sum), all: number(roll) })
+  const bar = html`<progress max="${roll}" value="${Number(voters.sum)}" aria-label="${voted}"></progress>`
+  return block({ id: 'turnout', 'data-live': true }, [lead(voted), paragraph(bar)])
+}
+
+/** Names the registrars who ask to open, close or cancel the motion, with their reasons. */
+export async function requestsHtml({ texts, network }: Visit, { record, time }: Motion): Promise<Content> {
+  const requests = openRequests(record, time)
+  if (requests.length === 0) return undefined
+  const offices = (await network!.offices()).value ?? foundersOf(network!.trust)
+  return requests.map((pending) => {
+    const {
+      change: { kind },
+      reason,
+    } = pending.request
+    if (kind !== 'open' && kind !== 'close' && kind !== 'cancel') return undefined
+    const keys = supportersOf(pending).map((signer) => record.draft.registrars[signer]!)
+    const names = formatOf(texts).names(namesOf(offices, 'registrar', keys))
+    return panel(html`<strong>${texts.meeting.asks[kind]({ names })}</strong> (${foreign(reason)})`)
+  })
+}
+
+/** A registrar in front of a motion. */
+export interface Floor {
+  readonly texts: Texts
+  readonly meeting: Proceedings
+  readonly motion: Motion
+  readonly registrar: Uint8Array
+  readonly rolls: MotionRolls
+}
+
+export function buttonsHtml(floor: Floor): Content {
+  const { texts, meeting, motion, registrar } = floor
+  if (!isOnFloor(motion)) return undefined
+  const t = texts.meeting
+  const formOf = (content: Content): Content =>
+    electionForm('meeting', meeting.roster.record.draft.uuid, [hidden('number', `${motion.number}`), content])
+  const cancelling = (reason: string): Content =>
+    formOf([
+      hidden('reason', reason),
+      paragraph(t.cancelStory),
+      actions(button(t.cancel, 'cancel', 'secondary')),
+    ])
+  const {
+    signed,
+    unsigned: [asked],
+  } = requestsFor(motion.record, 'cancel', registrar, motion.time)
+  return [
+    formOf(nextStep(floor)),
+    asked === undefined
+      ? signed.length === 0 && details(t.cancel, cancelling(t.reasons.cancelled))
+      : cancelling(asked.reason),
+  ]
+}
+
+function nextStep({ texts, meeting, motion, registrar, rolls }: Floor): Content {
+  const t = texts.meeting
+  const { record, number, stage, time } = motion
+  const waiting = paragraph(t.waits, { class: 'waiting' })
+  const offer = (kind: 'open' | 'close'): Content => {
+    const { signed, unsigned } = requestsFor(record, kind, registrar, time)
+    return signed.length > 0 && unsigned.length === 0 ? waiting : actions(button(t[kind], kind))
+  }
+  const roll = motionRoll(rolls, meeting.roster.record, number)
+  const standing = standingOf(record, roll)
+  const outdated =
+    record.roll !== undefined && standing?.accepted !== true && reminder(texts.errors['motion-outdated'])
+  if (stage === 'open') {
+    const count = provisionsOf(record).closing?.leastVoters ?? 0
+    return [outdated, record.voted < count ? remark(t.tooFew({ count })) : offer('close')]
+  }
+  if (unusualTerms(meeting.roster.record, motion).length > 0) return reminder(texts.errors['motion-unusual'])
+  if (stage !== 'unsigned') return outdated || offer('open')
+  if (hasSignedRoll(record, registrar, roll.hash, [])) return waiting
+  const isLast = (standing?.signers.length ?? 0) + 1 >= record.draft.registrarThreshold
+  return [
+    paragraph(t.checked({ count: roll.entries.length })),
+    actions(button(t.sign, 'sign'), isLast && button(t.signAndOpen, 'open', 'secondary')),
+  ]
+}

@@ -1,0 +1,118 @@
+/** The page that publishes a new meeting. Its roster then has the tasks of an ordinary election. */
+import { isUuid } from '../../../core/election/index.ts'
+import { MAX_SERIES, MAX_SPARES, MIN_EARLY_VOTERS } from '../../../core/election/rules/index.ts'
+import { MAX_VOTERS } from '../../../core/ledger/index.ts'
+import { normalisePassphrase } from '../../../node/keys/keystore.ts'
+import { sendDrafts } from '../../office/drafts/send-drafts.ts'
+import { wholeIn } from '../../office/drafts/shares.ts'
+import { machineTimeZone } from '../../office/local-time.ts'
+import { rosterDraft } from '../../office/meeting/drafts.ts'
+import { USUAL_MOTIONS } from '../../office/meeting/limits.ts'
+import { withOffice } from '../../office/offices.ts'
+import { NO_DRAFT } from '../draft/content.ts'
+import { mistakesOf } from '../draft/mistakes.ts'
+import { surroundingsOf, takesRules } from '../draft/surroundings.ts'
+import { newId } from '../elections/new.ts'
+import { type Form, formOf } from '../forms.ts'
+import { actions, largePanel, panel, paragraph, remark } from '../frame/components.ts'
+import { button, checkbox, field, form, hidden, passphraseField } from '../frame/fields.ts'
+import { timeFields, timeFrom } from '../frame/time-fields.ts'
+import { heldOffices, signingOptions } from '../keys/offices.ts'
+import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
+import { codeOf, problemHtml } from '../problem.ts'
+
+export const newMeetingPage: Page = {
+  path: 'new-meeting',
+  show: (visit) => screenOf(visit, formOf(new FormData())),
+  take,
+}
+
+const NUMBERS = [
+  { name: 'motions', min: 1, max: MAX_SERIES, usual: USUAL_MOTIONS },
+  { name: 'leastVoters', min: MIN_EARLY_VOTERS, max: MAX_VOTERS, usual: MIN_EARLY_VOTERS },
+  { name: 'spares', min: 0, max: MAX_SPARES, usual: 20 },
+] as const
+
+async function screenOf(visit: Visit, sent: Form, mistakes: Mistakes = {}): Promise<Screen> {
+  const { texts } = visit
+  const t = texts.meeting
+  const frame = { title: t.new, back: ['elections', texts.elections.title] as const, mistakes }
+  if (!(await takesRules(visit))) return { ...frame, body: panel(t.needsUpgrade) }
+  if (!(await heldOffices(visit.folder)).some(({ office }) => office === 'administrator'))
+    return { ...frame, body: panel(texts.elections.obstacles['not-administrator']) }
+  const labels = {
+    ...texts.provisions,
+    motions: t.motions,
+    leastVoters: { ...texts.provisions.leastVoters, label: t.leastVoters },
+  }
+  const fields = [
+    isUuid(sent.text('election')) ? hidden('election', sent.text('election')) : newId(),
+    field({ name: 'name', label: t.name, value: sent.text('name') }, mistakes),
+    (['opens', 'closes'] as const).map((name) =>
+      timeFields(texts, { name, ...t[name], value: timeFrom(sent, name) }, mistakes),
+    ),
+    remark(texts.draft.ownClocks({ zone: machineTimeZone() })),
+    NUMBERS.map(({ name, usual }) =>
+      field(
+        {
+          name,
+          ...labels[name],
+          value: sent.text(name) || `${usual}`,
+          type: 'number',
+          more: { class: 'short' },
+        },
+        mistakes,
+      ),
+    ),
+    checkbox('oneBallot', texts.provisions.options.oneBallot, sent.text('oneBallot') === 'yes'),
+    passphraseField(texts, 'administrator', mistakes),
+    actions(button(t.publish)),
+  ]
+  return { ...frame, body: [paragraph(t.story), form('new-meeting', fields)] }
+}
+
+async function take(visit: Visit, sent: Form): Promise<Answer> {
+  const { texts, now } = visit
+  const basics = {
+    name: sent.text('name'),
+    opensAt: timeFrom(sent, 'opens'),
+    closesAt: timeFrom(sent, 'closes'),
+    timeZone: machineTimeZone(),
+  }
+  const ofDraft = Object.entries(mistakesOf({ ...NO_DRAFT, uuid: '', ...basics }, now, texts))
+  const mistakes = Object.fromEntries(ofDraft.filter(([name]) => sent.names.includes(name)))
+  const file: Record<string, unknown> = { ...basics, oneBallot: sent.text('oneBallot') === 'yes' }
+  for (const { name, min, max } of NUMBERS) {
+    const number = wholeIn(sent.text(name)) ?? -1
+    if (number < min || number > max) mistakes[name] = texts.meeting.range({ min, max })
+    if (number > 0) file[name] = number
+  }
+  if (Object.keys(mistakes).length > 0) return screenOf(visit, sent, mistakes)
+  try {
+    return { goTo: linkTo('election', { election: await publish(visit, file, sent) }) }
+  } catch (error) {
+    if (codeOf(error) === 'passphrase-wrong')
+      return screenOf(visit, sent, { passphrase: texts.errors['passphrase-wrong'] })
+    const screen = await screenOf(visit, sent)
+    return { ...screen, body: [largePanel(problemHtml(texts, error)), screen.body] }
+  }
+}
+
+/** Publishes the roster and returns its uuid. The nonce comes from the form, so a second click adds nothing. */
+async function publish(visit: Visit, file: object, sent: Form): Promise<string> {
+  const around = { ...(await surroundingsOf(visit)), newUuid: () => sent.text('election') }
+  const options = signingOptions(visit, 'administrator')
+  const passphrase = () => async (): Promise<string> => normalisePassphrase(sent.exact('passphrase'))
+  return withOffice(
+    'administrator',
+    options,
+    { ...visit.work.prompter, passphrase },
+    async (connection, key) => {
+      const { client, trust } = connection
+      const draft = rosterDraft(file, { networkId: trust.networkId, administrator: key.publicKey }, around)
+      if (!(await client.election(draft.uuid)).ok) await sendDrafts(connection, [draft], key, options.timeout)
+      visit.network!.forget(draft.uuid)
+      return draft.uuid
+    },
+  )
+}

@@ -1,0 +1,157 @@
+/** The page on which the chair words a motion or a choice of persons, or rewords the one on the floor. */
+import { isOnFloor, type Proceedings } from '../../../client/index.ts'
+import type { Texts } from '../../locales/compiled/desk.ts'
+import { wholeIn } from '../../office/drafts/shares.ts'
+import { OfficeError } from '../../office/error.ts'
+import { putMotion, requestOnMotion, signMotion } from '../../office/meeting/acts.ts'
+import { motionDraft, type Wording, writtenQuestion } from '../../office/meeting/drafts.ts'
+import { nameKey } from '../../office/voters/names.ts'
+import { linesOf, NO_DRAFT } from '../draft/content.ts'
+import { mistakesInRules } from '../draft/rule-mistakes.ts'
+import { shareFields, shareFrom } from '../draft/share-fields.ts'
+import type { Form } from '../forms.ts'
+import { actions, largePanel, panel } from '../frame/components.ts'
+import { button, electionForm, field, hidden } from '../frame/fields.ts'
+import type { Answer, Mistakes, Page, Screen, Visit } from '../page.ts'
+import { problemHtml } from '../problem.ts'
+import { acting, linkIn, meetingPage } from './meeting-page.ts'
+import { keptFor, rollsOf, seatOf } from './seat.ts'
+
+export const motionPage: Page = meetingPage('motion', show, take)
+
+/** The names under which `mistakesInRules` reports the fields of the first question. */
+const [MAJORITY, NEEDS, SEATS] = ['majority-1-1', 'needs-1', 'places-1'] as const
+
+async function show(visit: Visit, meeting: Proceedings): Promise<Answer> {
+  const { keys, worded } = keptFor(visit, meeting)
+  if (keys.administrator === undefined) return { goTo: linkIn(meeting, 'meeting') }
+  const { kind } = visit.query
+  const empty = {
+    question: '',
+    answers: [],
+    quorum: worded?.quorum,
+    seats: kind === 'persons' ? 1 : undefined,
+  }
+  return screenOf(visit, meeting, kind === 'again' ? (worded ?? empty) : empty)
+}
+
+function screenOf({ texts }: Visit, meeting: Proceedings, wording: Wording, mistakes: Mistakes = {}): Screen {
+  const { meeting: t, decision, draft } = texts
+  const { question, description = '', answers, seats, majority: written, quorum } = wording
+  const number = meeting.motions.length + 1
+  const rule =
+    seats === undefined
+      ? shareFields(texts, { kind: 'majority', name: MAJORITY, label: decision.majority, written }, mistakes)
+      : [
+          field(
+            {
+              name: 'answers',
+              label: t.candidates,
+              hint: draft.groupNamesHint,
+              value: answers.join('\n'),
+              lines: 5,
+            },
+            mistakes,
+          ),
+          field(
+            {
+              name: SEATS,
+              label: draft.counted.seats,
+              value: `${seats}`,
+              type: 'number',
+              more: { class: 'short' },
+            },
+            mistakes,
+          ),
+          shareFields(
+            texts,
+            { kind: 'optionalMajority', name: NEEDS, label: decision.needs, written },
+            mistakes,
+          ),
+        ]
+  return {
+    title: t.motion({ number }),
+    back: [linkIn(meeting, 'meeting'), texts.back],
+    mistakes,
+    body: electionForm('motion', meeting.roster.record.draft.uuid, [
+      meeting.motions.filter(isOnFloor).map((earlier) => panel(t.replaces({ number: earlier.number }))),
+      hidden('number', `${number}`),
+      field({ name: 'question', label: draft.questionText, value: question, lines: 2 }, mistakes),
+      field({
+        name: 'description',
+        label: draft.description,
+        hint: draft.descriptionHint,
+        value: description,
+        lines: 2,
+      }),
+      rule,
+      shareFields(
+        texts,
+        { kind: 'quorum', name: 'quorum', label: decision.quorum, written: quorum },
+        mistakes,
+      ),
+      actions(button(t.put)),
+    ]),
+  }
+}
+
+function wordingFrom(sent: Form, texts: Texts): Wording {
+  const common = {
+    question: linesOf(sent.text('question')).join(' '),
+    description: sent.text('description'),
+    quorum: shareFrom(sent, 'quorum'),
+  }
+  if (!sent.names.includes(SEATS))
+    return {
+      ...common,
+      answers: [...texts.draft.yesNo, texts.meeting.abstain],
+      majority: shareFrom(sent, MAJORITY),
+    }
+  const seats = wholeIn(sent.text(SEATS)) ?? 0
+  return { ...common, answers: linesOf(sent.text('answers')), seats, majority: shareFrom(sent, NEEDS) }
+}
+
+function mistakesIn(wording: Wording, texts: Texts): Mistakes {
+  const { question, answers, seats = 1, quorum } = wording
+  const isShort = answers.length < seats || new Set(answers.map(nameKey)).size < answers.length
+  return {
+    ...(question === '' && { question: texts.draft.mistakes.questions }),
+    ...(isShort && { answers: texts.meeting.fewCandidates }),
+    ...mistakesInRules(
+      { ...NO_DRAFT, uuid: '', timeZone: '', questions: [writtenQuestion(wording)], quorum },
+      texts,
+    ),
+  }
+}
+
+async function take(visit: Visit, meeting: Proceedings, sent: Form): Promise<Answer> {
+  const { texts } = visit
+  const wording = wordingFrom(sent, texts)
+  const mistakes = mistakesIn(wording, texts)
+  if (Object.keys(mistakes).length > 0) return screenOf(visit, meeting, wording, mistakes)
+  try {
+    motionDraft(meeting, wording)
+  } catch (error) {
+    const screen = screenOf(visit, meeting, wording)
+    return { ...screen, body: [largePanel(problemHtml(texts, error)), screen.body] }
+  }
+  return acting(visit, meeting, () => put(visit, meeting, wording, Number(sent.text('number'))))
+}
+
+/** Drafts the motion. A chair who is also a registrar signs it, and signs the cancellation of the earlier one. */
+async function put(visit: Visit, meeting: Proceedings, wording: Wording, number: number): Promise<void> {
+  const chair = await seatOf(visit, meeting, 'administrator')
+  if (number !== chair.meeting.motions.length + 1)
+    throw new OfficeError('motion-moved-on', `motion ${number} has been worded already`)
+  const kept = keptFor(visit, meeting)
+  kept.worded = wording
+  const reason = visit.texts.meeting.reasons.reworded
+  const motion = await putMotion(chair, motionDraft(chair.meeting, wording), reason)
+  const key = kept.keys.registrar
+  if (key === undefined) return
+  const seat = { ...chair, key }
+  for (const { record } of chair.meeting.motions.filter(isOnFloor))
+    if (record.roll !== undefined) await requestOnMotion(seat, record, 'cancel', reason)
+  const rolls = await rollsOf(visit, meeting)
+  if (rolls !== undefined) await signMotion(seat, rolls, motion)
+}

@@ -1,0 +1,14 @@
+/** The limits and defaults of meetings. */
+
+/** How many motions a meeting can have unless its file says otherwise. A reworded motion counts again. */
+export const USUAL_MOTIONS = 50
+/** Maximum number of characters of a motion's wording that lists of elections show as its name. */
+export const MOTION_NAME_MAX = 40
+/** How long registrars and trustees have to sign a motion and make its key. */
+export const MOTION_PREPARATION_MS: number = 10 * 60_000
+/** How long a request to open, close or cancel a motion waits for other registrars. */
+export const MOTION_REQUEST_MS: number = 3 * 60_000
+/** Maximum number of codes times motions, such as 20,000 codes for 50 motions. */
+export const MOTION_CREDENTIALS_MAX = 1_000_000
+/** Maximum size of `motions.json`. With one motion, each credential has a line of about 140 bytes. */
+export const MOTIONS_BYTES_MAX: number = 160 * MOTION_CREDENTIALS_MAX

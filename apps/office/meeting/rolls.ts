@@ -1,0 +1,138 @@
+/**
+ * Derives the roll of each motion from `motions.json` and the roster's certified changes. The file has the
+ * public credential of each voting code in the roster and in every motion, but no names and no codes.
+ *
+ * Its seal proves that its author holds the codes of the accepted roll. No check can prove that the
+ * credentials of one line come from the same code, so the registrar who made the codes is trusted with that.
+ */
+
+import { join } from 'node:path'
+import { setImmediate as pause } from 'node:timers/promises'
+import * as z from 'zod'
+import type { Proceedings } from '../../../client/index.ts'
+import { concatAll, equalBytes, fromBase64, fromHex, toBase64, toHex } from '../../../core/base/index.ts'
+import {
+  compareCredentials,
+  payloadHash,
+  publicCredentialsJson,
+  type RollEntry,
+  type SealedLine,
+} from '../../../core/election/index.ts'
+import { type ElectionRecord, isUnusedSpare, revocationOf } from '../../../core/ledger/index.ts'
+import { OfficeError } from '../error.ts'
+import { readBytesAs, readText } from '../files.ts'
+import { CREDENTIALS_BYTES_MAX } from '../limits.ts'
+import { credentialsIn, readCredentials } from '../voters/credentials-file.ts'
+import { POINT_BYTES, pointsFor } from '../voters/issue.ts'
+import { asAccepted, type RollFile, readRoll } from '../voters/roll.ts'
+import { openSeal, sealCell } from '../voters/seal.ts'
+import { MOTION_CREDENTIALS_MAX, MOTIONS_BYTES_MAX } from './limits.ts'
+
+export const MOTIONS_FILE = 'motions.json'
+
+/** The roster's roll in its order. `inMotions` has the code's credential in each motion, concatenated. */
+export type MotionRolls = readonly (RollEntry & { readonly inMotions: Uint8Array })[]
+
+const FILE = z.strictObject({
+  seal: z.string(),
+  codes: z.array(z.tuple([z.string().regex(/^[\da-f]{64}$/), z.int().min(1), z.string()])),
+})
+
+/** Returns the text of `motions.json`. `directory` has the roster's roll and voting codes. */
+export async function motionsText(meeting: Proceedings, directory: string): Promise<string> {
+  const roll = asAccepted(await readRoll(join(directory, 'roll.json')), meeting.roster.record)
+  const holders = await readBytesAs(await credentialsIn(directory), CREDENTIALS_BYTES_MAX, readCredentials)
+  const codes = holders.map(({ credential }) => credential)
+  const { record } = meeting.roster
+  const { uuid } = record.draft
+  const { hash, isWeighted } = acceptedRoll(record)
+  requireRoom(codes.length, meeting.uuids.length)
+  const inRoster = pointsFor(uuid, codes).points
+  const codeOf = new Map(codes.map((code, i) => [toHex(pointAt(inRoster, i)), code]))
+  const sorted = roll.entries.flatMap(({ credential }) => codeOf.get(toHex(credential)) ?? [])
+  if (!equalBytes(roll.hash, hash) || sorted.length < roll.entries.length)
+    throw new OfficeError(
+      'motions-unfit',
+      "these are not all the voting codes of the meeting's accepted roll",
+    )
+  const columns: Uint8Array[] = []
+  for (const motion of meeting.uuids) {
+    columns.push(pointsFor(motion, sorted).points)
+    await pause()
+  }
+  const rolls = roll.entries.map((entry, i) => ({
+    ...entry,
+    inMotions: concatAll(columns.map((points) => pointAt(points, i))),
+  }))
+  return JSON.stringify({
+    seal: sealCell({ uuid, isWeighted, roll: toHex(hash), lines: sealedLines(rolls) }, sorted),
+    codes: rolls.map((one) => [toHex(one.credential), Number(one.weight), toBase64(one.inMotions)]),
+  })
+}
+
+/** Fails if a meeting has too many codes for its number of motions. */
+export function requireRoom(codes: number, motions: number): void {
+  if (codes * motions <= MOTION_CREDENTIALS_MAX) return
+  const most = Math.floor(MOTION_CREDENTIALS_MAX / codes)
+  throw new OfficeError('motions-unfit', `${codes} codes allow ${most} motions; draft the meeting with fewer`)
+}
+
+/** Reads `motions.json`. Fails unless it has the accepted roll, and is sealed with that roll's codes. */
+export async function loadMotionRolls(path: string, meeting: Proceedings): Promise<MotionRolls> {
+  const { hash, isWeighted } = acceptedRoll(meeting.roster.record)
+  const unfit = (why: string): OfficeError =>
+    new OfficeError(
+      'motions-unfit',
+      `${path} ${why}; get ${MOTIONS_FILE} from the registrar who made the codes`,
+    )
+  const file = contentOf(await readText(path, MOTIONS_BYTES_MAX))
+  if (file === undefined) throw unfit('is another kind of file')
+  // The seal does not cover the order of the lines, but spares are known by their places.
+  const rolls = file.codes
+    .map(([credential, weight, points]) => ({
+      credential: fromHex(credential)!,
+      weight: isWeighted ? BigInt(weight) : 1n,
+      inMotions: fromBase64(points) ?? new Uint8Array(),
+    }))
+    .sort((a, b) => compareCredentials(a.credential, b.credential))
+  if (!equalBytes(rollOf(rolls, isWeighted).hash, hash)) throw unfit('is for another roll')
+  const isWhole = rolls.every(({ inMotions }) => inMotions.length === meeting.uuids.length * POINT_BYTES)
+  if (!isWhole || openSeal(sealedLines(rolls), file.seal)?.uuid !== meeting.roster.record.draft.uuid)
+    throw unfit('was changed after it was sealed')
+  return rolls
+}
+
+/** Returns the roll of a motion: the codes that are valid on the roster now. */
+export function motionRoll(rolls: MotionRolls, roster: ElectionRecord, number: number): RollFile {
+  const entries = rolls
+    .filter(({ credential }, place) => !isUnusedSpare(roster, place) && !revocationOf(roster, credential))
+    .map(({ inMotions, weight }) => ({ credential: pointAt(inMotions, number - 1), weight }))
+  return rollOf(entries, acceptedRoll(roster).isWeighted)
+}
+
+/** Returns the roster's roll. Fails if registrars have not accepted one yet. */
+export function acceptedRoll({ roll, draft }: ElectionRecord): NonNullable<ElectionRecord['roll']> {
+  if (roll !== undefined) return roll
+  throw new OfficeError('roll-unknown', `the meeting has no roll yet; publish and sign one for ${draft.uuid}`)
+}
+
+function contentOf(text: string): z.infer<typeof FILE> | undefined {
+  try {
+    return FILE.parse(JSON.parse(text))
+  } catch {
+    return undefined
+  }
+}
+
+function rollOf(entries: readonly RollEntry[], isWeighted: boolean): RollFile {
+  return { entries, isWeighted, hash: payloadHash(publicCredentialsJson(entries, isWeighted)) }
+}
+
+/** A register's seal cannot pass for this one, because the owners in a register contain line breaks. */
+function sealedLines(rolls: MotionRolls): readonly SealedLine[] {
+  return rolls.map(({ credential, inMotions }) => ({ credential, owner: toBase64(inMotions) }))
+}
+
+function pointAt(points: Uint8Array, i: number): Uint8Array {
+  return points.subarray(i * POINT_BYTES, (i + 1) * POINT_BYTES)
+}

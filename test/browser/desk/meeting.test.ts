@@ -1,0 +1,15 @@
+import { requireBuild } from '../../e2e/processes.ts'
+import { meeting } from '../../rehearsals/meeting.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { requireBeleniosTool } from '../../support/programs/belenios-tool.ts'
+import { requireChromium } from '../chromium.ts'
+
+describe('a meeting by clicks', () => {
+  it('takes a reworded motion and a choice of persons to their verdicts in the hall', async function () {
+    this.timeout(900_000)
+    requireChromium(this)
+    requireBeleniosTool(this)
+    requireBuild()
+    await inTemporaryDirectory((out) => meeting({ scale: 0.02, out }))
+  })
+})

@@ -1,0 +1,243 @@
+/**
+ * A general meeting of 500 members with ten motions. The chair and a second registrar work at two desks, and
+ * the hall has its screen. The second registrar presses each button as soon as the chair's request appears.
+ */
+import { strict as assert } from 'node:assert'
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import type { Page } from 'playwright-core'
+import { unwrap } from '../../core/base/index.ts'
+import { type Ballot, createBallot, credentialSecret } from '../../core/election/index.ts'
+import { choiceElectionOf, closingOf, memberUuid, openingOf, seriesIdIn } from '../../core/ledger/index.ts'
+import { startChromium } from '../browser/chromium.ts'
+import { aClerk, type Clerk, close, dayIn, openDesk, PASSPHRASE, settle } from '../browser/desk/clerk.ts'
+import { aTownWithPages, type PagesTown } from '../browser/town.ts'
+import { faultsOf } from '../browser/vote/screen.ts'
+import { officialRefusals } from '../e2e/official-tool.ts'
+import { psephosJson } from '../e2e/processes.ts'
+import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
+import { bringList, PAGE_MS, printLetters, saved, say, toTasks } from './steps.ts'
+import { castAll, random } from './voters.ts'
+
+const NAME = 'General meeting of the rowing club'
+/** Ballots of each motion that the official tool also verifies one by one. */
+const SINGLE_BALLOTS = 5
+
+export interface Size {
+  /** A part of the members and motions. */
+  readonly scale: number
+  /** A directory for pictures of the screens. */
+  readonly out?: string | undefined
+}
+
+interface Scene extends Size {
+  readonly directory: string
+  readonly network: PagesTown
+  readonly chair: Clerk
+  readonly second: Clerk
+  readonly hall: Page
+}
+
+interface Item {
+  readonly question: string
+  readonly candidates?: string
+  /** The places on the ballot that members choose, in turn. */
+  readonly choices: readonly number[]
+  readonly verdict: RegExp
+}
+
+const AGENDA: readonly Item[] = [
+  { question: 'Shall the club build a new boathouse?', choices: [0, 0, 0, 1, 2], verdict: /is carried/ },
+  { question: 'Who shall be treasurer?', candidates: 'Ada\nBen', choices: [2, 2, 2, 1, 0], verdict: /Ben/ },
+  { question: 'Shall the dues be doubled?', choices: [1, 1, 1, 0, 2], verdict: /has failed/ },
+]
+
+export function meeting(size: Size): Promise<void> {
+  return inTemporaryDirectory(async (directory) => {
+    const network = await aTownWithPages(join(directory, 'town'))
+    const browser = await startChromium()
+    const desks = await Promise.all(['chair', 'second'].map((name) => openDesk(join(directory, name))))
+    try {
+      const [chair, second] = (await Promise.all(desks.map(({ url }) => aClerk(browser, url, true)))) as [
+        Clerk,
+        Clerk,
+      ]
+      const hall = await (await browser.newContext({ viewport: { width: 1920, height: 1080 } })).newPage()
+      hall.setDefaultTimeout(PAGE_MS)
+      await hold({ ...size, directory, network, chair, second, hall }).catch(async (error) => {
+        for (const page of [chair.page, second.page, hall]) say(`${await page.locator('body').textContent()}`)
+        throw error
+      })
+    } finally {
+      await browser.close()
+      for (const { desk } of desks) await close(desk)
+      await network.close()
+    }
+  })
+}
+
+async function hold(scene: Scene): Promise<void> {
+  const { network, chair, second, hall } = scene
+  const codes = await setUp(scene, Math.max(10, Math.round(500 * scene.scale)))
+  const id = seriesIdIn(new URL(chair.page.url()).searchParams.get('election') ?? '')!
+  await hall.goto(`${network.pages[1]}results.html#${id}/hall`)
+  await hall.getByText('The first motion will appear here').waitFor()
+  await chair.click('New motion')
+  await word(scene, { ...AGENDA[0]!, question: 'Shall the club build a new bathhouse?' })
+  await second.click('Sign the motion')
+  await hall.getByText('bathhouse').waitFor()
+  const uuids = Array.from({ length: Math.max(2, Math.round(10 * scene.scale)) }, (_, i) =>
+    memberUuid(id, i + 2),
+  )
+  const times: (readonly [number, number])[] = []
+  for (const [i, uuid] of uuids.entries()) {
+    const item = AGENDA[i % AGENDA.length]!
+    const next = item.candidates === undefined ? 'New motion' : 'New choice of persons'
+    await chair.click(i === 0 ? 'Word it again' : next)
+    await word(scene, item)
+    if (i === 0) await agree(second, 'For cancelling', 'Cancel this motion')
+    await second.click('Sign the motion')
+    await chair.sees('Voting has not begun')
+    say(`vote ${i + 1} is worded and signed`)
+    times.push([await open(scene, uuid, item, codes), await count(scene, uuid, item)])
+  }
+  for (const uuid of uuids) {
+    const file = join(scene.directory, `${uuid}.bel`)
+    await psephosJson(['export', uuid, '--out', file, '--home', network.homes[0]!])
+    assert.deepEqual(officialRefusals(readFileSync(file), uuid, SINGLE_BALLOTS), [])
+  }
+  say(`the official tool accepts all ${uuids.length} archives, each with ${codes.length} ballots`)
+  for (const [i, what] of [
+    '"Open" to the first final ballot',
+    '"Close" to the verdict in the hall',
+  ].entries()) {
+    const sorted = times.map((pair) => pair[i]!).sort((a, b) => a - b)
+    say(`${what}: median ${seconds(sorted[sorted.length >> 1]!)}, longest ${seconds(sorted.at(-1)!)}`)
+  }
+}
+
+const seconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`
+
+/** Does all that happens before the meeting, and returns the codes in the letters. */
+async function setUp(scene: Scene, members: number): Promise<readonly string[]> {
+  const { network, chair, second } = scene
+  const list = join(scene.directory, 'members.csv')
+  writeFileSync(list, ['Name', ...Array.from({ length: members }, (_, i) => `Member ${i + 1}`)].join('\n'))
+  await Promise.all([
+    settle(chair, network, { administrator: network.administratorKey, registrar: network.registrarKeys[0] }),
+    settle(second, network, { registrar: network.registrarKeys[1] }),
+  ])
+  await chair.click('Elections')
+  await chair.click('New meeting')
+  await chair.type('Name of the meeting', NAME)
+  for (const [name, time] of Object.entries({ 'The meeting begins': '18:00', 'Latest end': '23:00' })) {
+    await chair.page.getByRole('group', { name }).getByLabel('Date').fill(dayIn(2))
+    await chair.page.getByRole('group', { name }).getByLabel('Time').fill(time)
+  }
+  await look(scene, 'new', chair.page)
+  await sign(chair, 'Publish this meeting')
+  await bringList(chair, list, members)
+  await chair.click('Next: Give each voter a voting code')
+  await look(scene, 'codes', chair.page)
+  await sign(chair, /^Make .* codes and publish the list/)
+  const roll = await saved(chair, 'Save the file for the other registrars')
+  const register = await saved(chair, 'Save the register')
+  await toTasks(second, NAME)
+  await bringList(second, list, members)
+  await second.click('Next: Compare the list of voters, and sign it')
+  await second.page.getByLabel('The file from the other registrar').setInputFiles(roll)
+  await second.page.getByLabel('The register', { exact: true }).setInputFiles(register)
+  await sign(second, 'Compare and sign')
+  await second.sees('You have signed the list')
+  await toTasks(chair, NAME)
+  const codes = await printLetters(chair)
+  assert.equal(codes.length, members)
+  for (const clerk of [chair, second]) {
+    await toTasks(clerk, NAME)
+    await clerk.click('Next: Hold the meeting')
+  }
+  await second.page
+    .getByLabel('The file for the motions')
+    .setInputFiles(await saved(chair, 'Save motions.json'))
+  await second.click('Continue')
+  for (const clerk of [chair, second]) await sign(clerk, 'Unlock for this meeting')
+  say(`${members} members have their letters`)
+  return codes
+}
+
+async function sign(clerk: Clerk, button: string | RegExp): Promise<void> {
+  await clerk.type('Passphrase of your key', PASSPHRASE)
+  await clerk.click(button)
+}
+
+async function word(scene: Scene, { question, candidates }: Item): Promise<void> {
+  const { chair } = scene
+  await chair.type(/^Question$/, question)
+  if (candidates !== undefined) await chair.type('Candidates', candidates)
+  await chair.page.getByLabel('Turnout that a decision needs').selectOption('half')
+  await look(scene, 'wording', chair.page)
+  await chair.click('Publish this wording')
+}
+
+async function agree(second: Clerk, request: string, button: string): Promise<void> {
+  await second.sees(request)
+  await second.click(button)
+}
+
+/** Opens a motion and lets all members vote. Returns the time from the click to the first receipt. */
+async function open(
+  scene: Scene,
+  uuid: string,
+  { choices }: Item,
+  codes: readonly string[],
+): Promise<number> {
+  const { network, chair, second, hall } = scene
+  const begun = Date.now()
+  const clicks = Promise.all([chair.click('Open the vote'), agree(second, 'For opening', 'Open the vote')])
+  const { record } = unwrap(await network.client.waitFor(uuid, ({ phase }) => phase === 'open', PAGE_MS))
+  const ballotOf = (member: number): Ballot => {
+    const answers = [[0, 1, 2].map((place) => Number(place === choices[member % choices.length]))]
+    return unwrap(
+      createBallot(choiceElectionOf(record)!, credentialSecret(uuid, codes[member]!), answers, random),
+    )
+  }
+  await castAll(network, [ballotOf(0)])
+  const took = Date.now() - begun
+  say(`  open after ${seconds(openingOf(record) - begun)}, first final ballot after ${seconds(took)}`)
+  await clicks
+  await castAll(network, [...codes.keys()].slice(1).map(ballotOf))
+  for (const page of [hall, chair.page])
+    await page.getByText(`${codes.length} of ${codes.length} have voted`).waitFor()
+  await look(scene, 'hall-open', hall)
+  await look(scene, 'chair-open', chair.page)
+  return took
+}
+
+/** Closes a motion. Returns the time from the click until the hall shows the verdict. */
+async function count(scene: Scene, uuid: string, { verdict }: Item): Promise<number> {
+  const { network, chair, second, hall } = scene
+  const begun = Date.now()
+  const [tallied] = await Promise.all([
+    network.client.waitFor(uuid, ({ phase }) => phase === 'tallied', PAGE_MS),
+    chair.click('Close the vote'),
+    agree(second, 'For closing', 'Close the vote'),
+    hall.waitForFunction(() => document.querySelector('.headline') !== null),
+  ])
+  const took = Date.now() - begun
+  const { record, time } = unwrap(tallied)
+  say(
+    `  closed after ${seconds(closingOf(record) - begun)}, counted after ${seconds(time - begun)}, ` +
+      `in the hall after ${seconds(took)}`,
+  )
+  for (const page of [hall, chair.page]) assert.match(await page.locator('.headline').innerText(), verdict)
+  await look(scene, `hall-verdict-${uuid.slice(-2)}`, hall)
+  await look(scene, 'chair-verdict', chair.page)
+  return took
+}
+
+/** Keeps a picture of a screen and checks its accessibility, if pictures are wanted. */
+async function look({ out }: Scene, name: string, page: Page): Promise<void> {
+  if (out === undefined) return
+  await page.screenshot({ path: join(out, `${name}.png`), fullPage: true })
+  assert.deepEqual(await faultsOf(page), [], name)
+}

@@ -1,0 +1,132 @@
+import { strict as assert } from 'node:assert'
+import { readFileSync } from 'node:fs'
+import { accompanied } from '../../../apps/office/drafts/translations.ts'
+import { MOTION_CREDENTIALS_MAX, MOTION_REQUEST_MS } from '../../../apps/office/meeting/limits.ts'
+import { requireRoom } from '../../../apps/office/meeting/rolls.ts'
+import { unwrap } from '../../../core/base/index.ts'
+import { companionOf, memberUuid, NEWEST_VERSION } from '../../../core/ledger/index.ts'
+import {
+  aPreparation,
+  aRoll,
+  aTrustee,
+  extend,
+  type TestChain,
+} from '../../support/ledger/ledger-builders.ts'
+import { aNewestChain } from '../../support/ledger/newest-chain.ts'
+import { inAMeeting, SPARE, type TestMeeting } from '../../support/office/meeting.ts'
+
+function meeting(use: (meeting: TestMeeting, chain: TestChain) => Promise<void>): () => Promise<void> {
+  return () => {
+    const chain = aNewestChain({ registrars: 2, trustees: [aTrustee('trustee 1')] })
+    return inAMeeting(chain, (made) => use(made, chain))
+  }
+}
+
+describe('psephos meeting', () => {
+  it(
+    'takes a motion from its wording to its verdict, with both registrars at each step',
+    meeting(async ({ id, run, word, act, vote, count, record }) => {
+      await word('Raise the dues?')
+      assert.match((await act(1, 'sign', 1)).stderr, /Raise the dues\?.*Abstain/s)
+      assert.match((await act(2, 'open', 1)).stdout, /request to open it needs 1 more signature/)
+      assert.equal(vote(1, 0), false)
+      assert.match((await act(1, 'open', 1)).stdout, /0 of 4 members have voted/)
+      assert.deepEqual(
+        [0, 3, SPARE].map((member) => vote(1, member)),
+        [true, true, false],
+      )
+      assert.match((await act(1, 'close', 1)).stderr, /needs 3 ballots/)
+      vote(1, 1)
+      assert.match((await act(1, 'close', 1)).stdout, /Motion 1 is open/)
+      assert.match((await act(2, 'close', 1, '--timeout', '1')).stdout, /Motion 1 is being counted/)
+      count(1)
+      assert.equal(record(1).roll?.totalWeight, 5n)
+      assert.match((await run('meeting', 'show', id)).stdout, /The motion is carried/)
+    }),
+  )
+
+  it(
+    'does not open a motion that was signed before a code was replaced, but its rewording',
+    meeting(async ({ word, act, vote, replaceCode }) => {
+      await word('Raise the dues?')
+      for (const registrar of [1, 2] as const) await act(registrar, 'sign', 1)
+      replaceCode()
+      assert.match((await act(1, 'open', 1)).stderr, /does not have the codes that are valid now/)
+      await word('Raise the dues?')
+      assert.match((await act(1, 'open', 2)).stderr, /motion 1 is still on the floor/)
+      for (const registrar of [1, 2] as const) await act(registrar, 'cancel', 1, '--reason', 'A stolen code')
+      for (const registrar of [1, 2, 1] as const) await act(registrar, 'open', 2)
+      assert.deepEqual([vote(2, 0), vote(2, SPARE)], [false, true])
+    }),
+  )
+
+  it(
+    'signs neither the false roll of another registrar, nor a motion with other terms',
+    meeting(async ({ id, word, act, record }, chain) => {
+      await word('Raise the dues?')
+      const { chunks, signatures } = aPreparation(chain.networkId, record(1).draft, aRoll(4))
+      extend(chain, [...chunks, signatures[0]!])
+      await act(2, 'sign', 1)
+      assert.deepEqual(
+        record(1).rolls.map(({ signers }) => signers.length),
+        [1, 1],
+      )
+      const { draft } = record(1)
+      const { series, provisions } = companionOf(record(1))
+      const early = { ...draft, uuid: memberUuid(id, 2), description: '', closesAt: draft.opensAt + 1000 }
+      const unusual = unwrap(
+        accompanied(early, { series, provisions: { ...provisions, spares: 9 } }, NEWEST_VERSION),
+      )
+      extend(chain, [aPreparation(chain.networkId, unusual, aRoll(4)).draft])
+      assert.match(
+        (await act(2, 'sign', 2)).stderr,
+        /a name that differs.*another closing.*other provisions/s,
+      )
+      assert.deepEqual(record(2).rolls, [])
+    }),
+  )
+
+  it(
+    'refuses a changed motions.json, and lets a request to open expire @long',
+    meeting(async ({ motions, write, word, act, record }, chain) => {
+      await word('Raise the dues?')
+      const { seal, codes } = JSON.parse(readFileSync(motions, 'utf8')) as {
+        seal: string
+        codes: unknown[][]
+      }
+      const signWith = async (lines: unknown): Promise<string> =>
+        (await act(1, 'sign', 1, '--motions', write('other.json', JSON.stringify({ seal, codes: lines }))))
+          .stderr
+      assert.match(
+        await signWith(codes.with(0, codes[0]!.with(2, codes[1]![2]))),
+        /changed after it was sealed/,
+      )
+      assert.match(await signWith(codes.with(0, codes[0]!.with(1, 9))), /is for another roll/)
+      assert.match(await signWith('none'), /another kind of file/)
+      await signWith([...codes.slice(1), codes[0]])
+      await act(2, 'open', 1)
+      extend(chain, [], chain.state.head.time + MOTION_REQUEST_MS)
+      await act(1, 'open', 1)
+      assert.equal(record(1).phase, 'frozen')
+    }),
+  )
+
+  it(
+    'withdraws an unsigned motion for the next one, until all numbers are used @long',
+    meeting(async ({ id, run, word }) => {
+      for (const question of ['One?', 'Two?', '🚣'.repeat(60)]) await word(question)
+      assert.match((await word('Four?')).stderr, /all 3 motions of this meeting are used/)
+      const { motions } = JSON.parse((await run('meeting', 'show', id, '--json')).stdout)
+      assert.deepEqual(
+        motions.map(({ stage }: { stage: string }) => stage),
+        ['cancelled', 'cancelled', 'unsigned'],
+      )
+      assert.match((await run('meeting', 'show', 'nonsense')).stderr, /not the id of a meeting/)
+    }),
+  )
+
+  it('limits the number of codes times motions', () => {
+    requireRoom(MOTION_CREDENTIALS_MAX / 50, 50)
+    assert.throws(() => requireRoom(MOTION_CREDENTIALS_MAX / 50 + 1, 50), /allow 49 motions/)
+  })
+})

@@ -1,0 +1,120 @@
+import { strict as assert } from 'node:assert'
+import { readFileSync } from 'node:fs'
+import { elections } from '../../../core/ledger/state/state.ts'
+import { until } from '../../e2e/processes.ts'
+import { atADesk, type Browser, PASSPHRASE, type Reply } from '../../support/desk/desk.ts'
+import { formFields } from '../../support/desk/desk-drafts.ts'
+import { extend, type TestChain } from '../../support/ledger/ledger-builders.ts'
+import { inAMeeting, type TestMeeting } from '../../support/office/meeting.ts'
+
+interface Scene extends TestMeeting {
+  readonly browser: Browser
+  readonly chain: TestChain
+  press(does: string, more?: Readonly<Record<string, string | Uint8Array>>): Promise<Reply>
+  /** Waits until the meeting's page shows a text, and returns the page. */
+  sees(text: RegExp): Promise<string>
+}
+
+/** The desk has the keys of the administrator and of the second registrar. */
+function atAMeeting(use: (scene: Scene) => Promise<void>): () => Promise<void> {
+  const sceneOf = (browser: Browser, chain: TestChain, meeting: TestMeeting): Scene => ({
+    ...meeting,
+    browser,
+    chain,
+    press: (does, more) => browser.send('meeting', { election: meeting.roster, number: '1', does, ...more }),
+    sees: (pattern) =>
+      until(`the desk shows ${pattern}`, async () => {
+        const { text } = await browser.open(`meeting?election=${meeting.roster}`)
+        return pattern.test(text) && !text.includes('One moment') ? text : undefined
+      }),
+  })
+  const options = { protocolVersion: 4, registrar: 'registrar 2' }
+  return () =>
+    atADesk(
+      ({ browser, chain }) => inAMeeting(chain, (meeting) => use(sceneOf(browser, chain, meeting))),
+      options,
+    )
+}
+
+async function takeSeat({ press, motions }: Scene): Promise<void> {
+  await press('bring', { motions: readFileSync(motions) })
+  await press('unlock', { passphrase: PASSPHRASE })
+}
+
+describe('a meeting at the desk', () => {
+  it('is published once, after its mistakes are corrected', () =>
+    atADesk(
+      async ({ browser, chain }) => {
+        extend(chain, [], Date.now())
+        const empty = formFields((await browser.open('new-meeting')).text)
+        assert.match(
+          (await browser.send('new-meeting', { ...empty, leastVoters: '2' })).text,
+          /a number from 3/,
+        )
+        const day = new Date(Date.now() + 3 * 86_400_000).toISOString().slice(0, 10)
+        const times = { 'opens-date': day, 'opens-time': '18:00', 'closes-date': day, 'closes-time': '23:00' }
+        const fields = { ...empty, ...times, name: 'Club', spares: '0', passphrase: PASSPHRASE }
+        await browser.send('new-meeting', fields)
+        const { text } = await browser.send('new-meeting', fields)
+        assert.match(text, /Next: Import the list of voters.*Hold the meeting/s)
+        assert.equal(elections(chain.state).length, 1)
+      },
+      { protocolVersion: 4 },
+    ))
+
+  it(
+    'shows the wording, and signs only with the right file and an unlocked key',
+    atAMeeting(async (scene) => {
+      const { press, sees, word, act, record, vote, count } = scene
+      await word('Raise the <b>dues</b>?')
+      await act(1, 'sign', 1)
+      assert.match((await press('bring', { motions: Buffer.from('[]') })).text, /not the sealed file/)
+      assert.equal((await press('unlock', { passphrase: 'wrong' })).status, 422)
+      await takeSeat(scene)
+      await press('lock')
+      await press('sign')
+      await sees(/Unlock for this meeting/)
+      assert.equal(record(1).roll, undefined)
+      await takeSeat(scene)
+      await sees(/Raise the &#60;b|Raise the &lt;b/)
+      await press('open')
+      await sees(/For opening the vote: .?registrar 2.*You have signed/s)
+      await act(1, 'open', 1)
+      assert.doesNotMatch(await sees(/0 of 4 have voted/), /value="close"/)
+      for (const member of [0, 1, 2]) vote(1, member)
+      await act(1, 'close', 1)
+      await sees(/3 of 4 have voted.*For closing.*value="close"/s)
+      await press('close')
+      await sees(/being counted/)
+      count(1)
+      await sees(/The motion is carried/)
+    }),
+  )
+
+  it(
+    'notices a replaced code, rewords once, and lists the meeting without its motions @long',
+    atAMeeting(async (scene) => {
+      const { browser, chain, roster, sees, word, act, record, replaceCode } = scene
+      await word('Treasurer')
+      for (const registrar of [1, 2] as const) await act(registrar, 'sign', 1)
+      await takeSeat(scene)
+      replaceCode()
+      assert.doesNotMatch(await sees(/A replaced code may still vote/), /value="open"/)
+      const fields = { election: roster, number: '2', question: 'Treasurer', 'places-1': '1', answers: 'Ada' }
+      assert.match((await browser.send('motion', { ...fields, answers: 'Ada\nada' })).text, /no name twice/)
+      await browser.send('motion', fields)
+      await sees(/For cancelling the motion/)
+      await browser.send('motion', fields)
+      await sees(/has moved on/)
+      assert.equal(elections(chain.state).length, 3)
+      await act(1, 'cancel', 1, '--reason', 'Reworded')
+      await act(1, 'sign', 2)
+      assert.deepEqual([record(1).phase, record(2).roll?.voters], ['abandoned', 4])
+      extend(chain, [], record(0).draft.closesAt)
+      await sees(/The meeting is over/)
+      const { text } = await browser.open('elections')
+      assert.match(text, /Club/)
+      assert.doesNotMatch(text, /Treasurer|bandoned/)
+    }),
+  )
+})

@@ -91,13 +91,11 @@ export interface Floor {
 }
 
 export function buttonsHtml(floor: Floor): Content {
-  const { texts, meeting, motion, registrar } = floor
+  const { texts, motion, registrar } = floor
   if (!isOnFloor(motion)) return undefined
   const t = texts.meeting
-  const formOf = (content: Content): Content =>
-    electionForm('meeting', meeting.roster.record.draft.uuid, [hidden('number', `${motion.number}`), content])
   const cancelling = (reason: string): Content =>
-    formOf([
+    formOf(floor, [
       hidden('reason', reason),
       paragraph(t.cancelStory),
       actions(button(t.cancel, 'cancel', 'secondary')),
@@ -107,20 +105,28 @@ export function buttonsHtml(floor: Floor): Content {
     unsigned: [asked],
   } = requestsFor(motion.record, 'cancel', registrar, motion.time)
   return [
-    formOf(nextStep(floor)),
+    nextStep(floor),
     asked === undefined
       ? signed.length === 0 && details(t.cancel, cancelling(t.reasons.cancelled))
       : cancelling(asked.reason),
   ]
 }
 
-function nextStep({ texts, meeting, motion, registrar, rolls }: Floor): Content {
+function formOf({ meeting, motion }: Floor, content: Content): Content {
+  const { uuid } = meeting.roster.record.draft
+  return electionForm('meeting', uuid, [hidden('number', `${motion.number}`), content])
+}
+
+function nextStep(floor: Floor): Content {
+  const { texts, meeting, motion, registrar, rolls } = floor
   const t = texts.meeting
   const { record, number, stage, time } = motion
   const waiting = paragraph(t.waits, { class: 'waiting' })
   const offer = (kind: 'open' | 'close'): Content => {
     const { signed, unsigned } = requestsFor(record, kind, registrar, time)
-    return signed.length > 0 && unsigned.length === 0 ? waiting : actions(button(t[kind], kind))
+    return signed.length > 0 && unsigned.length === 0
+      ? waiting
+      : formOf(floor, actions(button(t[kind], kind)))
   }
   const roll = motionRoll(rolls, meeting.roster.record, number)
   const standing = standingOf(record, roll)
@@ -136,6 +142,6 @@ function nextStep({ texts, meeting, motion, registrar, rolls }: Floor): Content 
   const isLast = (standing?.signers.length ?? 0) + 1 >= record.draft.registrarThreshold
   return [
     paragraph(t.checked({ count: roll.entries.length })),
-    actions(button(t.sign, 'sign'), isLast && button(t.signAndOpen, 'open', 'secondary')),
+    formOf(floor, actions(button(t.sign, 'sign'), isLast && button(t.signAndOpen, 'open', 'secondary'))),
   ]
 }

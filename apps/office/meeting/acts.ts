@@ -9,7 +9,7 @@ import {
   openRequests,
   supportersOf,
 } from '../../../core/ledger/index.ts'
-import { signRequests, withdrawDrafts } from '../changes/requests.ts'
+import { checkedReason, registrarIndex, signRequests, withdrawDrafts } from '../changes/requests.ts'
 import type { Outcome } from '../changes/standing.ts'
 import { sendDrafts } from '../drafts/send-drafts.ts'
 import { OfficeError, orFail } from '../error.ts'
@@ -115,7 +115,7 @@ export function requestsFor(
   registrar: Uint8Array,
   time: number,
 ): Readonly<Record<'signed' | 'unsigned', readonly ChangeRequest[]>> {
-  const own = record.draft.registrars.findIndex((key) => equalBytes(key, registrar))
+  const own = registrarIndex(record, { publicKey: registrar })
   // Ignore long-lived requests, because a third registrar could complete them much later.
   const open = openRequests(record, time).filter(
     ({ request }) =>
@@ -142,7 +142,7 @@ export async function requestOnMotion(
   const known = [...unsigned, ...signed].find((one) => kind !== 'cancel' || one.reason === reason)
   // The expiry is a full minute, so that registrars who press at the same moment make the same request.
   const expiresAt = time - (time % 60_000) + MOTION_REQUEST_MS
-  const request = known ?? { change: { kind }, reason, expiresAt }
+  const request = known ?? { change: { kind }, reason: checkedReason(reason), expiresAt }
   return (await signRequests(connection, [{ record, request }], key, timeout))[0]!
 }
 

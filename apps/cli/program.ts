@@ -1,5 +1,6 @@
 /** Assembles the command line: all commands and their help. Each folder defines its own commands. */
 import { defineAuditing } from './auditing/commands.ts'
+import { defineChange } from './change/commands.ts'
 import { Command } from './command.ts'
 import type { Answers, Context } from './context.ts'
 import { defineCounting } from './counting/commands.ts'
@@ -49,6 +50,7 @@ const GROUPS: Readonly<Record<string, readonly Definition[]>> = {
     [defineCredentials, 'credentials'],
     [defineEnrolment, 'enrolment'],
     [defineRoll, 'roll'],
+    [defineChange, 'change'],
     [defineMeeting, 'meeting'],
   ],
   'Vote:': [[defineVoting, 'vote', 'receipt', 'challenge']],

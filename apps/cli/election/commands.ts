@@ -1,4 +1,4 @@
-/** Defines the commands `election draft`, `list`, `show`, `result` and `paper`. */
+/** Defines the commands `election draft`, `withdraw`, `copy`, `list`, `show`, `result` and `paper`. */
 import type { Command } from '../command.ts'
 
 export function defineElection(program: Command): void {
@@ -20,6 +20,24 @@ export function defineElection(program: Command): void {
     .timeout()
     .explain(DRAFT_HELP)
     .runs(async () => (await import('./acts.ts')).runDraft)
+  election
+    .command('withdraw')
+    .networkWithKey("the private key of the draft's administrator")
+    .description('withdraw a draft until its roll is accepted, as its administrator')
+    .argument('<uuid>', 'the election, or the id of a poll or series for all its elections')
+    .requiredOption('--reason <text>', 'the public reason')
+    .option('--yes', 'do it without asking')
+    .timeout()
+    .examples('psephos election withdraw UUID --reason "Wrong date" --key administrator.key --home DIR')
+    .runs(async () => (await import('./correct.ts')).runWithdraw)
+  election
+    .command('copy')
+    .network()
+    .description('write the draft file of a cancelled election, to correct it and draft it again')
+    .argument('<uuid>', 'the election, or the id of a poll')
+    .requiredOption('--out <file>', 'the new draft file: YAML, or JSON if its name ends in .json')
+    .examples('psephos election copy UUID --out corrected.yaml --home ./town/node-1')
+    .runs(async () => (await import('./correct.ts')).runCopy)
   election
     .command('list')
     .network()
@@ -85,8 +103,8 @@ const LIFE_OF_AN_ELECTION = `
 The life of an election:
   draft       questions, trustees, registrars and times are fixed; the trustees make the key, and registrars \
 publish the roll
-  frozen      the key and the roll are ready; nothing can change any more
-  open        voters can cast ballots: opensAt <= block time < closesAt
+  frozen      the key and the roll are ready; \`psephos change\` says what registrars can still change
+  open        voters can cast ballots until the closing. After it, the count can be on hold for a reopening
   sorting     closed; the ballots of voters who voted on paper are taken off the board (only if there are \
 many)
   decrypting  the trustees decrypt the sum, or shuffled rankings and grades; \
@@ -94,7 +112,7 @@ it takes the threshold and every mandatory trustee.
               Rankings and grades have no sum: the trustees shuffle the ballots in turns, then decrypt each \
 of them
   tallied     the result is ready
-  abandoned   the election could not open; \`show\` says why
+  abandoned   the election could not open, or was cancelled; \`show\` says why
 Trustees act by themselves as long as their processes run. If an election waits for trustees, \`show\` and
 \`psephos status\` name them.
 
@@ -128,6 +146,16 @@ again (default: none)
 key and result, and there is a sum (optional; an electorate with its own registrars, trustees or thresholds \
 is an object with "name" and these fields)
   exchange                 true, so that not even registrars learn who votes (optional, see below)
+
+These optional fields provide for changes of plans (\`psephos change\`). They need protocol version 4:
+  latestClosing            registrars can extend the voting until this time
+  reopenWithin             such as 2h: how long after a standstill the count waits, so that they can reopen
+  earliestClosing          they can end the voting early, from this time on
+  leastVoters              how many ballots an early closing needs (default: 10, at least 3)
+  spares                   up to 2000 spare codes, to replace codes and add voters; as many can be removed
+  withdrawals              true, so that candidates can withdraw
+  oneBallot                true, so that voters cannot vote again
+  corrects                 the cancelled election that this one corrects (\`psephos election copy\`)
 
 The trustees make the key in a ceremony of four steps before the opening. A step lasts a third of the time
 that is left, and at most a day; it is shorter after a trustee was left out. A trustee who misses a step is

@@ -4,6 +4,7 @@
  */
 import { type CertifiedGenesis, type CertifiedPoll, custodyOf, recordFigures } from '../../../client/index.ts'
 import { decide, POLL_HEADING, pollRows, resultHeading, resultRows } from '../../../client/verdict/index.ts'
+import { isoTime } from '../../../core/base/index.ts'
 import { addCounts } from '../../../core/election/index.ts'
 import { checkedExchangesAmong, exchangeIn } from '../../../core/election/internal.ts'
 import { agreedTotals, type ElectionRecord, isSeriesId } from '../../../core/ledger/index.ts'
@@ -43,7 +44,7 @@ export async function runList(options: NetworkOptions, context: Context): Promis
   context.say(
     elections.length === 0
       ? 'No election yet. An administrator drafts one: psephos election draft --help'
-      : table([['uuid', 'phase', 'name'], ...elections.map(({ uuid, name, phase }) => [uuid, phase, name])]),
+      : table([['uuid', 'phase', 'name'], ...elections.map((one) => [one.uuid, phaseText(one), one.name])]),
   )
   if (exchanges.size > 0)
     context.say(
@@ -62,12 +63,26 @@ export async function runList(options: NetworkOptions, context: Context): Promis
       : `\nThis list leaves out ${omitted} older elections that have ended. ` +
           'psephos election show ID shows any of them.',
   )
-  const views = elections.map(({ uuid, name, phase, roll, ballots, voted }) => {
+  const views = elections.map(({ uuid, name, phase, roll, course, ballots, voted }) => {
     const exchangeFor = exchanges.get(uuid)
-    const common = { uuid, name, phase, voters: roll?.voters ?? 0, ballots, voted }
+    const voters = (course?.eligible ?? roll)?.voters ?? 0
+    const common = { uuid, name, phase, voters, ballots, voted, ...courseFields(course) }
     return exchangeFor === undefined ? common : { ...common, exchangeFor }
   })
   context.end({ ok: true, height, elections: views, polls, ...(omitted > 0 && { omitted }) })
+}
+
+function phaseText({ phase, course }: Pick<ElectionRecord, 'phase' | 'course'>): string {
+  if (course?.cancelledAt !== undefined) return 'cancelled'
+  return course?.heldUntil === undefined ? phase : 'on hold'
+}
+
+function courseFields({ cancelledAt, heldUntil, successor }: ElectionRecord['course'] = {}): object {
+  return {
+    ...(cancelledAt !== undefined && { cancelledAt: isoTime(cancelledAt) }),
+    ...(heldUntil !== undefined && { heldUntil: isoTime(heldUntil) }),
+    ...(successor !== undefined && { successor }),
+  }
 }
 
 export async function runShow(id: string, options: NetworkOptions, context: Context): Promise<void> {

@@ -1,6 +1,6 @@
 /** `psephos load run UUID`: casts prepared ballots at a fixed rate and reports what happened to them. */
 import { equalBytes, toHex } from '../../../core/base/index.ts'
-import type { ElectionRecord } from '../../../core/ledger/index.ts'
+import { closingOf, type ElectionRecord } from '../../../core/ledger/index.ts'
 import { type Clock, systemClock } from '../../../node/clock.ts'
 import { hashNatively } from '../../../node/native-hasher.ts'
 import { OfficeError, ofFile, orFail } from '../../office/error.ts'
@@ -87,8 +87,9 @@ function requirePurpose(
       'wrong-election',
       `the ballots in ${path} do not fit the questions or the key of this election; prepare them again`,
     )
-  const { uuid, opensAt, closesAt } = record.draft
-  if (record.phase === 'frozen')
+  const { uuid, opensAt } = record.draft
+  const closesAt = closingOf(record)
+  if (record.phase === 'frozen' && !record.course?.awaitsOpening)
     throw new OfficeError('not-open', `election ${uuid} opens on ${localTime(opensAt)}`)
   if (record.phase !== 'open')
     throw new OfficeError('not-open', `election ${uuid} is in phase ${record.phase}`)

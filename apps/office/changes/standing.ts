@@ -41,7 +41,8 @@ export function outcomeOf({ record, request }: Signing, now: number = Date.now()
   const made = madeChanges(record).find((one) => isSameRequest(one.request, request))
   if (made !== undefined) return { record, request, state: 'made', signers: made.signers, missing: 0 }
   const open = openRequests(record, now).find((one) => isSameRequest(one.request, request))
-  const signers = open === undefined ? [] : supportersOf(open)
+  const pending = record.changes?.pending.find((one) => isSameRequest(one.request, request))
+  const signers = pending === undefined || now >= request.expiresAt ? [] : supportersOf(pending)
   const missing = record.draft.registrarThreshold - signers.length
   return { record, request, state: open === undefined ? 'lapsed' : 'waiting', signers, missing }
 }
@@ -54,6 +55,17 @@ export function waitingRequests(
   return records.flatMap((record) =>
     openRequests(record, now).map(({ request }) => outcomeOf({ record, request }, now)),
   )
+}
+
+/** Returns the signed requests that are impossible now, but could be completed if the closing moves back. */
+export function dormantRequests(records: readonly ElectionRecord[]): readonly Outcome[] {
+  return records
+    .filter(({ phase }) => ['draft', 'frozen', 'open'].includes(phase))
+    .flatMap((record) => (record.changes?.pending ?? []).map(({ request }) => outcomeOf({ record, request })))
+    .filter(
+      ({ state, signers, request }) =>
+        state === 'lapsed' && signers.length > 0 && ['move', 'close'].includes(request.change.kind),
+    )
 }
 
 /** Returns the registrars that have signed a waiting request and retracted. They cannot sign it again. */

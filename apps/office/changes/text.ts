@@ -2,7 +2,13 @@
 import { changeText, ENGLISH_CHANGES } from '../../../client/changes/index.ts'
 import type { CertifiedGenesis } from '../../../client/index.ts'
 import { isoTime, toHex } from '../../../core/base/index.ts'
-import { faultOfChange, type PlanChange } from '../../../core/ledger/index.ts'
+import {
+  closingOf,
+  faultOfChange,
+  type PlanChange,
+  pollIdIn,
+  seriesIdIn,
+} from '../../../core/ledger/index.ts'
 import { localTime } from '../local-time.ts'
 import { count, oneLine } from '../text.ts'
 import { awaitedBy, type Outcome, registrarNames, requestId, type Signing } from './standing.ts'
@@ -17,18 +23,54 @@ export function requestLines({ record, request }: Signing): readonly string[] {
   )
 }
 
+/** Says what follows from requests, before a registrar signs them. `id` is the id that the user named. */
+export function consequenceLines(signings: readonly Signing[], id: string): readonly string[] {
+  const whole = seriesIdIn(id) ?? pollIdIn(id)
+  return [
+    ...new Set(signings.flatMap(consequencesOf)),
+    ...(whole === undefined ? [] : [`This changes no other election of ${whole}. For all, give that id.`]),
+  ]
+}
+
+function consequencesOf({ record, request: { change } }: Signing): readonly string[] {
+  const { heldUntil } = record.course ?? {}
+  switch (change.kind) {
+    case 'cancel':
+      return [
+        'A cancellation cannot be undone, and no ballot is counted. To vote anew: psephos election copy',
+        ...(record.voted > 0 ? [`This voids ${count(record.voted, 'ballot')} in ${record.draft.uuid}.`] : []),
+      ]
+    case 'close':
+      return [
+        heldUntil === undefined
+          ? 'Voters who have not voted yet can then no longer vote.'
+          : 'The count then no longer waits for a reopening after the standstill.',
+      ]
+    case 'move':
+      return [
+        ...(heldUntil === undefined ? [] : ['This reopens the voting.']),
+        `Have all signatures before ${localTime(Math.min(change.to, heldUntil ?? closingOf(record)))}.`,
+        'Letters that are sent name the old closing, so tell the voters.',
+      ]
+    case 'withdraw':
+      return ['A withdrawal cannot be undone. Ballots stay as they are, but this candidate cannot win.']
+    default:
+      return []
+  }
+}
+
 /** Says whether a change is made, or whose signatures it lacks. */
 export function outcomeLines(outcome: Outcome, genesis: Names): readonly string[] {
   const { record, request, state, signers, missing } = outcome
   const names = (indexes: readonly number[]): string =>
     oneLine(registrarNames(record, indexes, genesis).join(', '))
-  if (state === 'made') return [`The change is made. Signed by ${names(signers)}.`]
+  if (state === 'made') return [`The change is made. Signed by ${names(signers) || 'the administrator'}.`]
+  const id = requestId(request)
   if (state === 'lapsed') {
     const fault = faultOfChange(record, request.change, Date.now()) ?? 'no signature under it holds'
-    return [`This request has changed nothing: ${fault}.`]
+    return [`Request ${id} has changed nothing: ${fault}.`]
   }
   const awaited = awaitedBy(outcome)
-  const id = requestId(request)
   return [
     `NOT MADE YET. Request ${id} is signed by ${names(signers)}, and expires on ${localTime(request.expiresAt)}.`,
     awaited.length < missing

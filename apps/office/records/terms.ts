@@ -2,6 +2,7 @@
  * Shows a registrar an election's name, questions, rules and times as they are on the chain. The draft file
  * that the registrar was given may say something else.
  */
+import { ENGLISH_CHANGES, historyLines } from '../../../client/changes/index.ts'
 import { readDescription } from '../../../client/index.ts'
 import { present } from '../../../core/base/index.ts'
 import type { Translations } from '../../../core/election/rules/index.ts'
@@ -10,6 +11,7 @@ import {
   type ElectionDraft,
   type ElectionRecord,
   lacksCompanion,
+  provisionsOf,
   type WithCompanion,
 } from '../../../core/ledger/index.ts'
 import { draftPreview, durationText } from '../drafts/preview.ts'
@@ -30,7 +32,7 @@ export function isShortElection({ opensAt, closesAt }: ElectionDraft): boolean {
  * Shows the name, the questions and the times of an election. The times come after the texts, so that a long
  * text cannot push the times off the screen.
  */
-export function showTerms(record: WithCompanion, prompter: Prompter): void {
+export function showTerms(record: WithCompanion & Pick<ElectionRecord, 'changes'>, prompter: Prompter): void {
   const { draft, companion } = record
   const { uuid, description, opensAt, closesAt } = draft
   prompter.progress(`The network has election ${uuid} as follows. Compare it with what voters are told.`)
@@ -51,6 +53,12 @@ export function showTerms(record: WithCompanion, prompter: Prompter): void {
     )
   if (lacksCompanion(record))
     prompter.progress('It names RULES THAT THE NETWORK DOES NOT HAVE, so its result will name no winner.')
+  const changed = historyLines(record, ENGLISH_CHANGES)
+  for (const line of changed) prompter.progress(`CHANGED since the draft, on ${oneLine(line)}`)
+  const { closing, opensByHand } = provisionsOf(record)
+  if (opensByHand) return
+  if (!isShortElection(draft) && closing && isShortElection({ ...draft, closesAt: closing.earliest }))
+    prompter.progress('With the earliest closing, voters have LESS THAN A DAY.')
   if (isShortElection(draft))
     prompter.progress(`Voters have LESS THAN A DAY: it is open for ${durationText(closesAt - opensAt)}.`)
 }

@@ -1,0 +1,69 @@
+/** Defines the commands with which registrars change a published election. */
+import type { Command } from '../command.ts'
+
+const ID = 'the election, or the id of a poll or series for all its elections'
+
+export function defineChange(program: Command): void {
+  const change = program
+    .command('change')
+    .summary('cancel an election, move its closing, or change its voters, as a registrar')
+    .description('change a published election, as a registrar')
+    .explain(CHANGE_HELP)
+  const signing = (name: string, description: string): Command =>
+    change
+      .command(name)
+      .networkWithKey("a registrar's private key")
+      .description(description)
+      .argument('<uuid>', ID)
+      .option('--yes', 'do it without asking')
+      .timeout()
+  const asking = (name: string, description: string): Command =>
+    signing(name, description).option(
+      '--reason <text>',
+      'the public reason; leave it out to join a request that waits',
+    )
+
+  asking('cancel', 'cancel an election before its count begins; its ballots are never counted')
+    .examples('psephos change cancel UUID --reason "A name is misspelt" --key registrar.key --home DIR')
+    .runs(async () => (await import('./ask.ts')).runCancel)
+  asking('closing', 'move the closing within the times that the draft allows, or reopen after a standstill')
+    .option('--to <time>', 'the new closing, such as "2027-05-02 22:00" in the draft\'s time zone')
+    .option('--now', 'close at once; after a standstill, let the count begin without reopening')
+    .examples(
+      'psephos change closing UUID --to "2027-05-02 22:00" --reason Outage --key registrar.key --home DIR',
+    )
+    .runs(async () => (await import('./ask.ts')).runClosing)
+  asking('withdraw', 'give notice that a candidate or a list has withdrawn')
+    .argument('<name>', 'the candidate or list, as on the ballot')
+    .number('--question <n>', 'the number of the question, if several have this name', { min: 1, max: 64 })
+    .examples('psephos change withdraw UUID "Ada Roe" --reason "Own wish" --key registrar.key --home DIR')
+    .runs(async () => (await import('./ask.ts')).runWithdraw)
+  change
+    .command('list')
+    .network()
+    .description('list the changes that are made, and the requests that wait for signatures')
+    .argument('<uuid>', ID)
+    .examples('psephos change list UUID --home DIR')
+    .runs(async () => (await import('./requests.ts')).runList)
+  signing('sign', "sign another registrar's request")
+    .argument('<request>', 'the id that psephos change list shows')
+    .examples('psephos change sign UUID REQUEST --key registrar.key --home DIR')
+    .runs(async () => (await import('./requests.ts')).runSign)
+  signing('retract', 'take your signature back, as long as the change is not made')
+    .argument('<request>', 'the id that psephos change list shows')
+    .examples('psephos change retract UUID REQUEST --key registrar.key --home DIR')
+    .runs(async () => (await import('./requests.ts')).runRetract)
+}
+
+const CHANGE_HELP = `
+A change needs the signatures of as many registrars as must sign the roll. The first registrar asks for it
+with a reason. The others give the same command, or \`change sign\`. Until then nothing changes, and the
+command says whom the request waits for. Each change stays public with its reason and its signers.
+
+Registrars can cancel any election that was drafted under protocol version 4. The draft must allow all other
+changes (\`psephos election draft --help\`). Without a terminal, a command signs only with --yes.
+
+Examples:
+  $ psephos change cancel UUID --reason "A name is misspelt" --key registrar-1.key --home DIR
+  $ psephos change list UUID --home DIR
+  $ psephos change sign UUID REQUEST --key registrar-2.key --home DIR`

@@ -1,0 +1,142 @@
+/** Implements `psephos election withdraw` and `copy`, with which an administrator corrects a mistake. */
+import { stringify } from 'yaml'
+import { withdrawnName } from '../../../client/changes/index.ts'
+import { type Client, readDescription } from '../../../client/index.ts'
+import { exchangeIn } from '../../../core/election/internal.ts'
+import {
+  type ElectionRecord,
+  hasFinalTally,
+  isSeriesId,
+  membershipOf,
+  pollIdIn,
+  withdrawalsOf,
+} from '../../../core/ledger/index.ts'
+import { electionsOf } from '../../office/changes/elections.ts'
+import {
+  checkedReason,
+  electionName,
+  requireWithdrawable,
+  withdrawDrafts,
+} from '../../office/changes/requests.ts'
+import { copyOf, pollCopyOf } from '../../office/drafts/copy.ts'
+import { OfficeError, orFail, usageError } from '../../office/error.ts'
+import { requireFree, writeNewFile } from '../../office/files.ts'
+import { type NetworkOptions, withNetwork } from '../../office/network.ts'
+import { type OfficeOptions, withOffice } from '../../office/offices.ts'
+import { pollOf } from '../../office/records/poll-text.ts'
+import { oneLine } from '../../office/text.ts'
+import { requireAgreement } from '../change/signing.ts'
+import type { Context } from '../context.ts'
+
+export function runWithdraw(
+  id: string,
+  options: OfficeOptions & { readonly reason: string },
+  context: Context,
+): Promise<void> {
+  const reason = checkedReason(options.reason)
+  return withOffice('administrator', options, context, async (connection, key) => {
+    const records = (await electionsOf(connection.client, id)).filter(({ phase }) => phase !== 'abandoned')
+    for (const record of records) requireWithdrawable(record, key)
+    if (records.length === 0) {
+      context.say(`${id} has ended already, so nothing is left to withdraw.`)
+      return context.end({ ok: true, withdrawn: [] })
+    }
+    const names = records.map((record) => `Election ${electionName(record)}`)
+    await requireAgreement(
+      [...names, `A withdrawn draft never opens. It stays public, with the reason: ${reason}`],
+      context,
+    )
+    await withdrawDrafts(connection, records, reason, key, options.timeout)
+    context.say(
+      '',
+      ...names.map((name) => `${name} is withdrawn.`),
+      'Correct your draft file and draft it again. If letters are printed already: psephos election copy',
+    )
+    context.end({ ok: true, withdrawn: records.map(({ draft }) => draft.uuid) })
+  })
+}
+
+export async function runCopy(
+  id: string,
+  options: NetworkOptions & { readonly out: string },
+  context: Context,
+): Promise<void> {
+  const { out } = options
+  if (isSeriesId(id)) throw usageError(`name one ballot paper; psephos election show ${id} lists them`)
+  await requireFree(out)
+  await withNetwork(options, context, async ({ client }) => {
+    const poll = await pollOf(client, id)
+    if (poll === undefined) await requireWhole(client, id)
+    const reads = poll?.electorates.map(({ read }) => read) ?? [orFail(await client.election(id))]
+    for (const { record } of reads) requireCorrectable(record)
+    const { record } = reads[0]!
+    const { next } = orFail(await client.genesis())
+    const electorates = poll?.electorates.map(({ name, read }) => ({ name, record: read.record })) ?? []
+    const hasExchange = orFail(await client.exchanges(reads[0]!)).length > 0
+    const file = {
+      ...(poll === undefined ? copyOf(record, next) : pollCopyOf(poll.name, electorates, next)),
+      ...(hasExchange && { exchange: true }),
+    }
+    const text = /\.json$/i.test(out) ? `${JSON.stringify(file, null, 2)}\n` : stringify(file, YAML_STYLE)
+    await writeNewFile(out, text, 0o644)
+    for (const warning of warningsOn(record, hasExchange)) context.warn(warning)
+    context.say(
+      `${out} is a copy of ${id}. Nothing is published yet.`,
+      '1. Correct the file, and check its times. Keep its registrars and trustees.',
+      '2. The same administrator drafts it: psephos election draft',
+      ...(poll === undefined && !hasExchange ? SAME_CODES : NEW_CODES),
+      '4. Tell the voters. Those who have voted must vote again.',
+    )
+    context.end({ ok: true, file: out, ...(poll === undefined ? { corrects: id } : { poll: id }) })
+  })
+}
+
+const YAML_STYLE = {
+  defaultStringType: 'QUOTE_DOUBLE',
+  defaultKeyType: 'PLAIN',
+  aliasDuplicateObjects: false,
+  lineWidth: 0,
+} as const
+
+const SAME_CODES = [
+  '3. The registrars make and sign its roll (psephos credentials --help, psephos roll publish).',
+  '   Old letters stay valid only if that roll is made from the same codes.',
+]
+const NEW_CODES = [
+  '3. The registrars make and sign new rolls. The old codes and log-ins are not valid there.',
+]
+
+async function requireWhole(client: Client, uuid: string): Promise<void> {
+  const id = pollIdIn(uuid)
+  if (id !== undefined && (await client.poll(id)).ok)
+    throw usageError(`${uuid} is one electorate, and its copy would not be in the sum; copy the poll ${id}`)
+}
+
+function requireCorrectable(record: ElectionRecord): void {
+  const fault = obstacleTo(record)
+  if (fault !== undefined) throw new OfficeError('not-correctable', `${electionName(record)} ${fault}`)
+}
+
+function obstacleTo(record: ElectionRecord): string | undefined {
+  if (exchangeIn(record.draft.questions) !== undefined) return 'is an exchange; copy its election'
+  if (membershipOf(record)?.series.kind === 'meeting')
+    return 'belongs to a meeting; word a new motion instead'
+  if (hasFinalTally(record)) return 'has reached its count; draft a new election instead'
+  const command = record.roll === undefined ? 'election withdraw' : 'change cancel'
+  if (record.phase !== 'abandoned') return `is not cancelled; first give psephos ${command}`
+  const successor = record.course?.successor
+  return successor && `is corrected already by election ${successor}`
+}
+
+function warningsOn(record: ElectionRecord, hasExchange: boolean): readonly string[] {
+  const { draft } = record
+  const hasFile = readDescription(draft.description).file !== undefined
+  return [
+    ...(draft.opensAt <= Date.now() ? ['opensAt has passed; write a new time into the file'] : []),
+    ...(hasFile ? ['the translations are not on the chain; copy them from your first draft file'] : []),
+    ...(hasExchange ? ['"exchange" lacks its times and sizes; copy them from your first draft file'] : []),
+    ...withdrawalsOf(record).map(
+      (one) => `"${oneLine(withdrawnName(one, draft))}" has withdrawn; remove this name from the file`,
+    ),
+  ]
+}

@@ -1,0 +1,165 @@
+/** Writes a published election as a draft file again, so that its administrator can correct it. */
+import { readDescription } from '../../../client/index.ts'
+import { isoTime, present, toHex } from '../../../core/base/index.ts'
+import { type AnyQuestion, anyQuestionsJson, isLists, isNumbers } from '../../../core/election/index.ts'
+import { statedMethod } from '../../../core/election/internal.ts'
+import type { Majority, QuestionRule, Quorum, Share } from '../../../core/election/rules/index.ts'
+import {
+  closingOf,
+  companionOf,
+  type ElectionDraft,
+  type ElectionRecord,
+  type Genesis,
+  type Party,
+  provisionsOf,
+} from '../../../core/ledger/index.ts'
+import { BASE_WORDS, COMPARISON_WORDS, QUORUM_WORDS } from './shares.ts'
+
+type Fields = Readonly<Record<string, unknown>>
+type Parties = Pick<Genesis, 'registrars' | 'trustees'>
+
+/** Returns the JSON of a draft file that corrects an election. Its opening may have passed. */
+export function copyOf(record: ElectionRecord, genesis: Parties): Fields {
+  return { corrects: record.draft.uuid, ...contentFields(record), ...officerFields(record.draft, genesis) }
+}
+
+/** Returns the JSON of a poll's draft file. It has no `corrects`, which can only name one election. */
+export function pollCopyOf(
+  name: string,
+  electorates: readonly { readonly name: string; readonly record: ElectionRecord }[],
+  genesis: Parties,
+): Fields {
+  return {
+    ...contentFields(electorates[0]!.record),
+    name,
+    electorates: electorates.map((one) => ({ name: one.name, ...officerFields(one.record.draft, genesis) })),
+  }
+}
+
+function contentFields(record: ElectionRecord): Fields {
+  const { draft } = record
+  const { rules, translations, timeZone } = companionOf(record)
+  const { spares, withdrawals, oneBallot } = provisionsOf(record)
+  return present({
+    name: draft.name,
+    description: readDescription(draft.description).text,
+    questions: draft.questions.map((one, i) => ({
+      ...questionFields(one),
+      ...ruleFields(one, rules?.questions[i]),
+    })),
+    quorum: rules?.quorum && quorumText(rules.quorum),
+    eligible: rules?.eligible,
+    timeZone,
+    opensAt: isoTime(draft.opensAt),
+    ...closingFields(record),
+    spares,
+    withdrawals,
+    oneBallot,
+    translations,
+    administrator: draft.administratorName,
+  })
+}
+
+function closingFields(record: ElectionRecord): Fields {
+  const closesAt = closingOf(record)
+  const {
+    earliest = closesAt,
+    latest = closesAt,
+    reopenMs = 0,
+    leastVoters,
+  } = provisionsOf(record).closing ?? {}
+  const reopenWithin = reopenMs % 60_000 === 0 ? `${reopenMs / 60_000}m` : `${Math.ceil(reopenMs / 1000)}s`
+  return {
+    closesAt: isoTime(closesAt),
+    ...(earliest < record.draft.closesAt &&
+      earliest < closesAt && { earliestClosing: isoTime(earliest), leastVoters }),
+    ...(latest > closesAt && { latestClosing: isoTime(latest), ...(reopenMs > 0 && { reopenWithin }) }),
+  }
+}
+
+function officerFields(draft: ElectionDraft, { registrars, trustees }: Parties): Fields {
+  const nameIn = (parties: readonly Party[], key: Uint8Array): string | undefined =>
+    parties.find(({ publicKey }) => toHex(publicKey) === toHex(key))?.name
+  const trustee = ({ name, publicKey }: Party): unknown =>
+    nameIn(trustees, publicKey) ?? { name, publicKey: toHex(publicKey) }
+  return present({
+    credentialAuthority: draft.credentialAuthorityName,
+    registrars: draft.registrars.map((key) => nameIn(registrars, key) ?? toHex(key)),
+    registrarThreshold: draft.registrarThreshold,
+    trustees: draft.trustees.map(trustee),
+    trusteeThreshold: draft.trusteeThreshold,
+    mandatoryTrustees: draft.mandatoryTrustees.map(trustee),
+  })
+}
+
+function questionFields(asked: AnyQuestion): Fields {
+  const { question, answers } = asked
+  if (isLists(asked))
+    return { question, lists: asked.answers.map(([name, ...candidates]) => ({ name, candidates })) }
+  if (!isNumbers(asked))
+    return present({ question, answers, min: asked.min, max: asked.max, blank: asked.blank })
+  const stated = statedMethod(asked)
+  if (stated === undefined) return (JSON.parse(anyQuestionsJson([asked])) as readonly Fields[])[0]!
+  const { method, settings, grades, isBlankAllowed } = stated
+  return present({
+    question,
+    answers,
+    method,
+    seats: settings.seats,
+    grades: grades.length > 0 ? grades : undefined,
+    points: settings.most,
+    ties: settings.looksBack ? 'earlier-rounds' : undefined,
+    tieOrder: settings.tieOrder?.map((answer) => answers[answer]),
+    blank: isBlankAllowed,
+  })
+}
+
+/** Writes a rule in the form that `rules.ts` reads. */
+function ruleFields(question: AnyQuestion, rule: QuestionRule = { kind: 'none' }): Fields {
+  const names = question.answers.map((answer) => [answer].flat()[0]!)
+  const tieOrder = 'tieOrder' in rule ? rule.tieOrder.map((answer) => names[answer]) : undefined
+  switch (rule.kind) {
+    case 'none':
+      return {}
+    case 'ranked':
+      return { mistakes: rule.mistakes }
+    case 'motion':
+      return {
+        motion: { for: names[rule.yes], against: names[rule.no] },
+        majority: rule.majorities.map(majorityText),
+      }
+    case 'seats':
+      return present({ seats: rule.seats, majority: rule.majority && majorityText(rule.majority), tieOrder })
+    case 'lists': {
+      const { seats, method, candidates, unfilled } = rule
+      const threshold = rule.threshold && shareText(rule.threshold)
+      return present({
+        seats,
+        method,
+        threshold,
+        ...(isLists(question) && { candidates, unfilled }),
+        tieOrder,
+      })
+    }
+    case 'budget': {
+      const { amount, currency, tooCostly, minimumVotes } = rule
+      const costs = Object.fromEntries(names.map((name, k) => [name, rule.costs[k]]))
+      return present({ budget: amount, currency, costs, tooCostly, minimumVotes, tieOrder })
+    }
+  }
+}
+
+function shareText({ comparison, numerator, denominator }: Share): string {
+  const amount = denominator === 100 ? `${numerator}%` : `${numerator}/${denominator}`
+  return `${COMPARISON_WORDS[comparison]} ${amount}`
+}
+
+function majorityText(majority: Majority): string {
+  return `${shareText(majority)} ${BASE_WORDS[majority.base]}`
+}
+
+function quorumText({ counts, needs }: Quorum): string {
+  return typeof needs === 'number'
+    ? `at least ${needs} ${QUORUM_WORDS.fixed[counts]}`
+    : `${shareText(needs)} ${QUORUM_WORDS.share[counts]}`
+}

@@ -45,7 +45,7 @@ function screenOf({ texts }: Visit, meeting: Proceedings, wording: Wording, mist
       : [
           field(
             {
-              name: 'answers',
+              name: 'candidates',
               label: t.candidates,
               hint: draft.groupNamesHint,
               value: answers.join('\n'),
@@ -108,7 +108,7 @@ function wordingFrom(sent: Form, texts: Texts): Wording {
       majority: shareFrom(sent, MAJORITY),
     }
   const seats = wholeIn(sent.text(SEATS)) ?? 0
-  return { ...common, answers: linesOf(sent.text('answers')), seats, majority: shareFrom(sent, NEEDS) }
+  return { ...common, answers: linesOf(sent.text('candidates')), seats, majority: shareFrom(sent, NEEDS) }
 }
 
 function mistakesIn(wording: Wording, texts: Texts): Mistakes {
@@ -116,7 +116,7 @@ function mistakesIn(wording: Wording, texts: Texts): Mistakes {
   const isShort = answers.length < seats || new Set(answers.map(nameKey)).size < answers.length
   return {
     ...(question === '' && { question: texts.draft.mistakes.questions }),
-    ...(isShort && { answers: texts.meeting.fewCandidates }),
+    ...(isShort && { candidates: texts.meeting.fewCandidates }),
     ...mistakesInRules(
       { ...NO_DRAFT, uuid: '', timeZone: '', questions: [writtenQuestion(wording)], quorum },
       texts,

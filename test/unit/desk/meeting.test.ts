@@ -100,8 +100,17 @@ describe('a meeting at the desk', () => {
       await takeSeat(scene)
       replaceCode()
       assert.doesNotMatch(await sees(/A replaced code may still vote/), /value="open"/)
-      const fields = { election: roster, number: '2', question: 'Treasurer', 'places-1': '1', answers: 'Ada' }
-      assert.match((await browser.send('motion', { ...fields, answers: 'Ada\nada' })).text, /no name twice/)
+      const fields = {
+        election: roster,
+        number: '2',
+        question: 'Treasurer',
+        'places-1': '1',
+        candidates: 'Ada',
+      }
+      assert.match(
+        (await browser.send('motion', { ...fields, candidates: 'Ada\nada' })).text,
+        /no name twice/,
+      )
       await browser.send('motion', fields)
       await sees(/For cancelling the motion/)
       await browser.send('motion', fields)

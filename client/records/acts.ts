@@ -73,6 +73,12 @@ export function actOf(transaction: ActTransaction, id: string, height: number, r
       const text = `stated the count of ${counted(totals.ballots, 'paper ballot')}`
       return act('registrar', registrar, text, { number })
     }
+    case 'draftWithdrawal':
+      return act('administrator', transaction.administrator, 'withdrew the draft')
+    case 'change': {
+      const verb = transaction.isRetraction ? 'retracted from' : 'signed'
+      return act('registrar', transaction.registrar, `${verb} a request for a change of plans`)
+    }
     case 'partialDecryption':
       return act('trustee', transaction.trustee, 'decrypted its part of the sum of all ballots')
     case 'mixingPart': {

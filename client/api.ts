@@ -5,6 +5,7 @@
 export type * from './api/ballots.ts'
 export type * from './api/elections.ts'
 export type * from './api/light-client.ts'
+export type * from './api/series.ts'
 export type * from './api/voter.ts'
 export type * from './custody/types.ts'
 export type * from './enrolment/messages.ts'

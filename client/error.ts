@@ -44,6 +44,10 @@ export type PsephosErrorCode =
    * The voter was struck off the roll for voting on paper, so this voter's electronic ballots do not count.
    */
   | 'struck-off'
+  /** The registrars revoked the voting code, or it is a spare that they have not given out. */
+  | 'code-invalid'
+  /** The election allows one ballot only, and another ballot of this credential counts. */
+  | 'already-voted'
   /** The answers do not fit the questions of the election. */
   | 'answers-invalid'
   /** The peers refuse the transaction; the message has their reason. */

@@ -3,7 +3,7 @@
  * transactions and obtains receipts, all through peers that may lie. Client code must not import `node:`
  * modules.
  */
-export type { CastBallot, CastProgress, Standing } from './api.ts'
+export type { CastBallot, CastProgress, OwnPaper, Standing } from './api.ts'
 export { archivedBallots } from './archive/ballots.ts'
 export * from './archive/companion.ts'
 export type { CheckShuffle } from './archive/count.ts'
@@ -36,6 +36,8 @@ export { certifiedGenesis } from './questions/offices.ts'
 export { isPaperMissing } from './questions/results.ts'
 export * from './questions/series.ts'
 export { shownQuestion } from './questions/shown.ts'
+export { recordBehind } from './questions/shown-election.ts'
+export { invalidText } from './questions/status.ts'
 export * from './questions/translations.ts'
 export * from './records/audited.ts'
 export * from './records/figures.ts'
@@ -50,4 +52,5 @@ export { verifyChallenge } from './voting/challenge.ts'
 export type { BallotShelf } from './voting/kept.ts'
 export { type LetterLink, letterLink, parseLetterLink, parsePageAddress } from './voting/letter-link.ts'
 export { verifyReceipt } from './voting/receipt.ts'
+export { notOpenText } from './voting/refusals.ts'
 export { fateOf } from './voting/submit.ts'

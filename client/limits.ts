@@ -126,6 +126,12 @@ export const POLL_INTERVAL_MS = 250
  * voters send 500 requests a second, which one node can handle.
  */
 export const POLL_INTERVAL_MAX_MS = 2000
+/** Maximum number of reads for a record that is as new as a proof. They outlast a web server's cache. */
+export const RECORD_READS_MAX = 12
+/** How long a telephone in a meeting waits before it asks again about the current motion. */
+export const MEETING_PAUSE_MS = 800
+/** Maximum number of such pauses before it asks a second peer, and also about one other motion. */
+export const MEETING_ROUNDS_PER_SURVEY = 4
 /**
  * Maximum number of status checks for one ballot that may be pending at once. On a slow connection, such as
  * one to another continent, this many checks start before the first answer arrives.

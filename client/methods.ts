@@ -10,6 +10,7 @@ export {
   readCounting as counting,
   readPlace as ballot,
   readStanding as standing,
+  readStatus as status,
   readVoter as voter,
 } from './questions/ballots.ts'
 export { readGrowth as extends, readTurnout as turnout } from './questions/boards.ts'
@@ -28,5 +29,6 @@ export { readMotionsLike as motionsLike } from './records/motions.ts'
 export { readRecords as records } from './records/read.ts'
 export { readStruckOff as struckOff } from './records/struck-off.ts'
 export { resumeBallot as resume } from './voting/cast.ts'
+export { findPapers as papers } from './voting/papers.ts'
 export { castVote as vote } from './voting/prepare.ts'
 export { submit } from './voting/submit.ts'

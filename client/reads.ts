@@ -84,7 +84,8 @@ export function askProved<P, T>(
   return askNewest(reader, provedQuestion(reader, protocol, request, check))
 }
 
-function provedQuestion<P, T>(
+/** Returns the question whose answer is a proof under a certified header. */
+export function provedQuestion<P, T>(
   reader: Reader,
   protocol: Protocol,
   request: Uint8Array,

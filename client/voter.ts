@@ -3,36 +3,25 @@
 import { randomBytes } from '@noble/hashes/utils.js'
 import { equalBytes, fromHex, toHex } from '../core/base/index.ts'
 import {
-  type Counts,
   createCredential,
   createEnrolment,
   enrolmentTexts,
   isNumbers,
   isUuid,
 } from '../core/election/index.ts'
-import { checkedExchangesAmong, exchangeIn } from '../core/election/internal.ts'
-import { splitDescription } from '../core/election/rules/index.ts'
-import {
-  agreedTotals,
-  companionOf,
-  type ElectionRecord,
-  networkIdOf,
-  type PaperTotals,
-  parseGenesis,
-  pollIdIn,
-  resultOf,
-} from '../core/ledger/index.ts'
+import { checkedExchangesAmong } from '../core/election/internal.ts'
+import { isSeriesId, memberUuid, networkIdOf, parseGenesis } from '../core/ledger/index.ts'
 import type { Database } from '../storage/index.ts'
-import type { Election, Head, LightClient, OpenOptions, PaperCount, Voter, Votes } from './api.ts'
+import type { Head, LightClient, OpenOptions, Voter } from './api.ts'
 import { type ConnectDependencies, connect } from './connect.ts'
 import { logInAddress } from './enrolment/address.ts'
 import { orThrow, PsephosError } from './error.ts'
 import type { LightHead } from './light/block.ts'
-import { ballotIdOf, readStanding, readVoter } from './questions/ballots.ts'
+import { ballotIdOf, readStanding, readStatus } from './questions/ballots.ts'
 import { listElections } from './questions/elections.ts'
 import { readExchanges } from './questions/exchanges.ts'
 import { readPoll, readResult } from './questions/results.ts'
-import { shownQuestion } from './questions/shown.ts'
+import { correctionOf, listedElections, paperOf, shownElection, votesOf } from './questions/shown-election.ts'
 import { readElection } from './reads.ts'
 import type { CertifiedElection, ReceiptContent, Trust } from './types.ts'
 import { validatorAddresses } from './validator-addresses.ts'
@@ -87,6 +76,10 @@ export async function openVoter(options: OpenOptions, platform: Platform): Promi
     await loadKernels()
     return prepareBallot(reader(), election, credential, answers, known)
   }
+  const ballotOf: Voter['ballotOf'] = async ({ election, credential }) => {
+    await platform.loadSecrets?.()
+    return readStatus(reader(), election, credentialOf(election, credential).credential, known)
+  }
   return {
     network,
     light: lightClientOf(session),
@@ -96,21 +89,32 @@ export async function openVoter(options: OpenOptions, platform: Platform): Promi
         const read = await readElection(reader(), uuid).catch(() => undefined)
         return read?.record.draft.questions
       })
-      return list.elections.map(({ uuid, name, phase }) => {
-        const exchangeFor = exchanges.get(uuid)
-        return { uuid, name, phase, ...pollOf(uuid), ...(exchangeFor !== undefined && { exchangeFor }) }
-      })
+      return listedElections(list.elections, exchanges)
     },
     election: async (uuid) => {
-      known = await readElection(reader(), uuid)
+      const read = await readElection(reader(), isSeriesId(uuid) ? memberUuid(uuid, 0) : uuid)
+      known = read
       // Load the WebAssembly kernels now, because a voter who views an election usually types a credential
       // next.
       void loadKernels()
-      return electionOf(known)
+      return Object.assign(shownElection(read), await correctionOf(reader(), read.record))
+    },
+    papers: async (letter) => {
+      const [{ findPapers }] = await Promise.all([
+        loaded(import('./voting/papers.ts')),
+        platform.loadSecrets?.(),
+      ])
+      return findPapers(reader(), letter)
+    },
+    followMeeting: async (following) => {
+      const [part] = await Promise.all([loaded(import('./voting/meeting.ts')), platform.loadSecrets?.()])
+      // `reader()` throws after `close`, which ends the following.
+      const sleep = (ms: number): Promise<void> => reader().sleep(ms)
+      return part.followMeeting({ ...reader(), sleep }, following)
     },
     exchanges: async (uuid) => {
       const election = known?.record.draft.uuid === uuid ? known : await readElection(reader(), uuid)
-      return (await readExchanges(reader(), election)).map(({ read }) => electionOf(read))
+      return (await readExchanges(reader(), election)).map(({ read }) => shownElection(read))
     },
     custody: async (uuid) => (await loaded(import('./questions/custody.ts'))).askCustody(reader(), uuid),
     enrol: ({ election, name }) => {
@@ -120,11 +124,7 @@ export async function openVoter(options: OpenOptions, platform: Platform): Promi
       const enrolment = createEnrolment(election, name.trim(), credential, randomBytes)
       return { credential, entry: JSON.stringify(enrolmentTexts(enrolment)) }
     },
-    isOnRoll: async ({ election, credential: typed }) => {
-      await platform.loadSecrets?.()
-      const { credential } = credentialOf(election, typed)
-      return (await readVoter(reader(), election, credential)).isOnRoll
-    },
+    isOnRoll: async (voter) => (await ballotOf(voter)).isOnRoll,
     cast: async (order) => (await prepare(order)).cast(order.timeoutMs, order),
     prepare,
     resume: async ({ election, tracker, timeoutMs, ...options }) =>
@@ -133,21 +133,14 @@ export async function openVoter(options: OpenOptions, platform: Platform): Promi
       const { election, tracker, credential } = verified(receipt)
       return readStanding(reader(), election, ballotIdOf(tracker), credential)
     },
-    ballotOf: async ({ election, credential: typed }) => {
-      await platform.loadSecrets?.()
-      const { credential } = credentialOf(election, typed)
-      const standing = await readVoter(reader(), election, credential)
-      if (!standing.isOnRoll) return standing
-      const { weight, place, ...status } = standing
-      return status
-    },
+    ballotOf,
     find: async ({ election, tracker }) => readStanding(reader(), election, ballotIdOf(tracker)),
     result: async (uuid) => votesOf((await readResult(reader(), uuid)).result),
     poll: async (id) => {
       const { sum, paper, electorates, ...poll } = await readPoll(reader(), id)
       return {
         ...poll,
-        electorates: electorates.map(({ name, read }) => ({ name, election: electionOf(read) })),
+        electorates: electorates.map(({ name, read }) => ({ name, election: shownElection(read) })),
         ...(sum && { result: votesOf(sum) }),
         ...(paper && { paper: paperOf(paper) }),
       }
@@ -189,53 +182,6 @@ async function loaded<T>(part: Promise<T>): Promise<T> {
 
 function headOf({ height, time, blockId, validators }: LightHead): Head {
   return { height, time, block: blockId, validators: validators.map(toHex) }
-}
-
-function votesOf(counts: Counts): Votes {
-  return counts.map((row) => row.map(Number))
-}
-
-/** Returns the decrypted rankings or grades of each ballot, for each question. */
-function numbersIn(record: ElectionRecord): readonly Votes[] {
-  return (resultOf(record) ?? []).map((row) => row.filter((one) => typeof one !== 'bigint'))
-}
-
-function paperOf({ ballots, counts }: PaperTotals): PaperCount {
-  return { ballots, votes: votesOf(counts) }
-}
-
-function pollOf(uuid: string): Pick<Election, 'poll'> {
-  const poll = pollIdIn(uuid)
-  return poll === undefined ? {} : { poll }
-}
-
-function electionOf({ record, height, time }: CertifiedElection): Election {
-  const { draft, phase, reason, roll, voted, ballots, result } = record
-  const { uuid, name, description, questions, opensAt, closesAt } = draft
-  const paper = agreedTotals(record)
-  const exchange = exchangeIn(questions)
-  return {
-    uuid,
-    name,
-    description: splitDescription(description).text,
-    ...companionOf(record),
-    phase,
-    ...(reason !== undefined && { reason }),
-    questions: questions.map(shownQuestion),
-    opensAt,
-    closesAt,
-    voters: roll?.voters ?? 0,
-    voted,
-    ballots,
-    struckOff: record.paper?.struck ?? 0,
-    ...(result && { result: votesOf(result) }),
-    ...(record.mixing && result && { numbers: numbersIn(record) }),
-    ...(paper && { paper: paperOf(paper) }),
-    ...(exchange && { exchangeFor: exchange.election }),
-    ...pollOf(uuid),
-    height,
-    time,
-  }
 }
 
 /** The connection on which `LightClient` and `Voter` are built. */

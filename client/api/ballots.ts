@@ -159,6 +159,12 @@ export interface ReceiptContent extends ReadAt {
   readonly counts: boolean
 }
 
+/**
+ * Why a voting code cannot vote: the registrars replaced it, gave its vote to a proxy, removed its voter, or
+ * have not given out this spare.
+ */
+export type WhyInvalid = 'replace' | 'proxy' | 'remove' | 'spare'
+
 /** The status of a ballot, as certified at one block. */
 export interface Standing extends ReadAt {
   /** The id (UUID) of the election. */
@@ -166,8 +172,10 @@ export interface Standing extends ReadAt {
   readonly tracker: string
   readonly phase: Phase
   readonly isOnBoard: boolean
-  /** Whether this ballot counts. At most one ballot counts per credential. */
+  /** Whether this ballot counts. At most one counts per credential, and none after a cancellation. */
   readonly counts: boolean
+  /** Set if the registrars revoked the ballot's credential. */
+  readonly whyInvalid?: WhyInvalid
   /**
    * Whether the voter was struck off the roll for voting on paper. If so, no ballot cast with this credential
    * counts.
@@ -187,6 +195,8 @@ export interface VoterStatus extends ReadAt {
   readonly phase: Phase
   /** Whether the credential is on the election's roll. False until the network has accepted a roll. */
   readonly isOnRoll: boolean
+  /** Set if the credential is revoked or an unused spare. `isOnRoll` is then false. */
+  readonly whyInvalid?: WhyInvalid
   /**
    * Whether the voter was struck off the roll for voting on paper. If so, no ballot cast with this credential
    * counts.

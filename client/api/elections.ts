@@ -26,7 +26,7 @@ export interface Question {
   readonly extra?: string
 }
 
-/** The phases of an election, in order. An election can become `abandoned` at any time before `open`. */
+/** The phases of an election, in order. An election is `abandoned` if it was not ready or was cancelled. */
 export type Phase = 'draft' | 'frozen' | 'open' | 'sorting' | 'decrypting' | 'tallied' | 'abandoned'
 
 /** An entry in the certified list of all elections. */
@@ -41,6 +41,41 @@ export interface ListedElection {
    * exchange is for. `Voter.exchanges` verifies the claim.
    */
   readonly exchangeFor?: string
+  /** The id of the series that the election, or the original that it corrects, belongs to. */
+  readonly seriesId?: string
+  /** When the registrars cancelled the election. Absent if it never had a roll. */
+  readonly cancelledAt?: number
+  /** The id of the corrected copy that replaces this election. */
+  readonly successor?: string
+}
+
+/** A candidate or list that has withdrawn. Ballots that choose it stay valid, but it cannot be elected. */
+export interface WithdrawnAnswer {
+  /** The index in `Election.questions`. */
+  readonly question: number
+  /** The index in `Question.answers`. */
+  readonly answer: number
+  readonly reason: string
+}
+
+/** How an election differs from its draft. Show these facts to voters. */
+export interface ChangedPlans {
+  /** Set until the registrars open an election that opens by hand. `opensAt` means nothing until then. */
+  readonly awaitsOpening?: true
+  /** The closing that the draft planned, and the reason for the latest move. */
+  readonly moved?: { readonly from: number; readonly reason: string }
+  /**
+   * Set while the count is on hold. The phase is still `open`, but ballots are refused unless the registrars
+   * reopen the election. The count begins at this time.
+   */
+  readonly heldUntil?: number
+  /** Set if the election was cancelled. Its phase is `abandoned`, and none of its ballots counts. */
+  readonly cancelled?: { readonly time: number; readonly reason: string }
+  /** The id of the corrected copy that replaces this election. */
+  readonly successor?: string
+  /** Why the election that this one corrects has ended. Absent in the electorates of a `Poll`. */
+  readonly correction?: { readonly reason: string }
+  readonly withdrawn?: readonly WithdrawnAnswer[]
 }
 
 /**
@@ -60,8 +95,10 @@ export interface PaperCount {
 }
 
 /** An election, certified by a quorum of the validators, with any rules, translations and time zone. */
-export interface Election extends ReadAt, Companion {
+export interface Election extends ReadAt, Companion, ChangedPlans {
   readonly uuid: string
+  /** The id of the series that the election belongs to. */
+  readonly seriesId?: string
   readonly name: string
   readonly description: string
   readonly phase: Phase
@@ -70,9 +107,9 @@ export interface Election extends ReadAt, Companion {
   readonly questions: readonly Question[]
   /** When voting begins, in milliseconds since 1970. */
   readonly opensAt: number
-  /** When voting ends, in milliseconds since 1970. */
+  /** When voting ends, after any move, in milliseconds since 1970. */
   readonly closesAt: number
-  /** Number of voters on the roll; 0 until the roll is complete. */
+  /** Number of people who may vote; 0 until the roll is complete. */
   readonly voters: number
   /** Number of voters who have a ballot that counts. */
   readonly voted: number

@@ -15,6 +15,7 @@ import type {
 } from './ballots.ts'
 import type { Election, ListedElection, Poll, Votes } from './elections.ts'
 import type { LightClient } from './light-client.ts'
+import type { Following, OwnPapers, SeriesLetter } from './series.ts'
 
 /** A voter's client. Its methods fail with a `PsephosError`, and none of them waits for ever. */
 export interface Voter extends LogInVoter {
@@ -27,8 +28,18 @@ export interface Voter extends LogInVoter {
    * lists only the unfinished and the newest elections.
    */
   elections(): Promise<readonly ListedElection[]>
-  /** Reads an election as certified by a quorum. Asks two peers and returns the newer answer. */
+  /**
+   * Reads an election as certified by a quorum. Asks two peers and returns the newer answer. For the id of a
+   * series, reads its first member.
+   */
   election(uuid: string): Promise<Election>
+  /**
+   * Finds the ballot papers or motions for a voting code. The peers that are asked can tell that the public
+   * credentials in these elections belong to one voter.
+   */
+  papers(letter: SeriesLetter): Promise<OwnPapers>
+  /** Reports the motions of a meeting as they change. Resolves when it has ended or the signal aborts. */
+  followMeeting(following: Following): Promise<void>
   /**
    * Reads the valid exchanges of an election from certified state. Empty if the election uses no exchange.
    */
@@ -56,7 +67,8 @@ export interface Voter extends LogInVoter {
   isOnRoll(voter: { readonly election: string; readonly credential: string }): Promise<boolean>
   /**
    * Encrypts the choices on this device, sends the ballot to several peers and waits until it is final. A
-   * voter can cast again: the new ballot replaces the old one.
+   * voter can cast again: the new ballot replaces the old one. With `provisions.oneBallot`, a second ballot
+   * fails with `already-voted` instead.
    *
    * If the ballot is not final in time, `cast` fails with `not-final-in-time`, and the error message names
    * the peers that accepted the ballot. In that case, cast again through other peers.

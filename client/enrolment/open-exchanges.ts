@@ -7,6 +7,7 @@ import { PsephosError } from '../error.ts'
 import { type CertifiedExchange, readExchanges, readIfThere } from '../questions/exchanges.ts'
 import { type Reader, readElection } from '../reads.ts'
 import type { CertifiedElection } from '../types.ts'
+import { notOpenText } from '../voting/refusals.ts'
 
 /** An exchange whose encryption key is ready, but which has no roll yet. */
 export interface ReadyExchange extends Exchange {
@@ -21,12 +22,9 @@ export interface ReadyExchange extends Exchange {
  */
 export async function openExchanges(reader: Reader, uuid: string): Promise<readonly ReadyExchange[]> {
   const election = await readElection(reader, uuid)
-  const { phase, reason = 'no reason is given' } = election.record
+  const { phase } = election.record
   if (phase === 'abandoned')
-    throw new PsephosError(
-      'not-enrolling',
-      `election ${uuid} was abandoned: ${reason}. Nobody can enrol in it`,
-    )
+    throw new PsephosError('not-enrolling', `${notOpenText(election.record)}. Nobody can enrol in it`)
   if (phase !== 'draft')
     throw new PsephosError('not-enrolling', `the roll of election ${uuid} is complete, so enrolment is over`)
   const exchanges = await readExchanges(reader, election)

@@ -5,15 +5,16 @@
 import { equalBytes, fromBase64 } from '../../core/base/index.ts'
 import { type AnyBallot, ballotId, tracker as trackerOf } from '../../core/election/index.ts'
 import { countingIn } from '../../core/ledger/index.ts'
-import type { ReadAt, Standing } from '../api.ts'
+import type { ReadAt, Standing, VoterStatus } from '../api.ts'
 import { PsephosError } from '../error.ts'
 import { existing, type Reader, readBallot, readTransaction, requireUuid } from '../reads.ts'
-import type { VoterStanding } from '../types.ts'
+import type { CertifiedElection, VoterStanding } from '../types.ts'
 import { withoutBlanks } from '../voting/ballot-name.ts'
+import { whyInvalidOf } from './status.ts'
 
 /**
  * Reads whether a public credential (32 bytes) is on the roll, what weight it has, and which of its ballots
- * counts.
+ * counts. Spares are on the roll, and revoked credentials are struck off: tell voters {@link readStatus}.
  */
 export async function readVoter(
   reader: Reader,
@@ -31,6 +32,21 @@ export async function readVoter(
   const { ballotId, isStruckOff } = countingIn(counting)
   const tracker = ballotId && { tracker: trackerOf(ballotId) }
   return { ...about, isOnRoll: true, weight, place: counting.place, isStruckOff, ...tracker }
+}
+
+/** Reads the status of a public credential after all changes. Pass the election as `known` to save a read. */
+export async function readStatus(
+  reader: Reader,
+  uuid: string,
+  credential: Uint8Array,
+  known?: CertifiedElection,
+): Promise<VoterStatus> {
+  const standing = await readVoter(reader, uuid, credential)
+  if (!standing.isOnRoll) return standing
+  const { weight, place, tracker, ...status } = standing
+  if (tracker !== undefined) return status.phase === 'abandoned' ? status : { ...status, tracker }
+  const whyInvalid = await whyInvalidOf(reader, { ...standing, credential }, known)
+  return whyInvalid === undefined ? status : { ...status, isOnRoll: false, isStruckOff: false, whyInvalid }
 }
 
 /**
@@ -77,14 +93,18 @@ export async function readStanding(
       'the ballot is on the board, but no peer shows which credential cast it; try again, or name other peers',
     )
   const now = counting && countingIn(counting)
-  const counts = isOnBoard && now?.ballotId !== undefined && equalBytes(now.ballotId, id)
-  if (isOnBoard && !counts && given !== undefined) {
+  const isLast = isOnBoard && now?.ballotId !== undefined && equalBytes(now.ballotId, id)
+  if (isOnBoard && !isLast && given !== undefined) {
     // Check that the ballot was cast with the given credential. This is needed because anyone can combine the
     // proof for a ballot with the proof for an unrelated credential.
     const own = (await storedBallot(reader, uuid, id))?.credential
     if (own !== undefined && !equalBytes(own, given))
       throw new PsephosError('bad-proof', 'the receipt names another credential than the one of its ballot')
   }
+  const isCancelled = election.phase === 'abandoned'
+  const isStruckOff = now?.isStruckOff === true
+  const entry = counting && { ...counting.entry, election: uuid, place: counting.place, isStruckOff, height }
+  const whyInvalid = entry && isStruckOff ? await whyInvalidOf(reader, entry) : undefined
   return {
     election: uuid,
     tracker: trackerOf(id),
@@ -92,9 +112,10 @@ export async function readStanding(
     time,
     phase: election.phase,
     isOnBoard,
-    counts,
-    isStruckOff: now?.isStruckOff === true,
-    ...(isOnBoard && !counts && now?.ballotId && { replacedBy: trackerOf(now.ballotId) }),
+    counts: isLast && !isCancelled,
+    isStruckOff: isStruckOff && whyInvalid === undefined,
+    ...(whyInvalid && { whyInvalid }),
+    ...(isOnBoard && !isLast && !isCancelled && now?.ballotId && { replacedBy: trackerOf(now.ballotId) }),
   }
 }
 

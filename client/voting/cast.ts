@@ -51,17 +51,19 @@ export interface CastOrder {
   readonly earlier: SignedBallot | undefined
   /** Signs the ballot. Returns the same signed ballot each time. */
   readonly sign: () => SignedBallot
-  /** The election's closing time, and the time of the block at which the election was read. */
+  /** The election's latest possible closing, and the time of the block at which the election was read. */
   readonly closesAt: number
   readonly time: number
   readonly timeoutMs: number
+  /** Whether the election allows one ballot only. */
+  readonly isOnly?: boolean
 }
 
 /**
  * The deadline and progress callback for one attempt to cast a ballot. If the device has stored earlier
  * ballots of the same credential, they are sent first, under the same deadline.
  */
-interface Attempt {
+interface Attempt extends Pick<CastOrder, 'isOnly'> {
   readonly deadline: number
   readonly timeoutMs: number
   readonly onProgress: NonNullable<CastOptions['onProgress']>
@@ -73,13 +75,14 @@ interface Attempt {
  */
 export async function castBallot(
   reader: VotingReader,
-  { credential, earlier, sign, closesAt, time, timeoutMs }: CastOrder,
+  { credential, earlier, sign, closesAt, time, timeoutMs, isOnly = false }: CastOrder,
   { ignoreEarlier = false, onProgress = () => {} }: CastOptions,
 ): Promise<CastBallot> {
   let isOver = false
   const attempt: Attempt = {
     deadline: reader.now() + timeoutMs,
     timeoutMs,
+    isOnly,
     // Ignore progress after the cast has ended: a slow peer may still answer then.
     onProgress: (progress) => {
       if (isOver) return
@@ -89,7 +92,8 @@ export async function castBallot(
   }
   const keeping = keepingWith(reader)
   const finishOthers = async (own: AnyBallot | undefined): Promise<void> => {
-    if (!ignoreEarlier) await finishEarlier(reader, credential, own, attempt, keeping)
+    // With one ballot only, an earlier ballot cannot replace a final one.
+    if (!ignoreEarlier && !isOnly) await finishEarlier(reader, credential, own, attempt, keeping)
   }
   try {
     await keeping((kept) => kept.removeClosed(time))
@@ -254,7 +258,7 @@ function keepingWith({ kept, onWarning }: VotingReader): Keeping {
 async function submitUntilFinal(
   reader: Reader,
   { ballot, accelerator }: SignedBallot,
-  { deadline, timeoutMs, onProgress }: Attempt,
+  { deadline, timeoutMs, onProgress, isOnly = false }: Attempt,
 ): Promise<CastBallot> {
   const { now, sleep } = reader
   const id = tracker(ballotId(ballot))
@@ -284,7 +288,7 @@ async function submitUntilFinal(
       return cast
     }
     if (delivery.refusal !== undefined) throw delivery.refusal
-    if (isLate) throw notFinal(id, timeoutMs, delivery)
+    if (isLate) throw notFinal(id, timeoutMs, delivery, isOnly)
   }
 }
 
@@ -297,13 +301,19 @@ function pauseAfter(waitedMs: number, leftMs: number): number {
   return Math.min(pause, Math.max(POLL_INTERVAL_MS, leftMs))
 }
 
-function notFinal(id: string, timeoutMs: number, { takenBy, trouble, claim }: Delivery): PsephosError {
+function notFinal(
+  id: string,
+  timeoutMs: number,
+  { takenBy, trouble, claim }: Delivery,
+  isOnly: boolean,
+): PsephosError {
   const who = takenBy.size === 0 ? 'no peer accepted it' : `accepted by ${[...takenBy].join(', ')}`
   const said =
     claim === undefined ? '' : `; peer ${claim.peer} says without proof: ${claim.code}: ${claim.detail}`
   const last = trouble === undefined ? '' : `; last problem: ${trouble}`
-  const text =
-    `ballot ${id} was not final after ${timeoutMs} ms (${who})${said}${last}. It may still become final. ` +
-    'Vote again, through other peers if you can: this ballot is then finished first, so that the new one counts'
-  return new PsephosError('not-final-in-time', text)
+  const advice = isOnly
+    ? 'Try again, through other peers if you can: the first ballot that becomes final counts'
+    : 'Vote again, through other peers if you can: this ballot is then finished first, so that the new one counts'
+  const text = `ballot ${id} was not final after ${timeoutMs} ms (${who})${said}${last}`
+  return new PsephosError('not-final-in-time', `${text}. It may still become final. ${advice}`)
 }

@@ -2,16 +2,17 @@
  * Sends a ballot to peers, and decides whether to believe them if they refuse it. One peer's word is never
  * enough to make a cast fail (T26).
  *
- * The client believes three reasons for refusal only if certified state proves them: the election is closed,
- * the credential is not on the roll, or the voter voted on paper. It believes any other reason if most peers
- * give that reason, no peer is busy, and no peer has accepted the ballot.
+ * The client believes a refusal that is about the election's phase or the voter's credential only if
+ * certified state proves it. It believes any other reason if most peers give that reason, no peer is busy,
+ * and no peer has accepted the ballot.
  */
 import { reasonOf } from '../../core/base/index.ts'
-import { type BallotQuestion, countingIn } from '../../core/ledger/index.ts'
+import { type BallotQuestion, closingOf } from '../../core/ledger/index.ts'
 import type { OfferedTransaction, SubmitOutcome } from '../../network/index.ts'
 import type { CastProgress } from '../api.ts'
 import { PsephosError } from '../error.ts'
-import { type ProvedBallot, type Reader, readBallot } from '../reads.ts'
+import { type Reader, readBallot, readElection } from '../reads.ts'
+import { notOpenText, voterRefusal } from './refusals.ts'
 import { fateOf, isTaken, type PeerRefusal, submit } from './submit.ts'
 
 /** The peers' answers about a ballot so far. */
@@ -36,7 +37,15 @@ export interface Delivery {
 }
 
 /** The refusal codes that certified state can prove. */
-const PROVABLE: ReadonlySet<string> = new Set(['not-open', 'wrong-phase', 'struck-off', 'unknown-credential'])
+const PROVABLE: ReadonlySet<string> = new Set([
+  'not-open',
+  'wrong-phase',
+  'struck-off',
+  'unknown-credential',
+  'revoked',
+  'spare-unused',
+  'already-voted',
+])
 
 /**
  * Sends the ballot to peers and records their answers. Peers that have already accepted it are asked last.
@@ -89,7 +98,7 @@ export async function checkClaim(
   delivery.isClaimed = delivery.takenBy.size === 0
   delivery.isChecking = true
   try {
-    const refusal = provedRefusal(question.uuid, await readBallot(reader, question))
+    const refusal = await provedRefusal(reader, question)
     if (refusal !== undefined) delivery.refusal = refusal
   } catch (error) {
     delivery.trouble = reasonOf(error)
@@ -98,28 +107,27 @@ export async function checkClaim(
 }
 
 /**
- * Returns the error to throw if certified state proves that the ballot can never be on the board. A state in
+ * Returns the error to throw if certified state proves that the network refuses the ballot. A state in
  * which the election has not yet opened proves nothing, because it might have opened since.
  */
-function provedRefusal(uuid: string, { value }: ProvedBallot): PsephosError | undefined {
+async function provedRefusal(reader: Reader, question: BallotQuestion): Promise<PsephosError | undefined> {
+  const { uuid } = question
+  const { value, head } = await readBallot(reader, question)
   if (value === undefined || value.onBoard !== undefined) return undefined
   const { election, counting } = value
   if (election.phase === 'draft' || election.phase === 'frozen') return undefined
-  if (election.phase !== 'open')
+  if (election.phase !== 'open' && election.phase !== 'abandoned')
     return new PsephosError(
       'not-open',
       `election ${uuid} takes no more ballots: it is in phase ${election.phase}`,
     )
   if (counting === undefined)
     return new PsephosError('unknown-credential', `this credential is not on the roll of election ${uuid}`)
-  return countingIn(counting).isStruckOff ? struckOff() : undefined
-}
-
-/** Returns the error for a voter who is proved to be struck off the roll. */
-export function struckOff(): PsephosError {
-  return new PsephosError(
-    'struck-off',
-    'the registrars recorded that you voted on paper, so no electronic ballot of this credential counts. ' +
-      'If that is a mistake, tell the registrars, then vote on paper',
-  )
+  const read = await readElection(reader, uuid)
+  const { height, time } = head.header
+  // A hold proves nothing if it began after the proof about the ballot, or may have ended before that proof.
+  const isHeld = read.height >= height && time >= closingOf(read.record)
+  const closed = isHeld || read.record.phase === 'abandoned' ? notOpenText(read.record) : undefined
+  if (closed !== undefined) return new PsephosError('not-open', closed)
+  return election.phase === 'open' ? voterRefusal(reader, read, counting, height) : undefined
 }

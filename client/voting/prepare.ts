@@ -6,7 +6,7 @@
  * device must commit to the encrypted ballot before it learns whether the voter will cast or challenge it.
  */
 
-import { assert, equalBytes, isoTime, toBase64 } from '../../core/base/index.ts'
+import { assert, equalBytes, toBase64 } from '../../core/base/index.ts'
 import {
   type AnyElection,
   anyBallotCommitment,
@@ -15,7 +15,13 @@ import {
   publicCredential,
   recorded,
 } from '../../core/election/index.ts'
-import { countingIn, type ElectionRecord, electionOf } from '../../core/ledger/index.ts'
+import {
+  closingOf,
+  companionOf,
+  type ElectionRecord,
+  electionOf,
+  provisionsOf,
+} from '../../core/ledger/index.ts'
 import type { CastBallot, CastOptions, PreparedBallot } from '../api.ts'
 import { errorOf, PsephosError } from '../error.ts'
 import { CAST_TIMEOUT_MS, SUBMIT_PEERS_MAX } from '../limits.ts'
@@ -25,8 +31,8 @@ import type { CertifiedElection } from '../types.ts'
 import { castBallot, type SignedBallot, type VotingReader } from './cast.ts'
 import { certifiedPart } from './certified-part.ts'
 import { createChallenge } from './challenge.ts'
-import { struckOff } from './delivery.ts'
 import { encryptAnswers } from './encrypt.ts'
+import { notOpenText, voterRefusal } from './refusals.ts'
 
 /**
  * Parses the private credential that a voter typed. Returns the secret key and the public credential that are
@@ -48,22 +54,28 @@ async function readBoth(
   uuid: string,
   credential: Uint8Array,
   known: CertifiedElection | undefined,
-): Promise<{ readonly record: ElectionRecord; readonly voter: ProvedBallot }> {
+): Promise<{ readonly read: CertifiedElection; readonly voter: ProvedBallot }> {
   requireUuid(uuid)
   const isKnown = known?.record.draft.uuid === uuid
   const [voter, read] = await Promise.all([
     readBallot(reader, { uuid, credential }),
     isKnown ? undefined : readElection(reader, uuid),
   ])
-  if (read !== undefined) return { record: read.record, voter }
+  if (read !== undefined) return { read, voter }
   // Reuse the election record in `known` if it is still current. To find out, check the election's hash and
   // phase, which come with the voter's status.
   const { phase, electionHash } = voter.value?.election ?? {}
   const hash = known?.record.electionHash
   const isSame = hash !== undefined && electionHash !== undefined && equalBytes(hash, electionHash)
-  return known !== undefined && isSame && phase === 'open'
-    ? { record: { ...known.record, phase }, voter }
-    : { record: (await readElection(reader, uuid)).record, voter }
+  const isCurrent =
+    known !== undefined &&
+    isSame &&
+    phase === 'open' &&
+    !known.record.course?.awaitsOpening &&
+    voter.head.header.time < closingOf(known.record)
+  return isCurrent
+    ? { read: { ...known, record: { ...known.record, phase } }, voter }
+    : { read: await readElection(reader, uuid), voter }
 }
 
 /**
@@ -81,7 +93,8 @@ export async function prepareBallot(
   const { secret, credential } = credentialOf(uuid, typed)
   // Connect early to the peers that will get the ballot.
   reader.peers.greet(SUBMIT_PEERS_MAX)
-  const { record, voter } = await readBoth(reader, uuid, credential, known)
+  const { read, voter } = await readBoth(reader, uuid, credential, known)
+  const { record } = read
   const isNoVote = noVoteText(record.draft)
   if (isNoVote !== undefined) throw new PsephosError('answers-invalid', isNoVote)
   const election = openElection(record)
@@ -90,14 +103,17 @@ export async function prepareBallot(
   // Capture the randomness used so far. A challenge reveals these bytes, so they must not include the
   // signature's randomness, which is drawn later.
   const randomness = chance.drawn()
-  const { counting, time } = existing(uuid, voter)
+  const { counting, time, height } = existing(uuid, voter)
+  const isCopy = companionOf(record).corrects !== undefined
+  const otherwise = isCopy ? 'wait for a new letter or ask the registrars' : 'it is for another election'
   if (counting === undefined)
     throw new PsephosError(
       'unknown-credential',
       `this credential is not on the roll of election ${uuid}. Compare it with your letter again: ` +
-        'capital and small letters differ. If it is the same, it is for another election',
+        `capital and small letters differ. If it is the same, ${otherwise}`,
     )
-  if (countingIn(counting).isStruckOff) throw struckOff()
+  const refusal = await voterRefusal(reader, read, counting, height)
+  if (refusal !== undefined) throw refusal
   const way = await reader.light.verifiedWay(voter.head)
   let signed: SignedBallot | undefined
   let use: 'cast' | 'challenged' | undefined
@@ -107,8 +123,10 @@ export async function prepareBallot(
       assert(use !== 'challenged', 'a challenged ballot is never cast')
       use = 'cast'
       const sign = (): SignedBallot => (signed ??= signWith(secret, reader.random))
-      const { closesAt } = record.draft
-      return castBallot(reader, { credential, earlier: signed, sign, closesAt, time, timeoutMs }, options)
+      const closesAt = provisionsOf(record).closing?.latest ?? record.draft.closesAt
+      const isOnly = provisionsOf(record).oneBallot === true
+      const order = { credential, earlier: signed, sign, closesAt, time, timeoutMs, isOnly }
+      return castBallot(reader, order, options)
     },
     challenge: () => {
       assert(use !== 'cast', 'a ballot that was cast is never opened')
@@ -143,15 +161,9 @@ export async function castVote(
 
 /** Returns the Belenios election of a record. Throws if the election does not accept ballots now. */
 function openElection(record: ElectionRecord): AnyElection {
-  const { draft, phase, reason = 'no reason is given' } = record
-  if (phase === 'open') {
-    const election = electionOf(record)
-    if (election !== undefined) return election
-    throw new PsephosError('untrusted-answer', 'the record of an open election has no election')
-  }
-  const isEarly = phase === 'draft' || phase === 'frozen'
-  const turn = isoTime(isEarly ? draft.opensAt : draft.closesAt)
-  const when = isEarly ? `opens at ${turn}` : `closed at ${turn}`
-  const text = `election ${draft.uuid} ${phase === 'abandoned' ? `was abandoned: ${reason}` : when}`
-  throw new PsephosError('not-open', text)
+  const closed = notOpenText(record)
+  if (closed !== undefined) throw new PsephosError('not-open', closed)
+  const election = electionOf(record)
+  if (election !== undefined) return election
+  throw new PsephosError('untrusted-answer', 'the record of an open election has no election')
 }

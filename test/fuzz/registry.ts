@@ -61,6 +61,7 @@ export const READERS: Readonly<Record<string, string>> = {
   'client/reads.ts readBallot': 'decodeBallotProof, verifyBallot',
   'client/reads.ts readFinal': 'decodeBallotProof, verifyBallot',
   'client/questions/ballots.ts readVoter': 'readBallot',
+  'client/questions/ballots.ts readStatus': 'readBallot, readElection',
   'client/questions/ballots.ts readPlace': 'readBallot',
   'client/questions/ballots.ts readStanding': 'readTransaction, readBallot',
   'client/questions/ballots.ts readCounting': 'readBallot, readTransaction',
@@ -155,7 +156,7 @@ export const READERS: Readonly<Record<string, string>> = {
   'apps/pages/vote/receipts.ts openOwnBallots': 'nothing: what the page itself has stored in this browser',
   'apps/pages/vote/enrolment/enrolment.ts openEnrolment': "nothing: the page's own texts",
   'apps/pages/vote/enrolment/keys.ts openKeys': 'nothing: what the page itself has stored in this browser',
-  'apps/pages/vote/flow.ts readElection': 'readElection of client/reads.ts',
+  'apps/pages/vote/reading.ts readElection': 'readElection of client/reads.ts',
   'apps/pages/vote/rules.ts openRules': "nothing: the page's own texts",
   'apps/pages/vote/kinds/kinds.ts openKinds': "nothing: the page's own texts",
 }

@@ -46,7 +46,12 @@ another device, and vote when you are satisfied.
 
 If the ballot is not final in time, run the same command again, with other peers if you can. The last ballot
 on the board counts, so the command first makes the earlier ballot final, and then casts the new one.
-Otherwise a peer that held back the earlier ballot could publish it later, in place of the new one.`)
+Otherwise a peer that held back the earlier ballot could publish it later, in place of the new one.
+If the election allows one ballot only, the first ballot that becomes final counts.
+
+If your letter is for several ballot papers or a meeting, give the id in its link. The command then lists
+your papers or motions with their ids. At a terminal, it leads you through the open ones; --answers,
+--receipt and --challenge need the id of one.`)
     .examples(
       "psephos vote UUID --credential voter.txt --answers '[[1,0]]' " +
         '--receipt receipt.json --home ./town/node-1',
@@ -73,7 +78,8 @@ Otherwise a peer that held back the earlier ballot could publish it later, in pl
     .argument('<file-or-text>', 'a receipt, or the text in the QR code of a vote')
     .explain(`
 The exit code is 1 if the ballot does not count: a later ballot was cast with the same credential, the voter
-was struck off after voting on paper, or the ballot is not on the board.`)
+was struck off after voting on paper, the code was revoked, the election was cancelled, or the ballot is not
+on the board.`)
     .examples('psephos receipt check receipt.json --genesis genesis.json --peer https://vote.example.org/')
     .runs(async () => (await import('./receipts.ts')).runReceiptCheck)
 

@@ -3,10 +3,17 @@
  * offline.
  */
 
+import { courseLines, ENGLISH_CHANGES } from '../../../client/changes/index.ts'
 import type { BallotName, ReceiptContent, Standing, Trust } from '../../../client/index.ts'
-import { isBallotName, parseBallotName, verifyReceipt } from '../../../client/index.ts'
+import {
+  invalidText,
+  isBallotName,
+  notOpenText,
+  parseBallotName,
+  verifyReceipt,
+} from '../../../client/index.ts'
 import { fromBase64, isoTime, toHex } from '../../../core/base/index.ts'
-import type { ElectionDraft } from '../../../core/ledger/index.ts'
+import { closingOf, type ElectionRecord, provisionsOf } from '../../../core/ledger/index.ts'
 import { OfficeError, ofFile, orFail } from '../../office/error.ts'
 import { readText } from '../../office/files.ts'
 import { localTime } from '../../office/local-time.ts'
@@ -30,8 +37,8 @@ export async function runReceiptCheck(
     ])
     return { standing: orFail(standing), record: orFail(election).record, receipt }
   })
-  const failure = failureOf(standing, receipt)
-  sayStanding(standing, record.draft, context)
+  const failure = failureOf(standing, receipt, record)
+  sayStanding(standing, record, context)
   const { election, tracker, height, phase, counts, isOnBoard, isStruckOff, replacedBy } = standing
   context.end({
     ok: failure === undefined,
@@ -41,6 +48,8 @@ export async function runReceiptCheck(
     isOnBoard,
     struckOff: isStruckOff,
     ...(replacedBy === undefined ? {} : { replacedBy }),
+    ...(standing.whyInvalid && { whyInvalid: standing.whyInvalid }),
+    ...(record.course?.successor !== undefined && { successor: record.course.successor }),
     phase,
     height,
     time: isoTime(standing.time),
@@ -64,10 +73,14 @@ function ballotOf({ election, tracker }: ReceiptContent): Pick<BallotName, 'uuid
 }
 
 function failureOf(
-  { isOnBoard, counts, isStruckOff, height, replacedBy }: Standing,
+  { isOnBoard, counts, isStruckOff, height, replacedBy, whyInvalid, phase }: Standing,
   receipt: ReceiptContent | undefined,
+  record: ElectionRecord,
 ): OfficeError | undefined {
   if (counts) return undefined
+  if (isOnBoard && phase === 'abandoned')
+    return new OfficeError('not-open', notOpenText(record) ?? 'the election was cancelled')
+  if (isOnBoard && whyInvalid !== undefined) return new OfficeError('code-invalid', invalidText(whyInvalid))
   if (isOnBoard && isStruckOff)
     return new OfficeError(
       'struck-off',
@@ -89,34 +102,40 @@ function failureOf(
         `but a quorum certified the board without it at height ${height}. ` +
         'Keep the receipt: it is evidence against more than a third of the validators',
     )
+  const vote = provisionsOf(record).oneBallot ? 'cast your ballot' : 'vote again'
   return new OfficeError(
     'ballot-missing',
     'the ballot is not on the certified board. ' +
-      'If you cast it a moment ago, check again soon; otherwise vote again while voting is open',
+      `If you cast it a moment ago, check again soon; otherwise ${vote} while voting is open`,
   )
 }
 
-function sayStanding(standing: Standing, draft: ElectionDraft, context: Context): void {
+function sayStanding(standing: Standing, record: ElectionRecord, context: Context): void {
   const { tracker, height, time, counts, isOnBoard, isStruckOff } = standing
   const where = isOnBoard ? 'is on the board' : 'is not on the board'
   const counting = counts ? ' and is the one that counts for its credential' : ''
   context.say(
-    `${oneLine(draft.name)}\n\n  ${tracker}\n`,
+    `${oneLine(record.draft.name)}\n\n  ${tracker}\n`,
     `At height ${height} (${localTime(time)}), certified by a quorum, this ballot ${where}${counting}.`,
     ...(isStruckOff ? ['It does not count, because its voter was struck off after voting on paper.'] : []),
-    phaseText(standing, draft),
+    phaseText(standing, record),
+    ...courseLines(record, ENGLISH_CHANGES).map((line) => oneLine(line)),
   )
 }
 
-function phaseText({ phase, isStruckOff }: Standing, { closesAt }: ElectionDraft): string {
+function phaseText({ phase, isStruckOff, whyInvalid }: Standing, record: ElectionRecord): string {
+  const closesAt = closingOf(record)
   switch (phase) {
     case 'open':
-      if (isStruckOff) return `The election is open until ${localTime(closesAt)}.`
+      if (record.course?.heldUntil !== undefined) return `The election closed on ${localTime(closesAt)}.`
+      if (isStruckOff || whyInvalid || provisionsOf(record).oneBallot)
+        return `The election is open until ${localTime(closesAt)}.`
       return (
         `The election is open until ${localTime(closesAt)}: ` +
         'a later ballot of this credential would count in its place.'
       )
     case 'abandoned':
+      if (record.course?.cancelledAt !== undefined) return 'The ballot does not count.'
       return 'The election was abandoned: no ballot of it is counted.'
     case 'draft':
     case 'frozen':

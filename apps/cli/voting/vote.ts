@@ -7,9 +7,15 @@
  */
 import { encodeQR } from 'qr'
 import type { CastBallot, CastProgress, Client, PreparedBallot } from '../../../client/index.ts'
-import { ballotName, noVoteText } from '../../../client/index.ts'
+import { ballotName, notOpenText, noVoteText } from '../../../client/index.ts'
 import { fromBase64 } from '../../../core/base/index.ts'
-import { companionOf } from '../../../core/ledger/index.ts'
+import {
+  companionOf,
+  type ElectionRecord,
+  isSeriesId,
+  provisionsOf,
+  seriesIdIn,
+} from '../../../core/ledger/index.ts'
 import { quorumPreview } from '../../office/drafts/preview.ts'
 import { OfficeError, orFail, usageError } from '../../office/error.ts'
 import { readText, requireFree, writeNewFile } from '../../office/files.ts'
@@ -20,6 +26,8 @@ import { readCredential } from '../credential.ts'
 import { requireOneStdin } from '../passphrase.ts'
 import { askAnswers } from './ask.ts'
 import { ballotFiles } from './ballot-files.ts'
+import { tellChanges } from './notices.ts'
+import { voteInSeries } from './series.ts'
 
 export interface VoteOptions extends NetworkOptions, Answers {
   /**
@@ -51,23 +59,60 @@ export async function runVote(uuid: string, options: VoteOptions, context: Conte
         'without it the command asks at a terminal, and needs the credential in a file',
     )
   for (const path of [options.receipt, options.challenge]) if (path !== undefined) await requireFree(path)
-  const credential = await readCredential(options.credential, uuid, context)
-  const vote = async ({ client, trust }: Connection): Promise<void> => {
-    // Tell the voter who can decrypt the ballots. With `--answers`, this lookup runs in parallel with the
-    // encryption, which saves a round trip.
-    const telling = tellCustody(client, uuid, context)
-    if (given === undefined) await telling
-    const answers = given ?? (await askVoter(client, uuid, terminal!, context))
-    const [prepared] = await Promise.all([
-      prepare(client, { uuid, credential, answers }, context).finally(() => telling),
-      telling,
-    ])
-    if (options.challenge !== undefined && (await isChallenged(prepared, context)))
-      return endChallenged(uuid, prepared, options.challenge, context)
-    const cast = await castIt(prepared, options, context)
-    await endCast(uuid, cast, { ...options, networkId: trust.networkId }, context)
+  const isCopyOf = (linked: string): Promise<boolean> =>
+    withNetwork(options, context, ({ client }) => corrects(client, uuid, linked)).catch(() => false)
+  const credential = await readCredential(options.credential, uuid, context, isCopyOf)
+  const vote = async (connection: Connection): Promise<void> => {
+    const voteIn = (id: string): Promise<object> =>
+      voteOnce(connection, { uuid: id, credential, given }, options, context)
+    const canAsk = [given, options.receipt, options.challenge].every((option) => option === undefined)
+    const outcome = isSeriesId(uuid)
+      ? await voteInSeries(
+          connection.client,
+          { series: uuid, credential },
+          canAsk ? voteIn : undefined,
+          context,
+        )
+      : await voteIn(uuid)
+    context.end({ ok: true, ...outcome })
   }
   await withNetwork(options, context, vote, { shelf: ballotFiles(options.keep) })
+}
+
+/** Whether an election is a corrected copy of the election `linked`, or of a member of that series. */
+async function corrects(client: Client, uuid: string, linked: string): Promise<boolean> {
+  const old = companionOf(orFail(await client.election(uuid)).record).corrects
+  if (old === undefined) return false
+  return old === linked || seriesIdIn(old) === linked || corrects(client, old, linked)
+}
+
+interface Vote {
+  readonly uuid: string
+  readonly credential: string
+  /** The answers of `--answers`. */
+  readonly given: readonly (readonly number[])[] | undefined
+}
+
+/** Casts or challenges one ballot. Returns the fields for `--json`. */
+async function voteOnce(
+  { client, trust }: Connection,
+  { uuid, credential, given }: Vote,
+  options: VoteOptions,
+  context: Context,
+): Promise<object> {
+  // Tell the voter who can decrypt the ballots, and what has changed. With `--answers`, these lookups run in
+  // parallel with the encryption, which saves a round trip.
+  const telling = Promise.all([tellChanges(client, uuid, context), tellCustody(client, uuid, context)])
+  const answers = given ?? (await askVoter(orFail((await telling)[0]).record, context.terminal!, context))
+  const [prepared, [read]] = await Promise.all([
+    prepare(client, { uuid, credential, answers }, context).finally(() => telling),
+    telling,
+  ])
+  if (options.challenge !== undefined && (await isChallenged(prepared, context)))
+    return endChallenged(uuid, prepared, options.challenge, context)
+  const isOnly = provisionsOf(orFail(read).record).oneBallot === true
+  const cast = await castIt(prepared, { ...options, isOnly }, context)
+  return endCast(uuid, cast, { ...options, isOnly, networkId: trust.networkId }, context)
 }
 
 async function readAnswers(text: string): Promise<readonly (readonly number[])[]> {
@@ -76,17 +121,17 @@ async function readAnswers(text: string): Promise<readonly (readonly number[])[]
 
 /** Shows the election's rules, and asks its questions. */
 async function askVoter(
-  client: Client,
-  uuid: string,
+  record: ElectionRecord,
   terminal: Terminal,
   context: Context,
 ): ReturnType<typeof askAnswers> {
-  const { record } = orFail(await client.election(uuid))
   const { draft } = record
   const isNoVote = noVoteText(draft)
   if (isNoVote !== undefined) throw new OfficeError('answers-invalid', isNoVote)
+  const closed = record.course && notOpenText(record)
+  if (closed !== undefined) throw new OfficeError('not-open', closed)
   const { rules } = companionOf(record)
-  for (const line of quorumPreview(uuid, rules)) context.progress(line)
+  for (const line of quorumPreview(draft.uuid, rules)) context.progress(line)
   return askAnswers(draft.questions, terminal, context, rules?.questions)
 }
 
@@ -96,7 +141,7 @@ async function askVoter(
  */
 async function castIt(
   prepared: PreparedBallot,
-  { timeout, ignoreEarlier = false }: VoteOptions,
+  { timeout, ignoreEarlier = false, isOnly }: VoteOptions & { readonly isOnly: boolean },
   context: Context,
 ): Promise<CastBallot> {
   let tracker: string | undefined
@@ -115,10 +160,12 @@ async function castIt(
     return orFail(cast)
   } catch (error) {
     if (!(error instanceof OfficeError) || error.code !== 'interrupted' || tracker === undefined) throw error
+    const advice = isOnly
+      ? 'Repeat the command: the first ballot that becomes final counts'
+      : 'If you vote again, the command first waits until this ballot is final, so that the new one counts'
     throw new OfficeError(
       'interrupted',
-      `stopped before ballot ${tracker} was final. It may still become final. ` +
-        'If you vote again, the command first waits until this ballot is final, so that the new one counts',
+      `stopped before ballot ${tracker} was final. It may still become final. ${advice}`,
     )
   }
 }
@@ -156,7 +203,7 @@ async function endChallenged(
   prepared: PreparedBallot,
   file: string,
   context: Context,
-): Promise<void> {
+): Promise<object> {
   await writeNewFile(file, prepared.challenge(), 0o600)
   const { commitment } = prepared
   context.say(
@@ -165,21 +212,25 @@ async function endChallenged(
     `  psephos challenge check ${file} --commitment ${commitment} --genesis FILE --peer ADDRESS\n`,
     'Anybody who sees the file can see your choices. Run vote again to vote, or to challenge once more.',
   )
-  context.end({ ok: true, election: uuid, challenged: true, commitment, challenge: file })
+  return { election: uuid, challenged: true, commitment, challenge: file }
 }
 
 async function endCast(
   uuid: string,
   cast: CastBallot,
-  options: Pick<VoteOptions, 'receipt' | 'qr'> & { readonly networkId: Uint8Array },
+  options: Pick<VoteOptions, 'receipt' | 'qr'> & { readonly networkId: Uint8Array; readonly isOnly: boolean },
   context: Context,
-): Promise<void> {
+): Promise<object> {
   const { tracker, height } = cast
   context.say(`Your ballot is final (height ${height}). Its tracker:\n\n  ${tracker}\n`)
   if (options.receipt === undefined)
     context.say('With --receipt FILE you get a proof that anyone can verify offline.')
   else {
-    await writeReceipt(options.receipt, cast.receipt)
+    await writeReceipt(
+      options.receipt,
+      cast.receipt,
+      options.isOnly ? 'keep its tracker' : 'for a receipt, vote again',
+    )
     context.say(`The receipt can be checked: psephos receipt verify ${options.receipt} --genesis FILE`)
   }
   const ballotId = fromBase64(tracker) ?? new Uint8Array(32)
@@ -193,13 +244,14 @@ async function endCast(
       'On another device: psephos receipt check TEXT --genesis FILE --peer ADDRESS',
     )
   }
-  context.say(
-    'You may vote again until the election closes: the last ballot counts.',
-    'Anybody who has seen your credential or this tracker can find out whether you vote again, ' +
-      'here or on paper.',
-  )
+  if (!options.isOnly)
+    context.say(
+      'You may vote again until the election closes: the last ballot counts.',
+      'Anybody who has seen your credential or this tracker can find out whether you vote again, ' +
+        'here or on paper.',
+    )
   const receipt = options.receipt === undefined ? {} : { receipt: options.receipt }
-  context.end({ ok: true, election: uuid, tracker, height, ballot: name, ...receipt })
+  return { election: uuid, tracker, height, ballot: name, ...receipt }
 }
 
 function wordsOf(progress: CastProgress): string {
@@ -224,16 +276,13 @@ function wordsOf(progress: CastProgress): string {
   }
 }
 
-/**
- * Writes the receipt. If writing fails, the error says that the ballot is final anyway, and how to get
- * another receipt.
- */
-async function writeReceipt(path: string, json: string): Promise<void> {
+/** Writes the receipt. If writing fails, the error says that the ballot is final anyway, and gives advice. */
+async function writeReceipt(path: string, json: string, advice: string): Promise<void> {
   try {
     await writeNewFile(path, json, 0o600)
   } catch (error) {
     if (!(error instanceof OfficeError)) throw error
-    throw new OfficeError(error.code, `the ballot is final, but ${error.message}; for a receipt, vote again`)
+    throw new OfficeError(error.code, `the ballot is final, but ${error.message}; ${advice}`)
   }
 }
 

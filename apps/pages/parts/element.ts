@@ -64,6 +64,11 @@ export function inOrder(text: string): string {
   return text.replace(/[\p{Bidi_Control}\u070f]/gu, '')
 }
 
+/** Keeps a text's writing direction from affecting the sentence around it. */
+export function isolated(text: string): string {
+  return `\u2068${inOrder(text).replace(/[\n\x85\u2029]/g, ' ')}\u2069`
+}
+
 /** Creates a button that calls `act` when clicked. Further clicks are ignored until `act` has finished. */
 export function button(text: string, act: () => unknown, attributes: Attributes = {}): HTMLButtonElement {
   const once = oneAtATime(act)

@@ -14,6 +14,8 @@ export interface Screen {
   /** The document's title. It is also the heading, unless the body has its own `h1`. */
   readonly title: string
   readonly body: readonly Child[]
+  /** Content that comes before the heading. */
+  readonly above?: readonly Child[]
   /** The id of the element that gets the focus instead of the heading, such as a summary of errors. */
   readonly focus?: string | undefined
 }
@@ -76,6 +78,7 @@ export function createFrame(
     document.title = screen.title
     main.replaceChildren(...present(screen.body))
     if (main.querySelector('h1') === null) main.prepend(element('h1', {}, screen.title))
+    main.prepend(...present(screen.above ?? []))
     return screen
   }
   const redraw = (): void => {

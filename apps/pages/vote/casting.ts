@@ -7,7 +7,7 @@ import type { CastProgress, PreparedBallot, PsephosErrorCode } from '../../../cl
 import { codeOf } from '../parts/problem.ts'
 import { NO_CHOICE, numbersOf } from './choices.ts'
 import type { Arrival, OwnBallot } from './receipts.ts'
-import { type Casting, electionOf, emptyMemory, type Memory, type Visit } from './visit.ts'
+import { type Casting, currentElection, electionOf, emptyMemory, type Memory, type Visit } from './visit.ts'
 
 /** How often the page tells the voter that it is still casting the ballot. */
 const PROGRESS_EVERY_MS = 10_000
@@ -18,7 +18,7 @@ const PROGRESS_EVERY_MS = 10_000
  */
 const REFUSALS: ReadonlySet<PsephosErrorCode | undefined> = new Set([
   ...(['refused', 'not-open', 'unknown-credential', 'struck-off', 'answers-invalid'] as const),
-  'earlier-not-final',
+  ...(['earlier-not-final', 'code-invalid', 'already-voted'] as const),
 ])
 
 /**
@@ -114,7 +114,9 @@ function arrived(visit: Visit, { election, owner, memory }: Caster, arrival: Arr
   visit.ownBallots.keep({ election, owner, arrived: arrival })
   if (visit.memory !== memory && visit.owner !== owner) return
   visit.memory = { ...emptyMemory(), hasJustArrived: counts }
-  visit.replace({ name: 'done' })
+  if (visit.guide === undefined) visit.replace({ name: 'done' })
+  else if (counts) visit.guide.arrived(election, arrival)
+  else void visit.restart()
 }
 
 async function failed(visit: Visit, caster: Caster, error: unknown): Promise<void> {
@@ -130,7 +132,9 @@ async function failed(visit: Visit, caster: Caster, error: unknown): Promise<voi
     if (found?.counts) return arrived(visit, caster, { tracker, time: found.time }, true)
     keepSent(visit, caster, undefined)
   }
+  // Find out whether the election has ended, is on hold or was cancelled.
+  const ended = codeOf(error) === 'not-open' ? await currentElection(visit, election) : undefined
   if (visit.memory !== memory) return
-  memory.casting = { kind: isRefused ? 'refused' : 'unknown', error }
+  memory.casting = isRefused ? { kind: 'refused', error, ended } : { kind: 'unknown', error }
   visit.replace({ name: 'casting' })
 }

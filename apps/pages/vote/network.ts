@@ -10,8 +10,8 @@ import { createPaperCode, paperCodeText } from '../../../core/election/index.ts'
 import type { Companion } from '../../../core/election/rules/index.ts'
 import { codeOf } from '../parts/problem.ts'
 import { loadTranslations } from '../parts/translations.ts'
+import type { SeriesClient } from './series/state.ts'
 import { plainCode } from './typing.ts'
-import type { VotersClient } from './visit.ts'
 
 export { parseLetterLink }
 
@@ -19,7 +19,7 @@ export { parseLetterLink }
  * The client that the real voters' page uses. It has more methods than the stand-in client that is used to
  * try out the page.
  */
-export type NetworkClient = VotersClient &
+export type NetworkClient = SeriesClient &
   LogInVoter &
   Pick<Voter, 'exchanges' | 'prepareExchange'> & {
     /**
@@ -48,6 +48,7 @@ export async function openVoter(options: OpenOptions): Promise<NetworkClient> {
     ...voter,
     doubtsIn,
     methodOf,
+    verdicts: async (visit) => (await import('./series/verdict.ts')).loadVerdicts(visit, voter),
     ownerOf: (code) => toHex(sha256(utf8(`psephos/receipt-owner/${plainCode(code)}`))).slice(0, 16),
     paperCode: ({ election, credential, station }) => {
       const random = (length: number): Uint8Array => crypto.getRandomValues(new Uint8Array(length))

@@ -14,7 +14,7 @@ import {
 import type { BudgetRule } from '../../../core/election/rules/index.ts'
 import { loadTexts as loadRules, TEXTS as RULES } from '../../locales/compiled/rules.ts'
 import { loadTexts, TEXTS } from '../../locales/compiled/vote-rules.ts'
-import { type Child, element, inOrder } from '../parts/element.ts'
+import { type Child, element, isolated } from '../parts/element.ts'
 import { electionOf, type ShownRules, type Visit } from './visit.ts'
 
 /** Maximum length of an order for ties that is shown unfolded. It can name hundreds of answers. */
@@ -79,9 +79,4 @@ export async function openRules(visit: Visit, seatsOf: (question: Question) => n
 function rowsOf({ answers, lists }: Question): Answers['answers'] {
   const rest = [...answers]
   return lists?.map((size) => rest.splice(0, size)) ?? answers
-}
-
-/** Keeps a text's writing direction from affecting the sentence around it. */
-function isolated(text: string): string {
-  return `\u2068${inOrder(text).replace(/[\n\x85\u2029]/g, ' ')}\u2069`
 }

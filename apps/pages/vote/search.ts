@@ -24,7 +24,8 @@ export async function searchVotes<T>(
   if (found !== undefined) return found
   const others = (await voter.elections())
     .filter(
-      ({ uuid, phase, exchangeFor }) => uuid !== chosen && exchangeFor === undefined && PHASES.has(phase),
+      ({ uuid, phase, exchangeFor, cancelledAt }) =>
+        uuid !== chosen && exchangeFor === undefined && (PHASES.has(phase) || cancelledAt !== undefined),
     )
     .reverse()
   for (const { uuid } of others.slice(0, SEARCHED_MAX)) {

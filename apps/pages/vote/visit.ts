@@ -8,12 +8,12 @@ import type { Texts as CommonTexts } from '../../locales/compiled/pages.ts'
 import type { Texts } from '../../locales/compiled/vote.ts'
 import type { Language } from '../../locales/index.ts'
 import type { Child } from '../parts/element.ts'
-import type { Frame } from '../parts/frame.ts'
+import type { Frame, Screen } from '../parts/frame.ts'
 import type { Translation } from '../parts/translation.ts'
 import type { Choice } from './choices.ts'
 import type { Enrolment, Enrolments, View } from './enrolment/part.ts'
 import type { Kinds, MethodOf } from './kinds/kind.ts'
-import type { OwnBallot, OwnBallots } from './receipts.ts'
+import type { Arrival, OwnBallot, OwnBallots } from './receipts.ts'
 
 /** A screen to which the browser's Back button can return. */
 export type Step =
@@ -36,7 +36,8 @@ export type Casting =
   | { readonly kind: 'under-way'; readonly step: keyof Texts['steps'] }
   /** The ballot was sent, but the page does not know whether it has arrived. */
   | { readonly kind: 'unknown'; readonly error: unknown }
-  | { readonly kind: 'refused'; readonly error: unknown }
+  /** `ended` is the election as it was after it refused the ballot as too late. */
+  | { readonly kind: 'refused'; readonly error: unknown; readonly ended?: Election | undefined }
 
 /** The voter's input so far, and the results that depend on it. */
 export interface Memory {
@@ -93,6 +94,35 @@ export interface ShownRules {
   sum(place: number, choice: Choice): string | undefined
 }
 
+/** Draws what voters must know about changes of plans. `place` is the index of a question. */
+export interface Notices {
+  /** Returns the texts that replace the usual ones in the current election. */
+  wording(): Partial<Texts>
+  /** Draws a correction and a moved closing, with their reasons. */
+  changes(election: Election): readonly Child[]
+  /** Says that an election is on hold or waits to be opened by hand; undefined if neither is the case. */
+  waiting(election: Election): readonly Child[] | undefined
+  /** Names the withdrawn answers, or only those among `chosen`, and says what becomes of votes for them. */
+  withdrawals(place: number, chosen?: readonly number[]): Child
+  /** Marks the withdrawn answers among the controls of a question. */
+  mark(place: number, root: ParentNode): void
+}
+
+/** Leads a voter through several ballot papers, or through the motions of a meeting. */
+export interface Guide {
+  /** The id of the series. */
+  readonly id: string
+  /** Looks up a voting code and goes on, unless the voter has left. Returns the reason for a refusal. */
+  admit(code: string, isGone: () => boolean): Promise<Say | undefined>
+  /** Draws a step. `ordinary` draws it as for a single election. */
+  draw(step: Step, ordinary: () => Screen): Screen
+  shown(step: Step): void
+  /** Goes on after a ballot has arrived and counts. */
+  arrived(election: string, arrival: Arrival): void
+  restart(): Promise<void>
+  stop(): void
+}
+
 /** A voter's visit to the page. */
 export interface Visit {
   readonly language: () => Language
@@ -117,6 +147,8 @@ export interface Visit {
   replace(step: Step): void
   /** Loads the given election, or looks for the open one, and shows its start screen. */
   begin(election?: Wanted): Promise<void>
+  /** Reads the current election or series again, and shows its start screen or overview. */
+  restart(): Promise<void>
   /** Shows the step that is saved in the current history entry, for example after a reload. */
   restore(): Promise<void>
   /** Whether the network has answered, so that `election` or `elections` is set. */
@@ -126,6 +158,10 @@ export interface Visit {
   kinds?: Kinds
   /** Loaded only if the election has rules. */
   rules?: ShownRules
+  /** Loaded only if the election has provisions, is a corrected copy or belongs to a series. */
+  notices?: Notices
+  /** Set while the page shows a series. `election` is then the current ballot paper or motion. */
+  guide?: Guide | undefined
   /** Loads the enrolment module if it is needed. */
   readonly enrolments?: Enrolments | undefined
   /** Handles enrolment. Set only if the election needs it. */
@@ -161,4 +197,21 @@ export function ownBallot({ ownBallots, election, owner }: Visit): OwnBallot | u
 export function electionOf({ election }: Visit): Election {
   if (election === undefined) throw new Error('no election is chosen yet')
   return election
+}
+
+/** Whether an election is open and not on hold. */
+export function takesBallots({ phase, heldUntil }: Election): boolean {
+  return phase === 'open' && heldUntil === undefined
+}
+
+/** Whether a voter's first ballot in the current election is final. */
+export function isOneBallot({ election }: Visit): boolean {
+  return election?.provisions?.oneBallot === true
+}
+
+/** Reads an election again, in case its plans have changed; undefined if the network does not answer. */
+export function currentElection({ voter }: Visit, uuid: string): Promise<Election | undefined> {
+  return voter()
+    .then((client) => client.election(uuid))
+    .catch(() => undefined)
 }

@@ -2,11 +2,13 @@
  * The screens for a ballot that is being sent, was refused, or might not have arrived. The success screen is
  * in `done.ts`.
  */
+import type { Election } from '../../../../client/pages.ts'
 import { button, type Child, element } from '../../parts/element.ts'
 import type { Screen } from '../../parts/frame.ts'
 import { codeOf, errorDetails, errorText } from '../../parts/problem.ts'
 import { castNow } from '../casting.ts'
 import type { Visit } from '../visit.ts'
+import { actions, lead, paragraph, reasonLine } from './parts.ts'
 
 /** Shows the progress of casting the ballot, or why casting failed. */
 export function castingScreen(visit: Visit): Screen {
@@ -23,7 +25,7 @@ export function castingScreen(visit: Visit): Screen {
   const again = button(kind === 'unknown' ? texts.lookAgain : texts.castAgain, () => castNow(visit))
   const details = errorDetails(error, visit.common())
   const choices = button(texts.backToChoices, () => visit.go({ name: 'check' }), { class: 'plain' })
-  if (kind === 'unknown')
+  if (casting.kind === 'unknown')
     return {
       title: texts.unknown,
       body: [
@@ -34,20 +36,25 @@ export function castingScreen(visit: Visit): Screen {
         details,
       ],
     }
-  const isOver = codeOf(error) === 'not-open'
-  const actions: readonly Child[] = isOver
-    ? [element('p', {}, texts.refusedPaper), element('div', { class: 'actions' }, restart(visit))]
-    : [element('div', { class: 'actions' }, again, choices)]
-  const why = isOver ? texts.refusedClosed : errorText(error, visit.common())
-  return { title: texts.refused, body: [element('p', { class: 'lead' }, why), ...actions, details] }
+  const code = codeOf(error)
+  const why = code === 'not-open' ? tooLate(visit, casting.ended) : [lead(errorText(error, visit.common()))]
+  const isFinal = code === 'not-open' || code === 'code-invalid' || code === 'already-voted'
+  const restart = button(texts.toStart, visit.restart, { class: 'secondary' })
+  return {
+    title: texts.refused,
+    body: [...why, isFinal ? actions(restart) : actions(again, choices), details],
+  }
+}
+
+function tooLate(visit: Visit, election: Election | undefined): readonly Child[] {
+  const { cancelled, cancelledHelp, refusedClosed, refusedPaper } = visit.texts()
+  if (election?.cancelled !== undefined)
+    return [lead(cancelled), paragraph(cancelledHelp), reasonLine(visit, election.cancelled.reason)]
+  return (election && visit.notices?.waiting(election)) ?? [lead(refusedClosed), paragraph(refusedPaper)]
 }
 
 /** Returns the screen that is shown after a reload, while the page looks for a sent ballot. */
 export function lookingScreen({ texts }: Visit): Screen {
   const { looking, checking } = texts()
   return { title: looking, body: [element('p', { class: 'waiting lead' }, checking)] }
-}
-
-function restart(visit: Visit): HTMLElement {
-  return button(visit.texts().toStart, () => visit.begin(visit.election?.uuid), { class: 'secondary' })
 }

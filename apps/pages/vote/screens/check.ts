@@ -9,7 +9,7 @@ import type { Screen } from '../../parts/frame.ts'
 import { errorText } from '../../parts/problem.ts'
 import { castNow, prepared } from '../casting.ts'
 import { type Choice, isSkipped, NO_CHOICE } from '../choices.ts'
-import { electionOf, type Visit } from '../visit.ts'
+import { electionOf, isOneBallot, type Visit } from '../visit.ts'
 import { custodyPlace } from './custody.ts'
 import { endsSoon } from './ending.ts'
 
@@ -31,6 +31,7 @@ export function checkScreen(visit: Visit): Screen {
       memory.standing === 'voted' && element('p', {}, texts.replaces),
       element('p', {}, visit.kinds?.secrecy(questions) ?? texts.secret),
       custodyPlace(visit),
+      isOneBallot(visit) && element('p', { class: 'panel' }, texts.againUntilEnd),
       element('p', { class: 'lead' }, element('strong', {}, texts.notYet)),
       element(
         'div',
@@ -68,6 +69,7 @@ function wordsOf(visit: Visit, place: number, choice: Choice): readonly Child[] 
   return [
     visit.kinds?.of(question)?.words?.(question, choice) ?? element('ul', {}, ...chosen),
     sum !== undefined && element('p', { class: 'quiet' }, sum),
+    visit.notices?.withdrawals(place, choice.answers),
   ]
 }
 

@@ -6,8 +6,17 @@ import { type Attributes, button, type Child, element, form } from '../../parts/
 import type { Screen } from '../../parts/frame.ts'
 import { codeOf, errorText, MISTAKES, mistakeSummary } from '../../parts/problem.ts'
 import { typoIn, typoText } from '../typing.ts'
-import { electionOf, emptyMemory, forgetBallot, type Visit } from '../visit.ts'
+import {
+  currentElection,
+  electionOf,
+  emptyMemory,
+  forgetBallot,
+  isOneBallot,
+  takesBallots,
+  type Visit,
+} from '../visit.ts'
 import { askCustody } from './custody.ts'
+import { paragraph } from './parts.ts'
 
 const FIELD = 'code'
 
@@ -112,16 +121,27 @@ export async function admit(visit: Visit, typed: string): Promise<void> {
   const { step } = visit
   const isGone = (): boolean => visit.step !== step || memory.typed !== typed
   try {
-    const election = electionOf(visit).uuid
+    if (visit.guide !== undefined) {
+      const refusal = await visit.guide.admit(typed, isGone)
+      if (refusal !== undefined && !isGone()) refuse(() => refusal(texts()))
+      return
+    }
+    const { uuid: election, provisions, questions } = electionOf(visit)
     const voter = await visit.voter()
-    const { isOnRoll, isStruckOff, tracker } = await voter.ballotOf({ election, credential: typed })
+    const [{ isOnRoll, isStruckOff, tracker, whyInvalid, phase }, current] = await Promise.all([
+      voter.ballotOf({ election, credential: typed }),
+      provisions && currentElection(visit, election),
+    ])
     if (isGone()) return
+    if (phase === 'abandoned' || (current && !takesBallots(current))) return await visit.restart()
+    if (current !== undefined) visit.election = { ...current, questions }
+    if (whyInvalid !== undefined) return refuse(() => texts().invalid[whyInvalid])
     if (!isOnRoll) return refuse(() => texts().notOnRoll)
     const owner = voter.ownerOf(typed)
     if (owner !== visit.owner) memory.choices = []
     visit.owner = owner
     askCustody(visit)
-    memory.isAdmitted = !isStruckOff
+    memory.isAdmitted = !isStruckOff && (tracker === undefined || !isOneBallot(visit))
     memory.isInterrupted = false
     memory.standing = isStruckOff ? 'struck-off' : tracker === undefined ? undefined : 'voted'
     visit.go(memory.standing === undefined ? { name: 'question', place: 0 } : { name: 'standing' })
@@ -134,7 +154,6 @@ export async function admit(visit: Visit, typed: string): Promise<void> {
 /** Says that somebody has already voted with this code, on paper or online. */
 export function standingScreen(visit: Visit): Screen {
   const { texts, memory } = visit
-  const paragraph = (text: string): HTMLElement => element('p', {}, text)
   const all = texts()
   if (memory.standing === 'struck-off')
     return {
@@ -146,11 +165,12 @@ export function standingScreen(visit: Visit): Screen {
     body: [
       element('p', { class: 'lead' }, all.alreadyVotedHelp),
       paragraph(all.alreadyVotedChange),
-      element(
-        'div',
-        { class: 'actions' },
-        button(all.change, () => visit.go({ name: 'question', place: 0 }), { class: 'secondary' }),
-      ),
+      !isOneBallot(visit) &&
+        element(
+          'div',
+          { class: 'actions' },
+          button(all.change, () => visit.go({ name: 'question', place: 0 }), { class: 'secondary' }),
+        ),
       paragraph(all.alreadyVotedOther),
     ],
   }

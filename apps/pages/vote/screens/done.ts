@@ -9,7 +9,8 @@ import type { Screen } from '../../parts/frame.ts'
 import { errorText } from '../../parts/problem.ts'
 import { writeTime } from '../../parts/times.ts'
 import type { Arrival } from '../receipts.ts'
-import { electionOf, type Step, type Visit } from '../visit.ts'
+import { electionOf, isOneBallot, type Step, takesBallots, type Visit } from '../visit.ts'
+import { reasonLine } from './parts.ts'
 import { type Verdict, verdictOf } from './receipt.ts'
 
 /** The network's answer about the ballot. Neither field is set until the answer arrives. */
@@ -27,7 +28,8 @@ const findings = new WeakMap<Step, Finding>()
 /** Says whether the ballot counts, and offers the receipt. */
 export function doneScreen(visit: Visit, arrival: Arrival): Screen {
   const texts = visit.texts()
-  const { name, phase, closesAt } = electionOf(visit)
+  const election = electionOf(visit)
+  const { name, phase, closesAt } = election
   const time = (at: number): string => writeTime(visit.language(), at)
   const { receipt } = arrival
   const voting = visit.enrolment?.voting()
@@ -38,15 +40,19 @@ export function doneScreen(visit: Visit, arrival: Arrival): Screen {
     button(texts.saveReceipt, () => saveFile(fileName(name, `-${texts.receiptFile}.json`), receipt))
   const { verdict, error } = findingOf(visit, arrival)
   const counts = verdict === 'counts'
-  const canChange = counts && phase === 'open'
+  const isVoting = counts && takesBallots(election)
+  const canChange = isVoting && !isOneBallot(visit)
   const title = counts ? texts.done : texts[verdict ?? 'receipt']
   const open = error === undefined ? texts.checking : errorText(error, visit.common())
   const help = verdict === undefined ? open : texts[counts ? 'doneHelp' : (`${verdict}Help` as const)]
+  // After a cancellation, read the election again, because it may have a corrected copy.
+  const toStart = verdict === 'cancelled' ? visit.restart : (): void => visit.go({ name: 'start' })
   return {
     title,
     body: [
       element('div', { class: counts && 'done' }, element('h1', {}, title), element('p', {}, help)),
       verdict === 'replaced' && element('p', {}, texts.replacedWrong),
+      reasonLine(visit, election.cancelled?.reason),
       verdict !== undefined && element('h2', {}, texts.receipt),
       counts && element('p', { class: 'unprinted' }, texts.receiptWhy),
       facts([
@@ -56,11 +62,11 @@ export function doneScreen(visit: Visit, arrival: Arrival): Screen {
       ]),
       element('p', { class: 'printed' }, texts.check, ': ', element('span', { dir: 'ltr' }, pageAddress())),
       element('div', { class: 'actions' }, save, print),
-      canChange && element('h2', {}, texts.later),
+      isVoting && element('h2', {}, texts.later),
       canChange &&
         element('p', {}, hasKey ? texts.againUntilEnd : texts.changeUntil({ time: time(closesAt) })),
       canChange && element('p', {}, texts.againIsSeen),
-      canChange && element('p', {}, texts.resultAfter),
+      isVoting && element('p', {}, texts.resultAfter),
       element(
         'details',
         {},
@@ -76,11 +82,7 @@ export function doneScreen(visit: Visit, arrival: Arrival): Screen {
       ),
       // Offer a button that leads to the start screen, because Safari returns to this screen when the voter
       // opens the page's address again.
-      element(
-        'p',
-        {},
-        button(texts.toStart, () => visit.go({ name: 'start' }), { class: 'plain' }),
-      ),
+      element('p', {}, button(texts.toStart, toStart, { class: 'plain' })),
     ],
   }
 }

@@ -54,6 +54,7 @@ export function questionScreen(visit: Visit, step: QuestionStep, mistake?: Mista
     { 'aria-describedby': about },
     element('legend', {}, heading),
     rules,
+    visit.notices?.withdrawals(step.place),
     element('p', { id: 'range', class: 'hint' }, kind?.hint(question) ?? texts.range(rangeValues(min, max))),
     wrong !== undefined && element('p', { id: 'mistake', class: 'mistake' }, wrong),
     ...(kind?.controls?.(asking) ?? answers.map(answerRow)),
@@ -74,6 +75,7 @@ export function questionScreen(visit: Visit, step: QuestionStep, mistake?: Mista
       button(texts.back, () => history.back(), { class: 'plain' }),
     ),
   )
+  visit.notices?.mark(step.place, fields)
   show(visit, step, fields)
   const title = `${question.question} – ${texts.place({ place: step.place + 1, all: questions.length })}`
   if (mistake === undefined || wrong === undefined) return { title, body: [endsSoon(visit), fields] }

@@ -8,8 +8,8 @@ import type { Screen } from '../../parts/frame.ts'
 import { errorText, MISTAKES, mistakeSummary } from '../../parts/problem.ts'
 import { searchVotes } from '../search.ts'
 import { typoIn, typoText } from '../typing.ts'
-import type { Say, Visit } from '../visit.ts'
-import { codeField, codeLabel } from './code.ts'
+import { isOneBallot, type Say, takesBallots, type Visit } from '../visit.ts'
+import { admit, codeField, codeLabel } from './code.ts'
 
 /** An error message, and the field that it belongs to. */
 interface Wrong {
@@ -22,7 +22,9 @@ export function receiptScreen(visit: Visit, wrong?: Wrong): Screen {
   const { election, memory } = visit
   const texts = visit.texts()
   const text = wrong?.say(texts)
-  const own = visit.ownBallots.of(election?.uuid ?? '', visit.owner)?.arrived?.receipt
+  const own = visit.guide
+    ? undefined
+    : visit.ownBallots.of(election?.uuid ?? '', visit.owner)?.arrived?.receipt
   const mistakeAt = (field: Wrong['field']): string | undefined => (wrong?.field === field ? text : undefined)
   const part = (label: string, act: () => unknown, ...content: readonly Child[]): HTMLElement => {
     const progress = element('p', { class: 'waiting', hidden: true }, texts.checking)
@@ -108,27 +110,32 @@ async function checkCode(visit: Visit, credential: string): Promise<void> {
   const refuse = (say: Say): void => visit.frame.show(() => receiptScreen(visit, { field: 'code', say }))
   const typo = typoIn(credential)
   if (typo !== undefined) return refuse((texts) => typoText(texts, typo))
+  // The overview of a series shows the ballots of all its papers.
+  if (visit.guide !== undefined) return admit(visit, credential)
   const { step } = visit
   try {
     const found = await searchVotes(visit, async (voter, election) => {
       const ballot = await voter.ballotOf({ election, credential })
-      return ballot.isOnRoll ? ballot : undefined
+      return ballot.isOnRoll || ballot.whyInvalid ? ballot : undefined
     })
     if (visit.step !== step) return
     if (found === undefined) return refuse((texts) => texts.notOnRoll)
-    const { isStruckOff, tracker } = found
+    const { isStruckOff, tracker, whyInvalid, phase } = found
+    if (whyInvalid !== undefined) return refuse((texts) => texts.invalid[whyInvalid])
     const kind = isStruckOff ? 'struckOffBallot' : tracker === undefined ? 'noBallot' : 'codeCounts'
-    visit.frame.show(() => answer(visit, kind))
+    visit.frame.show(() => answer(visit, phase === 'abandoned' ? 'cancelled' : kind))
   } catch (error) {
     if (visit.step === step) refuse(() => errorText(error, visit.common()))
   }
 }
 
 /** The state of a ballot. Each value is also the name of the text that the page shows for that state. */
-export type Verdict = 'counts' | 'replaced' | 'struckOffBallot' | 'missing'
+export type Verdict = 'counts' | 'replaced' | 'struckOffBallot' | 'missing' | 'cancelled' | 'revoked'
 
 /** Returns whether a ballot counts, or why it does not, according to the network's certified answer. */
 export function verdictOf(standing: Standing | undefined): Verdict {
+  if (standing?.phase === 'abandoned') return 'cancelled'
+  if (standing?.whyInvalid !== undefined) return 'revoked'
   if (standing?.isStruckOff === true) return 'struckOffBallot'
   if (standing?.isOnBoard !== true) return 'missing'
   return standing.counts ? 'counts' : 'replaced'
@@ -138,7 +145,12 @@ type Answer = Verdict | 'noBallot' | 'codeCounts'
 
 function answer(visit: Visit, kind: Answer): Screen {
   const texts = visit.texts()
-  const canVote = visit.election?.phase === 'open' && kind !== 'struckOffBallot' && kind !== 'counts'
+  const { election } = visit
+  const canReplace = !isOneBallot(visit) && (kind === 'replaced' || kind === 'codeCounts')
+  const canVote =
+    election !== undefined &&
+    takesBallots(election) &&
+    (canReplace || kind === 'missing' || kind === 'noBallot')
   return {
     title: texts[kind],
     body: [
@@ -149,7 +161,7 @@ function answer(visit: Visit, kind: Answer): Screen {
         { class: 'actions' },
         button(texts.checkAnother, () => visit.replace({ name: 'receipt' }), { class: 'secondary' }),
         canVote && button(texts.voteAgain, () => visit.go({ name: 'code' }), { class: 'plain' }),
-        button(texts.toStart, () => visit.begin(visit.election?.uuid), { class: 'plain' }),
+        button(texts.toStart, visit.restart, { class: 'plain' }),
       ),
     ],
   }

@@ -9,12 +9,9 @@ import { prose } from '../../parts/prose.ts'
 import { writeTime } from '../../parts/times.ts'
 import { type OwnBallot, UNKNOWN_OWNER } from '../receipts.ts'
 import { plainCode } from '../typing.ts'
-import { electionOf, emptyMemory, ownBallot, type Visit } from '../visit.ts'
+import { electionOf, emptyMemory, isOneBallot, ownBallot, type Visit } from '../visit.ts'
 import { admit } from './code.ts'
-
-/** Returns the address of the observers' page, for one election if its id is given. */
-const resultsOf = (uuid?: string): string =>
-  uuid === undefined ? `results.html${location.search}` : `results.html${location.search}#${uuid}`
+import { lead, panel, paragraph, reasonLine, resultsOf } from './parts.ts'
 
 /** Returns the screen that is shown while the client loads. It already says what the voter needs. */
 export function openingScreen({ texts }: Visit): Screen {
@@ -74,19 +71,21 @@ export function startScreen(visit: Visit): Screen {
   const { name, description } = election
   const about = description !== '' && element('p', {}, prose(description))
   const heading = element('h1', {}, foreign(name))
-  const { enrolment } = visit
-  const state = (hasOtherLink(visit) ? undefined : enrolment?.start()) ?? stateOf(visit, election)
+  const { enrolment, notices } = visit
+  const isEnrolling = !hasOtherLink(visit) && election.heldUntil === undefined
+  const state =
+    (isEnrolling ? enrolment?.start() : undefined) ?? notices?.waiting(election) ?? stateOf(visit, election)
+  const changes = notices?.changes(election) ?? []
   return {
     title: name,
-    body: [heading, about, visit.rules?.quorum(), ...state, enrolment?.end(), otherLinks(visit)],
+    body: [heading, ...changes, about, visit.rules?.quorum(), ...state, enrolment?.end(), otherLinks(visit)],
   }
 }
 
 function stateOf(visit: Visit, election: Election): readonly Child[] {
   const texts = visit.texts()
   const time = (at: number): string => writeTime(visit.language(), at)
-  const lead = (text: string): HTMLElement => element('p', { class: 'lead' }, text)
-  const { uuid, phase, opensAt, closesAt, reason } = election
+  const { uuid, phase, opensAt, closesAt, reason, cancelled } = election
   const more = (text: string): HTMLElement =>
     element('div', { class: 'actions' }, element('a', { class: 'button', href: resultsOf(uuid) }, text))
   switch (phase) {
@@ -100,11 +99,9 @@ function stateOf(visit: Visit, election: Election): readonly Child[] {
     case 'open':
       return openState(visit, time(closesAt))
     case 'abandoned':
-      return [
-        lead(texts.abandoned),
-        element('p', {}, texts.abandonedHelp),
-        reason !== undefined && element('p', {}, texts.reason, ' ', foreign(reason)),
-      ]
+      return cancelled === undefined
+        ? [lead(texts.abandoned), paragraph(texts.abandonedHelp), reasonLine(visit, reason)]
+        : [lead(texts.cancelled), paragraph(texts.cancelledHelp), reasonLine(visit, cancelled.reason)]
     case 'tallied':
       return [
         lead(texts.ended),
@@ -156,17 +153,16 @@ function openState(visit: Visit, until: string): readonly Child[] {
       'div',
       { class: 'actions' },
       hasVoted && button(texts.showReceipt, () => visit.go({ name: 'done' })),
-      button(hasVoted ? texts.change : texts.start, begin, {
-        id: 'start',
-        class: hasVoted && 'secondary',
-      }),
+      !(hasVoted && isOneBallot(visit)) &&
+        button(hasVoted ? texts.change : texts.start, begin, {
+          id: 'start',
+          class: hasVoted && 'secondary',
+        }),
       (hasVoted || code !== undefined) && button(texts.otherCode, beginAfresh, { class: 'plain' }),
     ),
     more,
   ]
 }
-
-const panel = (...content: readonly Child[]): HTMLElement => element('div', { class: 'panel' }, ...content)
 
 /** Whether the voter's link contains a voting code that differs from the key stored on this device. */
 function hasOtherLink({ election, enrolment, memory }: Visit): boolean {
@@ -215,7 +211,7 @@ function unclaimedPanels(visit: Visit): readonly Child[] {
   ]
 }
 
-function otherLinks(visit: Visit): HTMLElement {
+export function otherLinks(visit: Visit): HTMLElement {
   const { texts } = visit
   return element(
     'ul',

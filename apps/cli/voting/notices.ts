@@ -1,0 +1,27 @@
+/** Tells a voter at the terminal how an election differs from an ordinary one, before the ballot is cast. */
+import { courseLines, ENGLISH_CHANGES, originLines, withdrawalLines } from '../../../client/changes/index.ts'
+import type { Client } from '../../../client/index.ts'
+import { provisionsOf, withdrawalsOf } from '../../../core/ledger/index.ts'
+import { oneLine } from '../../office/text.ts'
+import type { Context } from '../context.ts'
+
+/** Reads an election, prints its notices if it is open, and returns it. */
+export async function tellChanges(
+  client: Client,
+  uuid: string,
+  context: Pick<Context, 'progress'>,
+): ReturnType<Client['election']> {
+  const read = await client.election(uuid)
+  if (!read.ok || read.value.record.phase !== 'open') return read
+  const { record } = read.value
+  for (const linesOf of [originLines, courseLines, withdrawalLines])
+    for (const line of linesOf(record, ENGLISH_CHANGES)) context.progress(oneLine(line))
+  if (withdrawalsOf(record).length > 0)
+    context.progress(
+      'A ballot for a withdrawn candidate stays valid, but cannot elect that candidate. ' +
+        'In a ranking, your later choices move up.',
+    )
+  if (provisionsOf(record).oneBallot)
+    context.progress('You can cast only one ballot. You cannot change it afterwards.')
+  return read
+}

@@ -1,0 +1,54 @@
+/** `psephos vote SERIES`: lists a voter's ballot papers or motions, and leads through the open ones. */
+import { type Client, invalidText, type OwnPaper } from '../../../client/index.ts'
+import { OfficeError, orFail, usageError } from '../../office/error.ts'
+import { oneLine } from '../../office/text.ts'
+import type { Context } from '../context.ts'
+
+const DUE = 'open; no ballot yet'
+
+/**
+ * Offers each open paper that has no ballot, and returns the fields for `--json`. Without `voteIn`, fails with
+ * the ids of the papers, because given answers could otherwise go to the wrong one.
+ */
+export async function voteInSeries(
+  client: Client,
+  letter: Parameters<Client['papers']>[0],
+  voteIn: ((uuid: string) => Promise<object>) | undefined,
+  context: Context,
+): Promise<object> {
+  const { papers, unready, whyInvalid } = orFail(await client.papers(letter))
+  if (whyInvalid !== undefined) throw new OfficeError('code-invalid', invalidText(whyInvalid))
+  if (unready > 0) context.warn('some ballot papers have no roll yet, and may be yours; try again later')
+  if (papers.length === 0)
+    throw new OfficeError(
+      'unknown-credential',
+      `series ${letter.series} has no ballot paper or motion for this credential yet; compare it with your letter`,
+    )
+  for (const paper of papers)
+    context.progress(`${paper.election.uuid}  ${oneLine(paper.election.name)}: ${stateOf(paper)}`)
+  if (voteIn === undefined || context.terminal === undefined) {
+    const ids = papers.map(({ election }) => election.uuid).join(', ')
+    throw usageError(`--answers, --receipt and --challenge need the id of one ballot paper or motion: ${ids}`)
+  }
+  const ballots: object[] = []
+  const due = papers.filter((paper) => stateOf(paper) === DUE)
+  for (const paper of due) {
+    const { uuid, name } = paper.election
+    context.progress(`\n${papers.indexOf(paper) + 1} of ${papers.length}: ${oneLine(name)}`)
+    const answer = await context.terminal.ask('Press Enter to vote, or type skip: ', 'shown')
+    if (answer.trim().toLowerCase() !== 'skip') ballots.push(await voteIn(uuid))
+  }
+  context.say(`Ballots cast: ${ballots.length}. Still open for you: ${due.length - ballots.length}.`)
+  return { series: letter.series, ballots }
+}
+
+function stateOf({ election, status }: OwnPaper): string {
+  const { phase, cancelled, heldUntil } = election
+  if (cancelled !== undefined) return `cancelled ("${oneLine(cancelled.reason)}")`
+  if (phase === 'abandoned') return 'abandoned'
+  if (!status.isOnRoll) return 'your code is not valid for it; ask the registrars'
+  if (status.isStruckOff) return 'you voted on paper'
+  if (status.tracker !== undefined) return `ballot ${status.tracker} counts`
+  if (phase === 'draft' || phase === 'frozen') return 'not open yet'
+  return phase === 'open' && heldUntil === undefined ? DUE : 'closed; no ballot'
+}

@@ -1,0 +1,77 @@
+/**
+ * Tells voters how an election differs from an ordinary one: a correction, a moved closing, a hold, withdrawn
+ * candidates, or one ballot only. The page loads this file only if an election can need it.
+ */
+import type { Election } from '../../../client/pages.ts'
+import { loadTexts, TEXTS, type Texts } from '../../locales/compiled/vote-notices.ts'
+import { type Child, element, foreign } from '../parts/element.ts'
+import { writeTime } from '../parts/times.ts'
+import type { MethodOf } from './kinds/kind.ts'
+import { lead, panel, paragraph, reasonLine } from './screens/parts.ts'
+import { electionOf, type Notices, type Visit } from './visit.ts'
+
+/** Loads the texts of the notices in the page's language. */
+export async function loadNotices(visit: Visit, methodOf: MethodOf): Promise<Notices> {
+  const texts = await visit.addTexts(TEXTS, loadTexts)
+  const time = (at: number): string => writeTime(visit.language(), at)
+  const withdrawnFrom = (place: number): NonNullable<Election['withdrawn']> =>
+    electionOf(visit).withdrawn?.filter(({ question }) => question === place) ?? []
+  return {
+    wording: () => wordingOf(visit.election, texts()),
+    changes: ({ correction, moved, closesAt, phase, series }) => {
+      if (phase === 'abandoned' || series?.kind === 'meeting') return []
+      const isVoting = ['draft', 'frozen', 'open'].includes(phase)
+      return [
+        correction &&
+          panel(
+            paragraph(texts().corrected),
+            reasonLine(visit, correction.reason),
+            isVoting && paragraph(element('strong', {}, texts().voteHere)),
+          ),
+        moved &&
+          panel(
+            paragraph(texts().moved({ from: time(moved.from), to: time(closesAt) })),
+            reasonLine(visit, moved.reason),
+          ),
+      ]
+    },
+    waiting: ({ phase, heldUntil, closesAt, awaitsOpening }) => {
+      const { ended, endedAt, notOpenYet, keepLetter } = visit.texts()
+      if (heldUntil !== undefined)
+        return [
+          lead(ended),
+          paragraph(endedAt({ time: time(closesAt) })),
+          paragraph(texts().held({ time: time(heldUntil) })),
+        ]
+      if (!awaitsOpening || phase === 'abandoned') return undefined
+      return [lead(notOpenYet), paragraph(texts().opensByHand), paragraph(keepLetter)]
+    },
+    withdrawals: (place, chosen): Child => {
+      const question = electionOf(visit).questions[place]!
+      const withdrawn = withdrawnFrom(place).filter(({ answer }) => chosen?.includes(answer) ?? true)
+      if (withdrawn.length === 0) return undefined
+      const lines = withdrawn.flatMap(({ answer, reason }) => [
+        paragraph(element('strong', {}, texts().withdrawn, ' ', foreign(question.answers[answer]!))),
+        chosen === undefined && reasonLine(visit, reason),
+      ])
+      const isRanked = methodOf(question)?.numbers === 'ranking'
+      return panel(...lines, paragraph(isRanked ? texts().rankingPassesOn : texts().cannotWin))
+    },
+    mark: (place, root) => {
+      for (const { answer } of withdrawnFrom(place)) {
+        const row = root.querySelector(`#answer-${answer + 1}`)?.closest('.graded, .points, .choice')
+        const name = row?.querySelector('.translated, [translate=no]')
+        const marked = element('span')
+        name?.replaceWith(marked)
+        marked.append(name ?? '', ' ', element('span', { class: 'cost' }, texts().mark))
+      }
+    },
+  }
+}
+
+function wordingOf(election: Election | undefined, texts: Texts): ReturnType<Notices['wording']> {
+  return {
+    ...(election?.correction && { notOnRoll: texts.notOnCopy }),
+    ...(election?.provisions?.oneBallot && texts.oneBallot),
+  }
+}

@@ -1,0 +1,115 @@
+/** Reads what the page needs before its first screen: the election, and the fate of a ballot that was sent. */
+import type { Election, ListedElection, Question } from '../../../client/pages.ts'
+import { laterPart } from '../parts/opening.ts'
+import { UNKNOWN_OWNER } from './receipts.ts'
+import { lookingScreen } from './screens/casting.ts'
+import type { Visit, VotersClient } from './visit.ts'
+
+/**
+ * Maximum number of look-ups for a sent ballot. A ballot that has reached the network is final within a few
+ * seconds.
+ */
+const LOOKUPS_MAX = 5
+/**
+ * How long to keep resending a ballot after a reload. This is shorter than the timeout for casting, because
+ * the voter is waiting for the page to open.
+ */
+const RESUME_MS = 20_000
+const LOOK_AGAIN_MS = 1000
+/** How long the page lists a cancelled election, for voters who still come with its letter. */
+export const CANCELLED_LISTED_MS: number = 30 * 86_400_000
+
+const loadNotices = laterPart(() => import('./notices.ts'))
+const loadKinds = laterPart(() => import('./kinds/kinds.ts'))
+const loadRules = laterPart(() => import('./rules.ts'))
+
+/**
+ * Reads an election. If it has rules, provisions or special questions, also loads the scripts for them.
+ * If `uuid` names an exchange, reads the election that the exchange belongs to.
+ */
+export async function readElection(visit: Visit, voter: VotersClient, uuid: string): Promise<Election> {
+  const named = await voter.election(uuid)
+  const election = named.exchangeFor === undefined ? named : await voter.election(named.exchangeFor)
+  const { questions } = election
+  const seatsOf = (question: Question): number => voter.methodOf(question)?.settings.seats ?? 1
+  if (election.rules !== undefined || questions.some((question) => seatsOf(question) > 1))
+    visit.rules ??= await (await loadRules()).openRules(visit, seatsOf)
+  if (election.provisions ?? election.corrects ?? election.series)
+    visit.notices ??= await (await loadNotices()).loadNotices(visit, voter.methodOf)
+  if (questions.every(({ kind }) => kind === undefined)) return election
+  visit.kinds ??= await (await loadKinds()).openKinds(visit.addTexts, voter.methodOf)
+  return { ...election, questions: questions.map(visit.kinds.allowed) }
+}
+
+/**
+ * Sets `visit.elections` to the open elections, or else to the upcoming ones, or else to those that were
+ * cancelled lately. A series is one entry. Returns the id if that list has exactly one.
+ */
+export async function onlyElection(visit: Visit, voter: VotersClient): Promise<string | undefined> {
+  const listed = await voter.elections()
+  const all = listed.filter(({ exchangeFor }) => exchangeFor === undefined)
+  const inPhase = (...phases: readonly string[]): typeof all =>
+    all.filter(({ phase }) => phases.includes(phase))
+  // Treat an election as open while its exchange is open, although the election itself is still a draft.
+  const exchanged = new Set(
+    listed.filter(({ phase }) => phase === 'open').flatMap(({ exchangeFor }) => exchangeFor ?? []),
+  )
+  const open = all.filter(({ phase, uuid }) => phase === 'open' || exchanged.has(uuid))
+  // A meeting that waits for its next motion has no open election.
+  const waiting = inPhase('frozen').filter(({ seriesId }) => seriesId !== undefined)
+  const current = open.length > 0 ? [...open, ...waiting] : inPhase('frozen')
+  // If the site has enrolment desks, list drafts too, because voters enrol before the election opens.
+  const live = visit.enrolments?.hasDesks === true ? inPhase('draft', 'frozen', 'open') : current
+  const since = Date.now() - CANCELLED_LISTED_MS
+  const cancelled = all.filter(
+    ({ cancelledAt = 0, successor }) => cancelledAt > since && successor === undefined,
+  )
+  visit.elections = await withSeriesJoined(voter, live.length > 0 ? live : cancelled)
+  return visit.elections.length === 1 ? visit.elections[0]?.uuid : undefined
+}
+
+/** Replaces the members of each series with one entry that has the series' id and name. Sorts by name. */
+async function withSeriesJoined(
+  voter: VotersClient,
+  elections: readonly ListedElection[],
+): Promise<readonly ListedElection[]> {
+  const entries = new Map(elections.map((one) => [one.seriesId ?? one.uuid, one]))
+  const named = [...entries].map(async ([uuid, one]) => {
+    // One incomplete series must not hide the other elections.
+    const first = uuid === one.uuid ? undefined : await voter.election(uuid).catch(() => undefined)
+    return first?.series === undefined ? one : { ...one, uuid, name: first.series.name }
+  })
+  return (await Promise.all(named)).sort((a, b) => a.name.localeCompare(b.name))
+}
+
+/**
+ * Resumes casting a ballot that was being sent when the page closed. Resends the ballot if the device still
+ * has it. Otherwise looks for the ballot on the bulletin board for some seconds. Returns whether the ballot
+ * counts.
+ */
+export async function findSent(visit: Visit, voter: VotersClient, election: string): Promise<boolean> {
+  const { ownBallots } = visit
+  const own = ownBallots.of(election, visit.owner) ?? ownBallots.of(election, UNKNOWN_OWNER)
+  if (own?.sent === undefined) return false
+  const { owner } = own
+  visit.frame.show(() => lookingScreen(visit))
+  const resumed = await voter
+    .resume({ election, tracker: own.sent, timeoutMs: RESUME_MS })
+    .catch(() => undefined)
+  if (resumed !== undefined) {
+    const { tracker, receipt } = resumed
+    const { counts, time } = voter.verify(receipt)
+    ownBallots.keep(
+      counts ? { election, owner, arrived: { tracker, receipt, time } } : { ...own, sent: undefined },
+    )
+    return counts
+  }
+  for (let looks = 0; looks < LOOKUPS_MAX; looks++) {
+    if (looks > 0) await new Promise((resolve) => setTimeout(resolve, LOOK_AGAIN_MS))
+    const { isOnBoard, counts, time, tracker } = await voter.find({ election, tracker: own.sent })
+    if (!isOnBoard) continue
+    ownBallots.keep(counts ? { election, owner, arrived: { tracker, time } } : { ...own, sent: undefined })
+    return counts
+  }
+  return false
+}

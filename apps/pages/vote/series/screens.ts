@@ -1,0 +1,223 @@
+/** The screens of a series: its start, the overview with all receipts, and the frame of each ballot paper. */
+import type { OwnPaper } from '../../../../client/pages.ts'
+import { button, type Child, element, foreign } from '../../parts/element.ts'
+import { fileName, saveFile } from '../../parts/files.ts'
+import type { Screen } from '../../parts/frame.ts'
+import { errorText } from '../../parts/problem.ts'
+import { prose } from '../../parts/prose.ts'
+import { writeTime } from '../../parts/times.ts'
+import type { Arrival } from '../receipts.ts'
+import { actions, lead, panel, paragraph, reasonLine, resultsOf } from '../screens/parts.ts'
+import { otherLinks } from '../screens/start.ts'
+import { electionOf, takesBallots } from '../visit.ts'
+import { canVote, isDue, nextPaper, type Turn, type Way } from './state.ts'
+import { enter, forgetCode, leave } from './steps.ts'
+
+export function seriesStart({ visit, texts, name, isMeeting, first, turn }: Way): Screen {
+  const { needLetter, start, interrupted } = visit.texts()
+  const isOver = isMeeting && first.phase === 'abandoned'
+  const how = isMeeting ? texts().meetingStart : texts().papersStart
+  const begin = (): void => visit.go({ name: isMeeting && turn?.code !== undefined ? 'done' : 'code' })
+  return {
+    title: name,
+    body: [
+      element('h1', {}, foreign(name)),
+      visit.memory.isInterrupted === true && panel(interrupted),
+      lead(isOver ? texts().meetingOver : how),
+      isOver && reasonLine(visit, first.cancelled?.reason),
+      paragraph(needLetter, ' ', texts().resume),
+      actions(button(start, begin, { id: 'start' })),
+      otherLinks(visit),
+    ],
+  }
+}
+
+/** Adds the name of the ballot paper to one of its screens, and a way out. */
+export function framed(way: Way, turn: Turn, screen: Screen): Screen {
+  const { visit, texts } = way
+  const { step } = visit
+  const election = electionOf(visit)
+  const { uuid, name, description } = election
+  const isFirst = step.name === 'question' && step.place === 0
+  const skip = (): void => {
+    turn.passed.add(uuid)
+    leave(way, turn)
+  }
+  const place = !way.isMeeting && element('span', { class: 'place' }, texts().paper(placeOf(turn, uuid)))
+  const about = [description !== '' && paragraph(prose(description)), visit.rules?.quorum()]
+  const exit =
+    step.name === 'casting'
+      ? visit.memory.casting?.kind === 'unknown' &&
+        button(texts().overview, () => visit.guide?.restart(), PLAIN)
+      : button(texts().skip, skip, { id: 'skip', ...PLAIN })
+  return {
+    ...screen,
+    title: `${screen.title} – ${name}`,
+    above: [
+      element('p', { class: 'paper' }, place, ' ', element('strong', {}, foreign(name))),
+      ...(isFirst ? about : []),
+    ],
+    body: [...screen.body, exit && paragraph(exit)],
+  }
+}
+
+const PLAIN = { class: 'plain' } as const
+
+function placeOf({ papers = [] }: Turn, uuid: string): { readonly place: number; readonly all: number } {
+  return { place: papers.findIndex(({ election }) => election.uuid === uuid) + 1, all: papers.length }
+}
+
+/** Lists the ballot papers or motions. It is green only if a ballot from this device counts on each paper. */
+export function overviewScreen(way: Way, turn: Turn): Screen {
+  const { visit, isMeeting } = way
+  const [common, texts] = [visit.texts(), way.texts()]
+  const { papers = [], code, unready, trouble } = turn
+  const isDone = !isMeeting && unready === 0 && papers.every((paper) => ownCounts(way, paper))
+  const heading = isDone ? common.done : texts.yourPapers
+  const finish = (): void => {
+    forgetCode(way, turn)
+    visit.replace({ name: 'done' })
+  }
+  const hasReceipts = papers.some((paper) => arrivalOf(way, paper) !== undefined)
+  return {
+    title: isMeeting ? way.name : heading,
+    body: [
+      isMeeting
+        ? element('h1', {}, foreign(way.name))
+        : element(
+            'div',
+            { class: isDone && 'done' },
+            element('h1', {}, heading),
+            isDone && paragraph(texts.allCount),
+          ),
+      trouble !== undefined &&
+        element('p', { class: 'mistakes', role: 'alert' }, errorText(trouble, visit.common())),
+      ...(isMeeting ? meetingState(way, turn) : papersState(way, turn)),
+      ...(isMeeting ? [...papers].reverse() : papers).map((paper) => paperSection(way, turn, paper)),
+      hasReceipts && element('p', { class: 'unprinted' }, common.receiptWhy),
+      papers.some((paper) => canVote(paper) && !isDue(paper)) && paragraph(common.againIsSeen),
+      code === undefined && paragraph(texts.forgotten),
+      actions(
+        code !== undefined && button(texts.finish, finish, { id: 'finish', class: 'secondary' }),
+        hasReceipts && button(common.print, () => window.print(), { id: 'print', class: 'secondary' }),
+      ),
+      sharedDevice(way, turn, hasReceipts),
+      code === undefined && paragraph(button(common.toStart, () => visit.begin(way.id), PLAIN)),
+    ],
+  }
+}
+
+function meetingState({ texts }: Way, { code, isOver }: Turn): readonly Child[] {
+  if (isOver) return [lead(texts().meetingOver)]
+  return [code === undefined ? lead(texts().left) : element('p', { class: 'waiting' }, texts().following)]
+}
+
+function papersState(way: Way, turn: Turn): readonly Child[] {
+  const texts = way.texts()
+  const count = turn.papers?.filter(isDue).length ?? 0
+  const next = turn.code === undefined ? undefined : nextPaper(turn)
+  const label = next && texts.next(placeOf(turn, next.election.uuid))
+  return [
+    count > 0 && lead(texts.due({ count })),
+    turn.unready > 0 && panel(texts.unready),
+    next && label && actions(button(label, () => enter(way, turn, next), { id: 'next-paper' })),
+  ]
+}
+
+function arrivalOf({ visit }: Way, { election }: OwnPaper): Arrival | undefined {
+  return visit.ownBallots.of(election.uuid, visit.owner)?.arrived
+}
+
+function ownCounts(way: Way, paper: OwnPaper): boolean {
+  const { tracker } = paper.status
+  const own = way.visit.ownBallots.of(paper.election.uuid, way.visit.owner)
+  return tracker !== undefined && [own?.arrived?.tracker, own?.sent].includes(tracker)
+}
+
+function paperSection(way: Way, turn: Turn, paper: OwnPaper): HTMLElement {
+  const { visit } = way
+  const texts = visit.texts()
+  const { uuid, name, phase } = paper.election
+  const { tracker, receipt } = arrivalOf(way, paper) ?? {}
+  const place = !way.isMeeting && element('span', { class: 'place' }, way.texts().paper(placeOf(turn, uuid)))
+  const act = (id: string, label: string, run: () => unknown): HTMLElement =>
+    element(
+      'li',
+      {},
+      button(label, run, { id: `${id}-${uuid}`, 'aria-describedby': `name-${uuid}`, ...PLAIN }),
+    )
+  const save = (text: string): void => saveFile(fileName(name, `-${texts.receiptFile}.json`), text)
+  // The result opens in another tab, because leaving this page would lose the voting code.
+  const result = element('a', { href: resultsOf(uuid), target: '_blank' }, texts.toResult)
+  const links = [
+    canVote(paper) &&
+      act('vote', isDue(paper) ? way.texts().vote : texts.change, () => enter(way, turn, paper)),
+    receipt !== undefined && act('save', texts.saveReceipt, () => save(receipt)),
+    phase === 'tallied' && element('li', {}, result),
+  ]
+  const number = element('span', { class: 'exact', dir: 'ltr', translate: 'no' }, tracker)
+  return element(
+    'section',
+    { id: `paper-${uuid}`, class: 'paper' },
+    element('h2', { id: `name-${uuid}` }, place, ' ', foreign(name)),
+    ...(turn.verdicts.get(uuid)?.() ?? []),
+    ...(visit.notices?.changes(paper.election) ?? []),
+    ...(phase === 'abandoned' ? [] : statusLines(way, paper)),
+    ...phaseLines(way, paper),
+    tracker !== undefined && paragraph(element('span', { class: 'place' }, texts.tracker), ' ', number),
+    links.some(Boolean) && element('ul', { class: 'links' }, ...links),
+  )
+}
+
+function statusLines(way: Way, paper: OwnPaper): readonly Child[] {
+  const [common, texts] = [way.visit.texts(), way.texts()]
+  const { election, status } = paper
+  const strong = (text: string): HTMLElement => paragraph(element('strong', {}, text))
+  if (status.whyInvalid !== undefined) return [strong(common.invalid[status.whyInvalid])]
+  if (!status.isOnRoll) return [strong(texts.notListed)]
+  if (status.isStruckOff) return [strong(common.struckOff), paragraph(common.struckOffWrong)]
+  if (ownCounts(way, paper)) return [strong(common.doneHelp)]
+  if (status.tracker !== undefined) return [strong(common.codeCounts), paragraph(texts.notFromHere)]
+  if (election.phase === 'draft' || election.phase === 'frozen') return []
+  return [strong(isDue(paper) ? common.notYet : common.noBallot)]
+}
+
+function phaseLines({ visit, isMeeting }: Way, paper: OwnPaper): readonly Child[] {
+  const texts = visit.texts()
+  const { election } = paper
+  const { phase, cancelled, opensAt, closesAt } = election
+  const time = (at: number): { readonly time: string } => ({ time: writeTime(visit.language(), at) })
+  if (phase === 'abandoned')
+    return [
+      paragraph(element('strong', {}, cancelled ? texts.cancelled : texts.abandoned)),
+      paragraph(cancelled ? texts.cancelledHelp : texts.abandonedHelp),
+      reasonLine(visit, (cancelled ?? election).reason),
+    ]
+  if (election.awaitsOpening) return [paragraph(texts.notOpenYet)]
+  if (phase === 'draft' || phase === 'frozen') return [paragraph(texts.opensAt(time(opensAt)))]
+  if (takesBallots(election)) return [!isMeeting && canVote(paper) && paragraph(texts.until(time(closesAt)))]
+  return (
+    visit.notices?.waiting(election) ?? [
+      phase !== 'tallied' && paragraph(texts.ended, ' ', texts.resultLater),
+    ]
+  )
+}
+
+function sharedDevice(way: Way, turn: Turn, hasReceipts: boolean): HTMLElement {
+  const { visit } = way
+  const { shared, linkStays, sharedHelp } = visit.texts()
+  const remove = (): Promise<void> => {
+    for (const { election } of turn.papers ?? [])
+      for (const uuid of [election.uuid, election.corrects ?? '']) visit.ownBallots.remove(uuid, visit.owner)
+    forgetCode(way, turn)
+    return visit.begin(way.id)
+  }
+  return element(
+    'details',
+    {},
+    element('summary', {}, shared),
+    paragraph(linkStays),
+    hasReceipts && paragraph(sharedHelp),
+    hasReceipts && paragraph(button(way.texts().remove, remove, { class: 'secondary' })),
+  )
+}

@@ -1,0 +1,43 @@
+/** Moves a voter between the overview of a series and its ballot papers or motions. */
+import type { OwnPaper } from '../../../../client/pages.ts'
+import { readElection } from '../reading.ts'
+import { askCustody } from '../screens/custody.ts'
+import { emptyMemory } from '../visit.ts'
+import { nextPaper, type Turn, type Way } from './state.ts'
+
+/** Shows the first question of a ballot paper, or says that a ballot of the voting code has arrived. */
+export async function enter(way: Way, turn: Turn, { election: { uuid }, status }: OwnPaper): Promise<void> {
+  const { visit, voter } = way
+  const { step } = visit
+  if (turn.code === undefined) return visit.go({ name: 'code' })
+  const election = await readElection(visit, voter, uuid).catch((error: unknown) => {
+    turn.trouble = error
+  })
+  if (visit.step !== step || turn.code === undefined) return
+  if (election === undefined) return visit.frame.redraw()
+  const standing = status.tracker === undefined ? undefined : 'voted'
+  turn.trouble = undefined
+  if (way.isMeeting) turn.passed.add(uuid)
+  visit.election = election
+  visit.memory = { ...emptyMemory(), typed: turn.code, isAdmitted: true, standing }
+  askCustody(visit)
+  visit.go(standing === undefined ? { name: 'question', place: 0 } : { name: 'standing' })
+}
+
+/** Leaves a ballot paper for the overview. After the last paper, also forgets the voting code. */
+export function leave(way: Way, turn: Turn): void {
+  way.visit.memory = emptyMemory()
+  if (!way.isMeeting && nextPaper(turn) === undefined) forgetCode(way, turn)
+  way.visit.replace({ name: 'done' })
+}
+
+export function forgetCode(way: Way, turn: Turn): void {
+  if (way.visit.memory.typed === turn.code) way.visit.memory = emptyMemory()
+  turn.code = undefined
+  turn.ending.abort()
+}
+
+/** Redraws the overview if the voter is looking at it. */
+export function refresh(way: Way, turn: Turn): void {
+  if (way.turn === turn && way.visit.step.name === 'done') way.visit.frame.redraw()
+}

@@ -1,0 +1,40 @@
+/** Draws the verdict of a motion in a few lines. The observers' page has the whole result. */
+import { createFormat } from '../../../../client/format/index.ts'
+import { recordBehind, recordFigures } from '../../../../client/index.ts'
+import type { Voter } from '../../../../client/pages.ts'
+import { decide, ENGLISH_VERDICTS, type QuestionView, resultView } from '../../../../client/verdict/index.ts'
+import { loadVerdictTexts } from '../../../locales/verdict-texts.ts'
+import { type Child, element, foreign, isolated } from '../../parts/element.ts'
+import { paragraph } from '../screens/parts.ts'
+import type { Visit } from '../visit.ts'
+import type { VerdictOf } from './state.ts'
+
+/** Loads the texts of verdicts in the page's language. */
+export async function loadVerdicts(visit: Visit, voter: Pick<Voter, 'result'>): Promise<VerdictOf> {
+  const texts = await visit.addTexts(ENGLISH_VERDICTS, loadVerdictTexts)
+  return async (election) => {
+    // Throws unless the certified result follows from the partial decryptions.
+    await voter.result(election.uuid)
+    const decision = decide(recordFigures(recordBehind(election)!))
+    return () => {
+      const view = resultView(decision, {
+        ...texts(),
+        format: createFormat(visit.language()),
+        name: isolated,
+      })
+      const lines = view.questions.flatMap((question) => linesOf(question, election.name))
+      const turnout = element('p', { class: 'quiet' }, view.turnout.join(' '))
+      return [element('div', { class: 'panel verdict' }, ...lines, turnout)]
+    }
+  }
+}
+
+function linesOf({ question, headline, reasons, table }: QuestionView, name: string): readonly Child[] {
+  const rows = table?.rows.map((row) => element('li', {}, foreign(row.name), ': ', row.cells[0]))
+  return [
+    question !== name && paragraph(foreign(question)),
+    headline.length > 0 && element('p', { class: 'lead' }, element('strong', {}, headline.join(' '))),
+    reasons.length > 0 && paragraph(reasons.join(' ')),
+    rows && element('ul', {}, ...rows),
+  ]
+}

@@ -1,0 +1,147 @@
+/** Converts certified elections to the plain form that the public API of `psephos/client` returns. */
+import { type Counts, isLists } from '../../core/election/index.ts'
+import { exchangeIn } from '../../core/election/internal.ts'
+import { splitDescription } from '../../core/election/rules/index.ts'
+import {
+  agreedTotals,
+  cancellationOf,
+  closingOf,
+  companionOf,
+  type ElectionRecord,
+  type ElectionSummary,
+  eligibleOf,
+  madeChanges,
+  membershipOf,
+  openingOf,
+  type PaperTotals,
+  pollIdIn,
+  resultOf,
+  seriesIdIn,
+} from '../../core/ledger/index.ts'
+import type { ChangedPlans, Election, ListedElection, PaperCount, Votes, WithdrawnAnswer } from '../api.ts'
+import { type Reader, readElection } from '../reads.ts'
+import type { CertifiedElection } from '../types.ts'
+import { shownQuestion } from './shown.ts'
+
+const records = new WeakMap<Election, ElectionRecord>()
+
+/** Returns the record from which the client made an election. The voters' page needs it for verdicts. */
+export function recordBehind(election: Election): ElectionRecord | undefined {
+  return records.get(election)
+}
+
+export function votesOf(counts: Counts): Votes {
+  return counts.map((row) => row.map(Number))
+}
+
+/** Returns the decrypted rankings or grades of each ballot, for each question. */
+function numbersIn(record: ElectionRecord): readonly Votes[] {
+  return (resultOf(record) ?? []).map((row) => row.filter((one) => typeof one !== 'bigint'))
+}
+
+export function paperOf({ ballots, counts }: PaperTotals): PaperCount {
+  return { ballots, votes: votesOf(counts) }
+}
+
+function pollOf(uuid: string): Pick<Election, 'poll'> {
+  const poll = pollIdIn(uuid)
+  return poll === undefined ? {} : { poll }
+}
+
+export function shownElection({ record, height, time }: CertifiedElection): Election {
+  const { draft, phase, reason, voted, ballots, result } = record
+  const { uuid, name, description, questions } = draft
+  const paper = agreedTotals(record)
+  const exchange = exchangeIn(questions)
+  const member = membershipOf(record)
+  const election: Election = {
+    uuid,
+    name,
+    description: splitDescription(description).text,
+    ...companionOf(record),
+    phase,
+    ...(reason !== undefined && { reason }),
+    questions: questions.map(shownQuestion),
+    opensAt: openingOf(record),
+    closesAt: closingOf(record),
+    ...changedPlans(record),
+    voters: eligibleOf(record)?.voters ?? 0,
+    voted,
+    ballots,
+    struckOff: record.paper?.struck ?? 0,
+    ...(result && { result: votesOf(result) }),
+    ...(record.mixing && result && { numbers: numbersIn(record) }),
+    ...(paper && { paper: paperOf(paper) }),
+    ...(exchange && { exchangeFor: exchange.election }),
+    ...pollOf(uuid),
+    ...(member && { seriesId: member.id }),
+    height,
+    time,
+  }
+  records.set(election, record)
+  return election
+}
+
+function changedPlans(record: ElectionRecord): ChangedPlans {
+  const { awaitsOpening, heldUntil, successor } = record.course ?? {}
+  const cancellation = cancellationOf(record)
+  const move = madeChanges(record).findLast(({ request: { change } }) =>
+    ['move', 'close'].includes(change.kind),
+  )
+  const from = record.draft.closesAt
+  const withdrawn = withdrawnAnswers(record)
+  return {
+    ...(awaitsOpening && { awaitsOpening }),
+    ...(heldUntil !== undefined && record.phase === 'open' && { heldUntil }),
+    ...(cancellation && { cancelled: { time: cancellation.time, reason: cancellation.request.reason } }),
+    ...(successor !== undefined && { successor }),
+    ...(move && closingOf(record) !== from && { moved: { from, reason: move.request.reason } }),
+    ...(withdrawn.length > 0 && { withdrawn }),
+  }
+}
+
+function withdrawnAnswers(record: ElectionRecord): readonly WithdrawnAnswer[] {
+  return madeChanges(record).flatMap(({ request: { change, reason } }) => {
+    if (change.kind !== 'withdraw') return []
+    const { question, answer, candidate } = change
+    const asked = record.draft.questions[question]!
+    if (!isLists(asked)) return { question, answer, reason }
+    const list = asked.answers.slice(0, answer).flat().length
+    return { question, answer: candidate === undefined ? list : list + 1 + candidate, reason }
+  })
+}
+
+/** Reads why the election that this one replaces has ended. Empty unless the registrars accepted this copy. */
+export async function correctionOf(
+  reader: Reader,
+  copy: ElectionRecord,
+): Promise<Pick<Election, 'correction'>> {
+  const { corrects } = companionOf(copy)
+  if (corrects === undefined || copy.roll === undefined) return {}
+  const { record } = await readElection(reader, corrects)
+  return { correction: { reason: cancellationOf(record)?.request.reason ?? record.reason ?? '' } }
+}
+
+/** Converts the list of elections. `exchanges` has the election of each exchange. */
+export function listedElections(
+  summaries: readonly ElectionSummary[],
+  exchanges: ReadonlyMap<string, string>,
+): readonly ListedElection[] {
+  // A corrected copy comes after its original, and belongs to the same series.
+  const inherited = new Map<string, string | undefined>()
+  return summaries.map(({ uuid, name, phase, roll, course: { cancelledAt, successor } = {} }) => {
+    const exchangeFor = exchanges.get(uuid)
+    const seriesId = seriesIdIn(uuid) ?? inherited.get(uuid)
+    if (successor !== undefined) inherited.set(successor, seriesId)
+    return {
+      uuid,
+      name,
+      phase,
+      ...pollOf(uuid),
+      ...(exchangeFor !== undefined && { exchangeFor }),
+      ...(seriesId !== undefined && { seriesId }),
+      ...(roll && cancelledAt !== undefined && { cancelledAt }),
+      ...(successor !== undefined && { successor }),
+    }
+  })
+}

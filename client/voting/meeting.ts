@@ -1,0 +1,91 @@
+/**
+ * Follows a meeting from a voter's telephone. Hundreds of telephones do this at once. So each asks one peer
+ * at a time for a small summary, which is the same for all voters and which web servers cache. It reads a
+ * motion and the voter's status only after the summary has changed.
+ */
+import { decodeSummaryProof, type ElectionSummary, verifySummary } from '../../core/ledger/index.ts'
+import { encodeUuid, type PeerName } from '../../network/index.ts'
+import type { Election, Following, OwnPaper, Phase } from '../api.ts'
+import { PsephosError } from '../error.ts'
+import { MEETING_PAUSE_MS, MEETING_ROUNDS_PER_SURVEY, READ_PEERS } from '../limits.ts'
+import { askCertified, credible, provedQuestion, type Reader } from '../reads.ts'
+import { meetingSoFar, membersOf, motionsAmong, paperOf, unlessMissing } from './papers.ts'
+import { credentialOf } from './prepare.ts'
+
+/** Reports the motions until the meeting has ended or the signal aborts. */
+export async function followMeeting(reader: Reader, following: Following): Promise<void> {
+  const { series, credential, signal, onChange, onTrouble } = following
+  credentialOf(series, credential)
+  const { uuids, isMeeting } = await membersOf(reader, series)
+  if (!isMeeting) throw new PsephosError('unknown-election', `series ${series} is not a meeting`)
+  const members = await meetingSoFar(reader, uuids, credential)
+  const glance = createGlance(reader)
+  let hasNews = true
+  const update = async (number: number, peers: number): Promise<void> => {
+    const [uuid, before] = [uuids[number], members[number]?.election]
+    if (uuid === undefined || !differs(await glance(uuid, peers), before)) return
+    const member = await paperOf(reader, uuid, credential).catch(unlessMissing)
+    if (member === undefined || member.election.height <= (before?.height ?? 0)) return
+    members[number] = member
+    hasNews = true
+    // A telephone that has slept can be several motions behind.
+    if (isOver(member)) await update(members.length, peers)
+  }
+  for (let round = 0; !signal.aborted; round++) {
+    try {
+      const isSurvey = round % MEETING_ROUNDS_PER_SURVEY === 0
+      const [urgent, others] = awaited(members)
+      for (const number of urgent) await update(number, isSurvey ? READ_PEERS : 1)
+      const other = others[(round / MEETING_ROUNDS_PER_SURVEY) % others.length]
+      if (isSurvey && other !== undefined) await update(other, 1)
+      if (hasNews && !signal.aborted) onChange(motionsAmong(members))
+      hasNews = false
+      if (members.length > 0 && members.every(isOver)) return
+    } catch (error) {
+      if (!(error instanceof PsephosError) || !['no-peer', 'untrusted-answer'].includes(error.code))
+        throw error
+      hasNews = true
+      if (!signal.aborted) onTrouble?.(error)
+    }
+    await reader.sleep(MEETING_PAUSE_MS)
+  }
+}
+
+function isOver({ election: { phase } }: OwnPaper): boolean {
+  return phase === 'tallied' || phase === 'abandoned'
+}
+
+/** Returns the numbers of the members that will probably change next, and of all others that can change. */
+function awaited(members: readonly OwnPaper[]): readonly [readonly number[], readonly number[]] {
+  const live = [...members.keys()].filter((number) => !isOver(members[number]!))
+  const motionsIn = (...phases: readonly Phase[]): readonly number[] =>
+    phases.flatMap((phase) =>
+      live.filter((number) => number > 0 && members[number]!.election.phase === phase),
+    )
+  const [next = members.length] = motionsIn('open', 'frozen', 'draft')
+  const urgent = [next, ...motionsIn('sorting', 'decrypting').slice(-1)]
+  return [urgent, [...live, members.length].filter((number) => !urgent.includes(number))]
+}
+
+function differs(summary: ElectionSummary | undefined, known: Election | undefined): boolean {
+  if (summary === undefined) return false
+  return summary.phase !== known?.phase || summary.course?.heldUntil !== known.heldUntil
+}
+
+/** Returns a function that reads an election's summary from some peers. It asks the peers in turn. */
+function createGlance(reader: Reader): (uuid: string, peers: number) => Promise<ElectionSummary | undefined> {
+  const askedLast = new Set<PeerName>()
+  const onAsk = (peer: PeerName): void => {
+    if (askedLast.has(peer)) askedLast.clear()
+    askedLast.add(peer)
+  }
+  return async (uuid, peers) => {
+    const question = provedQuestion(reader, 'summary', encodeUuid(uuid), {
+      decode: decodeSummaryProof,
+      verify: ({ header }, proof) => verifySummary(header.stateRoot, uuid, proof),
+      matters: () => false,
+    })
+    const found = credible(reader, await askCertified(reader, { ...question, askedLast, onAsk }, peers))
+    return found.sort((a, b) => b.head.header.height - a.head.header.height)[0]?.value
+  }
+}

@@ -1,0 +1,95 @@
+/**
+ * Finds a voter's elections in a series. The client asks each roll for the voter's public credential, so the
+ * peers that it asks can tell that these credentials belong to one voter.
+ */
+import { isSeriesId, membershipOf, memberUuid, memberUuids } from '../../core/ledger/index.ts'
+import type { OwnPaper, OwnPapers, SeriesLetter } from '../api.ts'
+import { PsephosError } from '../error.ts'
+import { readStatus, readVoter } from '../questions/ballots.ts'
+import { correctionOf, shownElection } from '../questions/shown-election.ts'
+import { type Reader, readElection } from '../reads.ts'
+import { credentialOf } from './prepare.ts'
+
+/** Reads the ballot papers of a voting code, or the motions of its meeting. */
+export async function findPapers(reader: Reader, { series, credential }: SeriesLetter): Promise<OwnPapers> {
+  const { uuids, isMeeting } = await membersOf(reader, series)
+  if (isMeeting) {
+    const members = await meetingSoFar(reader, uuids, credential)
+    const whyInvalid = members[0]?.status.whyInvalid
+    return { papers: motionsAmong(members), unready: 0, ...(whyInvalid && { whyInvalid }) }
+  }
+  const found = await Promise.all(uuids.map((uuid) => findPaper(reader, uuid, credential)))
+  const listed = found.filter((one) => typeof one !== 'string')
+  // All spares are on every roll, but the registrars give one out only for the papers of its voter.
+  const papers = listed.filter(({ status }) => status.whyInvalid !== 'spare')
+  const isInvalid = papers.every(({ status }) => status.whyInvalid !== undefined)
+  const whyInvalid = isInvalid ? (papers[0] ?? listed[0])?.status.whyInvalid : undefined
+  return {
+    papers,
+    unready: found.filter((one) => one === 'unready').length,
+    ...(whyInvalid && { whyInvalid }),
+  }
+}
+
+/** Reads the uuids that the members of a series can have. */
+export async function membersOf(
+  reader: Reader,
+  id: string,
+): Promise<{ readonly uuids: readonly string[]; readonly isMeeting: boolean }> {
+  const member = isSeriesId(id) && membershipOf((await readElection(reader, memberUuid(id, 0))).record)
+  if (!member) throw new PsephosError('unknown-election', `"${id.slice(0, 64)}" is not the id of a series`)
+  return { uuids: memberUuids(id, member.series), isMeeting: member.series.kind === 'meeting' }
+}
+
+async function findPaper(
+  reader: Reader,
+  uuid: string,
+  code: string,
+): Promise<OwnPaper | 'unready' | 'other'> {
+  const entry = await readVoter(reader, uuid, credentialOf(uuid, code).credential).catch(unlessMissing)
+  if (entry === undefined) return 'unready'
+  // Most papers are those of other wards. Do not load them.
+  if (!entry.isOnRoll && entry.phase !== 'draft' && entry.phase !== 'abandoned') return 'other'
+  let paper = await paperOf(reader, uuid, code)
+  let wasListed = false
+  while (paper.election.successor !== undefined) {
+    wasListed ||= paper.status.isOnRoll
+    paper = await paperOf(reader, paper.election.successor, code)
+  }
+  const { election, status } = paper
+  if (wasListed || status.isOnRoll || status.whyInvalid !== undefined) return paper
+  return election.phase === 'draft' && election.voters === 0 ? 'unready' : 'other'
+}
+
+/** Reads an election, and the status of a voting code in it. */
+export async function paperOf(reader: Reader, uuid: string, code: string): Promise<OwnPaper> {
+  const { credential } = credentialOf(uuid, code)
+  const read = await readElection(reader, uuid)
+  const election = Object.assign(shownElection(read), await correctionOf(reader, read.record))
+  return { election, status: await readStatus(reader, uuid, credential, read) }
+}
+
+/** Reads a meeting's roster and its motions, up to the first number that is not drafted yet. */
+export async function meetingSoFar(
+  reader: Reader,
+  uuids: readonly string[],
+  code: string,
+): Promise<OwnPaper[]> {
+  const members: OwnPaper[] = []
+  for (const uuid of uuids) {
+    const member = await paperOf(reader, uuid, code).catch(unlessMissing)
+    if (member === undefined) break
+    members.push(member)
+  }
+  return members
+}
+
+/** Leaves out the roster, and motions whose wording the registrars have not confirmed by signing the roll. */
+export function motionsAmong(members: readonly OwnPaper[]): readonly OwnPaper[] {
+  return members.slice(1).filter(({ election }) => election.voters > 0)
+}
+
+/** Returns undefined for the error that an election does not exist, and throws any other. */
+export function unlessMissing(error: unknown): undefined {
+  if (!(error instanceof PsephosError) || error.code !== 'unknown-election') throw error
+}

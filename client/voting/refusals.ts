@@ -1,0 +1,75 @@
+/** Says why certified state refuses a voter's ballot, before the ballot is made and after it was sent. */
+import { isoTime } from '../../core/base/index.ts'
+import { tracker } from '../../core/election/index.ts'
+import {
+  type CountingProof,
+  cancellationOf,
+  closingOf,
+  countingIn,
+  type ElectionRecord,
+  openingOf,
+  provisionsOf,
+} from '../../core/ledger/index.ts'
+import { PsephosError } from '../error.ts'
+import { invalidText, whyInvalidOf } from '../questions/status.ts'
+import type { Reader } from '../reads.ts'
+import type { CertifiedElection } from '../types.ts'
+
+/** Returns why an election takes no ballots now; undefined if it takes them. */
+export function notOpenText(record: ElectionRecord): string | undefined {
+  const { draft, phase, course } = record
+  const election = `election ${draft.uuid}`
+  if (phase === 'abandoned') return `${election} ${endText(record)}`
+  if (course?.awaitsOpening) return `${election} opens when the registrars open it`
+  if (phase === 'draft' || phase === 'frozen') return `${election} opens at ${isoTime(openingOf(record))}`
+  const closed = `${election} closed at ${isoTime(closingOf(record))}`
+  if (phase !== 'open') return closed
+  if (course?.heldUntil === undefined) return undefined
+  return (
+    `${closed}, and its count is on hold until ${isoTime(course.heldUntil)}. ` +
+    'If the registrars reopen it, a ballot that was sent too late can still arrive'
+  )
+}
+
+function endText(record: ElectionRecord): string {
+  const { reason = 'no reason is given', course } = record
+  const cancellation = cancellationOf(record)?.request
+  const end = cancellation ? `was cancelled: "${cancellation.reason}"` : `was abandoned: ${reason}`
+  if (course?.successor === undefined) return end
+  return (
+    `${end}. No ballot of it counts. Vote in its corrected copy, ${course.successor}. ` +
+    'If your code is not valid there, wait for a new letter or ask the registrars'
+  )
+}
+
+/** Returns why a credential cannot cast a new ballot. `counting` is its proof at `height`. */
+export async function voterRefusal(
+  reader: Reader,
+  read: CertifiedElection,
+  counting: CountingProof,
+  height: number,
+): Promise<PsephosError | undefined> {
+  const { isStruckOff, ballotId } = countingIn(counting)
+  const { place, entry } = counting
+  const proved = {
+    election: read.record.draft.uuid,
+    credential: entry.credential,
+    place,
+    isStruckOff,
+    height,
+  }
+  const why = await whyInvalidOf(reader, proved, read)
+  if (why !== undefined) return new PsephosError('code-invalid', invalidText(why))
+  if (isStruckOff)
+    return new PsephosError(
+      'struck-off',
+      'the registrars recorded that you voted on paper, so no electronic ballot of this credential counts. ' +
+        'If that is a mistake, tell the registrars, then vote on paper',
+    )
+  if (ballotId === undefined || !provisionsOf(read.record).oneBallot) return undefined
+  return new PsephosError(
+    'already-voted',
+    `ballot ${tracker(ballotId)} counts for this credential, and this election allows one ballot only. ` +
+      'If you did not cast it, tell the registrars at once',
+  )
+}

@@ -131,6 +131,7 @@ export const READERS: Readonly<Record<string, string>> = {
   'apps/cli/credentials/enrolment-file.ts readEnrolmentFile': 'parseEnrolmentFile',
   'apps/cli/credentials/redirect-server.ts openRedirectServer': 'nothing: it opens a server',
   'apps/cli/browser.ts openBrowser': 'nothing: it starts a browser',
+  'core/ledger/changes/allowed.ts openRequests': 'nothing: it filters a record',
   'apps/enrolment/serving/ballot-submitter.ts readCastStates': 'nothing: what the server itself has stored',
   'apps/enrolment/evidence/lone-ballots.ts readLoneBallots':
     'fromJson, and the form of a ticket in readEntry',

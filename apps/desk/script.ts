@@ -171,3 +171,11 @@ async function follow({ id, dataset }: HTMLElement): Promise<void> {
   }
 }
 for (const part of document.querySelectorAll<HTMLElement>('[data-follows]')) void follow(part)
+
+/** How long a button with `data-pauses` is disabled after the page has loaded. */
+const PAUSE_MS = 2000
+
+for (const button of document.querySelectorAll<HTMLButtonElement>('[data-pauses]')) {
+  button.disabled = true
+  setTimeout(() => button.removeAttribute('disabled'), PAUSE_MS)
+}

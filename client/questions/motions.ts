@@ -1,5 +1,6 @@
 /** Follows a meeting from motion to motion, with few enough questions to repeat them every second. */
 import { ok, type Result } from '../../core/base/index.ts'
+import { loadArithmetic } from '../../core/crypto/index.ts'
 import {
   CLOSING_NOTICE_MS,
   closingOf,
@@ -8,6 +9,7 @@ import {
   membershipOf,
   memberUuid,
   memberUuids,
+  recount,
 } from '../../core/ledger/index.ts'
 import type { Client } from '../client.ts'
 import type { ClientError } from '../error.ts'
@@ -42,7 +44,7 @@ export type MotionStage =
 
 /** Reads a meeting. Motions that had ended in `before` are not read again. */
 export async function followMeeting(
-  client: Pick<Client, 'election' | 'result'>,
+  client: Pick<Client, 'election'>,
   id: string,
   before?: Proceedings,
 ): Promise<Result<Proceedings, ClientError>> {
@@ -59,13 +61,21 @@ export async function followMeeting(
     if (!read.ok && read.error.code === 'unknown-election') break
     if (!read.ok) return read
     if (known !== undefined && read.value.height < known.height) continue
-    // This recomputes the result from the trustees' decryptions.
-    const result = read.value.record.phase === 'tallied' ? await client.result(uuid) : undefined
-    if (result?.ok === false) return result
+    const wrong = read.value.record.phase === 'tallied' ? await faultOfResult(read.value) : undefined
+    if (wrong !== undefined) return { ok: false, error: wrong }
     motions[i] = { ...read.value, number: i + 1, stage: stageOf(read.value) }
   }
   const isOlder = before !== undefined && roster.value.height < before.roster.height
   return ok({ id, roster: isOlder ? before.roster : roster.value, uuids, motions })
+}
+
+/** Recomputes the result from the trustees' decryptions. */
+async function faultOfResult({ record, ceremony }: CertifiedElection): Promise<ClientError | undefined> {
+  await loadArithmetic()
+  const counts = recount(record, ceremony)
+  return counts.ok
+    ? undefined
+    : { code: 'result-wrong', detail: `${record.draft.uuid}: ${counts.error.detail}` }
 }
 
 function stageOf({ record, time }: CertifiedElection): MotionStage {

@@ -23,6 +23,8 @@ const NAME = 'General meeting of the rowing club'
 /** Ballots of each motion that the official tool also verifies one by one. */
 const SINGLE_BALLOTS = 5
 
+const LOOKS = { polling: 50 }
+
 export interface Size {
   /** A part of the members and motions. */
   readonly scale: number
@@ -180,7 +182,8 @@ async function word(scene: Scene, { question, candidates }: Item): Promise<void>
 }
 
 async function agree(second: Clerk, request: string, button: string): Promise<void> {
-  await second.sees(request)
+  // Locators wait longer and longer between two looks, which would add to the measured time.
+  await second.page.waitForFunction((text) => document.body?.textContent?.includes(text), request, LOOKS)
   await second.click(button)
 }
 
@@ -221,7 +224,7 @@ async function count(scene: Scene, uuid: string, { verdict }: Item): Promise<num
     network.client.waitFor(uuid, ({ phase }) => phase === 'tallied', PAGE_MS),
     chair.click('Close the vote'),
     agree(second, 'For closing', 'Close the vote'),
-    hall.waitForFunction(() => document.querySelector('.headline') !== null),
+    hall.waitForFunction(() => document.querySelector('.headline') !== null, undefined, LOOKS),
   ])
   const took = Date.now() - begun
   const { record, time } = unwrap(tallied)

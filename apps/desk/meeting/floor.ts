@@ -40,16 +40,21 @@ import {
 import { button, electionForm, hidden } from '../frame/fields.ts'
 import type { Visit } from '../page.ts'
 
+/** Marks a button that works only after a moment, so that the chair cannot swap a motion under a click. */
+const PAUSES = { 'data-pauses': true }
+
 /** Draws the wording as the network has it, or the verdict. */
 export async function motionHtml(texts: Texts, { record, stage }: Motion): Promise<Content> {
   if (stage === 'decided') return resultHtml(texts, recordFigures(record))
   const { text } = readDescription(record.draft.description)
   const reason = cancellationOf(record)?.request.reason
+  const wording = sheet([
+    text !== '' && paragraph(foreign(text), { class: 'lines' }),
+    questionsHtml(await draftWords(texts), record.draft.questions, companionOf(record).rules),
+  ])
+  // After the signing, the wording is folded, so that turnout and buttons fit on a laptop's screen.
   return [
-    sheet([
-      text !== '' && paragraph(foreign(text), { class: 'lines' }),
-      questionsHtml(await draftWords(texts), record.draft.questions, companionOf(record).rules),
-    ]),
+    stage === 'unsigned' ? wording : details(foreign(record.draft.questions[0]!.question), wording),
     reason !== undefined && paragraph(foreign(reason)),
   ]
 }
@@ -142,6 +147,12 @@ function nextStep(floor: Floor): Content {
   const isLast = (standing?.signers.length ?? 0) + 1 >= record.draft.registrarThreshold
   return [
     paragraph(t.checked({ count: roll.entries.length })),
-    formOf(floor, actions(button(t.sign, 'sign'), isLast && button(t.signAndOpen, 'open', 'secondary'))),
+    formOf(
+      floor,
+      actions(
+        button(t.sign, 'sign', undefined, PAUSES),
+        isLast && button(t.signAndOpen, 'open', 'secondary', PAUSES),
+      ),
+    ),
   ]
 }

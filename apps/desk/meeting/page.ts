@@ -58,7 +58,7 @@ async function screenOf(visit: Visit, meeting: Proceedings, mistakes: Mistakes =
     workReport(visit, place),
     isOver && panel(t.over),
     motion && [
-      heading(withDetail(t.motion({ number: motion.number }), t.stages[motion.stage])),
+      heading(`${t.motion({ number: motion.number })} · ${t.stages[motion.stage]}`),
       await motionHtml(texts, motion),
     ],
   ]

@@ -21,7 +21,7 @@ import { drawnLater } from '../verdict/place.ts'
 import type { Words } from '../words.ts'
 
 /** How long the screen waits before it asks the network again. */
-const FOLLOW_MS = 500
+const FOLLOW_MS = 300
 
 export interface Hall {
   readonly words: () => Words
@@ -47,6 +47,7 @@ export async function showHall({ words, frame, network, id, isShown }: Hall): Pr
     const now = [motion?.number, motion?.stage, voted, meeting.roster.record.phase, isStale()].join()
     if (now !== drawn && isShown()) frame.redraw()
     drawn = now
+    fitToWindow()
   }
   frame.show(draw)
   // The warning must also appear while a question to the network hangs.
@@ -57,6 +58,15 @@ export async function showHall({ words, frame, network, id, isShown }: Hall): Pr
     update()
   }
   clearInterval(watch)
+}
+
+/** Makes the type smaller until a long motion fits, because a projector's picture cannot be scrolled. */
+function fitToWindow(): void {
+  const hall = document.querySelector<HTMLElement>('.hall')
+  for (const scale of [1, 0.9, 0.8, 0.7, 0.6, 0.5]) {
+    hall?.style.setProperty('--scale', `${scale}`)
+    if (document.documentElement.scrollHeight <= innerHeight) return
+  }
 }
 
 function shownMotion({ motions }: Proceedings): Motion | undefined {

@@ -149,3 +149,6 @@ export const CLAIM_LENGTH_MAX = 512
  * attacker could send a body full of `[]`, each of which takes about 60 bytes of memory.
  */
 export const ENTRY_VALUES_MAX = 2048
+
+/** How long an enrolment server waits before it asks again whether its election is cancelled. */
+export const CANCELLATION_PAUSE_MS = 60_000

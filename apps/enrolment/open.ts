@@ -9,7 +9,7 @@ import { toHex, unicodeText } from '../../core/base/index.ts'
 import { readKeyFile } from '../../node/keys/keys.ts'
 import type { Logger } from '../../node/log.ts'
 import { openLevelDatabase } from '../../storage/index.ts'
-import { interrupted, OfficeError } from '../office/error.ts'
+import { interrupted, OfficeError, orFail } from '../office/error.ts'
 import { makePrivateDirectory, readBytesAs } from '../office/files.ts'
 import { readVoterList, type VoterList } from '../office/index.ts'
 import { VOTERS_BYTES_MAX } from '../office/limits.ts'
@@ -123,7 +123,14 @@ export async function openEnrolmentServer(
   const database = await openLevelDatabase(join(settings.data, 'entries'))
   const withNetwork: SubmitterOptions['withNetwork'] = (use) =>
     askNetwork(settings, files, prompter, ({ client }) => use(client))
+  const ask = async (): Promise<boolean> => {
+    const read = await askNetwork(settings, files, prompter, ({ client }) =>
+      client.election(settings.election),
+    )
+    return orFail(read).record.course?.cancelledAt !== undefined
+  }
   return startEnrolmentServer(options, {
+    cancellation: { ask },
     database,
     logger,
     casting: { withNetwork, directory: settings.data },
@@ -161,7 +168,8 @@ async function factsFor(
   const kept = await keptFacts(data, election)
   for (let isTold = false; ; isTold = true) {
     const facts = await ask().catch((error: unknown) => {
-      if (kept === undefined) throw error
+      const isCancelled = error instanceof OfficeError && error.code === 'election-cancelled'
+      if (kept === undefined || isCancelled) throw error
       logger.warn('no node of the network answers; the desk opens with what it knew before')
       return kept
     })

@@ -14,6 +14,7 @@ import { LogInStates } from './log-in/log-in-state.ts'
 import { Provider } from './log-in/provider.ts'
 import { type RunningServer, startServer } from './server.ts'
 import { BallotSubmitter, type SubmitterOptions } from './serving/ballot-submitter.ts'
+import { type CancellationOptions, untilCancelled } from './serving/cancellation.ts'
 import { DayCount } from './serving/day-count.ts'
 import { EnrolmentServer, type EnrolmentSigner } from './serving/enrolment-server.ts'
 import { Messenger } from './serving/messenger.ts'
@@ -48,6 +49,8 @@ export interface EnrolmentDependencies {
    * other enrolment servers.
    */
   readonly casting?: Omit<SubmitterOptions, 'exchanges'>
+  /** How the server learns that its election is cancelled. */
+  readonly cancellation?: CancellationOptions
   /** The database for the entries. The enrolment server closes it when it stops. */
   readonly database: Database
   readonly logger: Logger
@@ -69,7 +72,7 @@ export interface RunningEnrolmentServer {
 /** Starts an enrolment server, even if the identity provider or the mail server is unreachable. */
 export async function startEnrolmentServer(
   options: EnrolmentOptions,
-  { database, logger, casting, now = Date.now }: EnrolmentDependencies,
+  { database, logger, casting, cancellation, now = Date.now }: EnrolmentDependencies,
 ): Promise<RunningEnrolmentServer> {
   const { settings, key } = options
   const { address, provider: idp } = settings
@@ -147,6 +150,10 @@ export async function startEnrolmentServer(
   const exchanges = [...exchangesOf(terms).keys()]
   if (casting !== undefined && exchanges.length > 0)
     submitter = new BallotSubmitter({ ...casting, exchanges }, book, logger)
+  const watching = new AbortController()
+  const watch =
+    cancellation &&
+    untilCancelled(cancellation, watching.signal, logger).then((is) => is && enrolment.cancel())
   logger.info('the enrolment desk is open', { enrolled: book.enrolled, eligible: people.all.length })
   return {
     address,
@@ -155,8 +162,9 @@ export async function startEnrolmentServer(
     book,
     eligible: people.all.length,
     stop: async () => {
+      watching.abort()
       await server.stop()
-      await stopAll()
+      await Promise.all([stopAll(), watch])
       logger.info('the enrolment desk is closed')
     },
   }

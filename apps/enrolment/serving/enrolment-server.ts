@@ -82,6 +82,7 @@ const REFUSED: Readonly<Record<Exclude<Entered, 'new' | 'same'>, RefusedEntry>> 
 
 export class EnrolmentServer {
   readonly #parts: EnrolmentParts
+  #isCancelled = false
   /**
    * The log-ins that have already been counted against a person's rate limit. Each log-in is counted only
    * once, because other enrolment servers see every log-in and could replay one to use up the limit.
@@ -228,7 +229,13 @@ export class EnrolmentServer {
     return new URL('logged-in', this.#parts.notice.desks[0]).href
   }
 
+  /** Refuses all further log-ins and entries, because the election is cancelled. */
+  cancel(): void {
+    this.#isCancelled = true
+  }
+
   #requireOpen(lateMs: number): void {
+    if (this.#isCancelled) throw new RefusedEntry('not-open', 'the election is cancelled')
     const { check, now } = this.#parts
     const { opensAt, closesAt } = check.terms
     if (now() < opensAt) throw new RefusedEntry('not-open', 'enrolment has not begun')

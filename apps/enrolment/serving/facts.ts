@@ -7,6 +7,7 @@ import { join } from 'node:path'
 import * as z from 'zod'
 import type { Client } from '../../../client/index.ts'
 import { fromJson, toHex } from '../../../core/base/index.ts'
+import { cancellationOf, membershipOf, provisionsOf } from '../../../core/ledger/index.ts'
 import { OfficeError, orFail } from '../../office/error.ts'
 import { readInput, replaceFile } from '../../office/files.ts'
 import { nameOf } from '../../office/names.ts'
@@ -41,10 +42,19 @@ export async function readFacts(
 ): Promise<ElectionFacts | undefined> {
   const election = orFail(await client.election(uuid))
   const { draft, phase, reason } = election.record
+  const cancelled = cancellationOf(election.record)
+  if (cancelled !== undefined)
+    throw new OfficeError('election-cancelled', `election ${uuid} was cancelled: ${cancelled.request.reason}`)
   if (phase === 'abandoned')
     throw new OfficeError(
       'election-abandoned',
       `election ${uuid} was abandoned: ${reason ?? 'no reason is given'}`,
+    )
+  if (provisionsOf(election.record).spares !== undefined || membershipOf(election.record) !== undefined)
+    throw new OfficeError(
+      'draft-invalid',
+      `election ${uuid} has spare codes or belongs to a series, so a registrar must make its codes. ` +
+        'For log-ins, draft a single election without "spares"',
     )
   const [genesis, found] = [orFail(await client.genesis()), orFail(await client.exchanges(election))]
   const exchanges = preparedExchanges(found)

@@ -1,6 +1,7 @@
 /** An enrolment desk with a real identity provider, as voters' devices use it. */
 import assert from 'node:assert/strict'
 import { generateKeyPairSync } from 'node:crypto'
+import { EventEmitter, once } from 'node:events'
 import { SignJWT } from 'jose'
 import {
   type DeskNotice,
@@ -245,6 +246,27 @@ describe('an enrolment desk', () => {
     assert.equal(await at(time - 60_000), 'receipt')
     assert.equal(await at(time - 3_600_000), '403 not-open')
     assert.equal(await at(time + 3_600_000), '403 not-open')
+  })
+
+  it('enrols while the network is unreachable, but not once the election is cancelled', async () => {
+    const questions = new EventEmitter()
+    let isCancelled = false
+    const ask = async (): Promise<boolean> => {
+      questions.emit('asked')
+      return isCancelled || Promise.reject(new Error('no peer answers'))
+    }
+    await desk.stop()
+    desk = await anEnrolmentDesk({
+      provider,
+      voters: VOTERS,
+      dependencies: { cancellation: { ask, pauseMs: 1 } },
+    })
+    await once(questions, 'asked')
+    assert.equal(await enter(await entryOf('ada@athens.example')), 'receipt')
+    isCancelled = true
+    await once(questions, 'asked')
+    assert.equal(await enter(await entryOf('bo@athens.example')), '403 not-open')
+    assert.match(desk.log.join(), /the election is cancelled/)
   })
 
   it('limits the entries of a person, not those of an address', async () => {

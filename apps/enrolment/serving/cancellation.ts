@@ -1,0 +1,24 @@
+/** Notices while an enrolment server runs that its election has been cancelled. */
+import { setTimeout as wait } from 'node:timers/promises'
+import type { Logger } from '../../../node/log.ts'
+import { CANCELLATION_PAUSE_MS } from '../limits.ts'
+
+export interface CancellationOptions {
+  /** Asks the network whether the election is cancelled. If it fails, voters can still enrol. */
+  readonly ask: () => Promise<boolean>
+  readonly pauseMs?: number
+}
+
+/** Asks at intervals until the election is cancelled, and then returns true. Returns false after `signal`. */
+export async function untilCancelled(
+  { ask, pauseMs = CANCELLATION_PAUSE_MS }: CancellationOptions,
+  signal: AbortSignal,
+  logger: Logger,
+): Promise<boolean> {
+  while (await wait(pauseMs, true, { signal }).catch(() => false)) {
+    if (!(await ask().catch(() => false))) continue
+    logger.error('the election is cancelled, so the desk enrols no more voters; stop it')
+    return true
+  }
+  return false
+}

@@ -2,15 +2,7 @@
 import { stringify } from 'yaml'
 import { withdrawnName } from '../../../client/changes/index.ts'
 import { type Client, readDescription } from '../../../client/index.ts'
-import { exchangeIn } from '../../../core/election/internal.ts'
-import {
-  type ElectionRecord,
-  hasFinalTally,
-  isSeriesId,
-  membershipOf,
-  pollIdIn,
-  withdrawalsOf,
-} from '../../../core/ledger/index.ts'
+import { type ElectionRecord, isSeriesId, pollIdIn, withdrawalsOf } from '../../../core/ledger/index.ts'
 import { electionsOf } from '../../office/changes/elections.ts'
 import {
   checkedReason,
@@ -18,7 +10,7 @@ import {
   requireWithdrawable,
   withdrawDrafts,
 } from '../../office/changes/requests.ts'
-import { copyOf, pollCopyOf } from '../../office/drafts/copy.ts'
+import { copyOf, pollCopyOf, whyUncorrectable } from '../../office/drafts/copy.ts'
 import { OfficeError, orFail, usageError } from '../../office/error.ts'
 import { requireFree, writeNewFile } from '../../office/files.ts'
 import { type NetworkOptions, withNetwork } from '../../office/network.ts'
@@ -80,6 +72,8 @@ export async function runCopy(
     const text = /\.json$/i.test(out) ? `${JSON.stringify(file, null, 2)}\n` : stringify(file, YAML_STYLE)
     await writeNewFile(out, text, 0o644)
     for (const warning of warningsOn(record, hasExchange)) context.warn(warning)
+    if (poll !== undefined)
+      context.warn('a poll needs another name, other questions or other times for a new id')
     context.say(
       `${out} is a copy of ${id}. Nothing is published yet.`,
       '1. Correct the file, and check its times. Keep its registrars and trustees.',
@@ -113,19 +107,8 @@ async function requireWhole(client: Client, uuid: string): Promise<void> {
 }
 
 function requireCorrectable(record: ElectionRecord): void {
-  const fault = obstacleTo(record)
+  const fault = whyUncorrectable(record)
   if (fault !== undefined) throw new OfficeError('not-correctable', `${electionName(record)} ${fault}`)
-}
-
-function obstacleTo(record: ElectionRecord): string | undefined {
-  if (exchangeIn(record.draft.questions) !== undefined) return 'is an exchange; copy its election'
-  if (membershipOf(record)?.series.kind === 'meeting')
-    return 'belongs to a meeting; word a new motion instead'
-  if (hasFinalTally(record)) return 'has reached its count; draft a new election instead'
-  const command = record.roll === undefined ? 'election withdraw' : 'change cancel'
-  if (record.phase !== 'abandoned') return `is not cancelled; first give psephos ${command}`
-  const successor = record.course?.successor
-  return successor && `is corrected already by election ${successor}`
 }
 
 function warningsOn(record: ElectionRecord, hasExchange: boolean): readonly string[] {

@@ -4,10 +4,10 @@
  */
 import { type CertifiedGenesis, type CertifiedPoll, custodyOf, recordFigures } from '../../../client/index.ts'
 import { decide, POLL_HEADING, pollRows, resultHeading, resultRows } from '../../../client/verdict/index.ts'
-import { isoTime } from '../../../core/base/index.ts'
 import { addCounts } from '../../../core/election/index.ts'
 import { checkedExchangesAmong, exchangeIn } from '../../../core/election/internal.ts'
 import { agreedTotals, type ElectionRecord, isSeriesId } from '../../../core/ledger/index.ts'
+import { changedFields, changedLines, courseFields, phaseText } from '../../office/changes/course.ts'
 import { OfficeError, orFail } from '../../office/error.ts'
 import { type NetworkOptions, withNetwork } from '../../office/network.ts'
 import { custodyText } from '../../office/records/custody.ts'
@@ -72,19 +72,6 @@ export async function runList(options: NetworkOptions, context: Context): Promis
   context.end({ ok: true, height, elections: views, polls, ...(omitted > 0 && { omitted }) })
 }
 
-function phaseText({ phase, course }: Pick<ElectionRecord, 'phase' | 'course'>): string {
-  if (course?.cancelledAt !== undefined) return 'cancelled'
-  return course?.heldUntil === undefined ? phase : 'on hold'
-}
-
-function courseFields({ cancelledAt, heldUntil, successor }: ElectionRecord['course'] = {}): object {
-  return {
-    ...(cancelledAt !== undefined && { cancelledAt: isoTime(cancelledAt) }),
-    ...(heldUntil !== undefined && { heldUntil: isoTime(heldUntil) }),
-    ...(successor !== undefined && { successor }),
-  }
-}
-
 export async function runShow(id: string, options: NetworkOptions, context: Context): Promise<void> {
   if (isSeriesId(id)) return runShowPapers(id, options, context)
   await withNetwork(options, context, async ({ client }) => {
@@ -132,7 +119,7 @@ export async function runResult(id: string, options: ResultOptions, context: Con
     const read = await client.result(id)
     if (!read.ok && read.error.code === 'not-tallied')
       throw new OfficeError('not-tallied', whyNoResult(orFail(await client.election(id))))
-    const { record, result, height } = orFail(read)
+    const { record, result, height, time } = orFail(read)
     const genesis = orFail(await client.genesis())
     const paper = agreedTotals(record)
     const beside = paperText(record)
@@ -146,6 +133,7 @@ export async function runResult(id: string, options: ResultOptions, context: Con
       resultText(decision),
       `\n${ballotsText(record)}`,
       ...(beside === undefined ? [] : [beside]),
+      ...changedLines(record, time),
       `Certified at height ${height}. ${proofsText(record)}`,
       'To recount the ballots: psephos verify, or psephos export and then psephos audit.',
       ...(saved === undefined ? [] : ['', saved]),
@@ -156,6 +144,7 @@ export async function runResult(id: string, options: ResultOptions, context: Con
       height,
       result: toIntegers(result),
       ...resultFields(decision),
+      ...changedFields(record),
       ballots: record.ballots,
       voted: record.voted,
       ...(record.paper && { paper: paperView(record, genesis) }),

@@ -1,18 +1,23 @@
 /** Writes a published election as a draft file again, so that its administrator can correct it. */
-import { readDescription } from '../../../client/index.ts'
+import { type Client, readDescription } from '../../../client/index.ts'
 import { isoTime, present, toHex } from '../../../core/base/index.ts'
 import { type AnyQuestion, anyQuestionsJson, isLists, isNumbers } from '../../../core/election/index.ts'
-import { statedMethod } from '../../../core/election/internal.ts'
+import { exchangeIn, statedMethod } from '../../../core/election/internal.ts'
 import type { Majority, QuestionRule, Quorum, Share } from '../../../core/election/rules/index.ts'
 import {
+  type AccompaniedDraft,
   closingOf,
   companionOf,
   type ElectionDraft,
   type ElectionRecord,
   type Genesis,
+  hasFinalTally,
+  membershipOf,
+  officersText,
   type Party,
   provisionsOf,
 } from '../../../core/ledger/index.ts'
+import { OfficeError, orFail } from '../error.ts'
 import { BASE_WORDS, COMPARISON_WORDS, QUORUM_WORDS } from './shares.ts'
 
 type Fields = Readonly<Record<string, unknown>>
@@ -34,6 +39,34 @@ export function pollCopyOf(
     name,
     electorates: electorates.map((one) => ({ name: one.name, ...officerFields(one.record.draft, genesis) })),
   }
+}
+
+/** Fails if the ledger would refuse a draft's `corrects`. So a dry run shows it, and no exchange is left over. */
+export async function requireCorrection(
+  client: Client,
+  draft: AccompaniedDraft,
+  administrator: Uint8Array,
+): Promise<void> {
+  const { corrects } = companionOf({ ...draft, draft })
+  if (corrects === undefined) return
+  const { record } = orFail(await client.election(corrects))
+  const isSame = officersText(administrator, draft) === officersText(record.administrator, record.draft)
+  const fault =
+    whyUncorrectable(record) ??
+    (isSame ? undefined : 'has another administrator, other registrars or other trustees; a copy keeps them')
+  if (fault !== undefined) throw new OfficeError('draft-invalid', `"corrects": election ${corrects} ${fault}`)
+}
+
+/** Says why no copy can correct an election, as the end of a sentence; undefined if one can. */
+export function whyUncorrectable(record: ElectionRecord): string | undefined {
+  if (exchangeIn(record.draft.questions) !== undefined) return 'is an exchange; copy its election'
+  if (membershipOf(record)?.series.kind === 'meeting')
+    return 'belongs to a meeting; word a new motion instead'
+  if (hasFinalTally(record)) return 'has reached its count; draft a new election instead'
+  const command = record.roll === undefined ? 'election withdraw' : 'change cancel'
+  if (record.phase !== 'abandoned') return `is not cancelled; first give psephos ${command}`
+  const successor = record.course?.successor
+  return successor && `is corrected already by election ${successor}`
 }
 
 function contentFields(record: ElectionRecord): Fields {

@@ -22,7 +22,7 @@ import {
   type ExchangeTimes,
   planExchanges,
 } from './exchange-plan.ts'
-import { idTaken, knownUuids, sendDrafts } from './send-drafts.ts'
+import { idTaken, knownUuids, requireUncancelled, sendDrafts } from './send-drafts.ts'
 
 /** An election and its exchanges, before they are drafted. */
 export interface ExchangedDraft {
@@ -130,6 +130,7 @@ export async function draftExchanged(
   if (known.has(election.uuid)) {
     const { record, height } = orFail(await connection.client.election(election.uuid))
     if (!equalBytes(record.administrator, signingKey.publicKey)) throw idTaken(record)
+    requireUncancelled(record)
     if (contentOf(record.draft) === contentOf(election)) return height
     throw new OfficeError(
       'election-exists',

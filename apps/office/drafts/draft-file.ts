@@ -114,7 +114,7 @@ export function readDraft(
     opensAt: opensAt.value,
     closesAt: closesAt.value,
   }
-  const written = writtenProvisions(file, draft, now)
+  const written = writtenProvisions(file, draft, now, added?.opensByHand === true)
   if (!written.ok) return written
   const all = { ...written.value, ...added }
   const provisions = Object.keys(all).length === 0 ? undefined : all

@@ -14,7 +14,7 @@ import { contentOf, exchangePreview, exchangeWarnings, sizesPreview } from './ex
 import type { ExchangeFields } from './exchange-field.ts'
 import type { ExchangeSurroundings } from './exchange-plan.ts'
 import { identifiedDrafts, type PollDraft } from './poll-file.ts'
-import { idTaken, knownUuids, sendDrafts } from './send-drafts.ts'
+import { idTaken, knownUuids, requireUncancelled, sendDrafts } from './send-drafts.ts'
 
 /** A poll before it is drafted. */
 export interface PlannedPoll extends IdentifiedPoll {
@@ -145,6 +145,7 @@ async function requireSame(
 ): Promise<void> {
   const { record } = orFail(await client.election(draft.uuid))
   if (!equalBytes(record.administrator, signingKey.publicKey)) throw idTaken(record)
+  requireUncancelled(record)
   if (contentOf(record.draft) === contentOf(draft)) return
   throw new OfficeError(
     'election-exists',

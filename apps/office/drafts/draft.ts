@@ -24,6 +24,7 @@ import { warnOfWeights } from '../voters/roll.ts'
 import type { VoterOptions } from '../voters/voter-list.ts'
 import { votersIn } from '../voters/voters-in.ts'
 import type { WeightReport } from '../voters/weight-report.ts'
+import { requireCorrection } from './copy.ts'
 import { draftExchanged, planExchanged } from './draft-exchanged.ts'
 import { readDraft, timeZoneOf } from './draft-file.ts'
 import { type DraftedPoll, draftPoll, planPoll, pollPreview } from './draft-poll.ts'
@@ -32,6 +33,7 @@ import { exchangePreview, exchangeWarnings, sizesPreview } from './exchange-draf
 import { withoutExchange } from './exchange-field.ts'
 import { isPollFile, readPollDraft } from './poll-file.ts'
 import { draftPreview, rulesIn } from './preview.ts'
+import { checkSpares } from './provisions.ts'
 import { sendDrafts } from './send-drafts.ts'
 import { saveTranslations } from './translations.ts'
 
@@ -83,8 +85,9 @@ export async function draftFromFile(
   const weights = list && { weights: warnOfWeights(list.voters, prompter) }
   const timeZone = timeZoneOf(json) ?? machineTimeZone()
   const listed = list?.voters.map(({ weight }) => weight)
-  const requireEligible = (draft: AccompaniedDraft): void => {
+  const requireFitting = (draft: AccompaniedDraft): void => {
     const exchanges = ofElectorates ?? (exchange === undefined ? [] : [exchange])
+    ofFile(file, checkSpares(draft, exchanges.length > 0))
     ofFile(file, checkEligible(rulesIn(draft), exchanges, listed))
   }
   const isWanted = async (
@@ -139,7 +142,7 @@ export async function draftFromFile(
             'Athens, exchange: { voters: 240 } }',
         )
       const poll = ofFile(file, readPollDraft(content, surroundings))
-      requireEligible(poll.drafts[0]!)
+      requireFitting(poll.drafts[0]!)
       const planned = await planPoll(connection, administrator, poll, ofElectorates, around, (read) =>
         ofFile(file, read),
       )
@@ -150,7 +153,8 @@ export async function draftFromFile(
       return { draft: planned.drafts[0]!, poll: drafted, ...weights }
     }
     const draft = ofFile(file, readDraft(content, surroundings))
-    requireEligible(draft)
+    requireFitting(draft)
+    await requireCorrection(connection.client, draft, administrator.publicKey)
     if (exchange !== undefined) {
       const written = { draft, isNamed: draft.uuid !== UNNAMED, exchange }
       const all = await planExchanged(connection, administrator, written, { ...around, listed }, (read) =>

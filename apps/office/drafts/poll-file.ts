@@ -24,6 +24,7 @@ const POLL = z.looseObject({
   uuid: z
     .undefined({ error: 'leave it out: psephos computes the uuids of a poll from its contents' })
     .optional(),
+  corrects: z.undefined({ error: 'leave it out: a poll cannot take the place of one election' }).optional(),
   electorates: z.array(
     z.union([z.string(), OWN.partial().required({ name: true })], {
       error:

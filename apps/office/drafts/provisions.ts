@@ -1,6 +1,6 @@
 /** Reads the fields of a draft file that say what registrars may change after the election is published. */
 import * as z from 'zod'
-import type { Refusal, Result } from '../../../core/base/index.ts'
+import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
 import { checkedJson, fault } from '../../../core/base/json/index.ts'
 import {
   type ClosingRange,
@@ -9,7 +9,7 @@ import {
   MIN_EARLY_VOTERS,
   type Provisions,
 } from '../../../core/election/rules/index.ts'
-import type { ElectionDraft } from '../../../core/ledger/index.ts'
+import { type AccompaniedDraft, type ElectionDraft, provisionsOf } from '../../../core/ledger/index.ts'
 import { readTime } from '../reading/times.ts'
 import { wholeIn } from './shares.ts'
 
@@ -24,7 +24,7 @@ const NAMES = [
 ] as const
 type Field = (typeof NAMES)[number]
 type Written = { readonly [Name in Field]?: unknown } & { readonly timeZone?: string | undefined }
-type Times = Pick<ElectionDraft, 'closesAt'>
+type Times = Pick<ElectionDraft, 'opensAt' | 'closesAt'>
 
 /** The fields, for the schema of a draft file. {@link writtenProvisions} checks their values. */
 export const PROVISION_FIELDS = Object.fromEntries(
@@ -39,9 +39,12 @@ export function writtenProvisions(
   file: Written,
   times: Times,
   now: number,
+  opensByHand: boolean,
 ): Result<Provisions, Refusal<'draft-invalid'>> {
   return checkedJson('draft-invalid', () => {
     const closing = closingRange(file, times, now)
+    if (closing && closing.earliest <= times.opensAt && !opensByHand)
+      fault('"earliestClosing"', 'must be after opensAt')
     const spares = wholeIn(file.spares ?? 0)
     if (spares === undefined || spares > MAX_SPARES)
       fault('"spares"', `must be a whole number from 0 to ${MAX_SPARES}`)
@@ -52,6 +55,16 @@ export function writtenProvisions(
       ...(isSet(file, 'oneBallot') && { oneBallot: true as const }),
     }
   })
+}
+
+/** Refuses spare codes in an election with exchanges, whose roll only has the voters' own credentials. */
+export function checkSpares(
+  draft: AccompaniedDraft,
+  hasExchange: boolean,
+): Result<undefined, Refusal<'draft-invalid'>> {
+  return hasExchange && provisionsOf({ ...draft, draft }).spares !== undefined
+    ? refuse('draft-invalid', '"spares" need codes that a registrar makes; leave out "spares" or "exchange"')
+    : ok(undefined)
 }
 
 function isSet(file: Written, field: Field): boolean {

@@ -53,6 +53,7 @@ export async function sendDrafts(
   for (const [i, { uuid }] of drafts.entries()) {
     const election = orFail(await connection.client.waitFor(uuid, () => true, timeoutS * 1000))
     requireOwn(election.record, signed[i]!)
+    requireUncancelled(election.record)
     final.push(election)
   }
   return final
@@ -80,6 +81,16 @@ function requireOwn(record: ElectionRecord, sent: SignedDraft): void {
       `you have drafted another election ${draft.uuid} at the same time`,
     )
   throw idTaken(record)
+}
+
+/** Fails if an earlier run of the command has drafted this election, and it was cancelled since. */
+export function requireUncancelled({ draft, course }: ElectionRecord): void {
+  if (course?.cancelledAt === undefined) return
+  throw new OfficeError(
+    'election-exists',
+    `"${draft.name}" was drafted before and has ended by a cancellation; ` +
+      'give the new draft another name or other times',
+  )
 }
 
 export function idTaken({ draft, administrator }: ElectionRecord): OfficeError {

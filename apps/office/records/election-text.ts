@@ -21,10 +21,20 @@ import { type Decision, decide, ENGLISH_VERDICTS, turnoutShare } from '../../../
 import { isoTime, toHex } from '../../../core/base/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
 import { splitDescription } from '../../../core/election/rules/index.ts'
-import { allTrustees, companionOf, type ElectionRecord } from '../../../core/ledger/index.ts'
-import { answerLines, quorumPreview, rulePreview, ruleText } from '../drafts/preview.ts'
+import {
+  allTrustees,
+  cancellationOf,
+  closingOf,
+  companionOf,
+  type ElectionRecord,
+  eligibleOf,
+  madeChanges,
+  openingOf,
+} from '../../../core/ledger/index.ts'
+import { changedFields, changedLines, openingText, phaseText } from '../changes/course.ts'
+import { answerLines, provisionsPreview, quorumPreview, rulePreview, ruleText } from '../drafts/preview.ts'
 import { exchangesTable, exchangeText, exchangeView, standingView } from '../exchange/view.ts'
-import { localTime } from '../local-time.ts'
+import { localTime, machineTimeZone } from '../local-time.ts'
 import { namesOf } from '../names.ts'
 import { count, indent, oneLine, pairs, table, toIntegers } from '../text.ts'
 import { paperText, paperView } from './paper-text.ts'
@@ -47,7 +57,10 @@ export function ballotsText(record: ElectionRecord): string {
   const { ballots, voted, roll, draft } = record
   if (exchangeIn(draft.questions) !== undefined)
     return `${voted} of ${count(roll?.voters ?? 0, 'ticket')} were exchanged, with ${count(ballots, 'ballot')}.`
+  if (cancellationOf(record) !== undefined) return `Electronic ballots: ${ballots} cast, none counting.`
   if (ballots === voted) return `Electronic ballots: ${ballots}.`
+  if (madeChanges(record).some(({ hadBallot }) => hadBallot))
+    return `Electronic ballots: ${ballots} cast, ${voted} counting, ${ballots - voted} replaced or cast with a revoked code.`
   const { leftOut = 0 } = recordFigures(record).paper ?? {}
   const later = leftOut > 0 ? 'a later ballot or a vote on paper' : 'a later ballot'
   return `Electronic ballots: ${ballots} cast, ${voted} counting, ${ballots - voted} replaced by ${later}.`
@@ -76,8 +89,9 @@ export function electionJson(
     missing: missingNames(read),
     height,
     time: isoTime(time),
-    opensAt: isoTime(draft.opensAt),
-    closesAt: isoTime(draft.closesAt),
+    opensAt: isoTime(openingOf(record)),
+    closesAt: isoTime(closingOf(record)),
+    ...changedFields(record),
     questions: draft.questions,
     ...(rules && { rules }),
     ...(timeZone !== undefined && { timeZone }),
@@ -124,7 +138,8 @@ export function electionText(
   exchanges: readonly CertifiedExchange[] = [],
 ): string {
   const { record, height, time, ceremony } = read
-  const { draft, phase, reason, roll } = record
+  const { draft, phase, reason } = record
+  const roll = eligibleOf(record)
   const registrars = namesOf(genesis, 'registrar', draft.registrars).join(', ')
   // Show the row `ceremony` only after the key ceremony. Until then, the row `waiting` describes it.
   const isMade = draft.trustees.length > 0 && ceremony.step === 'done'
@@ -134,11 +149,11 @@ export function electionText(
   const rows: readonly (readonly [string, string | undefined])[] = [
     ['uuid', draft.uuid],
     ['name', draft.name],
-    ['phase', reason === undefined ? phase : `${phase}: ${reason}`],
+    ['phase', reason === undefined || cancellationOf(record) ? phaseText(record) : `${phase}: ${reason}`],
     ['waiting', waitingText(read)],
     ['exchange', exchangeText(draft)],
-    ['opens', localTime(draft.opensAt)],
-    ['closes', localTime(draft.closesAt)],
+    ['opens', openingText(record)],
+    ['closes', localTime(closingOf(record))],
     ['ceremony', isMade ? ceremonyText(read) : undefined],
     ['key', `${thresholdText(read, genesis)} can decrypt ${custody.alone.length > 0 ? 'alone' : 'together'}`],
     ['registrars', `${registrars} (${draft.registrarThreshold} must sign)`],
@@ -163,9 +178,25 @@ export function electionText(
           'These exchanges make the roll, ' +
             'so that registrars do not learn who votes unless the trustees help them (psephos roll exchange).',
           indent(exchangesTable(exchanges)),
-          ...(phase === 'abandoned' && roll === undefined ? [LATE_EXCHANGE] : []),
+          ...(phaseText(record) === 'abandoned' && roll === undefined ? [LATE_EXCHANGE] : []),
         ]
-  return [pairs(known), ...before, '', indent(people), '', ...dangers, ...facts, '', questions].join('\n')
+  const changed = changedLines(record, time)
+  const plans = [
+    ...(changed.length > 0 ? ['', ...changed] : []),
+    ...provisionsPreview(record, machineTimeZone()),
+  ]
+  return [
+    pairs(known),
+    ...plans,
+    ...before,
+    '',
+    indent(people),
+    '',
+    ...dangers,
+    ...facts,
+    '',
+    questions,
+  ].join('\n')
 }
 
 /** Lists each question with any verdict, its answers and its rule, and then the quorum. */
@@ -192,13 +223,20 @@ function pendingRolls({ rolls }: ElectionRecord): string {
 }
 
 export function whyNoResult(read: CertifiedElection): string {
-  const { phase, draft, reason } = read.record
+  const { phase, draft, reason, course = {} } = read.record
+  const cancelled = cancellationOf(read.record)
+  const copy = course.successor === undefined ? '' : ` (its corrected copy is ${course.successor})`
+  if (cancelled !== undefined)
+    return `election ${draft.uuid} was cancelled and is not counted${copy}: ${oneLine(cancelled.request.reason)}`
+  if (course.heldUntil !== undefined)
+    return `election ${draft.uuid} is closed, but its count is on hold until ${localTime(course.heldUntil)}`
+  const when = course.awaitsOpening ? 'by hand' : `on ${localTime(draft.opensAt)}`
   const waiting = waitingText(read)
-  const opening = `opens on ${localTime(draft.opensAt)}${waiting === undefined ? '' : `; ${waiting}`}`
+  const opening = `opens ${when}${waiting === undefined ? '' : `; ${waiting}`}`
   const reasons: Readonly<Record<ElectionRecord['phase'], string>> = {
     draft: opening,
     frozen: opening,
-    open: `is open until ${localTime(draft.closesAt)}; there is no result before then`,
+    open: `is open until ${localTime(closingOf(read.record))}; there is no result before then`,
     sorting:
       waiting !== undefined
         ? `is closed and ${waiting}`

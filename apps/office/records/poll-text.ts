@@ -8,9 +8,18 @@ import { assert } from '../../../core/base/index.ts'
 import type { Counts } from '../../../core/election/index.ts'
 import { addCounts } from '../../../core/election/index.ts'
 import type { ElectionRecord, ElectionSummary, PaperTotals } from '../../../core/ledger/index.ts'
-import { electorateUuid, isIdTaken, isPollId, pollIdIn } from '../../../core/ledger/index.ts'
+import {
+  closingOf,
+  electorateUuid,
+  eligibleOf,
+  isIdTaken,
+  isPollId,
+  pollIdIn,
+} from '../../../core/ledger/index.ts'
+import { changedLines, courseFields, phaseText } from '../changes/course.ts'
+import { provisionsPreview } from '../drafts/preview.ts'
 import { OfficeError, orFail } from '../error.ts'
-import { localTime } from '../local-time.ts'
+import { localTime, machineTimeZone } from '../local-time.ts'
 import { type Message, textOf, warn } from '../message.ts'
 import type { Prompter } from '../prompter.ts'
 import { oneLine, pairs, table, toIntegers } from '../text.ts'
@@ -76,25 +85,31 @@ export async function warnOfDescriptions(client: Client, uuid: string, prompter:
 
 export function pollText(poll: CertifiedPoll): string {
   const first = firstRecord(poll)
-  const { uuid, opensAt, closesAt } = first.draft
+  const { uuid, opensAt } = first.draft
+  const closings = new Set(poll.electorates.map(({ read }) => localTime(closingOf(read.record))))
+  const provisions = new Set(
+    poll.electorates.flatMap(({ read }) => provisionsPreview(read.record, machineTimeZone())),
+  )
   const rows = poll.electorates.map(({ name, read: { record } }) => {
     const voted = record.voted + (record.paper?.struck ?? 0)
-    return [name, record.draft.uuid, record.phase, record.roll?.voters ?? 0, voted]
+    return [name, record.draft.uuid, phaseText(record), eligibleOf(record)?.voters ?? 0, voted]
   })
   const waiting = poll.electorates.flatMap(({ name, read }) => {
     const text = read.record.reason ?? waitingText(read)
-    return text === undefined ? [] : [`${oneLine(name)}: ${text}`]
+    const awaited = text === undefined || read.record.course?.cancelledAt !== undefined ? [] : [text]
+    return [...awaited, ...changedLines(read.record, read.time)].map((line) => `${oneLine(name)}: ${line}`)
   })
   return [
     pairs([
       ['poll', poll.id],
       ['name', poll.name],
       ['opens', localTime(opensAt)],
-      ['closes', localTime(closesAt)],
+      ['closes', [...closings].join(', or ')],
     ]),
     table([['electorate', 'uuid', 'phase', 'voters', 'voted'], ...rows]),
     ...descriptionWarnings(poll),
     ...(waiting.length > 0 ? [waiting.join('\n')] : []),
+    ...(provisions.size > 0 ? [[...provisions].join('\n').trim()] : []),
     questionsText(uuid, decide(pollFigures(poll) ?? recordFigures(first))),
   ].join('\n\n')
 }
@@ -140,7 +155,7 @@ export function pollResultJson(poll: CertifiedPoll): object {
     electorates: poll.electorates.map(({ name, read: { record }, result, paper }) => {
       const { draft, phase, ballots, voted } = record
       const counted = { ...resultJson(result, paper), ...resultFields(decide(recordFigures(record))) }
-      return { name, election: draft.uuid, phase, ballots, voted, ...counted }
+      return { name, election: draft.uuid, phase, ...courseFields(record.course), ballots, voted, ...counted }
     }),
   }
 }
@@ -154,7 +169,12 @@ function sumJson(poll: CertifiedPoll): object {
 function electorateText({ read, result }: Electorate): string {
   if (result === undefined) return `${whyNoResult(read)}.`
   const { record } = read
-  return [resultText(decide(recordFigures(record))), ballotsText(record), paperText(record) ?? '']
+  return [
+    resultText(decide(recordFigures(record))),
+    ballotsText(record),
+    ...changedLines(record, read.time),
+    paperText(record) ?? '',
+  ]
     .join('\n')
     .trimEnd()
 }
@@ -174,7 +194,7 @@ function resultJson(result: Counts | undefined, paper: PaperTotals | undefined):
 function sumText({ electorates }: CertifiedPoll): string {
   const silent = electorates.filter(({ result }) => result === undefined)
   const missing = [
-    ...silent.map(({ name, read }) => `${oneLine(name)} (${read.record.phase})`),
+    ...silent.map(({ name, read }) => `${oneLine(name)} (${phaseText(read.record)})`),
     ...electorates
       .filter(isPaperMissing)
       .map(({ name }) => `the paper ballots of ${oneLine(name)} (not counted yet)`),

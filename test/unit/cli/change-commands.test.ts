@@ -1,0 +1,304 @@
+/** Changes of plans, by the commands of administrators and registrars. */
+import { strict as assert } from 'node:assert'
+import { readFileSync } from 'node:fs'
+import { isoTime } from '../../../core/base/index.ts'
+import {
+  closingOf,
+  companionOf,
+  type ElectionDraft,
+  pollDrafts,
+  withdrawalsOf,
+} from '../../../core/ledger/index.ts'
+import { type ChainCommands, withChainCommands } from '../../support/client/chain-commands.ts'
+import {
+  agreed,
+  aRequest,
+  aSignature,
+  atSecond,
+  aVote,
+  frozenWith,
+  RANGE,
+  replacing,
+} from '../../support/ledger/changes.ts'
+import { aDraftWith, COMPANION, draftBy, RULED_QUESTIONS } from '../../support/ledger/companions.ts'
+import { aDraft, extend, keyOf, recordOf, type TestChain } from '../../support/ledger/ledger-builders.ts'
+import { aChainOfVersion3, aNewestChain } from '../../support/ledger/newest-chain.ts'
+import { COMMUNES } from '../../support/ledger/polls.ts'
+import { aPerson, type CommandRun } from './command-line.ts'
+
+interface Town extends ChainCommands {
+  readonly chain: TestChain
+  /** Runs `psephos change` as a registrar, without being asked. */
+  readonly change: (registrar: 1 | 2, ...args: readonly string[]) => Promise<CommandRun>
+  /** Runs `psephos election` as the administrator, without being asked. */
+  readonly administer: (...args: readonly string[]) => Promise<CommandRun>
+}
+
+/** Runs commands whose clock shows the time of the chain. */
+function inTown(use: (town: Town) => Promise<void>, chain: TestChain = aNewestChain()): Promise<void> {
+  const { now } = Date
+  Date.now = () => chain.state.head.time
+  return withChainCommands(chain, async (commands) => {
+    const { run, key } = commands
+    const keys = [await key('administrator 1'), await key('registrar 1'), await key('registrar 2')] as const
+    await use({
+      ...commands,
+      chain,
+      change: (registrar, ...args) => run('change', ...args, '--yes', '--key', keys[registrar]),
+      administer: (...args) => run('election', ...args, '--yes', '--key', keys[0]),
+    })
+  }).finally(() => {
+    Date.now = now
+  })
+}
+
+const PROVISIONS = { closing: RANGE, spares: 1, withdrawals: true } as const
+const WHY = ['--reason', 'A mishap']
+const LATER = ['--to', isoTime(atSecond(240))]
+
+function anOpenOne(chain: TestChain, more: Partial<ElectionDraft> = {}): string {
+  const uuid = frozenWith(chain, aDraftWith({ provisions: PROVISIONS }, more), [6])
+  extend(chain, [], atSecond(10))
+  return uuid
+}
+
+async function says(running: Promise<CommandRun>, text: RegExp, exitCode = 0): Promise<string> {
+  const run = await running
+  assert.match(run.stdout + run.stderr, text)
+  assert.equal(run.exitCode, exitCode, run.stderr)
+  return run.stdout
+}
+
+const idIn = (text: string): string => /\b[0-9a-f]{40}\b/.exec(text)![0]
+
+describe('psephos change', () => {
+  it('cancels only with the second signature, and says so', () =>
+    inTown(async ({ chain, change, run }) => {
+      const uuid = anOpenOne(chain)
+      extend(chain, [aVote(chain, uuid, 0)])
+      await says(
+        change(1, 'cancel', uuid, ...WHY),
+        /voids 1 ballot.*NOT MADE YET.*for: registrar 2, registrar 3/s,
+      )
+      await says(change(1, 'cancel', uuid, ...WHY, '--json'), /"made":false.*signed this request already/s)
+      assert.equal(recordOf(chain, uuid).phase, 'open')
+      await says(change(2, 'cancel', uuid), /A mishap.*is made. Signed by registrar 1, registrar 2/s)
+      await says(change(2, 'cancel', uuid), /Nothing is left to sign/)
+      await says(run('election', 'list'), /cancelled +The bridge/)
+      await says(run('election', 'show', uuid), /phase +cancelled\n.*1 cast, none counting.*A mishap/s)
+      await says(run('election', 'result', uuid), /was cancelled and is not counted: A mishap/, 1)
+    }))
+
+  it('signs nothing without consent or a fit reason @long', () =>
+    inTown(async ({ chain, change, run, runAt, key }) => {
+      const uuid = anOpenOne(chain)
+      const args = ['change', 'cancel', uuid, ...WHY, '--key', await key('registrar 3')]
+      await says(run(...args), /nothing was signed/, 1)
+      await says(runAt(aPerson(''), ...args), /nothing was signed/, 1)
+      await says(change(1, 'cancel', uuid), /give a --reason/, 2)
+      await says(change(1, 'cancel', uuid, '--reason', 'a\nb'), /one line/, 2)
+      await says(change(1, 'cancel', uuid, '--reason', `${'誤'.repeat(100)}.`), /301 bytes/, 2)
+      await says(run('change', 'list', uuid), /No request waits/)
+      await says(change(1, 'cancel', uuid, '--reason', '誤'.repeat(100)), /NOT MADE/)
+      await says(runAt(aPerson('yes'), ...args), /count separately.*NOT MADE/s)
+    }))
+
+  it('retracts a signature, asks anew, and signs by id @long', () =>
+    inTown(async ({ chain, change, run }) => {
+      const uuid = anOpenOne(chain)
+      const first = idIn(await says(change(1, 'closing', uuid, ...LATER, ...WHY), /NOT MADE/))
+      await says(change(2, 'retract', uuid, first), /no signature of yours/, 1)
+      await says(change(1, 'retract', uuid, first), /no longer counts/)
+      await says(change(2, 'sign', uuid, first), /has changed nothing/, 1)
+      await change(1, 'closing', uuid, ...LATER, ...WHY)
+      const second = idIn(await says(run('change', 'list', uuid), /Closing on .* instead of/))
+      await says(change(2, 'sign', uuid, second.slice(0, 8)), /unknown-request/, 1)
+      await says(change(2, 'sign', uuid, second, '--json'), /"made":true/)
+      await says(change(1, 'retract', uuid, second), /too late/, 1)
+      await says(change(1, 'closing', uuid, ...LATER), /Nothing is left/)
+      await says(run('election', 'show', uuid), /6 voters.*moved the closing.*A mishap/s)
+      await says(run('election', 'show', uuid, '--json'), /"closesAt":"2025-01-01T00:04:00/)
+    }))
+
+  it('keeps the closing within the limits of the draft @long', () =>
+    inTown(async ({ chain, change }) => {
+      const uuid = anOpenOne(chain)
+      await says(change(1, 'closing', uuid, ...WHY), /either --to/, 2)
+      await says(change(1, 'closing', uuid, '--to', '+1d', ...WHY), /after the latest/, 1)
+      await says(change(1, 'closing', uuid, '--now', ...WHY), /before the earliest/, 1)
+      extend(chain, [aVote(chain, uuid, 0), aVote(chain, uuid, 1)], atSecond(15))
+      await says(change(1, 'closing', uuid, '--now', ...WHY), /needs 3 ballots/, 1)
+      extend(chain, [aVote(chain, uuid, 2)])
+      await says(change(1, 'closing', uuid, '--now', ...WHY, '--json'), /"expiresAt":"2025-01-01T00:32/)
+      await says(change(2, 'closing', uuid, '--now'), /is made/)
+      assert.ok(closingOf(recordOf(chain, uuid)) < atSecond(17))
+    }))
+
+  it('shows a hold, and reopens the voting @long', () =>
+    inTown(async ({ chain, change, run }) => {
+      const uuid = anOpenOne(chain)
+      extend(chain, [], atSecond(100))
+      await says(run('election', 'list'), /on hold/)
+      await says(run('election', 'show', uuid), /phase +on hold.*count waits until.*stood still from/s)
+      await says(run('election', 'result', uuid), /count is on hold until/, 1)
+      await change(1, 'closing', uuid, ...LATER, ...WHY)
+      await says(change(2, 'closing', uuid, ...LATER, ...WHY), /reopens the voting.*is made/s)
+      extend(chain, [aVote(chain, uuid, 0)])
+    }))
+
+  it('withdraws only a candidate whose name is clear @long', () =>
+    inTown(async ({ chain, change, run }) => {
+      const answers = [
+        ['Red', 'Ada'],
+        ['Blue', 'Bo', 'Ada'],
+      ]
+      const uuid = anOpenOne(chain, { questions: [{ type: 'Lists', question: 'Who?', answers }] })
+      await says(change(1, 'withdraw', uuid, 'Cy', ...WHY), /no candidate or list/, 2)
+      await says(change(1, 'withdraw', uuid, 'Ada', ...WHY), /"Ada \(Red\)".*"Ada \(Blue\)"/, 2)
+      for (const registrar of [1, 2] as const) await change(registrar, 'withdraw', uuid, 'Ada (Blue)', ...WHY)
+      assert.deepEqual(withdrawalsOf(recordOf(chain, uuid)), [
+        { kind: 'withdraw', question: 0, answer: 1, candidate: 1 },
+      ])
+      await says(run('election', 'show', uuid), /Withdrawal of “Ada \(Blue\)”/)
+    }))
+
+  it('does not sign a change of a voter whom it cannot name @long', () =>
+    inTown(async ({ chain, change, run }) => {
+      const uuid = anOpenOne(chain)
+      extend(chain, [aSignature(chain, uuid, 1, aRequest(replacing(0, 6)))])
+      const id = idIn(await says(run('change', 'list', uuid), /Replacement/))
+      await says(change(2, 'sign', uuid, id), /psephos change replace/, 2)
+    }))
+
+  it('changes a poll, and names the electorate that has other registrars @long', () =>
+    inTown(async ({ chain, change, run, administer, path }) => {
+      const other = aDraft({ registrars: [keyOf('registrar 3')], registrarThreshold: 1 })
+      const { id, drafts } = pollDrafts(chain.networkId, keyOf('administrator 1'), COMMUNES, [
+        aDraft(),
+        aDraft(),
+        other,
+      ])
+      for (const draft of drafts) extend(chain, [draftBy(chain, draft)])
+      await says(change(1, 'cancel', id, ...WHY), /NOT CHANGED: .*Marathon/)
+      await says(change(2, 'cancel', id, '--json'), /"made":false.*"state":"made".*own registrars/)
+      await says(run('election', 'show', id), /Athens .*cancelled.*\nPiraeus .*cancelled.*\nMarathon .*draft/)
+      await says(administer('withdraw', id, ...WHY), /Marathon" is withdrawn/)
+      await says(run('election', 'copy', drafts[0]!.uuid, '--out', path('a.json')), /copy the poll/, 2)
+      await says(run('election', 'copy', id, '--out', path('a.json')), /old codes .* not valid/)
+      await says(administer('draft', path('a.json')), /has ended.*another name or other times/, 1)
+    }))
+
+  it('changes all ballot papers of a series @long', () =>
+    inTown(async ({ change, administer, write, run }) => {
+      const { questions, ...common } = FILE
+      const papers = ['Mayor', 'Pool'].map((name) => ({ name, questions }))
+      const file = write(
+        'a.json',
+        JSON.stringify({ ...common, papers, latestClosing: '+9d', withdrawals: true }),
+      )
+      const id: string = JSON.parse(await says(administer('draft', file, '--json'), /"ok":true/)).election
+      await says(change(1, 'withdraw', id, 'Ada', ...WHY), /several have this name/, 2)
+      const request = idIn(await says(change(1, 'closing', id, '--to', '+8d', ...WHY), /Mayor.*Pool/s))
+      await says(change(2, 'sign', id, request, '--json'), /"made":true/)
+      assert.equal(JSON.parse((await run('change', 'list', id, '--json')).stdout).changes.length, 2)
+    }))
+
+  it('says that an older network cannot do it @long', () =>
+    inTown(async ({ chain, change, administer, write }) => {
+      extend(chain, [draftBy(chain, aDraft())])
+      await says(change(1, 'cancel', aDraft().uuid, ...WHY), /before protocol version 4/, 1)
+      const file = write('a.json', JSON.stringify({ ...FILE, oneBallot: true }))
+      await says(administer('draft', file), /oneBallot need protocol version 4/, 1)
+    }, aChainOfVersion3()))
+})
+
+const CHOICE = { question: 'Who?', answers: ['Ada', '1.10', 'No'], min: 1, max: 1 }
+const FILE = {
+  name: 'Council',
+  questions: [CHOICE],
+  mandatoryTrustees: [{ name: 'Notary', publicKey: Buffer.from(keyOf('notary')).toString('hex') }],
+  opensAt: '+5d',
+  closesAt: '+7d',
+}
+
+describe('correcting an election', () => {
+  it('copies a cancelled election with its rules, translations and provisions', () =>
+    inTown(async ({ chain, run, administer, path, write }) => {
+      const companion = { ...COMPANION, provisions: PROVISIONS }
+      const uuid = frozenWith(chain, aDraftWith(companion, { questions: RULED_QUESTIONS }))
+      const copy = ['election', 'copy', uuid, '--out', path('copy.yaml')]
+      await says(run(...copy), /first give psephos change cancel/, 1)
+      await says(administer('withdraw', uuid, ...WHY), /only the registrars/, 1)
+      extend(chain, agreed(chain, uuid, { kind: 'cancel' }))
+      await says(run(...copy), /must vote again/)
+      const weaker = readFileSync(path('copy.yaml'), 'utf8').replace(
+        'registrarThreshold: 2',
+        'registrarThreshold: 1',
+      )
+      await says(administer('draft', write('b.yaml', weaker), '--dry-run'), /a copy keeps them/, 1)
+      const drafted = await says(
+        administer('draft', path('copy.yaml'), '--json'),
+        /corrected copy.*one spare code/s,
+      )
+      assert.deepEqual(companionOf(recordOf(chain, JSON.parse(drafted).election)), {
+        ...companion,
+        corrects: uuid,
+      })
+    }))
+
+  it('copies every kind of question of a withdrawn draft @long', () =>
+    inTown(async ({ chain, run, administer, path, write }) => {
+      const ranked = { question: 'Who?', answers: CHOICE.answers }
+      const questions = [
+        { ...CHOICE, blank: true, seats: 1, majority: 'more than 50% of all ballots', ties: 'answer-order' },
+        { ...CHOICE, seats: 5, method: 'dhondt', threshold: 'at least 2.5%' },
+        { ...CHOICE, budget: 9, currency: 'EUR', costs: [5, 4, 3], tooCostly: 'skip', ties: 'cheaper-first' },
+        { ...ranked, method: 'stv', seats: 2, tieOrder: ['No', 'Ada', '1.10'], blank: false },
+        { ...ranked, method: 'majority-judgment', grades: ['Good', 'Poor'] },
+        { ...ranked, method: 'score', points: 7 },
+      ]
+      const more = {
+        description: 'No. #1:\n"two" lines',
+        quorum: 'at least 1/4 of total weight',
+        oneBallot: true,
+      }
+      const draft = async (file: string): Promise<string> =>
+        JSON.parse(await says(administer('draft', file, '--json'), /only one ballot/)).election
+      const uuid = await draft(write('a.json', JSON.stringify({ ...FILE, ...more, questions })))
+      await says(administer('withdraw', uuid, ...WHY), /is withdrawn/)
+      await says(run('election', 'show', uuid), /The administrator withdrew/)
+      await run('election', 'copy', uuid, '--out', path('b.yaml'))
+      const [original, copy] = [recordOf(chain, uuid), recordOf(chain, await draft(path('b.yaml')))]
+      assert.deepEqual(copy.draft.questions, original.draft.questions)
+      assert.ok(copy.draft.description.startsWith(more.description))
+      assert.deepEqual(companionOf(copy), { ...companionOf(original), corrects: uuid })
+    }))
+
+  it('refuses provisions that cannot work, and takes those at the limits @long', () =>
+    inTown(async ({ administer, write }) => {
+      const draft = (fields: object): Promise<CommandRun> =>
+        administer('draft', write('a.json', JSON.stringify({ ...FILE, ...fields })), '--dry-run')
+      const most = {
+        earliestClosing: '+6d',
+        latestClosing: '+8d',
+        reopenWithin: '7d',
+        leastVoters: 3,
+        spares: 2000,
+      }
+      await says(draft(most), /once 3 ballots.*extend.*7 days.*2,000 spare codes.*signatures of 2/s)
+      for (const [fields, text] of [
+        [{ spares: 2001 }, /"spares": must be/],
+        [{ leastVoters: 2 }, /from 3 on/],
+        [{ reopenWithin: '604801s' }, /at most a week/],
+        [{ latestClosing: undefined }, /needs a latestClosing/],
+        [{ latestClosing: '+6d' }, /not be before closesAt/],
+        [{ earliestClosing: undefined }, /add an earliestClosing/],
+        [{ earliestClosing: '+5d' }, /after opensAt/],
+        [{ earliestClosing: '+8d' }, /not be after closesAt/],
+        [{ oneBallot: 'perhaps' }, /true or false/],
+        [{ exchange: true }, /leave out "spares" or "exchange"/],
+        [{ electorates: ['A', 'B'], corrects: aDraft().uuid }, /a poll cannot/],
+      ] as const)
+        await says(draft({ ...most, ...fields }), text, 1)
+    }))
+})

@@ -48,14 +48,17 @@ describe('the command line', () => {
       assert.ok(some.length <= 5, `${name} is in the table of program.ts`)
     }
     assert.deepEqual(
-      createProgram('1', unused, 'dance').commands.map((command) => command.name()),
+      createProgram('1', unused, 'waltz').commands.map((command) => command.name()),
       all,
     )
   })
 
   const wrong: readonly (readonly [readonly string[], RegExp])[] = [
-    [['dance'], /unknown command 'dance'; see psephos --help/],
-    [['election'], /a command is missing: draft, list, show, result, paper; see psephos election --help/],
+    [['waltz'], /unknown command 'waltz'; see psephos --help/],
+    [
+      ['election'],
+      /a command is missing: draft, withdraw, copy, list, show, result, paper; see psephos election --help/,
+    ],
     [['audit'], /missing required argument 'file'; see psephos audit --help/],
     [['audit', 'a.bel', 'b.bel'], /too many arguments/],
     [['vote', 'UUID'], /required option '--credential <file>' not specified; see psephos vote --help/],

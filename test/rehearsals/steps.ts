@@ -7,19 +7,19 @@ import type { MailOffice } from './mail-office.ts'
 /** For one page. Work that takes longer shows a page meanwhile. */
 export const PAGE_MS = 120_000
 
-const started = Date.now()
+const started = performance.now()
 
 /**
  * How many times longer this machine has needed until now than a quiet one, at least 1. The dates of an
  * election must allow for that.
  */
 export function slowness(quietS: number): number {
-  return Math.max(1, (Date.now() - started) / 1000 / quietS)
+  return Math.max(1, (performance.now() - started) / 1000 / quietS)
 }
 
 /** Prints a line with the seconds since the beginning. */
 export function say(text: string): void {
-  process.stdout.write(`${((Date.now() - started) / 1000).toFixed(0).padStart(5)} s  ${text}\n`)
+  process.stdout.write(`${((performance.now() - started) / 1000).toFixed(0).padStart(5)} s  ${text}\n`)
 }
 
 /** Saves the file behind a link, and returns its path. */

@@ -1,0 +1,95 @@
+/** The elections for which an enrolment desk refuses to open. */
+import { strict as assert } from 'node:assert'
+import { mkdirSync } from 'node:fs'
+import { openEnrolmentServer } from '../../../apps/enrolment/open.ts'
+import { saveFacts } from '../../../apps/enrolment/serving/facts.ts'
+import { parseSettings } from '../../../apps/enrolment/settings.ts'
+import { isoTime } from '../../../core/base/index.ts'
+import type { AccompaniedDraft } from '../../../core/ledger/index.ts'
+import { createLogger } from '../../../node/log.ts'
+import { viewOf } from '../../support/client/certified-peers.ts'
+import { withChainCommands } from '../../support/client/chain-commands.ts'
+import { peersOfCommands } from '../../support/client/web-peers.ts'
+import { aRequest, aSignature } from '../../support/ledger/changes.ts'
+import { aDraftWith, draftBy } from '../../support/ledger/companions.ts'
+import { aDraft, extend, type TestChain } from '../../support/ledger/ledger-builders.ts'
+import { aNewestChain } from '../../support/ledger/newest-chain.ts'
+
+const TIMES = { opensAt: Date.now() + 86_400_000, closesAt: Date.now() + 2 * 86_400_000 }
+
+/** Drafts an election, makes a desk's key, calls `before` with the desk's directory, and opens the desk. */
+function opening(
+  draft: AccompaniedDraft,
+  before?: (chain: TestChain, data: string) => Promise<void>,
+): Promise<void> {
+  const chain = aNewestChain()
+  extend(chain, [draftBy(chain, draft)], Date.now())
+  return withChainCommands(chain, async ({ run, path, write, key }) => {
+    const made = await run(
+      'enrolment',
+      'key',
+      draft.uuid,
+      '--out',
+      path('desk.json'),
+      '--key',
+      await key('registrar 1'),
+    )
+    assert.equal(made.exitCode, 0, made.stderr)
+    mkdirSync(path('data'), { mode: 0o700 })
+    await before?.(chain, path('data'))
+    const file = {
+      election: draft.uuid,
+      genesis: 'genesis.json',
+      key: 'desk.json',
+      data: 'data',
+      opens: isoTime(Date.now()),
+      closes: isoTime(TIMES.opensAt - 1000),
+      voters: { file: write('voters.csv', 'name,email\nAda,ada@athens.example\n') },
+      person: { email: 'email' },
+      confirmation: 'post',
+    }
+    const peers = await peersOfCommands(chain.networkId, () => viewOf(chain))
+    try {
+      // The desk must refuse before it listens or asks a provider, so a peer's address stands in for both.
+      const { origin, host } = new URL(peers.options[1]!)
+      const places = {
+        listen: host,
+        address: `${origin}/`,
+        provider: { issuer: origin, name: 'Town', clientId: 'desk' },
+      }
+      const settings = parseSettings(JSON.stringify({ ...file, ...places }), path('enrolment.yaml'))
+      const { signal } = new AbortController()
+      await openEnrolmentServer(
+        { ...settings, peers: peers.options.slice(1) },
+        { signal: () => signal },
+        createLogger('silent', { write: () => {} }),
+      )
+    } finally {
+      await peers.stop()
+    }
+  })
+}
+
+describe('opening an enrolment desk', () => {
+  it('fails for a cancelled election, although the desk knows it from an earlier start', async () => {
+    const draft = aDraft(TIMES)
+    const cancel = async (chain: TestChain, data: string): Promise<void> => {
+      await saveFacts(data, {
+        election: draft.uuid,
+        electionName: '',
+        ...TIMES,
+        registrars: [],
+        exchanges: [],
+      })
+      const request = aRequest({ kind: 'cancel' }, { expiresAt: TIMES.opensAt })
+      for (const registrar of [1, 2]) extend(chain, [aSignature(chain, draft.uuid, registrar, request)])
+    }
+    await assert.rejects(opening(draft, cancel), /was cancelled: The board has decided so/)
+  })
+
+  it('fails for an election with spare codes @long', () =>
+    assert.rejects(
+      opening(aDraftWith({ provisions: { spares: 5 } }, TIMES)),
+      /a registrar must make its codes/,
+    ))
+})

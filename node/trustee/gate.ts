@@ -9,7 +9,7 @@
  *   shuffled come from exactly the ballots that count. If trustees shuffle the ballots, each shuffle must be
  *   a valid shuffle of the previous one's output. The {@link TrusteeBoard} checks all this on this machine.
  * - The number of voters who voted reaches the minimum in the operator's settings, or the operator has
- *   allowed this tally. After an early closing, the same holds for the minimum in the draft.
+ *   allowed this tally. After an early closing or an opening by hand, the draft's minimum applies too.
  * - If the election can have closed before this home was restored, the operator has allowed this tally.
  *   This is required because the home has no record of decryptions made after the backup.
  *
@@ -257,8 +257,8 @@ export class DecryptionGate {
   async #isAllowed({ record }: ElectionWithCeremony, decryption: Decryption): Promise<boolean> {
     const { draft } = record
     const { decryptions } = this.#dependencies
-    const isEarly = closingOf(record) < draft.closesAt
-    const leastVoters = isEarly ? provisionsOf(record).closing?.leastVoters : undefined
+    const isShortened = closingOf(record) < draft.closesAt || record.course?.openedAt !== undefined
+    const leastVoters = isShortened ? provisionsOf(record).closing?.leastVoters : undefined
     const minVoters = Math.max(this.#options.minVoters, leastVoters ?? 0)
     const { at: _, ...rest } = decryption
     const { election, hash, voters } = decryption

@@ -32,7 +32,6 @@ const SERIES: Series = {
 }
 const CHANGES: readonly PlanChange[] = [
   { kind: 'move', from: atSecond(20), to: atSecond(200) },
-  { kind: 'open' },
   replacing(0, 4),
   { kind: 'proxy', credential: credentialOf(1), spare: credentialOf(5) },
   { kind: 'add', spare: credentialOf(6), person: keyOf('Ada') },
@@ -46,7 +45,7 @@ function computed(): object {
   const uuid = memberUuid(seriesId(chain.networkId, administrator, aDraft(), SERIES), 1)
   const provisions = {
     closing: RANGE,
-    opensByHand: true,
+
     spares: 4,
     withdrawals: true,
     oneBallot: true,
@@ -66,7 +65,13 @@ function computed(): object {
   return {
     uuid,
     companion: draft.companion,
-    transactions: [signatures[0]!, ...made.map(([first]) => first!), ...waiting, withdrawal]
+    transactions: [
+      signatures[0]!,
+      ...made.map(([first]) => first!),
+      ...waiting,
+      agreed(chain, uuid, { kind: 'open' })[0]!,
+      withdrawal,
+    ]
       .map(encodeTransaction)
       .map(toHex),
     record: toHex(encodeRecord(recordOf(chain, uuid))),

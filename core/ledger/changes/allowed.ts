@@ -23,6 +23,9 @@ export function faultOfChange(record: ElectionRecord, change: PlanChange, time: 
   if (phase === 'decrypting' || phase === 'tallied') return 'the count has begun'
   if (change.kind === 'cancel') return undefined
   if (phase === 'sorting') return 'the election has closed'
+  const isHeld = record.course?.heldUntil !== undefined
+  if (isHeld && change.kind !== 'move' && change.kind !== 'close')
+    return 'the voting has ended; reopen it first'
   // The last place in the list is kept for a cancellation.
   if (course.madeChanges(record).length >= limits.MAX_MADE_CHANGES - 1) return 'the list of changes is full'
   switch (change.kind) {
@@ -109,7 +112,6 @@ function faultOfWithdrawal(
 ): string | undefined {
   const { provisions, rules } = companionOf(record)
   if (provisions?.withdrawals !== true) return 'the draft does not allow candidates to withdraw'
-  if (record.course?.heldUntil !== undefined) return 'the voting has ended'
   const asked = record.draft.questions[question]
   if (asked === undefined || answer >= asked.answers.length) return 'the election has no such answer'
   const candidates = isLists(asked) ? asked.answers[answer]!.length - 1 : 0
@@ -139,8 +141,7 @@ function faultOfVoterChange(record: ElectionRecord, change: VoterChange): string
 }
 
 function isAdded(record: ElectionRecord, person: Uint8Array): boolean {
-  return course.madeChanges(record).some(({ request: { change } }) => {
-    const isSame = change.kind === 'add' && equalBytes(change.person, person)
-    return isSame && course.currentCredential(record, change.spare) !== undefined
-  })
+  return course
+    .madeChanges(record)
+    .some(({ request: { change } }) => change.kind === 'add' && equalBytes(change.person, person))
 }

@@ -15,14 +15,14 @@ import type { ElectionState, Find } from '../state/election-state.ts'
 import type { ElectionRecord, Standstill } from '../types.ts'
 import { closingOf, provisionsOf } from './course.ts'
 import { MAX_STANDSTILLS } from './limits.ts'
-import { withChanges, withCourse } from './update.ts'
+import { withChanges, withCourse, withoutRequests } from './update.ts'
 
 /** Returns the elections that are counted together with an election. */
 export type Siblings = (record: ElectionRecord) => readonly ElectionRecord[]
 
 /** Notes a standstill in an open election, and starts the time in which registrars can reopen it. */
 export function withStandstill(election: ElectionState, standstill: Standstill): ElectionState {
-  const noted = withChanges(election, ({ standstills, unlistedStandstills }) => {
+  const noted = withChanges(withoutRequests(election, ['close']), ({ standstills, unlistedStandstills }) => {
     const all = [...standstills, standstill]
     if (all.length <= MAX_STANDSTILLS) return { standstills: all }
     const shortest = all.reduce((one, other) => (other.to - other.from < one.to - one.from ? other : one))
@@ -49,7 +49,8 @@ export function countableFrom(record: ElectionRecord, siblingsOf: Siblings): num
 }
 
 function endOf(record: ElectionRecord): number {
-  return record.phase === 'open' ? Math.max(closingOf(record), record.course?.reopenUntil ?? 0) : 0
+  const canGetBallots = record.phase === 'open' || record.phase === 'frozen'
+  return canGetBallots ? Math.max(closingOf(record), record.course?.reopenUntil ?? 0) : 0
 }
 
 /** Finds siblings in one state. Each poll or series is looked up once, however many members ask. */

@@ -18,7 +18,7 @@ import { isSameRequest } from './changes-ssz.ts'
 import { closingOf, madeChanges, provisionsOf, supportersOf } from './course.ts'
 import * as limits from './limits.ts'
 import { faultOfCredentials, weightOf, withVoterChange } from './spares.ts'
-import { changesOf, withChanges, withCourse } from './update.ts'
+import { changesOf, withChanges, withCourse, withoutRequests } from './update.ts'
 
 /** The block in which a change is made. */
 interface InBlock {
@@ -140,6 +140,7 @@ function withMade(
   return withChanges(next, ({ made }) => ({ made: [...made, entry] }))
 }
 
+const CLOSINGS = ['close', 'move'] as const
 const NO_HOLD = { reopenUntil: undefined, heldUntil: undefined }
 
 function withEffect(
@@ -154,10 +155,10 @@ function withEffect(
       return withCourse(opened(election), { awaitsOpening: undefined, openedAt: time })
     case 'close': {
       const closesAt = Math.min(closingOf(election.record), time + limits.CLOSING_NOTICE_MS)
-      return withCourse(election, { closesAt, reopenUntil: undefined })
+      return withCourse(withoutRequests(election, CLOSINGS), { closesAt, reopenUntil: undefined })
     }
     case 'move':
-      return withCourse(election, { ...NO_HOLD, closesAt: change.to })
+      return withCourse(withoutRequests(election, CLOSINGS), { ...NO_HOLD, closesAt: change.to })
     case 'withdraw':
       // Ballots and tally stay as they are. The count reads the withdrawal from the list of changes.
       return election

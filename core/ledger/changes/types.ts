@@ -55,7 +55,7 @@ export interface PendingChange {
   readonly request: ChangeRequest
   /** The registrars that have signed, by their index in the draft. The first one made the request. */
   readonly signers: readonly number[]
-  /** Those of the signers that have taken their signature back. */
+  /** Those of the signers that have taken their signature back, or whose signature became void. */
   readonly retracted: readonly number[]
 }
 

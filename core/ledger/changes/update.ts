@@ -2,7 +2,7 @@
 import { present } from '../../base/index.ts'
 import { ZERO_ROOT } from '../proofs/merkle.ts'
 import { type ElectionState, withRecord } from '../state/election-state.ts'
-import type { Changes, Course, ElectionRecord } from '../types.ts'
+import type { Changes, Course, ElectionRecord, PlanChange } from '../types.ts'
 
 export function changesOf({ draft, changes }: ElectionRecord): Changes {
   return (
@@ -33,4 +33,19 @@ export function withCourse(
   fields: { readonly [K in keyof Course]?: Course[K] | undefined },
 ): ElectionState {
   return withRecord(election, { course: present({ ...election.record.course, ...fields }) })
+}
+
+/**
+ * Voids the signatures under all waiting requests of these kinds, because their signers meant another
+ * situation. Otherwise one registrar could undo an extension by completing an old request to close.
+ */
+export function withoutRequests(
+  election: ElectionState,
+  kinds: readonly PlanChange['kind'][],
+): ElectionState {
+  return withChanges(election, ({ pending }) => ({
+    pending: pending.map((one) =>
+      kinds.includes(one.request.change.kind) ? { ...one, retracted: one.signers } : one,
+    ),
+  }))
 }

@@ -17,7 +17,7 @@ import { faultOfCompanion, type WithCompanion } from './companion.ts'
 import { checkDraft, checkDraftForm, checkExtraDepth } from './draft.ts'
 import { faultOfPlaces } from './draft-places.ts'
 import { electorateUuid, isPollId } from './poll.ts'
-import { faultOfSeries, membershipOf, memberUuid } from './series.ts'
+import { faultOfSeries, membershipOf, memberUuid, memberUuids } from './series.ts'
 import { allTrustees } from './trustees.ts'
 
 // Cached, because the transaction pool checks a pending draft repeatedly, and these results do not depend on
@@ -68,6 +68,7 @@ export function checkNewDraft(
     faultOfClosingRange(transaction) ??
     faultOfSeries(state.networkId, administrator, transaction) ??
     faultOfMotionOrder(transaction, find) ??
+    faultOfPaperTimes(transaction, find) ??
     faultOfCopy(transaction, find) ??
     faultOfExchanges(draft, administrator, find) ??
     faultOfPollId(draft, find)
@@ -92,6 +93,19 @@ function faultOfClosingRange(drafted: WithCompanion): string | undefined {
   return closing.latest > limits.MAX_CLOSING_MS
     ? 'the latest closing must be before the year 10000'
     : undefined
+}
+
+/** Refuses a ballot paper with other times than the rest, because its result could be known before they end. */
+function faultOfPaperTimes(drafted: WithCompanion, find: Find): string | undefined {
+  const member = membershipOf(drafted)
+  if (member?.series.kind !== 'papers') return undefined
+  if (provisionsOf(drafted).opensByHand) return 'a ballot paper cannot open by hand'
+  const timesOf = (paper: WithCompanion): string =>
+    JSON.stringify([paper.draft.opensAt, paper.draft.closesAt, provisionsOf(paper).closing])
+  const other = memberUuids(member.id, member.series).find((uuid) => find(uuid) !== undefined)
+  return other === undefined || timesOf(find(other)!.record) === timesOf(drafted)
+    ? undefined
+    : 'all ballot papers of a series must have the same times'
 }
 
 /** Refuses a motion after a gap in the numbers, because voters' devices would not find it. */

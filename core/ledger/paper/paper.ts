@@ -79,17 +79,19 @@ export function checkRollStrike(
   if (credentials.length < 1 || credentials.length > MAX_STRIKES)
     return refuse('strike-invalid', `${credentials.length} voters in a list, allowed are 1 to ${MAX_STRIKES}`)
   const bit = 1 << numberOf(record.draft, registrar)
+  let hasVoter = false
   let isNew = false
   for (const [i, credential] of credentials.entries()) {
     if (i > 0 && compareCredentials(credentials[i - 1]!, credential) >= 0)
       return refuse('strike-invalid', `voter ${i} of the list does not ascend: unsorted or twice there`)
-    const places = placesOfVoter(election, credential)
-    if (places === undefined && roll !== undefined && placeOf(roll, credential) !== undefined)
-      return refuse('strike-invalid', `${toHex(credential)} is an unused spare, or its voter was removed`)
-    if (places === undefined)
+    if (roll === undefined || placeOf(roll, credential) === undefined)
       return refuse('unknown-credential', `the credential ${toHex(credential)} is not on the roll`)
-    isNew ||= (strikersAt(strikes, places.first) & bit) === 0
+    // A removed voter is skipped. Otherwise a removal at the last moment would void the whole list.
+    const places = placesOfVoter(election, credential)
+    hasVoter ||= places !== undefined
+    isNew ||= places !== undefined && (strikersAt(strikes, places.first) & bit) === 0
   }
+  if (!hasVoter) return refuse('strike-invalid', 'the list has only unused spares and removed voters')
   return isNew
     ? ok(undefined)
     : refuse('already-struck', 'this registrar has struck off all voters of the list before')

@@ -115,6 +115,17 @@ describe('spare codes', () => {
     assertImpossible(chain, uuid, removing(0), /on paper/)
   })
 
+  it('T47 do not let a removal void a list of strikes, or make room for a second addition', () => {
+    const { chain, uuid } = openWith({ spares: 2 })
+    extend(chain, [...agreed(chain, uuid, adding(5)), ...agreed(chain, uuid, removing(5))])
+    extend(
+      chain,
+      ['registrar 1', 'registrar 2'].map((name) => aStrike(chain, uuid, name, [0, 5])),
+    )
+    assert.equal(recordOf(chain, uuid).paper?.struck, 1)
+    assertImpossible(chain, uuid, adding(6), /added already/)
+  })
+
   it('keep the weights right, and limit the removals', () => {
     const { chain, uuid } = openWith({ spares: 2 }, [4n, 3n, 1n, 1n, 1n, 4n, 2n])
     assertImpossible(chain, uuid, replacing(0, 6), /another weight/)

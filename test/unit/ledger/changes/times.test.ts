@@ -11,7 +11,15 @@ import {
   pollDrafts,
   seriesId,
 } from '../../../../core/ledger/index.ts'
-import { agreed, atSecond, aVote, frozenWith, published, RANGE } from '../../../support/ledger/changes.ts'
+import {
+  agreed,
+  atSecond,
+  aVote,
+  frozenWith,
+  published,
+  RANGE,
+  replacing,
+} from '../../../support/ledger/changes.ts'
 import { aDraftWith, draftBy } from '../../../support/ledger/companions.ts'
 import {
   aDecryption,
@@ -73,6 +81,22 @@ describe('the closing', () => {
     assert.equal(phaseAt(chain, uuid, 16), 'decrypting')
   })
 
+  it('T46 is not brought forward by a request from before an extension or a standstill', () => {
+    for (const isExtended of [true, false]) {
+      const { chain, uuid } = openWith({ closing: RANGE })
+      const [first, second] = agreed(chain, uuid, { kind: 'close' })
+      extend(
+        chain,
+        [0, 1, 2].map((voter) => aVote(chain, uuid, voter)),
+        atSecond(14),
+      )
+      extend(chain, [first!])
+      if (isExtended) extend(chain, agreed(chain, uuid, moving(20, 200)))
+      extend(chain, [second!], atSecond(isExtended ? 15 : 100))
+      assert.equal(phaseAt(chain, uuid, 102), isExtended ? 'open' : 'held')
+    }
+  })
+
   it('must lie in its range', () => {
     const chain = aNewestChain()
     for (const wrong of [
@@ -96,6 +120,7 @@ describe('a standstill', () => {
     const { chain, uuid } = openWith({ closing: RANGE })
     assert.equal(phaseAt(chain, uuid, 100), 'held')
     restart(chain)
+    assertImpossible(chain, uuid, replacing(0, 5), /reopen it first/)
     assertRefused(chain, aVote(chain, uuid, 0), 'not-open', 'check')
     assertRefused(chain, aDecryption(chain, uuid, 'validator 1'), 'wrong-phase', 'check')
     assertRefused(
@@ -179,7 +204,9 @@ describe('elections that belong together', () => {
   it('T49 cannot be joined by a draft with other officers, or one that the series does not list', () => {
     const chain = aNewestChain({ administrators: 2 })
     const paper = aMember(chain, PAPERS, 1)
+    extend(chain, [draftBy(chain, aMember(chain, PAPERS, 0))])
     const others = [
+      { ...paper, closesAt: atSecond(19) },
       { ...paper, registrarThreshold: 1 },
       { ...paper, mandatoryTrustees: paper.mandatoryTrustees.slice(1) },
       { ...paper, name: 'Other' },

@@ -6,6 +6,7 @@ import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
+import { letterLink } from '../../client/index.ts'
 import { unwrap } from '../../core/base/index.ts'
 import { type Ballot, createBallot, credentialSecret } from '../../core/election/index.ts'
 import { choiceElectionOf, closingOf, memberUuid, openingOf, seriesIdIn } from '../../core/ledger/index.ts'
@@ -17,7 +18,7 @@ import { officialRefusals } from '../e2e/official-tool.ts'
 import { psephosJson } from '../e2e/processes.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { bringList, PAGE_MS, printLetters, saved, say, toTasks } from './steps.ts'
-import { castAll, random } from './voters.ts'
+import { aTelephone, castAll, random } from './voters.ts'
 
 const NAME = 'General meeting of the rowing club'
 /** Ballots of each motion that the official tool also verifies one by one. */
@@ -38,6 +39,8 @@ interface Scene extends Size {
   readonly chair: Clerk
   readonly second: Clerk
   readonly hall: Page
+  /** The telephone of member 1. The others vote with the client. */
+  readonly telephone: Page
 }
 
 interface Item {
@@ -45,13 +48,26 @@ interface Item {
   readonly candidates?: string
   /** The places on the ballot that members choose, in turn. */
   readonly choices: readonly number[]
+  /** The answer on the telephone. */
+  readonly answer: string
   readonly verdict: RegExp
 }
 
 const AGENDA: readonly Item[] = [
-  { question: 'Shall the club build a new boathouse?', choices: [0, 0, 0, 1, 2], verdict: /is carried/ },
-  { question: 'Who shall be treasurer?', candidates: 'Ada\nBen', choices: [2, 2, 2, 1, 0], verdict: /Ben/ },
-  { question: 'Shall the dues be doubled?', choices: [1, 1, 1, 0, 2], verdict: /has failed/ },
+  {
+    question: 'Shall the club build a new boathouse?',
+    choices: [0, 0, 0, 1, 2],
+    answer: 'Yes',
+    verdict: /is carried/,
+  },
+  {
+    question: 'Who shall be treasurer?',
+    candidates: 'Ada\nBen',
+    choices: [2, 2, 2, 1, 0],
+    answer: 'Ben',
+    verdict: /Ben/,
+  },
+  { question: 'Shall the dues be doubled?', choices: [1, 1, 1, 0, 2], answer: 'No', verdict: /has failed/ },
 ]
 
 export function meeting(size: Size): Promise<void> {
@@ -65,9 +81,11 @@ export function meeting(size: Size): Promise<void> {
         Clerk,
       ]
       const hall = await (await browser.newContext({ viewport: { width: 1920, height: 1080 } })).newPage()
-      hall.setDefaultTimeout(PAGE_MS)
-      await hold({ ...size, directory, network, chair, second, hall }).catch(async (error) => {
-        for (const page of [chair.page, second.page, hall]) say(`${await page.locator('body').textContent()}`)
+      const telephone = await aTelephone(browser, 'about:blank')
+      for (const page of [hall, telephone]) page.setDefaultTimeout(PAGE_MS)
+      await hold({ ...size, directory, network, chair, second, hall, telephone }).catch(async (error) => {
+        for (const page of [chair.page, second.page, hall, telephone])
+          say(`${await page.locator('body').textContent()}`)
         throw error
       })
     } finally {
@@ -84,6 +102,8 @@ async function hold(scene: Scene): Promise<void> {
   const id = seriesIdIn(new URL(chair.page.url()).searchParams.get('election') ?? '')!
   await hall.goto(`${network.pages[1]}results.html#${id}/hall`)
   await hall.getByText('The first motion will appear here').waitFor()
+  await scene.telephone.goto(letterLink(network.pages[2]!, memberUuid(id, 0), codes[1]!))
+  await press(scene.telephone, 'Start', 'Continue')
   await chair.click('New motion')
   await word(scene, { ...AGENDA[0]!, question: 'Shall the club build a new bathhouse?' })
   await second.click('Sign the motion')
@@ -103,6 +123,9 @@ async function hold(scene: Scene): Promise<void> {
     say(`vote ${i + 1} is worded and signed`)
     times.push([await open(scene, uuid, item, codes), await count(scene, uuid, item)])
   }
+  await hall.context().setOffline(true)
+  await hall.clock.setFixedTime(Date.now() + 60_000)
+  await hall.getByText('This screen may be out of date').waitFor()
   for (const uuid of uuids) {
     const file = join(scene.directory, `${uuid}.bel`)
     await psephosJson(['export', uuid, '--out', file, '--home', network.homes[0]!])
@@ -167,6 +190,10 @@ async function setUp(scene: Scene, members: number): Promise<readonly string[]> 
   return codes
 }
 
+async function press(page: Page, ...names: readonly string[]): Promise<void> {
+  for (const name of names) await page.getByRole('button', { name }).click()
+}
+
 async function sign(clerk: Clerk, button: string | RegExp): Promise<void> {
   await clerk.type('Passphrase of your key', PASSPHRASE)
   await clerk.click(button)
@@ -191,7 +218,7 @@ async function agree(second: Clerk, request: string, button: string): Promise<vo
 async function open(
   scene: Scene,
   uuid: string,
-  { choices }: Item,
+  { choices, answer }: Item,
   codes: readonly string[],
 ): Promise<number> {
   const { network, chair, second, hall } = scene
@@ -208,7 +235,9 @@ async function open(
   const took = Date.now() - begun
   say(`  open after ${seconds(openingOf(record) - begun)}, first final ballot after ${seconds(took)}`)
   await clicks
-  await castAll(network, [...codes.keys()].slice(1).map(ballotOf))
+  await scene.telephone.getByLabel(answer, { exact: true }).check()
+  await press(scene.telephone, 'Continue', 'Cast my ballot')
+  await castAll(network, [...codes.keys()].slice(2).map(ballotOf))
   for (const page of [hall, chair.page])
     await page.getByText(`${codes.length} of ${codes.length} have voted`).waitFor()
   await look(scene, 'hall-open', hall)
@@ -233,6 +262,7 @@ async function count(scene: Scene, uuid: string, { verdict }: Item): Promise<num
       `in the hall after ${seconds(took)}`,
   )
   for (const page of [hall, chair.page]) assert.match(await page.locator('.headline').innerText(), verdict)
+  await scene.telephone.locator('.verdict').getByText(verdict).first().waitFor()
   await look(scene, `hall-verdict-${uuid.slice(-2)}`, hall)
   await look(scene, 'chair-verdict', chair.page)
   return took

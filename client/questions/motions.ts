@@ -61,7 +61,9 @@ export async function followMeeting(
     if (!read.ok && read.error.code === 'unknown-election') break
     if (!read.ok) return read
     if (known !== undefined && read.value.height < known.height) continue
-    const wrong = read.value.record.phase === 'tallied' ? await faultOfResult(read.value) : undefined
+    // Load the arithmetic before the count, so that the first verdict does not wait for it.
+    await loadArithmetic()
+    const wrong = read.value.record.phase === 'tallied' ? faultOfResult(read.value) : undefined
     if (wrong !== undefined) return { ok: false, error: wrong }
     motions[i] = { ...read.value, number: i + 1, stage: stageOf(read.value) }
   }
@@ -70,8 +72,7 @@ export async function followMeeting(
 }
 
 /** Recomputes the result from the trustees' decryptions. */
-async function faultOfResult({ record, ceremony }: CertifiedElection): Promise<ClientError | undefined> {
-  await loadArithmetic()
+function faultOfResult({ record, ceremony }: CertifiedElection): ClientError | undefined {
   const counts = recount(record, ceremony)
   return counts.ok
     ? undefined

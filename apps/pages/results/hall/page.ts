@@ -44,10 +44,17 @@ export async function showHall({ words, frame, network, id, isShown }: Hall): Pr
   const update = (): void => {
     const motion = shownMotion(meeting)
     const voted = motion && turnoutOf(recordFigures(motion.record)).voters.sum
-    const now = [motion?.number, motion?.stage, voted, meeting.roster.record.phase, isStale()].join()
+    const now = [
+      motion?.number,
+      motion?.stage,
+      voted,
+      meeting.roster.record.phase,
+      isStale(),
+      innerHeight,
+    ].join()
     if (now !== drawn && isShown()) frame.redraw()
+    if (now !== drawn || isTooTall()) fitToWindow()
     drawn = now
-    fitToWindow()
   }
   frame.show(draw)
   // The warning must also appear while a question to the network hangs.
@@ -65,8 +72,12 @@ function fitToWindow(): void {
   const hall = document.querySelector<HTMLElement>('.hall')
   for (const scale of [1, 0.9, 0.8, 0.7, 0.6, 0.5]) {
     hall?.style.setProperty('--scale', `${scale}`)
-    if (document.documentElement.scrollHeight <= innerHeight) return
+    if (!isTooTall()) return
   }
+}
+
+function isTooTall(): boolean {
+  return document.documentElement.scrollHeight > innerHeight
 }
 
 function shownMotion({ motions }: Proceedings): Motion | undefined {

@@ -57,7 +57,7 @@ export function waitingRequests(
   )
 }
 
-/** Returns the signed requests that are impossible now, but could be completed if the closing moves back. */
+/** Returns the signed requests for a closing that are impossible now. More ballots can make one possible. */
 export function dormantRequests(records: readonly ElectionRecord[]): readonly Outcome[] {
   return records
     .filter(({ phase }) => ['draft', 'frozen', 'open'].includes(phase))

@@ -4,7 +4,7 @@
  */
 import { createDice } from '../dice.ts'
 import type { Dice } from '../types.ts'
-import { TRICKS } from './tricks/index.ts'
+import { GENERAL_TRICKS, TRICKS } from './tricks/index.ts'
 import type { Trick } from './tricks/trick.ts'
 import type { Kind, Plan, Role, Setting, TrusteeSet } from './types.ts'
 import { ADMINISTRATOR, DESKS, REGISTRARS, TRUSTEE_SETS, VOTERS } from './world/cast.ts'
@@ -34,6 +34,8 @@ export function planOf(seed: number, first?: string): Plan {
     const isOpen = ({ name, role }: Played): boolean =>
       role !== 'quorum' &&
       fits(TRICKS[name]!, setting) &&
+      // The other single attacks assume that voters and times stay as they are.
+      (!setting.changesPlans || name in GENERAL_TRICKS || needsChanges(TRICKS[name]!)) &&
       !tricks.some((one) => one.name === name && one.role === role)
     tricks.push(pickTrick(dice, all.filter(isOpen)))
   }
@@ -70,9 +72,14 @@ function settingFor(trick: Trick, dice: Dice): Setting {
       correctsRoll: dice.chance(0.3),
       losesValidator: dice.chance(0.1),
       upgrades: dice.chance(0.15),
+      changesPlans: needsChanges(trick),
     }
     if (fits(trick, setting)) return setting
   }
+}
+
+function needsChanges({ needs }: Trick): boolean {
+  return needs?.changesPlans?.includes(true) ?? false
 }
 
 function fits({ needs = {} }: Trick, setting: Setting): boolean {

@@ -4,6 +4,8 @@
  */
 import {
   awaitedTrustees,
+  closingOf,
+  type ElectionRecord,
   MAX_BLOCK_BYTES,
   MAX_BLOCK_TRANSACTIONS,
   protocolVersionAt,
@@ -14,6 +16,8 @@ import { processClock, VirtualClock } from '../world/clock.ts'
 import type { WriteLine } from '../world/trace.ts'
 import { CHECKERS, SECRECY_CHECKERS } from './checkers/index.ts'
 import { startAdministrator } from './parties/administrator.ts'
+import { startChanges } from './parties/changes.ts'
+import { startOperator } from './parties/operator.ts'
 import { startRegistrars } from './parties/registrars.ts'
 import { startTrustees } from './parties/trustees.ts'
 import { startValidators } from './parties/validators.ts'
@@ -27,7 +31,15 @@ import { withRemembered } from './world/remembered.ts'
 import { electionsIn, openSite } from './world/site.ts'
 import { World } from './world/world.ts'
 
-const PARTIES = [startAdministrator, startValidators, startRegistrars, startTrustees, startVoters]
+const PARTIES = [
+  startAdministrator,
+  startValidators,
+  startRegistrars,
+  startTrustees,
+  startVoters,
+  startChanges,
+  startOperator,
+]
 
 /** How long a block takes while honest parties are at work. */
 const BUSY_MS = 1000
@@ -83,6 +95,9 @@ async function hold(world: World, time: VirtualClock): Promise<void> {
   world.onAct = (act) => {
     for (const checker of checkers) checker.act?.(act)
   }
+  world.onAnswer = (transaction, code) => {
+    for (const checker of checkers) checker.answer?.(transaction, code, time.now())
+  }
   const steps = PARTIES.flatMap((start, i) => start(world, dice.fork(`${i}`)) ?? [])
   const settle = (): Promise<void> => time.run(time.now())
   await settle()
@@ -98,7 +113,7 @@ async function hold(world: World, time: VirtualClock): Promise<void> {
       await step()
     }
     await settle()
-    await time.run(nextBlockTime(world))
+    await time.run(Math.max(nextBlockTime(world), world.stillUntil))
   } while (world.violation === undefined && !isOver(world))
   if (world.violation === undefined) for (const checker of checkers) await checker.end?.(last)
 }
@@ -146,7 +161,7 @@ function nextBlockTime(world: World): number {
     ({ record, ceremony }) => record.phase === 'sorting' || awaitedTrustees(record, ceremony).length > 0,
   )
   const moments = live
-    .flatMap(({ record: { draft } }) => [draft.opensAt, draft.closesAt])
+    .flatMap(({ record }) => [record.draft.opensAt, closingOf(record), record.course?.heldUntil ?? 0])
     .filter((at) => at > now)
   if (moments.length === 0) return now + WAITING_MS
   return Math.min(...moments, isWaiting ? now + WAITING_MS : Number.POSITIVE_INFINITY)
@@ -157,7 +172,9 @@ function isOver(world: World): boolean {
   const records = world.contests.map(({ draft }) => world.record(draft.uuid))
   const hasEnded = records.every((record) => record?.phase === 'tallied' || record?.phase === 'abandoned')
   if (hasEnded && world.isUnderAttack && world.idleBlocks > IDLE_BLOCKS) return true
-  return world.contests.every(({ draft }) => world.clock.now() > draft.closesAt + COUNT_MS)
+  return world.contests.every(
+    ({ draft, provisions }) => world.clock.now() > (provisions?.closing?.latest ?? draft.closesAt) + COUNT_MS,
+  )
 }
 
 const FEATURES: Readonly<Record<string, keyof Plan>> = {
@@ -168,6 +185,16 @@ const FEATURES: Readonly<Record<string, keyof Plan>> = {
   'corrected roll': 'correctsRoll',
   'leaving validator': 'losesValidator',
   upgrade: 'upgrades',
+  'changed plans': 'changesPlans',
+}
+
+/** Names the changes in a record. */
+function changesIn({ changes }: ElectionRecord): readonly string[] {
+  return (changes?.made ?? []).map(({ request: { change }, signers, time, hadBallot }) => {
+    if (signers.length === 0) return 'withdrawn draft'
+    if (change.kind === 'move' && change.from <= time) return 'reopening'
+    return hadBallot ? `${change.kind} after a ballot` : change.kind
+  })
 }
 
 function occurredIn(world: World, tricks: readonly string[]): Outcome['occurred'] {
@@ -179,6 +206,7 @@ function occurredIn(world: World, tricks: readonly string[]): Outcome['occurred'
     roles: [...plan.faulty.keys()],
     tricks,
     transactions: [...new Set([...site.final.values()].map(({ transaction }) => transaction.kind))],
+    changes: [...new Set(wantedIn(world).flatMap(({ record }) => changesIn(record)))],
     ends: [...new Set(contests.map(({ draft }) => world.record(draft.uuid)?.phase ?? 'not drafted'))],
   }
 }

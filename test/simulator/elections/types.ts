@@ -1,6 +1,7 @@
 /** The types that the world, the parties, the tricks and the checkers of an election under attack share. */
 import type { ElectionWithCeremony, Entry } from '../../../client/index.ts'
 import type { RollEntry } from '../../../core/election/index.ts'
+import type { Provisions } from '../../../core/election/rules/index.ts'
 import type { Decoded, ElectionDraft, PaperTotals, Transaction } from '../../../core/ledger/index.ts'
 
 export type Kind = 'plain' | 'weighted' | 'lists' | 'ranked' | 'exchanged' | 'paper' | 'poll'
@@ -36,6 +37,8 @@ export interface Setting {
   readonly losesValidator: boolean
   /** The network begins with protocol version 3, and its validators decide on version 4. */
   readonly upgrades: boolean
+  /** The draft has provisions, and registrars change the election. */
+  readonly changesPlans: boolean
 }
 
 export interface Plan extends Setting {
@@ -103,6 +106,10 @@ export interface Contest {
   readonly people: readonly Person[]
   /** The true count of the paper ballots. */
   readonly paper: PaperTotals | undefined
+  /** Set if plans change. People then vote at random, and have no `choices`. */
+  readonly provisions?: Provisions
+  /** The spare codes on the roll. */
+  readonly spares?: readonly Person[]
 }
 
 /** What a faulty registrar gives to the others. They check it with the product's functions. */
@@ -151,6 +158,8 @@ export type Ask = (address: string) => Promise<{ readonly status: number; readon
 export interface Checker {
   block?(final: Final): void | Promise<void>
   act?(act: TrusteeAct): void
+  /** Sees the pool's answer to a transaction. */
+  answer?(transaction: Transaction, code: string, time: number): void
   end?(last: Final): void | Promise<void>
 }
 

@@ -2,10 +2,15 @@
 import type { CreateChecker } from '../types.ts'
 import { answers } from './answers.ts'
 import { blame } from './blame.ts'
+import { cancelled } from './cancelled.ts'
+import { closing } from './closing.ts'
+import { consent } from './consent.ts'
+import { eligible } from './eligible.ts'
 import { ending } from './ending.ts'
 import { inclusion } from './inclusion.ts'
 import { limits } from './limits.ts'
 import { once } from './once.ts'
+import { oneVote } from './one-vote.ts'
 import { result } from './result.ts'
 import { secrecy } from './secrecy.ts'
 
@@ -14,6 +19,11 @@ export const CHECKERS: Readonly<Record<string, CreateChecker>> = {
   once,
   limits,
   blame,
+  consent,
+  cancelled,
+  eligible,
+  'one-vote': oneVote,
+  closing,
   secrecy,
   inclusion,
   result,

@@ -6,21 +6,27 @@
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
 import type { Answers, Ask, Contest, CreateChecker, Truth } from '../types.ts'
 import { Boards, electionIn, hex } from './chain.ts'
+import { minutesOf } from './minutes.ts'
 
 export const result: CreateChecker = ({ truth, ask, fail }) => {
   const boards = new Boards()
+  const changing = minutesOf(truth)
   const hadPaper = new Set<Contest>()
   const judged = new Map<Contest, ElectionRecord>()
   return {
     block: async (final) => {
       boards.add(final)
       for (const contest of truth.contests) {
+        const minutes = changing.get(contest)
+        minutes?.add(final)
         const record = electionIn(final, contest.draft.uuid)?.record
         if (record === undefined || record === judged.get(contest)) continue
         judged.set(contest, record)
-        const fault = rollFault(contest, record, boards) ?? countFault(contest, record, boards, truth)
+        const ids =
+          minutes?.counting.map(({ ballot }) => ballot!) ?? boards.lastBallots(contest.draft.uuid).values()
+        const fault = rollFault(contest, record, boards) ?? countFault(contest, record, ids, truth)
         if (fault !== undefined) fail(`election ${contest.draft.uuid}: ${fault}`)
-        if (record.phase !== 'tallied' || record.paper === undefined) continue
+        if (record.phase !== 'tallied' || record.paper === undefined || minutes !== undefined) continue
         const [shown, counted] = [await paperShown(contest, ask), contest.paper?.counts.join()]
         if (shown !== counted && (shown !== undefined || hadPaper.has(contest)))
           fail(`the paper ballots are ${counted}, and the API shows ${shown}`)
@@ -35,9 +41,13 @@ export const result: CreateChecker = ({ truth, ask, fail }) => {
   }
 }
 
-function rollFault({ people }: Contest, record: ElectionRecord, boards: Boards): string | undefined {
+function rollFault(
+  { people, spares = [] }: Contest,
+  record: ElectionRecord,
+  boards: Boards,
+): string | undefined {
   for (const { credential, weight } of boards.rollOf(record) ?? []) {
-    const person = people.find((one) => hex(one.credential) === hex(credential))
+    const person = [...people, ...spares].find((one) => hex(one.credential) === hex(credential))
     if (person?.weight !== weight)
       return `the roll gives ${weight} votes to ${person?.name ?? 'a credential of no voter'}`
   }
@@ -47,12 +57,12 @@ function rollFault({ people }: Contest, record: ElectionRecord, boards: Boards):
 function countFault(
   contest: Contest,
   record: ElectionRecord,
-  boards: Boards,
+  ids: Iterable<string>,
   truth: Truth,
 ): string | undefined {
   if (record.phase !== 'tallied') return undefined
   const votes: { readonly answers: Answers; readonly weight: bigint }[] = []
-  for (const id of boards.lastBallots(contest.draft.uuid).values()) {
+  for (const id of ids) {
     const cast = truth.ballots.get(id)
     if (cast === undefined) return `no voter has made the ballot ${id}`
     if (cast.person.onPaper === undefined) votes.push({ answers: cast.answers, weight: cast.person.weight })

@@ -57,7 +57,7 @@ function decryptionFault(
 ): string | undefined {
   const wanted = contests.flatMap(({ draft, exchange }) => [draft.uuid, exchange?.uuid])
   if (real === undefined || !wanted.includes(real.draft.uuid)) return undefined
-  if (time < real.draft.closesAt) return 'before the closing'
+  if (time < (real.course?.closesAt ?? real.draft.closesAt)) return 'before the closing'
   if (real.voted < minVoters) return `although only ${real.voted} voted`
   const isHidden = shown.mixing?.shuffles.some(({ hash }) => honestShuffles.has(hex(hash))) ?? true
   return isHidden ? undefined : 'although no honest trustee has shuffled its ballots'

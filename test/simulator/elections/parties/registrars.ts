@@ -72,9 +72,10 @@ function needsRoll(world: World, uuid: string): boolean {
 
 /** Returns the rolls of the people: of their tickets, if there is an exchange. */
 async function firstRolls(world: World, contest: Contest): Promise<Rolls | undefined> {
-  const { draft, exchange, people } = contest
+  const { draft, exchange, people, spares = [] } = contest
   if (world.plan.hasLogIn) return enrolledRolls(world, contest)
-  if (exchange === undefined) return new Map([[draft.uuid, (await handedRoll(world)) ?? rollOf(people)]])
+  if (exchange === undefined)
+    return new Map([[draft.uuid, (await handedRoll(world)) ?? rollOf([...people, ...spares])]])
   const tickets = people.map(({ ticket }) => ({ credential: publicCredential(ticket), weight: 1n }))
   return new Map([[exchange.uuid, rollOf(tickets)]])
 }
@@ -118,7 +119,7 @@ async function bringRoll(
   uuid: string,
   roll: RollFile,
 ): Promise<void> {
-  const connection = { client: clientFor(world, name), trust: world.site }
+  const connection = { client: clientFor(world, name, sparesOn(world, uuid, roll)), trust: world.site }
   const pen = { publicKey: keyOf(name), privateKey: privateKeyOf(name) }
   const publish = (one: RollFile): Promise<void> =>
     publishRoll(connection, uuid, one, pen, TIMEOUT_S, () => undefined)
@@ -138,11 +139,21 @@ async function bringRoll(
   }
 }
 
+/** Returns the places of an election's spare codes on its roll. */
+function sparesOn({ contests }: World, uuid: string, { entries }: RollFile): readonly number[] {
+  const spares = contests.find(({ draft }) => draft.uuid === uuid)?.spares ?? []
+  return [...entries.keys()].filter((place) =>
+    spares.some(({ credential }) => equalBytes(credential, entries[place]!.credential)),
+  )
+}
+
 /**
  * Returns the part of a client that `publishRoll` and `signRoll` use. It reads the state without proofs,
  * which saves time.
  */
-function clientFor(world: World, name: string): Client {
+function clientFor(world: World, name: string, spares: readonly number[]): Client {
+  const withSpares = (one: Transaction): Transaction =>
+    one.kind === 'rollSignature' && spares.length > 0 ? world.sign(name, { ...one, spares }) : one
   const read = (uuid: string) => ({
     ...world.election(uuid)!,
     height: world.height,
@@ -151,7 +162,7 @@ function clientFor(world: World, name: string): Client {
   const methods = {
     election: async (uuid: string) => ok(read(uuid)),
     submit: async (all: readonly Transaction[]) =>
-      ok([{ peer: NODE, outcomes: await Promise.all(all.map((one) => world.send(name, one))) }]),
+      ok([{ peer: NODE, outcomes: await Promise.all(all.map((one) => world.send(name, withSpares(one)))) }]),
     waitFor: async (uuid: string, isDone: (record: ElectionRecord) => boolean, timeoutMs: number) => {
       const deadline = world.clock.now() + timeoutMs
       await world.until(() => isDone(read(uuid).record) || world.clock.now() >= deadline)

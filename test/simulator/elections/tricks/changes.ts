@@ -93,7 +93,7 @@ export function signedAgain(scene: Scene, original: Transaction, body: Transacti
 function ballotSignedAgain({ world, party }: Scene, original: Transaction, changed: AnyBallot): Transaction {
   const person = world.contests.flatMap(({ people }) => people).find(({ name }) => name === party)!
   const cast = world.ballots.get(toHex(transactionId(original)))
-  const signed = signAnyBallot(changed, cast ? person.secret : person.ticket, seededRandom(party))
+  const signed = signAnyBallot(changed, cast ? cast.person.secret : person.ticket, seededRandom(party))
   const transaction = { kind: 'ballot', ballot: unwrap(decodeAnyBallot(encodeAnyBallot(signed))) } as const
   // If the ledger takes it, it must still count as the original.
   if (cast !== undefined && !world.ballots.has(toHex(transactionId(transaction))))

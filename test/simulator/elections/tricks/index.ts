@@ -2,6 +2,7 @@
 
 import { badShare } from './bad-share.ts'
 import { ballotFlood } from './ballot-flood.ts'
+import { lateWithdrawal, loneRegistrar, thief } from './changed-plans.ts'
 import { crowdOut } from './crowd-out.ts'
 import { draftFlood, longList } from './draft-flood.ts'
 import { bareLetters, copiedTicket, missingEntries, stolenLogIn, unverifiedAddress } from './enrolment.ts'
@@ -25,13 +26,18 @@ import type { Trick } from './trick.ts'
 import { twoGroups } from './two-groups.ts'
 import { rollFlood, withdrawnRoll } from './withdrawn-roll.ts'
 
-export const TRICKS: Readonly<Record<string, Trick>> = {
+/** The tricks that name no kind of transaction. */
+export const GENERAL_TRICKS: Readonly<Record<string, Trick>> = {
   replay,
   extreme,
   tamper,
   late,
   silent,
   proposer,
+}
+
+export const TRICKS: Readonly<Record<string, Trick>> = {
+  ...GENERAL_TRICKS,
   'ballot-flood': ballotFlood,
   'crowd-out': crowdOut,
   'far-future': farFuture,
@@ -57,4 +63,7 @@ export const TRICKS: Readonly<Record<string, Trick>> = {
   'second-ceremony': secondCeremony,
   'own-shuffles': ownShuffles,
   'one-voter': oneVoter,
+  thief,
+  'lone-registrar': loneRegistrar,
+  'late-withdrawal': lateWithdrawal,
 }

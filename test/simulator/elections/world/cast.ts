@@ -19,6 +19,7 @@ export const REGISTRARS: readonly string[] = numbered('registrar', 3)
 export const DESKS: readonly string[] = numbered('desk', 3)
 export const TRUSTEES: readonly string[] = numbered('trustee', 4)
 export const VOTERS: readonly string[] = numbered('voter', 4)
+export const SPARES: readonly string[] = numbered('spare', 3)
 /** A person on the list of voters who never enrols, if voters must. */
 export const ABSTAINER = 'abstainer'
 

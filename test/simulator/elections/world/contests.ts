@@ -21,7 +21,8 @@ import { aDraft, GENESIS_TIME, keyOf, seededRandom } from '../../../support/ledg
 import { heldBy } from '../../../support/trustees/material.ts'
 import type { Dice } from '../../types.ts'
 import type { Answers, Contest, Kind, Person, Plan } from '../types.ts'
-import { ADMINISTRATOR, TRUSTEE_SETS, VOTERS } from './cast.ts'
+import { ADMINISTRATOR, SPARES, TRUSTEE_SETS, VOTERS } from './cast.ts'
+import { draftsWith, provisionsFor } from './provisions.ts'
 
 /** How long a ceremony may take. A member can use up four fifths of it, and a second attempt still fits. */
 const CEREMONY_MS = 300_000
@@ -67,6 +68,7 @@ export function contestsOf(
     closesAt: opensAt + OPEN_MS,
     ...changes,
   })
+  if (plan.changesPlans) return changingContests(plan, bare, networkId, dice)
   // A network that upgrades drafts its elections under version 3, which has no companions.
   const hasRules = !plan.upgrades && plan.seed % 2 === 0
   const draft = hasRules ? withRules(bare) : bare
@@ -90,6 +92,24 @@ export function contestsOf(
   return [
     { draft, exchange, otherExchanges, people, paper: plan.hasPaper ? paperOf(people, hasRules) : undefined },
   ]
+}
+
+function changingContests(
+  plan: Plan,
+  bare: ElectionDraft,
+  networkId: Uint8Array,
+  dice: Dice,
+): readonly Contest[] {
+  const provisions = provisionsFor(bare, dice)
+  return draftsWith(provisions, bare, plan, networkId).map((draft) => {
+    const codesOf = (names: readonly string[]): readonly Person[] =>
+      names.map((name, i) => ({
+        ...aPerson(name, draft.uuid),
+        weight: plan.kind === 'weighted' ? WEIGHTS[i % 2]! : 1n,
+      }))
+    const [people, spares] = [codesOf(VOTERS), codesOf(provisions.spares ? SPARES : [])]
+    return { draft, exchange: undefined, otherExchanges: [], people, paper: undefined, provisions, spares }
+  })
 }
 
 /** Adds a companion with a quorum and a time zone to a draft. */

@@ -5,7 +5,7 @@
 
 import { createReader } from '../../../../client/connect.ts'
 import { clientOf, type ElectionWithCeremony, type Trust } from '../../../../client/index.ts'
-import { fromUtf8, quorum } from '../../../../core/base/index.ts'
+import { fromUtf8, quorum, unwrap } from '../../../../core/base/index.ts'
 import {
   type Decoded,
   electionCeremony,
@@ -13,6 +13,7 @@ import {
   type Genesis,
   genesisAt,
   genesisFile,
+  loadStateFrom,
   networkIdOf,
   type State,
 } from '../../../../core/ledger/index.ts'
@@ -24,7 +25,7 @@ import { createReadings } from '../../../../node/metrics/readings.ts'
 import { type RunningNode, startNode } from '../../../../node/node.ts'
 import { createApi } from '../../../../node/web/api/addresses.ts'
 import { ApiError, type Reading } from '../../../../node/web/api/reading.ts'
-import { memoryJournal, memoryLastSigned } from '../../../../storage/index.ts'
+import { memoryJournal, memoryLastSigned, openChainStore } from '../../../../storage/index.ts'
 import { seededRandom } from '../../../support/basics/parties.ts'
 import { aCertificate } from '../../../support/ledger/forged-blocks.ts'
 import { memoryDatabase } from '../../../support/storage/memory-database.ts'
@@ -39,6 +40,8 @@ export interface Site {
   readonly ask: Ask
   /** The final transactions, by id. */
   readonly final: ReadonlyMap<string, Decoded>
+  /** Loads the state from the node's database. */
+  load(): Promise<State>
   /** Finalises a block with the candidates that the ledger takes, and returns these. */
   extend(candidates: readonly Decoded[], time: number): Promise<readonly Decoded[]>
 }
@@ -73,7 +76,20 @@ export async function openSite(
     await node.chain.commit(block, aCertificate(networkId, block, signers))
     return block.transactions
   }
-  return { genesis, networkId, node, answer, final, extend, ask: (address) => ask(node, reading, address) }
+  const load: Site['load'] = async () => {
+    const store = await openChainStore(ports.database, networkId)
+    return unwrap(await loadStateFrom(genesis, networkId, store.stateEntries()))
+  }
+  return {
+    genesis,
+    networkId,
+    node,
+    answer,
+    final,
+    extend,
+    load,
+    ask: (address) => ask(node, reading, address),
+  }
 }
 
 /** Returns all elections of a state. */

@@ -59,6 +59,10 @@ export class World implements Truth {
   isCutShort = false
   /** Gets the acts of honest trustees. */
   onAct: (act: TrusteeAct) => void = () => undefined
+  /** Gets the answers of the pool. */
+  onAnswer: (transaction: Transaction, code: string) => void = () => undefined
+  /** The network makes no block before this time. */
+  stillUntil = 0
   readonly #plays: { readonly party: string; readonly play: Play }[] = []
   readonly #trace = createHash('sha256')
   readonly #write: WriteLine | undefined
@@ -157,6 +161,7 @@ export class World implements Truth {
     this.#see(decoded)
     const { code, detail } = await this.site.node.pool.add(decoded.bytes, by, true)
     this.note(`${by}: ${transaction.kind} ${decoded.id.slice(0, 8)}: ${code}`, detail)
+    this.onAnswer(transaction, code)
     if (code === 'accepted' && !this.isFaulty(by)) this.stayAwake()
     return { code, detail }
   }

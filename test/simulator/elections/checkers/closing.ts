@@ -1,0 +1,44 @@
+/**
+ * The closing stays within the draft's range, and registrars get their time to reopen after a standstill. No
+ * count begins while another electorate or ballot paper can get ballots. No closing makes honest trustees
+ * decrypt too few ballots without their operators.
+ */
+import type { PlanChange } from '../../../../core/ledger/index.ts'
+import type { CreateChecker } from '../types.ts'
+import { byMinutes, type Minutes } from './minutes.ts'
+
+export const closing: CreateChecker = byMinutes((minutes, all) => {
+  let isCounted = false
+  return {
+    transaction: ({ kind }) =>
+      kind === 'ballot' && !minutes.isVotingAt(minutes.time)
+        ? 'it has taken a ballot while closed'
+        : undefined,
+    change: (change) => changeFault(minutes, change),
+    record: ({ phase, course, draft }) => {
+      const { time, closing, reopenUntil } = minutes
+      if ((course?.closesAt ?? draft.closesAt) !== closing) return 'the record has another closing'
+      if (!['sorting', 'decrypting', 'tallied'].includes(phase)) return undefined
+      if (!isCounted && time < reopenUntil) return 'the count has begun while registrars may still reopen it'
+      isCounted = true
+      const voting = all.find((one) => one.isVotingAt(time))
+      return voting && `the count has begun, and ${voting.contest.draft.uuid} still takes ballots`
+    },
+    count: (kind) =>
+      kind === 'decryption' && minutes.hasTooFewBallots
+        ? `a trustee decrypts ${minutes.counting.length} ballots without its operator`
+        : undefined,
+  }
+})
+
+function changeFault(minutes: Minutes, change: PlanChange): string | undefined {
+  const { provisions, contest, counting, time } = minutes
+  const to = minutes.closingAfter(change)
+  if (to === minutes.closing || provisions.closing === undefined) return undefined
+  const { earliest, latest, leastVoters } = provisions.closing
+  if (to < earliest || to > latest || to <= time) return 'the closing has moved out of its range'
+  const isEarly = to < Math.min(minutes.closing, contest.draft.closesAt)
+  return isEarly && counting.length < leastVoters
+    ? `it closes early with ${counting.length} ballots`
+    : undefined
+}

@@ -1,0 +1,109 @@
+/**
+ * Random acts in an election whose plans change. Most acts suit the election's state. The others are
+ * mistakes, so that only the ledger's own checks protect the election.
+ */
+import { sha256 } from '../../../../core/crypto/index.ts'
+import * as ledger from '../../../../core/ledger/index.ts'
+import { keyOf } from '../../../support/basics/parties.ts'
+import { createDice } from '../../dice.ts'
+import type { Dice } from '../../types.ts'
+import type { Contest, Person } from '../types.ts'
+import { answersTo } from '../world/contests.ts'
+import type { World } from '../world/world.ts'
+import { aBallotOf } from './voters.ts'
+
+export interface Stage {
+  readonly world: World
+  readonly contest: Contest
+  readonly dice: Dice
+}
+
+export type ChangeKind = ledger.PlanChange['kind']
+
+const MISTAKE_CHANCE = 0.25
+/** The kinds of change other than `cancel`, as often as registrars want them. */
+const WANTED: readonly ChangeKind[] = [
+  ...Array<ChangeKind>(3).fill('replace'),
+  ...(['proxy', 'add', 'add', 'remove', 'move', 'move', 'close', 'withdraw', 'open'] as const),
+]
+
+export function recordOn({ world, contest }: Stage): ledger.ElectionRecord {
+  return world.record(contest.draft.uuid)!
+}
+
+/** Returns all codes on the roll. */
+export function codesOf({ people, spares = [] }: Contest): readonly Person[] {
+  return [...people, ...spares]
+}
+
+function unusedSpares(stage: Stage): readonly Person[] {
+  const { spares = [] } = stage.contest
+  return spares.filter(({ credential }) => ledger.issueOf(recordOn(stage), credential) === undefined)
+}
+
+export function validCodes(stage: Stage): readonly Person[] {
+  const unused = unusedSpares(stage)
+  return codesOf(stage.contest).filter(
+    (code) => !unused.includes(code) && ledger.revocationOf(recordOn(stage), code.credential) === undefined,
+  )
+}
+
+function usually({ contest, dice }: Stage, codes: readonly Person[]): Uint8Array {
+  return dice.pick(codes.length === 0 || dice.chance(MISTAKE_CHANCE) ? codesOf(contest) : codes).credential
+}
+
+function aChange(stage: Stage, kind: ChangeKind): ledger.PlanChange {
+  const { world, contest, dice } = stage
+  const [credential, spare] = [usually(stage, validCodes(stage)), usually(stage, unusedSpares(stage))]
+  switch (kind) {
+    case 'replace':
+    case 'proxy':
+      return { kind, credential, spare }
+    case 'add':
+      return { kind, spare, person: sha256(dice.pick(['Ada', 'Sofia'])) }
+    case 'remove':
+      return { kind, credential }
+    case 'withdraw':
+      return { kind, question: 0, answer: dice.between(0, 2) }
+    case 'move': {
+      const [from, now] = [ledger.closingOf(recordOn(stage)), world.clock.now()]
+      const near = [now + 3000, now + 6000, now + 9000, from + 10_000, contest.draft.closesAt]
+      return { kind, from, to: dice.pick([...near, now + 200_000]) }
+    }
+    default:
+      return { kind }
+  }
+}
+
+export function aRequest(stage: Stage, kind: ChangeKind = stage.dice.pick(WANTED)): ledger.ChangeRequest {
+  const expiresAt = stage.world.clock.now() + stage.dice.pick([3000, 600_000, 600_000])
+  return { change: aChange(stage, kind), reason: 'The board has decided so', expiresAt }
+}
+
+export function aSignature(
+  { world, contest: { draft } }: Stage,
+  name: string,
+  request: ledger.ChangeRequest,
+  isRetraction = false,
+): ledger.Transaction {
+  return world.sign(name, { kind: 'change', uuid: draft.uuid, registrar: keyOf(name), request, isRetraction })
+}
+
+export function aDraftWithdrawal({ world, contest: { draft } }: Stage, name: string): ledger.Transaction {
+  const [administrator, reason] = [keyOf(name), 'A name is misspelt']
+  return world.sign(name, { kind: 'draftWithdrawal', uuid: draft.uuid, administrator, reason })
+}
+
+/** Returns a strike that names any of the credentials that the holder of a code has had. */
+export function aStrike(stage: Stage, name: string, code: Person): ledger.Transaction {
+  const { world, contest, dice } = stage
+  const firstOf = (one: Person): string => ledger.firstCredential(recordOn(stage), one.credential).join()
+  const { credential } = dice.pick(codesOf(contest).filter((one) => firstOf(one) === firstOf(code)))
+  return world.sign(name, ledger.splitStrikes(contest.draft.uuid, keyOf(name), [credential])[0]!)
+}
+
+/** Returns a new ballot with a code. Its answers depend only on its number, so that runs can share it. */
+export function aNewBallot({ world, contest: { draft } }: Stage, code: Person): ledger.Transaction {
+  const number = [...world.ballots.values()].filter(({ person }) => person === code).length
+  return aBallotOf(world, draft.uuid, code, answersTo(draft, createDice(`${code.name} ${number}`)), number)
+}

@@ -1,0 +1,80 @@
+/** Attacks on elections whose plans change. */
+import type { ChangeRequest, Transaction } from '../../../../core/ledger/index.ts'
+import * as acts from '../parties/acts.ts'
+import type { Play } from '../types.ts'
+import type { Scene, Trick } from './trick.ts'
+
+const needs: NonNullable<Trick['needs']> = {
+  changesPlans: [true],
+  kind: ['plain', 'weighted', 'lists', 'ranked', 'poll'],
+  trustees: ['two of three'],
+  hasLogIn: [false],
+  correctsRoll: [false],
+  losesValidator: [false],
+  upgrades: [false],
+}
+
+export const thief: Trick = {
+  describe: 'votes at any time with any code: stolen, revoked, or a spare that is not given out',
+  roles: ['stranger'],
+  needs,
+  weight: 5,
+  play: (scene) =>
+    sending(scene, (stage) => {
+      const { dice, contest } = stage
+      if (!['frozen', 'open'].includes(acts.recordOn(stage).phase)) return []
+      const code = dice.pick(acts.codesOf(contest))
+      return Array.from({ length: dice.pick([1, 1, 2]) }, () => acts.aNewBallot(stage, code))
+    }),
+}
+
+export const loneRegistrar: Trick = {
+  describe: 'changes plans alone, completes old requests, and signs other spares with the roll',
+  roles: ['registrar'],
+  needs,
+  weight: 5,
+  play: (scene) => ({
+    ...sending(scene, (stage) => loneActs(stage, scene.party)),
+    sends: (transaction) => {
+      if (transaction.kind !== 'rollSignature') return [transaction]
+      return [scene.world.sign(scene.party, { ...transaction, spares: transaction.spares?.slice(1) ?? [0] })]
+    },
+  }),
+}
+
+export const lateWithdrawal: Trick = {
+  describe: 'withdraws the draft after the registrars have accepted the roll',
+  roles: ['administrator'],
+  needs,
+  play: (scene) =>
+    sending(scene, (stage) => (acts.recordOn(stage).roll ? [acts.aDraftWithdrawal(stage, scene.party)] : [])),
+}
+
+function loneActs(stage: acts.Stage, party: string): readonly Transaction[] {
+  const { world, dice, contest } = stage
+  if (dice.chance(0.1)) return [acts.aDraftWithdrawal(stage, party)]
+  if (dice.chance(0.2)) return [acts.aStrike(stage, party, dice.pick(acts.codesOf(contest)))]
+  const own = acts.aRequest(stage, dice.chance(0.2) ? 'cancel' : undefined)
+  const waiting = acts.recordOn(stage).changes?.pending.map(({ request }) => request) ?? []
+  const earlier: readonly ChangeRequest[] = [...world.seen.values()].flatMap(({ transaction }) =>
+    transaction.kind === 'change' ? [transaction.request] : [],
+  )
+  return [own, dice.pick([own, ...waiting]), dice.pick([own, ...earlier])].map((request) =>
+    acts.aSignature(stage, party, request, dice.chance(0.2)),
+  )
+}
+
+/** Returns a play that sends transactions for one of the elections before every second block, on average. */
+function sending(scene: Scene, make: (stage: acts.Stage) => readonly Transaction[]): Play {
+  const { world, party, dice, tried } = scene
+  return {
+    step: async () => {
+      const contest = dice.pick(world.contests)
+      if (world.record(contest.draft.uuid) === undefined || dice.chance(0.5)) return
+      for (const transaction of make({ world, contest, dice })) {
+        tried()
+        await world.deliver(party, transaction)
+      }
+    },
+  }
+}

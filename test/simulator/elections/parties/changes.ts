@@ -41,7 +41,7 @@ async function live(stage: acts.Stage): Promise<void> {
   for (let holds = 0; holds < MAX_HOLDS && phase() === 'open'; holds++) {
     if (dice.chance(0.35)) world.stillUntil = closingOf(acts.recordOn(stage)) + dice.pick([0, 30_000, 30_000])
     await world.until(() => phase() !== 'open' || acts.recordOn(stage).course?.heldUntil !== undefined)
-    request(stage, dice.pick(['move', 'move', 'move', 'close']))
+    request(stage, dice.pick(['move', 'move', 'move', 'move', 'close', 'cancel']))
     if (phase() === 'open') await act(stage, 4)
   }
   await world.until(() => phase() !== 'open')
@@ -52,7 +52,7 @@ async function live(stage: acts.Stage): Promise<void> {
 async function act(stage: acts.Stage, blocks: number): Promise<void> {
   const { world, contest, dice } = stage
   for (let i = 0; i < blocks; i++) {
-    if (dice.chance(0.7)) request(stage, dice.chance(0.02) ? 'cancel' : undefined)
+    if (dice.chance(0.7)) request(stage, dice.chance(0.04) ? 'cancel' : undefined)
     if (dice.chance(0.6)) vote(stage, dice.pick(acts.validCodes(stage)))
     if (dice.chance(0.2)) {
       const code = dice.pick(acts.codesOf(contest))

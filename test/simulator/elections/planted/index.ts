@@ -1,11 +1,18 @@
 /**
- * The faults by which one party could once change, open or stop an election. Each bug takes its fix out of
+ * The faults by which one party could change, open or stop an election. Each bug takes a safeguard out of
  * the source. Its profile is the trick that needs it, so that the bug is found whatever the other tricks are.
  */
 import type { PlantedBug } from '../../planted/types.ts'
+import { CHANGES } from './changes.ts'
 import { LIMITS } from './limits.ts'
 import { PROOFS } from './proofs.ts'
 import { REPLAYS } from './replays.ts'
 import { SIGNATURES } from './signatures.ts'
 
-export const PLANTED_IN_ELECTIONS: readonly PlantedBug[] = [...PROOFS, ...REPLAYS, ...SIGNATURES, ...LIMITS]
+export const PLANTED_IN_ELECTIONS: readonly PlantedBug[] = [
+  ...PROOFS,
+  ...REPLAYS,
+  ...SIGNATURES,
+  ...LIMITS,
+  ...CHANGES,
+]

@@ -1,0 +1,190 @@
+/** Faults in the rules for changes of plans. */
+import type { PlantedBug } from '../../planted/types.ts'
+
+const SEEDS = { from: 1, count: 150 }
+
+export const CHANGES: readonly PlantedBug[] = [
+  {
+    name: 'one-registrar-changes',
+    rule: 'a change needs as many registrars as the roll',
+    edits: [
+      {
+        file: 'core/ledger/changes/requests.ts',
+        find: '.length >= draft.registrarThreshold',
+        replace: '.length >= 1',
+      },
+    ],
+    convictedBy: ['consent'],
+    profile: 'lone-registrar',
+    seeds: SEEDS,
+  },
+  {
+    name: 'retraction-ignored',
+    rule: 'a retracted signature does not count',
+    edits: [
+      {
+        file: 'core/ledger/changes/requests.ts',
+        find: 'isMade = supportersOf(after)',
+        replace: 'isMade = after.signers',
+      },
+    ],
+    convictedBy: ['consent'],
+    profile: 'lone-registrar',
+    seeds: SEEDS,
+  },
+  {
+    name: 'retracted-signature-replayed',
+    rule: 'a registrar signs a request once, even if it retracts',
+    edits: [
+      {
+        file: 'core/ledger/changes/requests.ts',
+        find: 'if (pending.signers.includes(signer))',
+        replace: 'if (supportersOf(pending).includes(signer))',
+      },
+    ],
+    convictedBy: ['once'],
+    profile: 'lone-registrar',
+    seeds: SEEDS,
+  },
+  {
+    name: 'administrator-cancels-alone',
+    rule: 'the administrator withdraws only a draft without a roll',
+    edits: [
+      {
+        file: 'core/ledger/changes/requests.ts',
+        find: 'if (record.roll !== undefined)',
+        replace: 'if (false)',
+      },
+    ],
+    convictedBy: ['consent'],
+    profile: 'late-withdrawal',
+    seeds: SEEDS,
+  },
+  {
+    name: 'one-registrar-picks-spares',
+    rule: 'signatures accept a roll only if they name the same spares',
+    edits: [
+      {
+        file: 'core/ledger/transactions/apply.ts',
+        find: 'hasSignedSpares(election.record, signer, spares)',
+        replace: 'true',
+      },
+    ],
+    convictedBy: ['eligible'],
+    profile: 'lone-registrar',
+    seeds: SEEDS,
+  },
+  {
+    name: 'unused-spare-votes',
+    rule: 'a spare votes only after it is given out',
+    edits: [
+      {
+        file: 'core/ledger/transactions/check.ts',
+        find: 'if (isUnusedSpare(record, place))',
+        replace: 'if (false)',
+      },
+    ],
+    convictedBy: ['one-vote'],
+    profile: 'thief',
+    seeds: SEEDS,
+  },
+  {
+    name: 'strike-misses-new-code',
+    rule: "a strike takes effect on the voter's current credential",
+    edits: [
+      {
+        file: 'core/ledger/paper/paper.ts',
+        find: 'withoutVote(next, places.current, tally)',
+        replace: 'withoutVote(next, places.first, tally)',
+      },
+      {
+        file: 'core/ledger/state/load.ts',
+        find: 'yield place(currentCredential(record, rollEntry(roll, first).credential))',
+        replace: 'yield first',
+      },
+    ],
+    convictedBy: ['one-vote'],
+    profile: 'thief',
+    seeds: SEEDS,
+  },
+  {
+    name: 'paper-voter-gets-spare',
+    rule: 'a voter on paper gets no new code',
+    edits: [
+      {
+        file: 'core/ledger/changes/spares.ts',
+        find: 'if (isStruckOff(election, voter))',
+        replace: 'if (false)',
+      },
+    ],
+    convictedBy: ['one-vote'],
+    profile: 'thief',
+    seeds: SEEDS,
+  },
+  {
+    name: 'two-ballots-in-one-block',
+    rule: 'the rule of one ballot also holds within a block',
+    edits: [
+      {
+        file: 'core/ledger/blocks/execute.ts',
+        find: 'if (own > 0 && workspace.hasSafeguards)',
+        replace: 'if (false)',
+      },
+    ],
+    convictedBy: ['one-vote'],
+    profile: 'thief',
+    seeds: SEEDS,
+  },
+  {
+    name: 'partial-result',
+    rule: 'a count waits for the other electorates and ballot papers',
+    edits: [{ file: 'core/ledger/changes/hold.ts', find: ', ...others.map(endOf)', replace: '' }],
+    convictedBy: ['closing'],
+    profile: 'thief',
+    seeds: SEEDS,
+  },
+  {
+    name: 'no-time-to-reopen',
+    rule: 'a count waits after a standstill',
+    edits: [{ file: 'core/ledger/changes/hold.ts', find: 'record.course?.reopenUntil ?? 0', replace: '0' }],
+    convictedBy: ['closing'],
+    profile: 'thief',
+    seeds: SEEDS,
+  },
+  {
+    name: 'few-ballots-decrypted',
+    rule: 'after an early closing, a trustee asks its operator about too few ballots',
+    edits: [{ file: 'node/trustee/gate.ts', find: 'leastVoters ?? 0', replace: '0' }],
+    convictedBy: ['closing'],
+    profile: 'thief',
+    seeds: SEEDS,
+  },
+  {
+    name: 'cancelled-during-count',
+    rule: 'registrars cannot cancel once trustees can decrypt',
+    edits: [
+      {
+        file: 'core/ledger/changes/allowed.ts',
+        find: "phase === 'decrypting' || phase === 'tallied'",
+        replace: "change.kind !== 'cancel' && (phase === 'decrypting' || phase === 'tallied')",
+      },
+    ],
+    convictedBy: ['cancelled'],
+    profile: 'thief',
+    seeds: SEEDS,
+  },
+  {
+    name: 'restart-forgets-revocations',
+    rule: 'a loaded state marks the revoked credentials',
+    edits: [
+      {
+        file: 'core/ledger/state/load.ts',
+        find: "if ('credential' in request.change)",
+        replace: 'if (false)',
+      },
+    ],
+    convictedBy: ['crash'],
+    profile: 'thief',
+    seeds: SEEDS,
+  },
+]

@@ -24,6 +24,7 @@ import { aCertifiedBlock, certify, flipped, sent } from '../support/client/certi
 import { rehashed, unpack } from '../support/election/archive-files.ts'
 import { aFalseDecryption } from '../support/election/false-factors.ts'
 import { shareOf } from '../support/ledger/ceremony-builders.ts'
+import { aChangedElection } from '../support/ledger/changed-election.ts'
 import { aRuledElection, DETAILED_TOTALS } from '../support/ledger/companions.ts'
 import { anyBeleniosOf, recordOf, secretOf, seededRandom, signed } from '../support/ledger/ledger-builders.ts'
 import { answersOf } from '../support/ledger/mixing-builders.ts'
@@ -266,6 +267,25 @@ const OF_RANKED: readonly Falsification[] = [
   ['another ranking', (h) => withText(h, /^(\{"result".*)\d\]\]\]\}/, '$19]]]}'), /not the decrypted tally/],
 ]
 
+const OF_CHANGED: readonly Falsification[] = [
+  ['changes that no registrar signed', (h) => withActs(h, 'change', () => []), /did not sign the changes/],
+  [
+    'a spare that voted before it was given out',
+    (h) => {
+      const { changes, ballots } = recordIn(h)
+      return withRecord(h, {
+        changes: { ...changes!, made: changes!.made.map((one) => ({ ...one, ballots })) },
+      })
+    },
+    /spare voted before/,
+  ],
+  [
+    'another number of voters',
+    (h) => withRecord(h, { course: { eligible: { voters: 7, totalWeight: 7n } } }),
+    /other eligible voters/,
+  ],
+]
+
 function itRefuses(falsifications: readonly Falsification[], held: () => Held): void {
   for (const [index, [what, falsify, refusal]] of falsifications.entries())
     it(`refuses ${what}${index === 0 ? '' : ' @long'}`, () => {
@@ -334,6 +354,20 @@ describe('the plain verifier', () => {
     })
 
     itRefuses(OF_WEIGHTED, () => held)
+  })
+
+  describe('with replaced, added and removed voters @long', () => {
+    let held: Held
+    before(async () => {
+      const { chain, uuid } = aChangedElection('plain')
+      held = await askPeer(chain, uuid)
+    })
+
+    it('reaches the result that was counted in the clear', () => {
+      assert.deepEqual(verify(held.evidence).result, [[2, 1]])
+    })
+
+    itRefuses(OF_CHANGED, () => held)
   })
 
   describe('with lists and rankings', () => {

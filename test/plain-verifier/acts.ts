@@ -9,13 +9,13 @@ import type { Act } from './transactions.ts'
 
 const WRONG_STEP = 'a transaction is signed for another step'
 
-const ofKind = (acts: readonly Act[], kind: number): Act[] => acts.filter((act) => act.kind === kind)
+export const ofKind = (acts: readonly Act[], kind: number): Act[] => acts.filter((act) => act.kind === kind)
 
 /**
  * Checks that the administrator signed the draft, and that enough registrars signed the roll, each in its
- * step.
+ * step. Returns the places of the spares that they signed.
  */
-export function checkDraftAndRoll(record: ElectionRecord, acts: readonly Act[]): void {
+export function checkDraftAndRoll(record: ElectionRecord, acts: readonly Act[]): readonly number[] {
   const drafts = ofKind(acts, 1).map(({ draft }) => DRAFT.root(draft!))
   demandSame(drafts, [DRAFT.root(record.draft)], 'the administrator did not sign the draft')
   const companion = record.annex?.[0]?.companion[0]?.text
@@ -42,14 +42,21 @@ export function checkDraftAndRoll(record: ElectionRecord, acts: readonly Act[]):
       roll.signers.add(registrar)
     }
   }
+  const signatures = ofKind(acts, 4)
+  const spares = signatures.at(-1)?.spares ?? []
+  const agrees = (signer: number): boolean =>
+    (signatures.findLast(({ author }) => author === registrars[signer])?.spares ?? []).join() ===
+    spares.join()
   demand(
     [...rolls.values()].some(
-      ({ hash, signers }) => hash === record.roll[0]?.hash && signers.size >= registrarThreshold,
+      ({ hash, signers }) =>
+        hash === record.roll[0]?.hash && [...signers].filter(agrees).length >= registrarThreshold,
     ),
     'too few registrars signed the roll',
   )
   const kept = record.safeguards[0]!
   demandSame([kept.rollSteps, kept.signatureSteps], [rollSteps, signatureSteps], 'the record has other steps')
+  return spares
 }
 
 /**
@@ -74,16 +81,6 @@ export function checkTrusteesActs(record: ElectionRecord, { owners }: Election, 
     const signed = by(owner).flatMap(({ factorProof }) => factorProof ?? [])
     demand(signed.includes(proof), `trustee ${owner} did not sign its factor proof`)
   }
-}
-
-/** Returns the credentials that enough registrars have named. */
-export function struckOff({ draft }: ElectionRecord, acts: readonly Act[]): ReadonlySet<Hex> {
-  const namers = new Map<Hex, Set<Hex>>()
-  for (const { author, credentials } of ofKind(acts, 16))
-    for (const credential of credentials!) namers.set(credential, new Set(namers.get(credential)).add(author))
-  return new Set(
-    [...namers.keys()].filter((credential) => namers.get(credential)!.size >= draft.registrarThreshold),
-  )
 }
 
 /**

@@ -23,6 +23,8 @@ type PaperDetails = Readonly<{ weight: number; invalid: List<number>; numbers: L
 export type PaperTotals = Readonly<{ ballots: number; counts: List<List<number>>; details?: PaperDetails }>
 export type RollEntry = Readonly<{ credential: Hex; weight: number }>
 
+export type ChangeRequest = Readonly<{ change: Hex; reason: string; expiresAt: number }>
+
 export interface Draft {
   readonly uuid: string
   readonly name: string
@@ -69,6 +71,8 @@ export interface ElectionRecord {
     agreement: List<{ totals: PaperTotals }>
   }>
   readonly annex?: List<{ companion: List<{ text: string }>; details: List<List<PaperDetails>> }>
+  readonly course?: List<{ eligible: List<{ voters: number; totalWeight: number }> }>
+  readonly changes?: List<{ made: List<{ request: ChangeRequest; signers: List<number>; ballots: number }> }>
 }
 
 export interface Ceremony {
@@ -198,14 +202,48 @@ const annex = container({
   companion: optional(container({ text: text(122880) })),
   details: list(optional(details), 33),
 })
-const annexedFields = { ...recordFields, annex: optional(annex) }
+
+const course = container({
+  awaitsOpening: boolean,
+  openedAt: optional(u64),
+  closesAt: optional(u64),
+  reopenUntil: optional(u64),
+  heldUntil: optional(u64),
+  eligible: optional(container({ voters: u32, totalWeight: u64 })),
+  cancelledAt: optional(u64),
+  successor: optional(text(64)),
+})
+
+export const REQUEST: Type<ChangeRequest> = container({
+  change: hexList(65),
+  reason: text(300),
+  expiresAt: u64,
+})
+const signed = { request: REQUEST, signers: list(u8, 32) }
+const changes = container({
+  made: list(container({ ...signed, time: u64, ballots: u32, weight: u64, hadBallot: boolean }), 4168),
+  pending: list(container({ ...signed, retracted: list(u8, 32) }), 2560),
+  acts: byRegistrar,
+  signedSpares: list(b32, 32),
+  unusedSpares: list(u32, 2000),
+  leftOut: u32,
+  standstills: list(container({ from: u64, to: u64 }), 256),
+  unlistedStandstills: u32,
+})
+
+const withAnnex = { ...recordFields, annex: optional(annex) }
+const withCourse = { ...withAnnex, course: optional(course) }
+/** A record ends after its last field that is not empty. */
+const FORMS = [recordFields, withAnnex, withCourse, { ...withCourse, changes: optional(changes) }]
+const formOf = (record: ElectionRecord) =>
+  FORMS.findLast((form) => Object.keys(form).every((key) => key in record))!
 
 /** The record of an election with `safeguards` and without tickets. */
 export const RECORD: Type<ElectionRecord> = {
-  root: (record) => container(record.annex ? annexedFields : recordFields).root(record as never),
+  root: (record) => container(formOf(record)).root(record as never),
   decode(encoded) {
     const offset = u32.decode(encoded.subarray(0, 4))
-    const fields = [recordFields, annexedFields].find((form) => fixedLength(Object.values(form)) === offset)
+    const fields = FORMS.find((form) => fixedLength(Object.values(form)) === offset)
     demand(fields, 'the election is older than protocol version 4')
     const record = container(fields).decode(encoded)
     demand(record.tickets.length === 0, 'the election has tickets')

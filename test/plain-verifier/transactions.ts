@@ -3,12 +3,14 @@ import { bytesToHex } from '@noble/hashes/utils.js'
 import { base64, demand, type Hex, hash, hexOf, textOf } from './basics.ts'
 import { isSigned } from './chain.ts'
 import {
+  type ChangeRequest,
   DETAILED_TOTALS,
   DRAFT,
   type Draft,
   type ElectionRecord,
   PAPER_TOTALS,
   type PaperTotals,
+  REQUEST,
   ROLL_ENTRY,
 } from './record.ts'
 import { boolean, byteList, bytes, container, decimal, list, pair, type Type, text, uint } from './ssz.ts'
@@ -30,6 +32,9 @@ export interface Act {
   readonly index?: number
   readonly count?: number
   readonly credentials?: readonly Hex[]
+  readonly spares?: readonly number[]
+  readonly request?: ChangeRequest
+  readonly isRetraction?: boolean
   readonly number?: number
   readonly totals?: PaperTotals
   readonly factorProof?: Hex | readonly Hex[]
@@ -64,17 +69,18 @@ const BODIES: Readonly<Record<number, Type<Partial<Act> & { author: Hex }>>> = {
   17: container({ ...common, number: u32, totals: PAPER_TOTALS }),
   18: container(part),
   22: container({ ...chunk, step: u32 }),
-  23: container({ ...signature, step: u32 }),
+  23: container({ ...signature, step: u32, spares: list(u32, 2000) }),
   25: container({ ...part, step: u32, factorProof: list(b64, 1) }),
   26: container({ ...decryption, factorProof: b64 }),
   27: container({ draft: DRAFT, author: b32, companion: text(122880) }),
   28: container({ ...common, number: u32, totals: DETAILED_TOTALS }),
+  29: container({ ...common, request: REQUEST, isRetraction: boolean }),
 }
 const OLDER_KINDS: Readonly<Record<number, number>> = { 22: 3, 23: 4, 25: 18, 26: 6, 27: 1, 28: 17 }
 
 function authorsOf(kind: number, { administrator, draft }: ElectionRecord): readonly Hex[] {
   if (kind === 1) return [administrator]
-  if ([3, 4, 16, 17].includes(kind)) return draft.registrars
+  if ([3, 4, 16, 17, 29].includes(kind)) return draft.registrars
   return [...draft.mandatoryTrustees, ...draft.trustees].map(({ publicKey }) => publicKey)
 }
 
@@ -96,7 +102,7 @@ export function signedActs(
       signature: bytesToHex(encoded.subarray(1, 65)),
     }
     demand(
-      form === act.kind || form >= 27 || act.step > 0 || act.factorProof?.length,
+      form === act.kind || form >= 27 || act.step > 0 || act.factorProof?.length || act.spares?.length,
       'a longer form has nothing more',
     )
     demand(

@@ -4,7 +4,8 @@
  * It was written from docs/protocol.md and the text of the Belenios specification 3.1, without the product's
  * source, and imports only `@noble/*`. It shows that the page is enough for another implementation. Change it
  * only after the page, and from the page. It is slow, and has no limits on the size of its input. Its lines
- * about the record's annex are less independent: their author knew the product's source.
+ * about the record's annex and changes of plans are less independent: their authors knew the product's
+ * source.
  *
  * It refuses elections that were drafted before protocol version 4, and those with tickets. It does not
  * check:
@@ -18,9 +19,10 @@
  * - the proofs of ballots that were left out, the record's counters, and its roots of ids, strikes and
  *   rankings;
  * - that paper totals fit the questions and the roll, and the content of the companion;
+ * - that the draft provides for its changes of plans, and the effects of changes that are not about voters;
  * - exchanges of credentials, polls, receipts, the file of factor proofs, and counting methods for rankings.
  */
-import { agreedTotals, checkDraftAndRoll, checkTrusteesActs, struckOff } from './acts.ts'
+import { agreedTotals, checkDraftAndRoll, checkTrusteesActs } from './acts.ts'
 import { openArchive } from './archive.ts'
 import { type Ballot, checkBallot } from './ballots.ts'
 import { ascends, demand, type Hex, hash, ZEROS } from './basics.ts'
@@ -30,6 +32,7 @@ import type { PaperTotals } from './record.ts'
 import { checkSetup } from './setup.ts'
 import { byteList, bytes, container, list, uint } from './ssz.ts'
 import { ballotJson, signedActs } from './transactions.ts'
+import { type Voters, votersAfter } from './voters.ts'
 
 /** The genesis file, which the reader trusts, and what any peer has answered ("Requests"). */
 export interface Evidence {
@@ -60,7 +63,7 @@ const LEFT_OUT = container({ position: uint(8), transaction: byteList(2 ** 18) }
  * Checks that the board has every certified ballot except those of struck-off voters, and returns those that
  * count.
  */
-function checkBoard(inputs: Inputs, struck: ReadonlySet<Hex>, chunks: readonly Uint8Array[]): Counted[] {
+function checkBoard(inputs: Inputs, { struck, validFrom }: Voters, chunks: readonly Uint8Array[]): Counted[] {
   const { election, record, archive } = inputs
   const weights = new Map(election.roll.map(({ credential, weight }) => [credential, weight]))
   const board = archive.payloads('Ballot').map((id) => {
@@ -86,6 +89,8 @@ function checkBoard(inputs: Inputs, struck: ReadonlySet<Hex>, chunks: readonly U
     ids.length === record.ballots && list(bytes(32), 2 ** 30).root(ids) === record.ballotsRoot,
     'the ballots are not the certified ones',
   )
+  for (const { id, credential } of board)
+    demand(ids.indexOf(id) >= (validFrom.get(credential) ?? 0), 'a spare voted before it was given out')
   const places = election.roll.map(({ credential }) =>
     struck.has(credential) ? STRUCK_OFF : (counting.get(credential) ?? ZEROS),
   )
@@ -108,11 +113,12 @@ export function verify(evidence: Evidence): Verdict {
   const archive = openArchive(evidence.archive, record.board[0])
 
   const acts = signedActs(networkId, record, certifiedTransactions(chain, evidence.blocks))
-  checkDraftAndRoll(record, acts)
+  const spares = checkDraftAndRoll(record, acts)
   const paper = agreedTotals(record, acts)
   const election = checkSetup({ networkId, record, ceremony }, archive)
   const inputs = { election, record, archive }
-  const result = checkOutcome(inputs, checkBoard(inputs, struckOff(record, acts), evidence.leftOut))
+  const voters = votersAfter(record, election.roll, spares, acts)
+  const result = checkOutcome(inputs, checkBoard(inputs, voters, evidence.leftOut))
   checkTrusteesActs(record, election, acts)
   return { networkId, result, paper }
 }

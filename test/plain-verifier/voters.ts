@@ -1,0 +1,73 @@
+/** Who may vote after all strikes and changes ("Paper beside electronic ballots", "Changes of plans"). */
+import { ofKind } from './acts.ts'
+import { demand, demandSame, type Hex } from './basics.ts'
+import { type ChangeRequest, type ElectionRecord, REQUEST, type RollEntry } from './record.ts'
+import type { Act } from './transactions.ts'
+
+export interface Voters {
+  /** The credentials that are struck off or revoked. */
+  readonly struck: ReadonlySet<Hex>
+  /** For each spare, the number of ballots before it was given out; infinite if it never was. */
+  readonly validFrom: ReadonlyMap<Hex, number>
+}
+
+/** Returns the requests that reached enough signatures, in that order. */
+function signedChanges({ draft }: ElectionRecord, acts: readonly Act[]): ChangeRequest[] {
+  const signers = new Map<Hex, Set<Hex>>()
+  return ofKind(acts, 29).flatMap(({ author, request, isRetraction }) => {
+    const own = signers.get(REQUEST.root(request!)) ?? new Set()
+    signers.set(REQUEST.root(request!), own)
+    if (isRetraction) own.delete(author)
+    else own.add(author)
+    return own.size >= draft.registrarThreshold ? [request!] : []
+  })
+}
+
+function credentialsIn({ change }: ChangeRequest): { revoked?: Hex; spare?: Hex } {
+  const [kind, first, second] = [change.slice(0, 2), change.slice(2, 66), change.slice(66)]
+  if (kind === '05' || kind === '06') return { revoked: first, spare: second }
+  if (kind === '07') return { spare: first }
+  return kind === '08' ? { revoked: first } : {}
+}
+
+/** Checks the record's changes and eligible voters against the registrars' transactions. */
+export function votersAfter(
+  record: ElectionRecord,
+  roll: readonly RollEntry[],
+  spares: readonly number[],
+  acts: readonly Act[],
+): Voters {
+  const made = record.changes?.[0]?.made ?? []
+  const requests = made.map(({ request }) => request)
+  demandSame(requests, signedChanges(record, acts), 'the registrars did not sign the changes')
+  const weights = new Map(roll.map(({ credential, weight }) => [credential, weight]))
+  const validFrom = new Map(spares.map((place) => [roll[place]!.credential, Infinity]))
+  /** For each valid credential, all credentials that its voter has had. */
+  const valid = new Map([...weights.keys()].filter((one) => !validFrom.has(one)).map((one) => [one, [one]]))
+  const struck = new Set<Hex>()
+  for (const { request, ballots } of made) {
+    const { revoked, spare } = credentialsIn(request)
+    const earlier = revoked === undefined ? [] : valid.get(revoked)
+    demand(earlier, 'a change revokes a credential that is not valid')
+    if (revoked !== undefined) {
+      valid.delete(revoked)
+      struck.add(revoked)
+    }
+    if (spare === undefined) continue
+    demand(validFrom.get(spare) === Infinity, 'a change gives out no unused spare')
+    demand(weights.get(revoked ?? spare) === weights.get(spare), 'a spare has another weight than its voter')
+    validFrom.set(spare, ballots)
+    valid.set(spare, [...earlier, spare])
+  }
+  const { voters, totalWeight } = record.course?.[0]?.eligible[0] ?? record.roll[0]!
+  const weight = [...valid.keys()].reduce((sum, one) => sum + weights.get(one)!, 0)
+  demandSame([voters, totalWeight], [valid.size, weight], 'the record has other eligible voters')
+  for (const [credential, all] of valid) {
+    const strikes = ofKind(acts, 16).filter(({ credentials }) =>
+      credentials!.some((one) => all.includes(one)),
+    )
+    if (new Set(strikes.map(({ author }) => author)).size >= record.draft.registrarThreshold)
+      struck.add(credential)
+  }
+  return { struck, validFrom }
+}

@@ -11,16 +11,20 @@ export interface Voters {
   readonly validFrom: ReadonlyMap<Hex, number>
 }
 
-/** Returns the requests that reached enough signatures, in that order. */
+/** Returns the requests with enough signatures, in the order of their last ones. */
 function signedChanges({ draft }: ElectionRecord, acts: readonly Act[]): ChangeRequest[] {
   const signers = new Map<Hex, Set<Hex>>()
-  return ofKind(acts, 29).flatMap(({ author, request, isRetraction }) => {
-    const own = signers.get(REQUEST.root(request!)) ?? new Set()
-    signers.set(REQUEST.root(request!), own)
+  const signed = new Map<Hex, ChangeRequest>()
+  for (const { author, request, isRetraction } of ofKind(acts, 29)) {
+    const root = REQUEST.root(request!)
+    const own = signers.get(root) ?? new Set()
+    signers.set(root, own)
     if (isRetraction) own.delete(author)
     else own.add(author)
-    return own.size >= draft.registrarThreshold ? [request!] : []
-  })
+    signed.delete(root)
+    if (own.size >= draft.registrarThreshold) signed.set(root, request!)
+  }
+  return [...signed.values()]
 }
 
 function credentialsIn({ change }: ChangeRequest): { revoked?: Hex; spare?: Hex } {
@@ -39,7 +43,12 @@ export function votersAfter(
 ): Voters {
   const made = record.changes?.[0]?.made ?? []
   const requests = made.map(({ request }) => request)
-  demandSame(requests, signedChanges(record, acts), 'the registrars did not sign the changes')
+  // Signatures under `close` and `move` can become void without a transaction, so the record may lack these.
+  const listed = new Set(requests.map(REQUEST.root))
+  const signed = signedChanges(record, acts).filter(
+    (one) => !/^0[34]/.test(one.change) || listed.has(REQUEST.root(one)),
+  )
+  demandSame(requests, signed, 'the registrars did not sign the changes')
   const weights = new Map(roll.map(({ credential, weight }) => [credential, weight]))
   const validFrom = new Map(spares.map((place) => [roll[place]!.credential, Infinity]))
   /** For each valid credential, all credentials that its voter has had. */

@@ -33,6 +33,8 @@ export const closing: CreateChecker = byMinutes((minutes, all) => {
 
 function changeFault(minutes: Minutes, change: PlanChange): string | undefined {
   const { provisions, contest, counting, time } = minutes
+  if (time >= minutes.closing && !['cancel', 'move', 'close'].includes(change.kind))
+    return `"${change.kind}" was made after the voting had ended`
   const to = minutes.closingAfter(change)
   if (to === minutes.closing || provisions.closing === undefined) return undefined
   const { earliest, latest, leastVoters } = provisions.closing

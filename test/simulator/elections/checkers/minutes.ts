@@ -42,7 +42,10 @@ export class Minutes {
   reopenUntil = 0
   /** The time of the last block. */
   time = 0
-  readonly #supporters = new Map<string, Set<string>>()
+  readonly #requests = new Map<
+    string,
+    { readonly kind: PlanChange['kind']; readonly supporters: Set<string> }
+  >()
 
   constructor(contest: Contest) {
     this.contest = contest
@@ -67,8 +70,8 @@ export class Minutes {
 
   /** Whether trustees must ask their operators before they decrypt. */
   get hasTooFewBallots(): boolean {
-    const isEarly = this.closing < this.contest.draft.closesAt
-    return isEarly && this.counting.length < (this.provisions.closing?.leastVoters ?? 0)
+    const isShortened = this.closing < this.contest.draft.closesAt || this.provisions.opensByHand === true
+    return isShortened && this.counting.length < (this.provisions.closing?.leastVoters ?? 0)
   }
 
   isVotingAt(time: number): boolean {
@@ -97,8 +100,10 @@ export class Minutes {
   /** Adds a block. `before` sees each of the election's transactions, and the change that it completes. */
   add(final: Final, before?: (transaction: Transaction, change: PlanChange | undefined) => void): void {
     const { reopenMs = 0, latest = 0 } = this.provisions.closing ?? {}
-    if (final.time - this.time >= STANDSTILL_MS && final.time >= this.opening)
+    if (final.time - this.time >= STANDSTILL_MS && final.time >= this.opening) {
       this.reopenUntil = Math.min(latest, final.time + reopenMs)
+      this.#voidSignatures('close')
+    }
     this.time = final.time
     for (const { transaction, id } of final.transactions) {
       if (uuidOf(transaction) !== this.contest.draft.uuid) continue
@@ -129,17 +134,25 @@ export class Minutes {
 
   /** Notes a signature or retraction. Returns whether the request now has enough signatures. */
   #sign({ request, registrar, isRetraction }: TransactionOf<'change'>): boolean {
-    const supporters = this.#supporters.get(textOf(request)) ?? new Set()
-    this.#supporters.set(textOf(request), supporters)
+    const supporters = this.#requests.get(textOf(request))?.supporters ?? new Set()
+    this.#requests.set(textOf(request), { kind: request.change.kind, supporters })
     if (isRetraction) supporters.delete(hex(registrar))
     else if (this.time < request.expiresAt) supporters.add(hex(registrar))
     return supporters.size >= this.contest.draft.registrarThreshold
   }
 
+  /** Voids the signatures under waiting requests, because their signers meant another situation. */
+  #voidSignatures(...kinds: readonly PlanChange['kind'][]): void {
+    for (const { kind, supporters } of this.#requests.values()) if (kinds.includes(kind)) supporters.clear()
+  }
+
   #make(change: PlanChange): void {
     this.made.push(change)
     this.closing = this.closingAfter(change)
-    if (change.kind === 'move' || change.kind === 'close') this.reopenUntil = 0
+    if (change.kind === 'move' || change.kind === 'close') {
+      this.reopenUntil = 0
+      this.#voidSignatures('close', 'move')
+    }
     if (change.kind === 'open') this.opening = this.time
     if (change.kind === 'add') this.#admit(hex(change.person), change.spare)
     const voter = 'credential' in change ? this.holders.get(hex(change.credential)) : undefined

@@ -29,7 +29,7 @@ function changeFault(minutes: Minutes, change: PlanChange): string | undefined {
   if (!('spare' in change)) return undefined
   if (minutes.holders.has(hex(change.spare))) return 'a code was given out twice'
   if (change.kind === 'add')
-    return minutes.eligible.some(({ name }) => name === hex(change.person))
+    return [...minutes.holders.values()].some(({ name }) => name === hex(change.person))
       ? 'a person was added twice'
       : undefined
   return minutes.weightOf(change.spare) === minutes.weightOf(change.credential)

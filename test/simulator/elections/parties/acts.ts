@@ -94,12 +94,14 @@ export function aDraftWithdrawal({ world, contest: { draft } }: Stage, name: str
   return world.sign(name, { kind: 'draftWithdrawal', uuid: draft.uuid, administrator, reason })
 }
 
-/** Returns a strike that names any of the credentials that the holder of a code has had. */
+/** Returns a strike of any credential that the holder of a code has had, and at times another. */
 export function aStrike(stage: Stage, name: string, code: Person): ledger.Transaction {
   const { world, contest, dice } = stage
   const firstOf = (one: Person): string => ledger.firstCredential(recordOn(stage), one.credential).join()
   const { credential } = dice.pick(codesOf(contest).filter((one) => firstOf(one) === firstOf(code)))
-  return world.sign(name, ledger.splitStrikes(contest.draft.uuid, keyOf(name), [credential])[0]!)
+  const other = dice.chance(MISTAKE_CHANCE) ? dice.pick(codesOf(contest)).credential : credential
+  const list = [...new Set([credential, other])]
+  return world.sign(name, ledger.splitStrikes(contest.draft.uuid, keyOf(name), list)[0]!)
 }
 
 /** Returns a new ballot with a code. Its answers depend only on its number, so that runs can share it. */

@@ -47,6 +47,16 @@ export const CHANGES: readonly PlantedBug[] = [
     seeds: SEEDS,
   },
   {
+    name: 'old-request-revived',
+    rule: 'a new closing or a standstill voids the signatures that meant the old situation',
+    edits: [
+      { file: 'core/ledger/changes/update.ts', find: '{ ...one, retracted: one.signers }', replace: 'one' },
+    ],
+    convictedBy: ['consent'],
+    profile: 'lone-registrar',
+    seeds: SEEDS,
+  },
+  {
     name: 'administrator-cancels-alone',
     rule: 'the administrator withdraws only a draft without a roll',
     edits: [

@@ -20,7 +20,10 @@ export function provisionsFor({ opensAt, closesAt }: ElectionDraft, dice: Dice):
   ])
 }
 
-/** Returns one draft, or two that are counted together: electorates, or with an odd seed ballot papers. */
+/**
+ * Returns one draft, or two that are counted together. These are ballot papers if the seed is odd and they
+ * open by the clock, and otherwise electorates.
+ */
 export function draftsWith(
   provisions: Provisions,
   bare: ElectionDraft,
@@ -30,7 +33,7 @@ export function draftsWith(
   const draft = aDraftWith({ provisions }, bare)
   if (kind !== 'poll') return [draft]
   const [administrator, names] = [keyOf(ADMINISTRATOR), ['Athens', 'Piraeus']]
-  if (seed % 2 === 0)
+  if (seed % 2 === 0 || provisions.opensByHand)
     return pollDrafts(networkId, administrator, { poll: bare.name, electorates: names }, [draft, draft])
       .drafts
   const series = { kind: 'papers', name: bare.name, nonce: bare.uuid, papers: names } as const

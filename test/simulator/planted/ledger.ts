@@ -57,12 +57,12 @@ export const LEDGER: readonly PlantedBug[] = [
     edits: [
       {
         file: 'core/ledger/blocks/clock.ts',
-        find: "if (opened.record.phase === 'open' && time >= draft.closesAt) return closed(opened, moment)",
-        replace: "if (opened.record.phase === 'open' && time < 0) return closed(opened, moment)",
+        find: 'const isOver = moment.time >= closingOf(record)',
+        replace: 'const isOver = moment.time < 0',
       },
       {
         file: 'core/ledger/transactions/check.ts',
-        find: "return phase === 'open' && time >= draft.closesAt ? phaseAfterOpen(record) : phase",
+        find: "return phase === 'open' && isOver ? phaseAfterOpen(record) : phase",
         replace: "return phase === 'open' && time < 0 ? phaseAfterOpen(record) : phase",
       },
     ],

@@ -69,6 +69,11 @@ function someRegistrars(dice: Dice): readonly string[] {
 
 function request(stage: acts.Stage, kind: acts.ChangeKind | undefined): void {
   const asked = acts.aRequest(stage, kind)
+  if (stage.dice.chance(0.3)) {
+    // One registrar asks for the same change in other words. That request stays behind.
+    const name = stage.dice.pick(REGISTRARS)
+    sendSoon(stage, name, () => acts.aSignature(stage, name, { ...asked, reason: 'As agreed' }))
+  }
   for (const name of someRegistrars(stage.dice)) {
     sendSoon(stage, name, () => acts.aSignature(stage, name, asked))
     if (stage.dice.chance(0.2)) sendSoon(stage, name, () => acts.aSignature(stage, name, asked, true), 1)

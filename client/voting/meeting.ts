@@ -34,7 +34,7 @@ export async function followMeeting(reader: Reader, following: Following): Promi
   for (let round = 0; !signal.aborted; round++) {
     try {
       const isSurvey = round % MEETING_ROUNDS_PER_SURVEY === 0
-      const [urgent, others] = awaited(members)
+      const [urgent, others] = awaited(members, round)
       for (const number of urgent) await update(number, isSurvey ? READ_PEERS : 1)
       const other = others[(round / MEETING_ROUNDS_PER_SURVEY) % others.length]
       if (isSurvey && other !== undefined) await update(other, 1)
@@ -56,14 +56,20 @@ function isOver({ election: { phase } }: OwnPaper): boolean {
 }
 
 /** Returns the numbers of the members that will probably change next, and of all others that can change. */
-function awaited(members: readonly OwnPaper[]): readonly [readonly number[], readonly number[]] {
+function awaited(
+  members: readonly OwnPaper[],
+  round: number,
+): readonly [readonly number[], readonly number[]] {
   const live = [...members.keys()].filter((number) => !isOver(members[number]!))
   const motionsIn = (...phases: readonly Phase[]): readonly number[] =>
     phases.flatMap((phase) =>
       live.filter((number) => number > 0 && members[number]!.election.phase === phase),
     )
   const [next = members.length] = motionsIn('open', 'frozen', 'draft')
-  const urgent = [next, ...motionsIn('sorting', 'decrypting').slice(-1)]
+  // The chair may open motions in any order, so also ask about each of the other waiting ones in turn.
+  const waiting = motionsIn('open').length > 0 ? [] : motionsIn('frozen', 'draft').slice(1)
+  const inTurn = waiting.filter((_, place) => place === round % waiting.length)
+  const urgent = [next, ...inTurn, ...motionsIn('sorting', 'decrypting').slice(-1)]
   return [urgent, [...live, members.length].filter((number) => !urgent.includes(number))]
 }
 

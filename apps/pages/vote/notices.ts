@@ -18,9 +18,10 @@ export async function loadNotices(visit: Visit, methodOf: MethodOf): Promise<Not
     electionOf(visit).withdrawn?.filter(({ question }) => question === place) ?? []
   return {
     wording: () => wordingOf(visit.election, texts()),
-    changes: ({ correction, moved, closesAt, phase, series }) => {
+    changes: ({ correction, moved, closesAt, phase, series, provisions, heldUntil }) => {
       if (phase === 'abandoned' || series?.kind === 'meeting') return []
-      const isVoting = ['draft', 'frozen', 'open'].includes(phase)
+      const isVoting = ['draft', 'frozen', 'open'].includes(phase) && heldUntil === undefined
+      const earliest = provisions?.closing?.earliest ?? closesAt
       return [
         correction &&
           panel(
@@ -33,6 +34,7 @@ export async function loadNotices(visit: Visit, methodOf: MethodOf): Promise<Not
             paragraph(texts().moved({ from: time(moved.from), to: time(closesAt) })),
             reasonLine(visit, moved.reason),
           ),
+        isVoting && earliest < closesAt && paragraph(texts().mayEndEarly({ time: time(earliest) })),
       ]
     },
     waiting: ({ phase, heldUntil, closesAt, awaitsOpening }) => {

@@ -98,7 +98,7 @@ export interface ShownRules {
 export interface Notices {
   /** Returns the texts that replace the usual ones in the current election. */
   wording(): Partial<Texts>
-  /** Draws a correction and a moved closing, with their reasons. */
+  /** Draws a correction and a moved closing, with their reasons, and warns of an early closing. */
   changes(election: Election): readonly Child[]
   /** Says that an election is on hold or waits to be opened by hand; undefined if neither is the case. */
   waiting(election: Election): readonly Child[] | undefined

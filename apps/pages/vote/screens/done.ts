@@ -1,6 +1,6 @@
 /**
  * The screen that shows the receipt. It appears again after a reload, because people use it as proof that
- * they voted. No other screen is green, and this one turns green only once the page knows that the ballot
+ * they voted. This screen turns green only once the page knows, from certified state, that the ballot
  * counts. It is not green if a later ballot or a vote on paper has replaced the ballot.
  */
 import { button, element, foreign } from '../../parts/element.ts'

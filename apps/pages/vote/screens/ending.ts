@@ -11,8 +11,9 @@ const SOON_MS = 30 * 60_000
 
 /** Returns the warning if voting closes soon according to the device's clock. */
 export function endsSoon(visit: Visit): HTMLElement | undefined {
-  const { closesAt } = electionOf(visit)
-  if (closesAt - Date.now() > SOON_MS) return undefined
+  const { closesAt, series } = electionOf(visit)
+  // The chair closes a motion by hand, so its planned closing would mislead.
+  if (series?.kind === 'meeting' || closesAt - Date.now() > SOON_MS) return undefined
   return element(
     'p',
     { class: 'panel' },

@@ -93,7 +93,7 @@ export function overviewScreen(way: Way, turn: Turn): Screen {
       trouble !== undefined &&
         element('p', { class: 'mistakes', role: 'alert' }, errorText(trouble, visit.common())),
       ...(isMeeting ? meetingState(way, turn) : papersState(way, turn)),
-      ...(isMeeting ? [...papers].reverse() : papers).map((paper) => paperSection(way, turn, paper)),
+      ...(isMeeting ? latestFirst(papers) : papers).map((paper) => paperSection(way, turn, paper)),
       hasReceipts && element('p', { class: 'unprinted' }, common.receiptWhy),
       papers.some((paper) => canVote(paper) && !isDue(paper)) && paragraph(common.againIsSeen),
       code === undefined && paragraph(texts.forgotten),
@@ -105,6 +105,12 @@ export function overviewScreen(way: Way, turn: Turn): Screen {
       code === undefined && paragraph(button(common.toStart, () => visit.begin(way.id), PLAIN)),
     ],
   }
+}
+
+/** Puts the motion that was opened last at the top, and those that were never opened at the end. */
+function latestFirst(motions: readonly OwnPaper[]): readonly OwnPaper[] {
+  const opening = ({ election }: OwnPaper): number => (election.awaitsOpening ? 0 : election.opensAt)
+  return [...motions].sort((a, b) => opening(b) - opening(a))
 }
 
 function meetingState({ texts }: Way, { code, isOver }: Turn): readonly Child[] {
@@ -177,7 +183,8 @@ function statusLines(way: Way, paper: OwnPaper): readonly Child[] {
   if (!status.isOnRoll) return [strong(texts.notListed)]
   if (status.isStruckOff) return [strong(common.struckOff), paragraph(common.struckOffWrong)]
   if (ownCounts(way, paper)) return [strong(common.doneHelp)]
-  if (status.tracker !== undefined) return [strong(common.codeCounts), paragraph(texts.notFromHere)]
+  const other = arrivalOf(way, paper) === undefined ? common.codeCounts : common.replaced
+  if (status.tracker !== undefined) return [strong(other), paragraph(texts.notFromHere)]
   if (election.phase === 'draft' || election.phase === 'frozen') return []
   return [strong(isDue(paper) ? common.notYet : common.noBallot)]
 }
@@ -195,7 +202,8 @@ function phaseLines({ visit, isMeeting }: Way, paper: OwnPaper): readonly Child[
     ]
   if (election.awaitsOpening) return [paragraph(texts.notOpenYet)]
   if (phase === 'draft' || phase === 'frozen') return [paragraph(texts.opensAt(time(opensAt)))]
-  if (takesBallots(election)) return [!isMeeting && canVote(paper) && paragraph(texts.until(time(closesAt)))]
+  const until = isDue(paper) ? texts.until : texts.changeUntil
+  if (takesBallots(election)) return [!isMeeting && canVote(paper) && paragraph(until(time(closesAt)))]
   return (
     visit.notices?.waiting(election) ?? [
       phase !== 'tallied' && paragraph(texts.ended, ' ', texts.resultLater),

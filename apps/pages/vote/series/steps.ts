@@ -2,7 +2,7 @@
 import type { OwnPaper } from '../../../../client/pages.ts'
 import { readElection } from '../reading.ts'
 import { askCustody } from '../screens/custody.ts'
-import { emptyMemory } from '../visit.ts'
+import { emptyMemory, takesBallots } from '../visit.ts'
 import { nextPaper, type Turn, type Way } from './state.ts'
 
 /** Shows the first question of a ballot paper, or says that a ballot of the voting code has arrived. */
@@ -15,6 +15,7 @@ export async function enter(way: Way, turn: Turn, { election: { uuid }, status }
   })
   if (visit.step !== step || turn.code === undefined) return
   if (election === undefined) return visit.frame.redraw()
+  if (!way.isMeeting && !takesBallots(election)) return visit.restart()
   const standing = status.tracker === undefined ? undefined : 'voted'
   turn.trouble = undefined
   if (way.isMeeting) turn.passed.add(uuid)

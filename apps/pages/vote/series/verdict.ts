@@ -22,15 +22,22 @@ export async function loadVerdicts(visit: Visit, voter: Pick<Voter, 'result'>): 
         format: createFormat(visit.language()),
         name: isolated,
       })
-      const lines = view.questions.flatMap((question) => linesOf(question, election.name))
+      const lines = view.questions.flatMap((question) =>
+        linesOf(question, election.name, decision.columns.length - 1),
+      )
       const turnout = element('p', { class: 'quiet' }, view.turnout.join(' '))
       return [element('div', { class: 'panel verdict' }, ...lines, turnout)]
     }
   }
 }
 
-function linesOf({ question, headline, reasons, table }: QuestionView, name: string): readonly Child[] {
-  const rows = table?.rows.map((row) => element('li', {}, foreign(row.name), ': ', row.cells[0]))
+/** Draws one question. `total` is the column that has all votes, including any on paper. */
+function linesOf(
+  { question, headline, reasons, table }: QuestionView,
+  name: string,
+  total: number,
+): readonly Child[] {
+  const rows = table?.rows.map((row) => element('li', {}, foreign(row.name), ': ', row.cells[total]))
   return [
     question !== name && paragraph(foreign(question)),
     headline.length > 0 && element('p', { class: 'lead' }, element('strong', {}, headline.join(' '))),

@@ -1,0 +1,219 @@
+/** Changed plans, several ballot papers and a meeting, on a telephone. Peers answer from the test's chain. */
+import assert from 'node:assert/strict'
+import type { Browser, Page } from 'playwright-core'
+import { IDLE_MS } from '../../../apps/pages/vote/series/guide.ts'
+import { requireBuild } from '../../e2e/processes.ts'
+import { viewOf } from '../../support/client/certified-peers.ts'
+import {
+  ADA,
+  aMeetingWithCodes,
+  aVoterOn,
+  aVotingDay,
+  BEN,
+  CY,
+  change,
+  correct,
+  including,
+  openWithCodes,
+  replaceCode,
+  SPARE,
+} from '../../support/client/voters-with-codes.ts'
+import { aWebPeer } from '../../support/client/web-peers.ts'
+import { atSecond, RANGE } from '../../support/ledger/changes.ts'
+import { RULED_QUESTIONS } from '../../support/ledger/companions.ts'
+import { extend, type TestChain } from '../../support/ledger/ledger-builders.ts'
+import { aNewestChain } from '../../support/ledger/newest-chain.ts'
+import { requireChromium, startChromium } from '../chromium.ts'
+import { servePages } from '../results/chain-site.ts'
+import { assertEveryLanguage, atHeading } from './screen.ts'
+import { aBrowser } from './stage.ts'
+
+const REASON = 'The reason: The board has decided so'
+const press = (page: Page, name: string): Promise<void> => page.getByRole('button', { name }).click()
+const textOf = (page: Page): Promise<string> => page.locator('main').innerText()
+
+async function sees(page: Page, ...texts: readonly string[]): Promise<void> {
+  for (const text of texts) await page.locator('main').getByText(text).first().waitFor()
+}
+
+async function start(page: Page, typed?: string): Promise<void> {
+  await page.locator('#start').click()
+  if (typed !== undefined) await page.getByLabel('Your voting code').fill(typed)
+  await press(page, 'Continue')
+}
+
+async function chooseYes(page: Page): Promise<void> {
+  await page.getByLabel('Yes').check()
+  await press(page, 'Continue')
+}
+
+async function castYes(page: Page): Promise<void> {
+  await chooseYes(page)
+  await press(page, 'Cast my ballot')
+}
+
+describe("the voters' page when plans change", () => {
+  let browser: Browser
+  before(async function () {
+    requireChromium(this)
+    requireBuild()
+    browser = await startChromium()
+  })
+  after(() => browser?.close())
+
+  type Open = (link?: string) => Promise<void>
+  async function visiting(visit: (chain: TestChain, page: Page, open: Open) => Promise<void>): Promise<void> {
+    const chain = aNewestChain()
+    const peers = await Promise.all(
+      [1, 2].map(() => aWebPeer(chain.networkId, () => viewOf(chain), including(chain))),
+    )
+    const site = await servePages(chain, peers)
+    const { page, complaints } = await aBrowser({ browser })
+    try {
+      await visit(chain, page, async (link) => {
+        await page.goto('about:blank')
+        await page.goto(`${site.origin}/index.html${link === undefined ? '' : `#${link}`}`)
+      })
+      assert.deepEqual(complaints, [])
+    } finally {
+      await page.context().close()
+      await Promise.all([site.close(), ...peers.map((peer) => peer.stop())])
+    }
+  }
+
+  it('takes back "it counts" after a cancellation, and leads old letters to the copy', () =>
+    visiting(async (chain, page, open) => {
+      const uuid = openWithCodes(chain, { timeZone: 'UTC' })
+      await open(`${uuid}/${ADA}`)
+      await start(page)
+      await castYes(page)
+      await atHeading(page, 'You have voted')
+      change(chain, uuid, { kind: 'cancel' })
+      await page.reload()
+      await sees(page, 'This vote was cancelled', REASON)
+      assert.equal(await page.locator('.done').count(), 0)
+      correct(chain, uuid, [ADA, CY])
+      await open(`${uuid}/${BEN}`)
+      await sees(page, 'you need to vote here too', REASON)
+      await assertEveryLanguage(page, 'corrected')
+      await start(page)
+      await sees(page, 'wait for a new letter')
+      await open(`${uuid}/${ADA}`)
+      await start(page)
+      await castYes(page)
+      await sees(page, 'You have voted', 'Corrected')
+    }))
+
+  it('explains one ballot only, a spare, a replaced code, a hold and a moved closing', () =>
+    visiting(async (chain, page, open) => {
+      const uuid = openWithCodes(chain, { provisions: { oneBallot: true, spares: 1, closing: RANGE } })
+      await open(`${uuid}/${SPARE}`)
+      await start(page)
+      await sees(page, 'spare code that is not valid yet')
+      await open(`${uuid}/${ADA}`)
+      await start(page)
+      await chooseYes(page)
+      await sees(page, 'You can cast only one ballot')
+      await press(page, 'Cast my ballot')
+      await atHeading(page, 'You have voted')
+      assert.doesNotMatch(await textOf(page), /again|change/i)
+      await open()
+      await start(page, ADA)
+      await atHeading(page, 'You have already voted')
+      assert.equal(await page.locator('main button').count(), 0)
+      replaceCode(chain, uuid, ADA)
+      await open(`${uuid}/${ADA}`)
+      await press(page, 'Show my receipt')
+      await sees(page, 'Its voting code is no longer valid')
+      await open(`${uuid}/${SPARE}`)
+      await start(page)
+      await chooseYes(page)
+      extend(chain, [], atSecond(100))
+      await press(page, 'Cast my ballot')
+      await sees(page, 'Your ballot was not cast', 'The count waits')
+      await assertEveryLanguage(page, 'held')
+      change(chain, uuid, { kind: 'move', from: atSecond(20), to: atSecond(200) })
+      await press(page, 'Go to the first page')
+      await sees(page, 'was moved from', REASON, 'earlier than planned', 'You can vote until')
+    }))
+
+  it('marks withdrawn candidates, and says what becomes of their votes', () =>
+    visiting(async (chain, page, open) => {
+      const questions = [RULED_QUESTIONS[2]!, RULED_QUESTIONS[0]!]
+      const uuid = openWithCodes(chain, { provisions: { withdrawals: true } }, { questions })
+      await open(`${uuid}/${ADA}`)
+      await sees(page, 'You can vote until')
+      for (const question of [0, 1]) change(chain, uuid, { kind: 'withdraw', question, answer: 1 })
+      await start(page)
+      await sees(page, 'Has withdrawn: Green', REASON, 'later choices move up')
+      await page.getByRole('checkbox', { name: 'Green withdrawn' }).check()
+      await assertEveryLanguage(page, 'withdrawn')
+      await press(page, 'Continue')
+      await page.getByRole('radio', { name: 'withdrawn' }).check()
+      await press(page, 'Continue')
+      await sees(page, 'Check your choices', 'your ballot stays valid')
+    }))
+
+  it("leads through a voter's ballot papers, resumes a skipped one, and forgets the code", () =>
+    visiting(async (chain, page, open) => {
+      const id = aVotingDay(chain)
+      await open(`${id}/${ADA}`)
+      await start(page)
+      await press(page, 'Go to ballot paper 1 of 3')
+      await castYes(page)
+      await sees(page, '2 ballot papers left')
+      await assertEveryLanguage(page, 'papers')
+      await press(page, 'Go to ballot paper 2 of 3')
+      await atHeading(page, 'Shall it be built?')
+      await assertEveryLanguage(page, 'paper')
+      await press(page, 'Skip')
+      await press(page, 'Go to ballot paper 3 of 3')
+      await castYes(page)
+      await sees(page, 'one ballot paper left', 'has forgotten your voting code')
+      assert.equal(await page.locator('.done').count(), 0)
+      await press(page, 'Vote now')
+      assert.equal(await page.getByLabel('Your voting code').inputValue(), '')
+      await open()
+      await start(page, ADA)
+      await press(page, 'Go to ballot paper 2 of 3')
+      await castYes(page)
+      await atHeading(page, 'You have voted')
+      assert.equal(await page.getByRole('button', { name: 'Save the receipt' }).count(), 3)
+      await assertEveryLanguage(page, 'all-papers')
+      const stored = await page.evaluate(() => JSON.stringify([localStorage, sessionStorage, history.state]))
+      assert.ok(!stored.includes(ADA))
+      await page.clock.install()
+      await press(page, 'Go to the first page')
+      await start(page, BEN)
+      await sees(page, 'South', '2 ballot papers left')
+      assert.doesNotMatch(await textOf(page), /North|Tracking number|forgotten/)
+      await page.clock.fastForward(IDLE_MS)
+      await sees(page, 'has forgotten your voting code')
+    }))
+
+  it('follows a meeting to each motion and its verdict, and leaves a motion that is cancelled', () =>
+    visiting(async (chain, page, open) => {
+      const meeting = aMeetingWithCodes(chain)
+      await open(`${meeting.id}/${ADA}`)
+      await start(page)
+      await sees(page, 'Keep this page open')
+      const election = meeting.word(1)
+      change(chain, election, { kind: 'open' })
+      await castYes(page)
+      await sees(page, 'Your ballot has arrived, and it counts')
+      const others = await aVoterOn(chain)
+      await others.cast({ election, credential: BEN, answers: [[1, 0]] })
+      await others.cast({ election, credential: CY, answers: [[0, 1]] })
+      await others.close()
+      meeting.count(election)
+      assert.match(await page.locator('.verdict').innerText(), /Yes: 2\s+No: 1/)
+      await assertEveryLanguage(page, 'verdict')
+      const second = meeting.word(2)
+      change(chain, second, { kind: 'open' })
+      await chooseYes(page)
+      change(chain, second, { kind: 'cancel' })
+      await sees(page, 'This vote was cancelled', REASON)
+      await press(page, 'Finish')
+      await sees(page, 'no longer follows', 'has forgotten your voting code')
+    }))
+})

@@ -1,0 +1,207 @@
+/** What `psephos/client` tells a voter after changes of plans, and in a series. */
+import { strict as assert } from 'node:assert'
+import { setImmediate } from 'node:timers/promises'
+import type { OwnPaper, Voter } from '../../../client/api.ts'
+import { MEETING_PAUSE_MS, RECORD_READS_MAX } from '../../../client/limits.ts'
+import { memberUuid } from '../../../core/ledger/index.ts'
+import type { ElectionAnswer, Lies } from '../../support/client/certified-peers.ts'
+import {
+  ADA,
+  aMeetingWithCodes,
+  aVoterOn,
+  aVotingDay,
+  BEN,
+  COPY,
+  CY,
+  change,
+  correct,
+  openWithCodes,
+  publicIn,
+  replaceCode,
+  SPARE,
+} from '../../support/client/voters-with-codes.ts'
+import { atSecond, RANGE } from '../../support/ledger/changes.ts'
+import { RULED_QUESTIONS } from '../../support/ledger/companions.ts'
+import { extend, type TestChain } from '../../support/ledger/ledger-builders.ts'
+import { aNewestChain } from '../../support/ledger/newest-chain.ts'
+
+const answers = [[1, 0]]
+const reason = 'The board has decided so'
+
+async function withVoter(
+  use: (chain: TestChain, voter: Voter) => Promise<void>,
+  lies?: readonly Lies[],
+): Promise<void> {
+  const chain = aNewestChain()
+  const voter = await aVoterOn(chain, lies)
+  await use(chain, voter).finally(voter.close)
+}
+
+describe('a voter whose election changes', () => {
+  it('has no ballot that counts after a cancellation, and is sent to the copy', () =>
+    withVoter(async (chain, voter) => {
+      const election = openWithCodes(chain, { timeZone: 'UTC' })
+      const vote = { election, credential: ADA, answers }
+      const { receipt } = await voter.cast(vote)
+      const late = await voter.prepare(vote)
+      change(chain, election, { kind: 'cancel' })
+      const { counts, isOnBoard, replacedBy } = await voter.check(receipt)
+      assert.deepEqual([counts, isOnBoard, replacedBy], [false, true, undefined])
+      assert.equal((await voter.ballotOf(vote)).tracker, undefined)
+      await assert.rejects(late.cast(), { code: 'not-open', message: /was cancelled: "The board/ })
+      correct(chain, election, [BEN])
+      const { cancelled, successor } = await voter.election(election)
+      assert.deepEqual([cancelled?.reason, successor], [reason, COPY])
+      assert.deepEqual((await voter.election(COPY)).correction, { reason })
+      await assert.rejects(voter.cast({ ...vote, election: COPY }), /wait for a new letter/)
+    }))
+
+  it('is never told "voted on paper" for a revoked code, and can use a spare once it is given out', () =>
+    withVoter(async (chain, voter) => {
+      const election = openWithCodes(chain, { provisions: { spares: 1 } })
+      assert.equal((await voter.election(election)).voters, 3)
+      const { receipt } = await voter.cast({ election, credential: ADA, answers })
+      const late = await voter.prepare({ election, credential: ADA, answers })
+      await assert.rejects(voter.cast({ election, credential: SPARE, answers }), /spare voting code/)
+      replaceCode(chain, election, ADA)
+      change(chain, election, { kind: 'remove', credential: publicIn(election, BEN) })
+      const { counts, isStruckOff, whyInvalid } = await voter.check(receipt)
+      assert.deepEqual([counts, isStruckOff, whyInvalid], [false, false, 'replace'])
+      const ben = await voter.ballotOf({ election, credential: BEN })
+      assert.deepEqual([ben.isOnRoll, ben.isStruckOff, ben.whyInvalid], [false, false, 'remove'])
+      await assert.rejects(late.cast(), { code: 'code-invalid' })
+      await voter.cast({ election, credential: SPARE, answers })
+    }))
+
+  it('waits for a record that is as new as the revocation, but not for ever', async () => {
+    const chain = aNewestChain()
+    const election = openWithCodes(chain, { provisions: { spares: 1 } })
+    let cached: ElectionAnswer | undefined
+    let stale = 0
+    const caching: Lies['election'] = (answer) => {
+      cached ??= answer
+      return stale-- > 0 ? cached : answer
+    }
+    const voter = await aVoterOn(chain, [{ election: caching }], { sleep: () => setImmediate() })
+    await voter.election(election)
+    replaceCode(chain, election, ADA)
+    stale = RECORD_READS_MAX - 1
+    assert.equal((await voter.ballotOf({ election, credential: ADA })).whyInvalid, 'replace')
+    stale = RECORD_READS_MAX
+    await assert.rejects(voter.ballotOf({ election, credential: ADA }), { code: 'untrusted-answer' })
+    await voter.close()
+  })
+
+  it('can resend the only ballot, but not cast a second one', () =>
+    withVoter(async (chain, voter) => {
+      const vote = {
+        election: openWithCodes(chain, { provisions: { oneBallot: true } }),
+        credential: ADA,
+        answers,
+      }
+      const [first, second] = [await voter.prepare(vote), await voter.prepare(vote)]
+      const { tracker } = await first.cast()
+      await assert.rejects(second.cast(), { code: 'already-voted' })
+      assert.equal((await first.cast()).tracker, tracker)
+      await assert.rejects(voter.prepare(vote), { code: 'already-voted' })
+    }))
+
+  for (const code of ['already-voted', 'revoked', 'spare-unused'] as const) {
+    const liar: Lies = { submit: () => [{ code, detail: 'no' }] }
+    it(`does not believe "${code}" without proof`, () =>
+      withVoter(
+        async (chain, voter) => {
+          const election = openWithCodes(chain, { provisions: { oneBallot: true, spares: 1 } })
+          const cast = voter.cast({ election, credential: ADA, answers, timeoutMs: 1 })
+          await assert.rejects(cast, {
+            code: 'not-final-in-time',
+            message: /first ballot that becomes final/,
+          })
+        },
+        [liar, liar],
+      ))
+  }
+
+  it('is refused during a hold, and that ballot cannot override one that is cast after the reopening @long', () =>
+    withVoter(async (chain, voter) => {
+      const election = openWithCodes(chain, { provisions: { closing: RANGE } })
+      const vote = { election, credential: ADA, answers }
+      await voter.election(election)
+      const late = await voter.prepare(vote)
+      extend(chain, [], atSecond(100))
+      await assert.rejects(late.cast(), { code: 'not-open', message: /on hold/ })
+      await assert.rejects(voter.prepare(vote), /on hold/)
+      change(chain, election, { kind: 'move', from: atSecond(20), to: atSecond(200) })
+      const { receipt } = await voter.cast(vote)
+      await late.cast()
+      assert.ok((await voter.check(receipt)).counts)
+      const { closesAt, moved, heldUntil } = await voter.election(election)
+      assert.deepEqual(
+        [closesAt, moved, heldUntil],
+        [atSecond(200), { from: atSecond(20), reason }, undefined],
+      )
+    }))
+
+  it('finds a withdrawn candidate of a list among the answers', () =>
+    withVoter(async (chain, voter) => {
+      const uuid = openWithCodes(chain, { provisions: { withdrawals: true } }, { questions: RULED_QUESTIONS })
+      change(chain, uuid, { kind: 'withdraw', question: 1, answer: 1, candidate: 0 })
+      assert.deepEqual((await voter.election(uuid)).withdrawn, [{ question: 1, answer: 4, reason }])
+    }))
+})
+
+describe('a voter in a series', () => {
+  it('gets the papers of the code, with corrected copies and without those of an unused spare', () =>
+    withVoter(async (chain, voter) => {
+      const series = aVotingDay(chain)
+      const found = async (credential: string): Promise<string> => {
+        const { papers, whyInvalid } = await voter.papers({ series, credential })
+        return (
+          whyInvalid ??
+          papers.map(({ election, status }) => election.name + (status.isOnRoll ? '' : '?')).join()
+        )
+      }
+      assert.deepEqual([await found(BEN), await found(SPARE)], ['Mayor,South', 'spare'])
+      for (const number of [0, 2]) replaceCode(chain, memberUuid(series, number), BEN)
+      assert.deepEqual([await found(BEN), await found(SPARE)], ['replace', 'Mayor,South'])
+      change(chain, memberUuid(series, 1), { kind: 'cancel' })
+      correct(chain, memberUuid(series, 1), [ADA])
+      assert.deepEqual(
+        [await found(ADA), await found(CY)],
+        ['Mayor,Corrected,Referendum', 'Corrected?,Referendum'],
+      )
+      assert.equal((await voter.elections()).at(-1)?.seriesId, series)
+    }))
+
+  it('learns of an opened motion after one pause, also finds one that opens out of turn, and stops at the end', async () => {
+    const chain = aNewestChain()
+    const meeting = aMeetingWithCodes(chain)
+    const [first, second, third] = [meeting.word(1), meeting.word(2), meeting.word(3)]
+    let motions: readonly OwnPaper[] = []
+    const phases = (): string => motions.map(({ election }) => election.phase).join()
+    /** Each `yield` lets the telephone pause once. */
+    function* chair(): Generator<void> {
+      change(chain, first, { kind: 'open' })
+      yield
+      assert.equal(phases(), 'open,frozen,frozen')
+      change(chain, first, { kind: 'cancel' })
+      yield
+      change(chain, third, { kind: 'open' })
+      yield
+      assert.equal(phases(), 'abandoned,frozen,open')
+      for (const uuid of [second, third, memberUuid(meeting.id, 0)]) change(chain, uuid, { kind: 'cancel' })
+    }
+    const steps = chair()
+    const sleep = async (ms: number): Promise<void> => {
+      if (ms === MEETING_PAUSE_MS) steps.next()
+      await setImmediate()
+    }
+    const voter = await aVoterOn(chain, undefined, { sleep })
+    const onChange = (news: readonly OwnPaper[]): void => {
+      motions = news
+    }
+    const { signal } = new AbortController()
+    await voter.followMeeting({ series: meeting.id, credential: ADA, signal, onChange }).finally(voter.close)
+    assert.equal(phases(), 'abandoned,abandoned,abandoned')
+  })
+})

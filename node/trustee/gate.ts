@@ -21,7 +21,13 @@ import type { ElectionWithCeremony } from '../../client/index.ts'
 import { assert, concat, concatAll, reasonOf, toHex } from '../../core/base/index.ts'
 import { sha256 } from '../../core/crypto/index.ts'
 import { decodeTally, payloadHash, tallyJson } from '../../core/election/index.ts'
-import { closingOf, type ElectionRecord, type MixedRows, provisionsOf } from '../../core/ledger/index.ts'
+import {
+  closingOf,
+  type ElectionRecord,
+  lacksCompanion,
+  type MixedRows,
+  provisionsOf,
+} from '../../core/ledger/index.ts'
 import type { Clock, Timer } from '../clock.ts'
 import type {
   Decryption,
@@ -263,7 +269,9 @@ export class DecryptionGate {
     const { at: _, ...rest } = decryption
     const { election, hash, voters } = decryption
     const restoredAt = await decryptions.restoredAt()
-    const isRestored = restoredAt !== undefined && earliestClosing(record) <= restoredAt
+    // Without the companion, the earliest closing is unknown.
+    const mayCloseFrom = lacksCompanion(record) ? 0 : earliestClosing(record)
+    const isRestored = restoredAt !== undefined && mayCloseFrom <= restoredAt
     if (voters >= minVoters && !isRestored) return true
     if (await decryptions.isAllowed(decryption, hash)) return true
     // If both reasons apply, report `restored`, because the message shows the number of voters anyway.

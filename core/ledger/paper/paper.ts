@@ -84,14 +84,18 @@ export function checkRollStrike(
   for (const [i, credential] of credentials.entries()) {
     if (i > 0 && compareCredentials(credentials[i - 1]!, credential) >= 0)
       return refuse('strike-invalid', `voter ${i} of the list does not ascend: unsorted or twice there`)
-    if (roll === undefined || placeOf(roll, credential) === undefined)
+    const place = roll && placeOf(roll, credential)
+    if (place === undefined)
       return refuse('unknown-credential', `the credential ${toHex(credential)} is not on the roll`)
+    // If a spare were skipped, a stranger could send the list again once the spare has a voter.
+    if (isUnusedSpare(record, place))
+      return refuse('strike-invalid', `${toHex(credential)} is a spare that is not given out`)
     // A removed voter is skipped. Otherwise a removal at the last moment would void the whole list.
     const places = placesOfVoter(election, credential)
     hasVoter ||= places !== undefined
     isNew ||= places !== undefined && (strikersAt(strikes, places.first) & bit) === 0
   }
-  if (!hasVoter) return refuse('strike-invalid', 'the list has only unused spares and removed voters')
+  if (!hasVoter) return refuse('strike-invalid', 'the list has only removed voters')
   return isNew
     ? ok(undefined)
     : refuse('already-struck', 'this registrar has struck off all voters of the list before')

@@ -59,7 +59,7 @@ describe('spare codes', () => {
     const { chain, uuid } = openWith({ spares: 2 })
     const [first, second] = agreed(chain, uuid, adding(5))
     assertLastRefused(chain, [first!, aVote(chain, uuid, 5)], 'spare-unused')
-    assertRefused(chain, aStrike(chain, uuid, 'registrar 1', [5]), 'strike-invalid', 'check')
+    assertRefused(chain, aStrike(chain, uuid, 'registrar 1', [0, 5]), 'strike-invalid', 'check')
     extend(chain, [first!, second!, aVote(chain, uuid, 5)])
     assertImpossible(chain, uuid, adding(6), /added already/)
     assertImpossible(chain, uuid, replacing(0, 5), /given out already/)

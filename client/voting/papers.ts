@@ -84,7 +84,7 @@ export async function meetingSoFar(
   return members
 }
 
-/** Leaves out the roster, and motions whose wording the registrars have not confirmed by signing the roll. */
+/** Leaves out the roster, and motions whose wording the registrars have not accepted by signing the roll. */
 export function motionsAmong(members: readonly OwnPaper[]): readonly OwnPaper[] {
   return members.slice(1).filter(({ election }) => election.voters > 0)
 }

@@ -35,9 +35,7 @@ export function fewFiles(first: string, next: string): Plugin {
         if (from.kind !== 'dynamic-import' || pluginData === known) return undefined
         const found = await resolve(path, { ...from, pluginData: known })
         if (browser[`./${relative(ROOT, found.path).replaceAll(sep, '/')}`] === false) return undefined
-        const importer = relative(ROOT, from.importer)
-        const isOfPage = importer.startsWith(join('apps', 'pages', sep)) && importer !== join(next)
-        if (!known.has(found.path)) known.set(found.path, isOfPage ? ofFirst : [...ofFirst!, ...ofNext!])
+        if (!known.has(found.path)) known.set(found.path, [...ofFirst!, ...ofNext!])
         return found
       })
       onLoad({ filter: /\.(?:ts|json)$/ }, async ({ path }) => {

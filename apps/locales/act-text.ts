@@ -8,8 +8,9 @@ import type { Texts } from './compiled/results.ts'
 interface Act {
   readonly kind: keyof Texts['records']['acts']
   readonly text: string
-  readonly roll?: { readonly voters?: number }
+  readonly roll?: { readonly voters?: number; readonly spares?: number }
   readonly struck?: readonly string[]
+  readonly isChangeable?: true
 }
 
 /**
@@ -22,12 +23,18 @@ const DETAILED: ReadonlySet<Act['kind']> = new Set([
   'leftOut',
   'passedOver',
   'abandoned',
+  'draftWithdrawal',
+  'change',
+  'retraction',
+  'changed',
 ])
 
 /** Describes an act in one sentence, without saying who did it. In English, this is the act's own `text`. */
-export function actText({ tag, records }: Texts, { kind, text, roll, struck }: Act): string {
+export function actText({ tag, records }: Texts, { kind, text, roll, struck, isChangeable }: Act): string {
   if (tag === 'en') return text
+  if (isChangeable && (kind === 'draft' || kind === 'frozen')) return records.changeable[kind]
   const sentence = records.acts[kind]
+  if (roll?.spares !== undefined) return `${sentence} (${records.actSpares} ${roll.spares})`
   if (DETAILED.has(kind)) return `${sentence} (${text})`
   const voters = struck?.length ?? roll?.voters
   return voters === undefined ? sentence : `${sentence} (${records.actVoters} ${voters})`

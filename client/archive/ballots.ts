@@ -1,6 +1,13 @@
-/** Reads the id and the public credential of each ballot in a verified archive. */
-import { fromUtf8, ok, type Refusal, type Result } from '../../core/base/index.ts'
-import { archiveParts, type ByteSource, parseEvent } from '../../core/election/index.ts'
+/** Reads the id and the public credential of each ballot, and the roll, in a verified archive. */
+import { fromUtf8, ok, type Refusal, type Result, refuse, toHex } from '../../core/base/index.ts'
+import {
+  archiveParts,
+  type ByteSource,
+  parseEvent,
+  parsePublicCredentials,
+  parseSetup,
+  type RollEntry,
+} from '../../core/election/index.ts'
 
 /** A ballot on the board. */
 export interface ArchivedBallot {
@@ -31,4 +38,22 @@ export function* archivedBallots(
     if (event?.ok && event.value.type === 'Ballot' && event.value.payload !== undefined)
       yield ok({ id: event.value.payload, credential })
   }
+}
+
+/** Returns the roll that the archive's first event names. */
+export function archivedRoll(archive: ByteSource): Result<readonly RollEntry[], Refusal> {
+  const data = new Map<string, string>()
+  const textOf = (hash: Uint8Array | undefined): string => (hash && data.get(toHex(hash))) ?? ''
+  for (const part of archiveParts(archive)) {
+    if (!part.ok) return part
+    if (part.value.kind === 'header') continue
+    const text = fromUtf8(part.value.content) ?? ''
+    data.set(part.value.hash, text)
+    if (part.value.kind === 'data') continue
+    const event = parseEvent(text)
+    const setup = event.ok ? parseSetup(textOf(event.value.payload)) : event
+    const roll = setup.ok ? parsePublicCredentials(textOf(setup.value.credentials)) : setup
+    return roll.ok ? ok(roll.value.entries) : roll
+  }
+  return refuse('archive-malformed', 'the archive has no event')
 }

@@ -48,6 +48,7 @@ export function auditFigures(report: AuditReport, companion: Companion | undefin
     questions,
     ...splitVotes(questions, claimedResult(report)),
     ...(roll && { roll }),
+    ...(companion?.provisions?.spares !== undefined && { mayHaveSpares: true }),
     ballots,
     voted: counted,
     ...(countedWeight !== undefined && { votedWeight: countedWeight }),

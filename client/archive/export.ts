@@ -9,7 +9,7 @@
 
 import { concatAll, equalBytes, isoTime, ok } from '../../core/base/index.ts'
 import type { BoardHead } from '../../core/election/index.ts'
-import { archiveTimestamp, type ElectionRecord } from '../../core/ledger/index.ts'
+import { archiveTimestamp, type ElectionRecord, isRoster } from '../../core/ledger/index.ts'
 import { encodeUuid } from '../../network/index.ts'
 import type { ReadAt } from '../api.ts'
 import { PsephosError } from '../error.ts'
@@ -99,11 +99,8 @@ export async function exportArchiveTo(
   options: ExportOptions = {},
 ): Promise<CertifiedExport> {
   const known = await readElection(reader, uuid)
-  const { board, draft } = known.record
-  if (board === undefined) {
-    const opening = isoTime(draft.opensAt)
-    throw new PsephosError('not-open', `election ${uuid} has no board yet: it opens at ${opening}`)
-  }
+  const { board } = known.record
+  if (board === undefined) throw new PsephosError('not-open', `election ${uuid} ${whyNoBoard(known.record)}`)
   // `stop` is aborted when the caller aborts or the sink fails. A failing sink is not the peer's fault, so
   // the export does not try another peer.
   const stop = new AbortController()
@@ -147,6 +144,15 @@ export async function exportArchiveTo(
     await reader.sleep(BUSY_WAIT_MS)
     stop.signal.throwIfAborted()
   }
+}
+
+function whyNoBoard(record: ElectionRecord): string {
+  const { draft, phase, course } = record
+  if (course?.cancelledAt !== undefined) return 'has no board: it was cancelled before it opened'
+  if (isRoster(record)) return 'has no board: it only holds the roll of a meeting'
+  if (phase === 'abandoned') return 'has no board: it was abandoned before it opened'
+  if (course?.awaitsOpening) return 'has no board yet: the registrars have not opened it'
+  return `has no board yet: it opens at ${isoTime(draft.opensAt)}`
 }
 
 interface Speed {

@@ -1,87 +1,143 @@
 /**
  * Verifies that every ballot cast in a closed election either is in the archive or belongs to a struck-off
- * voter. Also verifies that the archive has no ballot from a struck-off voter. The check uses:
+ * voter or a revoked credential, and that the archive has none of theirs. Also verifies that no spare voted
+ * before it was given out, and that no credential voted twice if the draft forbids it. The check uses:
+ * - The registrars' signed changes of plans. These are verified in `changes.ts`.
  * - The certified record, which has the total number of ballots and the Merkle root over all of them.
  * - The ballots that were left out of the archive, as fetched from a peer.
  * - The registrars' signed lists of struck-off voters. The signatures are verified here.
  * - The tickets that trustees have opened. These are verified in `records/opened.ts`.
  */
-import { equalBytes, fromHex, ok, type Refusal, type Result, refuse, toHex } from '../../core/base/index.ts'
+import { equalBytes, ok, type Refusal, type Result, refuse, toHex } from '../../core/base/index.ts'
 import { type ByteSource, ballotId, sourceOf, tracker } from '../../core/election/index.ts'
 import {
   ballotsRootOf,
   decodeTransaction,
   type ElectionRecord,
-  verifyAuthor,
+  hasFinalTally,
+  madeChanges,
+  provisionsOf,
 } from '../../core/ledger/index.ts'
 import { decodePlacedBallot, encodeLeftOutRequest } from '../../network/index.ts'
 import { PsephosError } from '../error.ts'
 import { LEFT_OUT_BYTES_MAX, LEFT_OUT_CHUNKS_MAX } from '../limits.ts'
 import type { Question } from '../peers.ts'
-import { credible, type Reader, readTransaction } from '../reads.ts'
-import { readRecords } from '../records/read.ts'
-import type { Act } from '../records/types.ts'
+import { credible, type Reader } from '../reads.ts'
+import { needsUrn } from '../records/audited.ts'
+import { namedByEnough } from '../records/changes.ts'
+import { readActs } from '../records/read.ts'
+import type { Act, ElectionRecords } from '../records/types.ts'
 import type { ShortQuestion } from '../request.ts'
-import { archivedBallots } from './ballots.ts'
+import { type ArchivedBallot, archivedBallots, archivedRoll } from './ballots.ts'
+import { type Spares, signedAct, verifyChanges, verifySpares, wrongUrn } from './changes.ts'
 import type { CertifiedExport } from './export.ts'
 
 /** How many ballots and struck-off voters a closed election has. */
 export interface Urn {
   readonly ballots: number
-  /** Number of ballots that are not in the archive because their voters were struck off. */
+  /** Number of ballots that are not in the archive because of a strike or a revocation. */
   readonly leftOut: number
+  /** The part of `leftOut` that was cast with revoked credentials. Missing if 0. */
+  readonly revoked?: number
   /** Number of struck-off voters. */
   readonly struck: number
 }
 
 /**
- * Verifies that every ballot missing from the archive belongs to a struck-off voter, and counts those
- * ballots. Returns undefined if no ballot was left out.
+ * Verifies the changes of plans and the ballots that are missing from the archive, and counts those ballots.
+ * Returns undefined if no ballot was left out of a tally.
  */
 export async function readUrn(
   reader: Reader,
   { archive, record }: Pick<CertifiedExport, 'record'> & { readonly archive: Uint8Array | ByteSource },
 ): Promise<Urn | undefined> {
-  const { paper, phase, draft, ballots } = record
-  if (paper === undefined || paper.leftOut === 0 || phase === 'sorting') return undefined
-  const { acts, read } = await readRecords(reader, draft.uuid)
-  const struck = await readStruckOff(reader, acts, draft.registrarThreshold)
+  if (!needsUrn(record)) return undefined
+  const source = archive instanceof Uint8Array ? sourceOf(archive) : archive
+  const records = await readActs(reader, record.draft.uuid)
+  await verifyChanges(reader, record, records.acts)
+  const spares = await sparesOf(reader, record, records.acts, source)
+  const isFinal = hasFinalTally(record)
+  const hasLeftOut = (record.paper?.leftOut ?? 0) > 0
+  // A cancellation has interrupted the sorting, so the archive is incomplete. None of its ballots counts.
+  if (hasLeftOut && !isFinal) return undefined
+  const struck = isFinal ? await verifiedStrikes(reader, record, records) : new Set<string>()
+  const revoked = new Set(isFinal ? revokedCredentials(record) : [])
+  const archived = archivedIds(source, record.ballots, struck, revoked)
+  const leftOut: LeftOut = hasLeftOut ? await readLeftOut(reader, record, archived) : new Map()
+  for (const { id, credential } of leftOut.values())
+    if (!struck.has(credential) && !revoked.has(credential))
+      throw wrongUrn(
+        `ballot ${tracker(id)} was left out, although too few registrars have struck off its voter`,
+      )
+  verifyAdmission(record, spares, placedBallots(source, leftOut))
+  const ofRevoked = [...leftOut.values()].filter(({ credential }) => revoked.has(credential)).length
+  const stated = record.changes?.leftOut ?? 0
+  if (ofRevoked !== stated)
+    throw wrongUrn(`${ofRevoked} ballots of revoked codes were left out, but the record counts ${stated}`)
+  const urn = { ballots: record.ballots, leftOut: leftOut.size, struck: struck.size }
+  return hasLeftOut ? { ...urn, ...(ofRevoked > 0 && { revoked: ofRevoked }) } : undefined
+}
+
+async function sparesOf(
+  reader: Reader,
+  record: ElectionRecord,
+  acts: readonly Act[],
+  archive: ByteSource,
+): Promise<Spares> {
+  if (provisionsOf(record).spares === undefined && record.course?.eligible === undefined) return new Map()
+  const roll = archivedRoll(archive)
+  if (!roll.ok) throw wrongUrn(roll.error.detail)
+  return verifySpares(reader, record, acts, roll.value)
+}
+
+function revokedCredentials(record: ElectionRecord): readonly string[] {
+  return madeChanges(record).flatMap(({ request: { change } }) =>
+    'credential' in change ? [toHex(change.credential)] : [],
+  )
+}
+
+/** Returns the current credentials, in hexadecimal, of the voters whom enough registrars have struck off. */
+async function verifiedStrikes(
+  reader: Reader,
+  record: ElectionRecord,
+  { read, acts }: Pick<ElectionRecords, 'read' | 'acts'>,
+): Promise<ReadonlySet<string>> {
+  for (const act of acts) if (act.kind === 'rollStrike') await signedAct(reader, record, act.kind, act)
+  const struck = namedByEnough(record, acts)
   if (record.tickets !== undefined) {
     const { readOpened } = await import('../records/opened.ts')
     for (const credential of await readOpened(reader, read, acts)) struck.add(credential)
   }
-  if (struck.size !== paper.struck)
-    throw new PsephosError(
-      'urn-wrong',
-      `registrars have struck off ${struck.size} voters, but the record counts ${paper.struck}`,
-    )
-  const leftOut = await readLeftOut(reader, record, archivedIds(archive, ballots, struck))
-  for (const { id, credential } of leftOut.values())
-    if (!struck.has(credential))
-      throw new PsephosError(
-        'urn-wrong',
-        `ballot ${tracker(id)} was left out, although too few registrars have struck off its voter`,
-      )
-  return { ballots, leftOut: leftOut.size, struck: struck.size }
+  const stated = record.paper?.struck ?? 0
+  if (struck.size === stated) return struck
+  throw wrongUrn(`registrars have struck off ${struck.size} voters, but the record counts ${stated}`)
 }
 
-/**
- * Returns the credentials, in hexadecimal, that appear in the signed strike-off lists of at least `threshold`
- * registrars.
- */
-async function readStruckOff(reader: Reader, acts: readonly Act[], threshold: number): Promise<Set<string>> {
-  const strikers = new Map<string, Set<string>>()
-  for (const { kind, transaction: id = '', height } of acts) {
-    if (kind !== 'rollStrike') continue
-    const list = `list of struck-off voters in block ${height}`
-    const strike = await readTransaction(reader, fromHex(id, 32) ?? new Uint8Array(32))
-    if (strike?.kind !== 'rollStrike') throw new PsephosError('untrusted-answer', `no peer shows the ${list}`)
-    if (!verifyAuthor(reader.trust.networkId, strike).ok)
-      throw new PsephosError('urn-wrong', `the ${list} is not signed by its registrar`)
-    for (const credential of strike.credentials.map(toHex))
-      strikers.set(credential, (strikers.get(credential) ?? new Set()).add(toHex(strike.registrar)))
+type PlacedBallot = readonly [position: number, ballot: ArchivedBallot]
+
+/** Verifies that no spare voted before it was given out, and that no code voted more often than allowed. */
+function verifyAdmission(record: ElectionRecord, spares: Spares, ballots: Iterable<PlacedBallot>): void {
+  const { oneBallot } = provisionsOf(record)
+  if (spares.size === 0 && !oneBallot) return
+  const voted = new Set<string>()
+  for (const [position, { id, credential }] of ballots) {
+    if (position < (spares.get(credential) ?? 0))
+      throw wrongUrn(`ballot ${tracker(id)} was cast with a spare code that had not been given out`)
+    if (voted.has(credential))
+      throw wrongUrn(`the code of ballot ${tracker(id)} voted twice, but the draft allows one ballot only`)
+    if (oneBallot) voted.add(credential)
   }
-  return new Set([...strikers].filter(([, by]) => by.size >= threshold).map(([credential]) => credential))
+}
+
+/** Yields the ballots of the archive, and then those left out, with their positions among all ballots. */
+function* placedBallots(archive: ByteSource, leftOut: LeftOut = new Map()): Generator<PlacedBallot, void> {
+  let position = 0
+  for (const ballot of archivedBallots(archive)) {
+    if (!ballot.ok) throw new PsephosError('untrusted-answer', ballot.error.detail)
+    while (leftOut.has(position)) position++
+    yield [position++, ballot.value]
+  }
+  yield* leftOut
 }
 
 const ID_BYTES = 32
@@ -91,20 +147,18 @@ const ID_BYTES = 32
  * ids, which is enough to detect an archive with more ballots than were cast.
  */
 function archivedIds(
-  archive: Uint8Array | ByteSource,
+  archive: ByteSource,
   cast: number,
   struck: ReadonlySet<string>,
+  revoked: ReadonlySet<string>,
 ): Uint8Array {
   const ids = new Uint8Array((cast + 1) * ID_BYTES)
   let count = 0
-  for (const ballot of archivedBallots(archive instanceof Uint8Array ? sourceOf(archive) : archive)) {
-    if (!ballot.ok) throw new PsephosError('untrusted-answer', ballot.error.detail)
-    const { id, credential } = ballot.value
+  for (const [, { id, credential }] of placedBallots(archive)) {
     if (struck.has(credential))
-      throw new PsephosError(
-        'urn-wrong',
-        `ballot ${tracker(id)} is on the board, although its voter was struck off`,
-      )
+      throw wrongUrn(`ballot ${tracker(id)} is on the board, although its voter was struck off`)
+    if (revoked.has(credential))
+      throw wrongUrn(`ballot ${tracker(id)} is on the board, although its code was revoked`)
     if (count <= cast) ids.set(id, count++ * ID_BYTES)
   }
   return ids.subarray(0, count * ID_BYTES)
@@ -123,14 +177,8 @@ function areAll({ ballots, ballotsRoot }: ElectionRecord, archived: Uint8Array, 
   return equalBytes(ballotsRootOf({ length: ballots, at: (position) => idIn(ids, position) }), ballotsRoot)
 }
 
-interface LeftOutBallot {
-  readonly id: Uint8Array
-  /** The public credential, in hexadecimal. */
-  readonly credential: string
-}
-
 /** The ballots that were left out of the board, keyed by their position in the list of all ballots. */
-type LeftOut = ReadonlyMap<number, LeftOutBallot>
+type LeftOut = ReadonlyMap<number, ArchivedBallot>
 
 /**
  * Reads the ballots that were left out. All of them must come from the same peer, because the list can only
@@ -148,7 +196,7 @@ async function readLeftOut(reader: Reader, record: ElectionRecord, archived: Uin
     signal: stop.signal,
   })
   const check: Question<LeftOut>['check'] = async (first, peer) => {
-    const all = new Map<number, LeftOutBallot>()
+    const all = new Map<number, ArchivedBallot>()
     for (let from = 0; all.size < (paper?.leftOut ?? 0); ) {
       const chunks = from === 0 ? first : await reader.peers.collect(peer, pageAt(from))
       const page = checkPage(chunks, { uuid, from, ballots })
@@ -177,7 +225,7 @@ function checkPage(
   chunks: readonly Uint8Array[],
   { uuid, from, ballots }: { readonly uuid: string; readonly from: number; readonly ballots: number },
 ): Result<LeftOut, Refusal> {
-  const page = new Map<number, LeftOutBallot>()
+  const page = new Map<number, ArchivedBallot>()
   let least = from
   for (const chunk of chunks) {
     const placed = decodePlacedBallot(chunk)

@@ -3,8 +3,14 @@
  * They are only counted, because the records must not show when a voter voted (T34).
  */
 import { toHex, unreachable } from '../../core/base/index.ts'
-import { allTrustees, type ElectionDraft, type Transaction } from '../../core/ledger/index.ts'
+import {
+  allTrustees,
+  type ElectionDraft,
+  type Transaction,
+  type TransactionOf,
+} from '../../core/ledger/index.ts'
 import type { CertifiedGenesis } from '../types.ts'
+import { actRequest, reasonText, requestText } from './changes.ts'
 import type { Act, Actor, ActTransaction } from './types.ts'
 
 /**
@@ -14,6 +20,8 @@ import type { Act, Actor, ActTransaction } from './types.ts'
 export interface Registers {
   readonly genesis: CertifiedGenesis
   readonly draft: ElectionDraft
+  /** Whether the draft allows spare codes, so that not every entry of a roll is a voter. */
+  readonly hasSpares?: boolean
 }
 
 /** Returns the act that a transaction represents. `id` is the transaction's id in hexadecimal. */
@@ -37,14 +45,17 @@ export function actOf(transaction: ActTransaction, id: string, height: number, r
       const { registrar, rollHash, index, count, entries } = transaction
       const what = count === 1 ? 'a roll' : `part ${index + 1} of ${count} of a roll`
       const roll = { hash: toHex(rollHash), index, voters: entries.length }
-      return act('registrar', registrar, `published ${what}, with ${counted(entries.length, 'voter')}`, {
-        roll,
-      })
+      return act(
+        'registrar',
+        registrar,
+        `published ${what}, with ${counted(entries.length, registers.hasSpares ? 'code' : 'voter')}`,
+        {
+          roll,
+        },
+      )
     }
     case 'rollSignature':
-      return act('registrar', transaction.registrar, 'signed the roll', {
-        roll: { hash: toHex(transaction.rollHash) },
-      })
+      return act('registrar', transaction.registrar, ...signatureAct(transaction))
     case 'rollStrike': {
       const struck = transaction.credentials.map(toHex)
       const text = `struck off ${counted(struck.length, 'voter')} who voted on paper`
@@ -74,11 +85,13 @@ export function actOf(transaction: ActTransaction, id: string, height: number, r
       return act('registrar', registrar, text, { number })
     }
     case 'draftWithdrawal':
-      return act('administrator', transaction.administrator, 'withdrew the draft')
-    case 'change': {
-      const verb = transaction.isRetraction ? 'retracted from' : 'signed'
-      return act('registrar', transaction.registrar, `${verb} a request for a change of plans`)
-    }
+      return act(
+        'administrator',
+        transaction.administrator,
+        `withdrew the draft. ${reasonText(transaction.reason)}`,
+      )
+    case 'change':
+      return act('registrar', transaction.registrar, ...changeAct(transaction, registers.draft))
     case 'partialDecryption':
       return act('trustee', transaction.trustee, 'decrypted its part of the sum of all ballots')
     case 'mixingPart': {
@@ -108,6 +121,23 @@ export function actOf(transaction: ActTransaction, id: string, height: number, r
     default:
       return unreachable(transaction)
   }
+}
+
+type Told = readonly [text: string, more: Partial<Act>]
+
+function signatureAct({ rollHash, spares = [] }: TransactionOf<'rollSignature'>): Told {
+  const hash = toHex(rollHash)
+  if (spares.length === 0) return ['signed the roll', { roll: { hash } }]
+  return [
+    `signed the roll, with ${counted(spares.length, 'spare code')}`,
+    { roll: { hash, spares: spares.length } },
+  ]
+}
+
+function changeAct({ request, isRetraction }: TransactionOf<'change'>, draft: ElectionDraft): Told {
+  const verb = isRetraction ? 'retracted its signature under' : 'signed'
+  const kind = isRetraction ? 'retraction' : 'change'
+  return [`${verb} a request: ${requestText(request, draft)}`, { kind, request: actRequest(request) }]
 }
 
 /**

@@ -8,7 +8,13 @@
  * ballot before each midnight. That ballot's certified position on the board says how many ballots came
  * before it.
  */
-import { decodeTransaction, isEncodedBallot, transactionId } from '../../core/ledger/index.ts'
+import {
+  closingOf,
+  decodeTransaction,
+  isEncodedBallot,
+  openingOf,
+  transactionId,
+} from '../../core/ledger/index.ts'
 import { MAX_BLOCKS_PER_REQUEST } from '../../network/index.ts'
 import { readOldBlocks, type VerifiedBlock } from '../blocks.ts'
 import { DAY_BALLOTS_MIN, DAY_ROWS_MAX, QUIET_BLOCKS_MAX } from '../limits.ts'
@@ -27,10 +33,10 @@ export async function readDays(
   { read, genesis }: Pick<ElectionRecords, 'read' | 'genesis'>,
   opening: number,
 ): Promise<readonly BallotDays[]> {
-  const { draft, ballots, phase } = read.record
-  const end = phase === 'open' ? read.time : draft.closesAt
+  const { draft, ballots, course } = read.record
+  const end = Math.min(course?.cancelledAt ?? read.time, closingOf(read.record))
   const rows: BallotDays[] = []
-  let from = draft.opensAt
+  let from = openingOf(read.record)
   let told = 0
   let before = { height: opening, ballots: 0 }
   if (ballots >= 2 * DAY_BALLOTS_MIN)

@@ -17,11 +17,13 @@ import {
   CHUNK_ENTRIES,
   type ElectionDraft,
   type ElectionRecord,
+  madeChanges,
   type Party,
   placeOfOwner,
 } from '../../core/ledger/index.ts'
 import type { CertifiedElection } from '../types.ts'
 import { counted } from './acts.ts'
+import { actsOfChanges } from './changes.ts'
 import { workParts } from './mixing.ts'
 import type { Act, ActKind } from './types.ts'
 
@@ -93,7 +95,15 @@ export function missingActs(read: CertifiedElection, acts: readonly Act[]): read
     const key = draft.registrars[registrar] ?? new Uint8Array(0)
     expect('paperTotals', key, `what ${registrarOf(key)} says of the paper ballots`, number)
   }
-  return [...missing, ...rollParts(record, acts), ...strikes(record, acts), ...openedTickets(record, acts)]
+  if (madeChanges(record).some(({ signers }) => signers.length === 0))
+    expect('draftWithdrawal', record.administrator, 'the withdrawal of the draft')
+  return [
+    ...missing,
+    ...requests(record, acts),
+    ...rollParts(record, acts),
+    ...strikes(record, acts),
+    ...openedTickets(record, acts),
+  ]
 }
 
 function registrarOf(key: Uint8Array): string {
@@ -152,6 +162,22 @@ function strikes({ draft, paper, tickets }: ElectionRecord, acts: readonly Act[]
         : [`${counted(lists - found, 'list')} of voters that ${registrarOf(key)} struck off`]
     })
   return [...missingOf('rollStrike', paper?.lists), ...missingOf('ticketStrike', tickets?.lists)]
+}
+
+/** Describes the signatures and retractions under requests for changes that are missing from `acts`. */
+function requests(record: ElectionRecord, acts: readonly Act[]): readonly string[] {
+  const changes = [...actsOfChanges(record, acts)]
+  return record.draft.registrars.flatMap((key, registrar) => {
+    const author = toHex(key)
+    const found = acts.filter(({ request, by }) => request !== undefined && by?.publicKey === author)
+    const lacking = (record.changes?.acts[registrar] ?? 0) - found.length
+    if (lacking > 0) return [`${counted(lacking, 'act')} of ${registrarOf(key)} about changes of plans`]
+    return changes.flatMap(([{ signers }, places], i) =>
+      signers.includes(registrar) && !places.some((place) => acts[place]!.by?.publicKey === author)
+        ? [`the signature of ${registrarOf(key)} under change ${i + 1}`]
+        : [],
+    )
+  })
 }
 
 /** Describes the shuffles and decryptions of finished ticket batches that are missing from `acts`. */

@@ -7,8 +7,11 @@
 import { equalBytes, refuse, toHex } from '../../core/base/index.ts'
 import {
   type Conviction,
+  closingOf,
   decodeTransaction,
   isEncodedBallot,
+  openingOf,
+  provisionsOf,
   type Transaction,
   transactionId,
 } from '../../core/ledger/index.ts'
@@ -68,7 +71,8 @@ async function findActs(reader: Reader, uuid: string): Promise<FoundActs> {
   const validators = await readValidators(reader)
   const convictions = validators.convictions.filter(({ height }) => height <= read.height)
   const genesis = await readGenesis(reader)
-  const collection = createCollection({ genesis, draft: read.record.draft }, convictions)
+  const hasSpares = provisionsOf(read.record).spares !== undefined
+  const collection = createCollection({ genesis, draft: read.record.draft, hasSpares }, convictions)
   let missing: readonly string[] = []
   // Ask two peers first. If they leave out an act, ask more peers.
   for (const peers of [READ_PEERS, LIGHT_PEERS_MAX]) {
@@ -222,7 +226,7 @@ async function complete(
   collection: Collection,
   convictions: readonly Conviction[],
 ): Promise<ElectionRecords> {
-  const { draft, phase } = read.record
+  const { phase } = read.record
   const heights = [...collection.blocks.keys()].sort((a, b) => a - b)
   const first = heights[0] ?? Number.POSITIVE_INFINITY
   const isOver = phase === 'tallied' || phase === 'abandoned'
@@ -234,7 +238,7 @@ async function complete(
   const turns: { -readonly [K in keyof Turns]: number } = {}
   const blocks = new Map(collection.blocks)
   for (const turn of turnsOf(read)) {
-    const time = turn === 'opening' ? draft.opensAt : draft.closesAt
+    const time = turn === 'opening' ? openingOf(read.record) : closingOf(read.record)
     const block = await firstBlockAt(reader, time, { above: first, upTo: read.height }, genesis)
     turns[turn] = block.height
     blocks.set(block.height, block)

@@ -7,9 +7,18 @@
  */
 import { assert, toHex } from '../../core/base/index.ts'
 import { exchangeIn } from '../../core/election/internal.ts'
-import { allTrustees, type CeremonyFault, faultText, placeOfOwner } from '../../core/ledger/index.ts'
+import {
+  allTrustees,
+  type CeremonyFault,
+  closingOf,
+  type ElectionRecord,
+  faultText,
+  isRoster,
+  placeOfOwner,
+} from '../../core/ledger/index.ts'
 import type { CertifiedElection } from '../types.ts'
 import { counted, inAttempt } from './acts.ts'
+import { actRequest, actsOfChanges, isChangeable, requestText } from './changes.ts'
 import { accuserOf } from './missing.ts'
 import { faultOfMixing, joinedWork } from './mixing.ts'
 import type { Act } from './types.ts'
@@ -34,9 +43,12 @@ interface Placed {
  * the first block at or after each of these times.
  */
 export function turnsOf(read: CertifiedElection): readonly (keyof Turns)[] {
-  const { board, phase } = read.record
-  if (board !== undefined) return phase === 'open' ? ['opening'] : ['opening', 'closing']
-  return phase === 'abandoned' && !wasGivenUp(read) ? ['opening'] : []
+  const { record, ceremony } = read
+  const { board, phase, course = {} } = record
+  if (board !== undefined)
+    return (course.cancelledAt ?? read.time) < closingOf(record) ? ['opening'] : ['opening', 'closing']
+  if (phase !== 'abandoned' || course.cancelledAt !== undefined || wasGivenUp(read)) return []
+  return course.awaitsOpening && ceremony.step === 'done' ? ['closing'] : ['opening']
 }
 
 /** Returns all events of an election in order. `all` must hold every act that has a transaction, in order. */
@@ -71,15 +83,19 @@ export function storyOf(read: CertifiedElection, all: readonly Act[], turns: Tur
 
   placed.push(...ceremony.faults.map((fault) => leftOut(read, acts, fault)))
   if (ceremony.step === 'done') add('keyMade', 'The election key was made of the trustees’ parts', lastPart)
-  if (roll !== undefined) {
-    const signers = counted(roll.signers.length, 'registrar')
-    const text = `The roll was accepted, signed by ${signers}: ${counted(roll.voters, 'voter')}`
-    add('rollAccepted', text, lastSignature)
-  }
+  if (roll !== undefined) add('rollAccepted', rollText(roll, acts[lastSignature]), lastSignature)
   if (record.electionKey !== undefined)
     add('frozen', 'Key and roll were ready: from here on nothing about the election could change', whenReady)
-  if (board !== undefined) addAt('opened', `The ${voting} began`, turns.opening)
-  if (board !== undefined && phase !== 'open') {
+  const changes = changesIn(record, acts)
+  placed.push(...changes)
+  const byHand = changes.find(({ act }) => act.request?.kind === 'open')
+  if (byHand !== undefined) add('opened', `The ${voting} began`, Math.floor(byHand.order))
+  else if (board !== undefined) addAt('opened', `The ${voting} began`, turns.opening)
+  const isCancelled = record.course?.cancelledAt !== undefined
+  const hasEnded = board !== undefined && turns.closing !== undefined
+  if (hasEnded && (phase === 'open' || isCancelled))
+    addAt('held', `The voting ended with ${counted(ballots, 'ballot')}; no count began`, turns.closing)
+  else if (hasEnded) {
     const fixed = record.mixing === undefined ? 'their encrypted sum was fixed' : 'these were fixed'
     // In `sorting`, more voters can still be struck off by their tickets.
     const counting = phase === 'sorting' ? '' : `, of which ${voted} count; ${fixed}`
@@ -94,18 +110,58 @@ export function storyOf(read: CertifiedElection, all: readonly Act[], turns: Tur
         `${isExchange ? `${counted(voted, 'credential')} were exchanged` : 'the result was known'}`,
       lastDecryption,
     )
-  if (phase === 'abandoned') {
+  if (turns.closing !== undefined && roll !== undefined && isRoster(record))
+    addAt('meetingEnded', 'The time for the meeting ended', turns.closing)
+  else if (phase === 'abandoned' && !isCancelled) {
     const text = `The election was abandoned: ${record.reason ?? 'no reason is given'}`
     const fault = endOf(ceremony)
     if (board !== undefined) add('abandoned', text, lastDecryption)
-    else if (!wasGivenUp(read)) addAt('abandoned', text, turns.opening)
+    else if (!wasGivenUp(read)) addAt('abandoned', text, turns.opening ?? turns.closing)
     else if (fault === undefined) add('abandoned', text, whenReady)
     else {
       const { act, order } = leftOut(read, acts, fault)
       placed.push({ act: { ...act, kind: 'abandoned', text }, order })
     }
   }
-  return placed.sort((a, b) => a.order - b.order).map(({ act }) => act)
+  const story = placed.sort((a, b) => a.order - b.order).map(({ act }) => act)
+  return isChangeable(record) ? story.map(asChangeable) : story
+}
+
+/** The texts that replace those which say that nothing can change. */
+const CHANGEABLE: Readonly<Partial<Record<Act['kind'], string>>> = {
+  draft: 'drafted the election, and so fixed its terms and the changes that registrars may make',
+  frozen: 'Key and roll were ready: from here on each change needed the registrars’ signatures',
+}
+
+function asChangeable(act: Act): Act {
+  const text = CHANGEABLE[act.kind]
+  return text === undefined ? act : { ...act, text, isChangeable: true }
+}
+
+function rollText(
+  { signers, voters }: NonNullable<ElectionRecord['roll']>,
+  signature: Act | undefined,
+): string {
+  const spares = signature?.roll?.spares ?? 0
+  const accepted = `The roll was accepted, signed by ${counted(signers.length, 'registrar')}`
+  const text = `${accepted}: ${counted(voters - spares, 'voter')}`
+  return spares === 0 ? text : `${text} and ${counted(spares, 'spare code')}`
+}
+
+/** Returns an event for each change that registrars have made, after its last signature. */
+function changesIn(record: ElectionRecord, acts: readonly Act[]): readonly Placed[] {
+  const { draft } = record
+  return [...actsOfChanges(record, acts)].flatMap(([{ request, signers, hadBallot }, places]) => {
+    const last = places.at(-1)
+    if (last === undefined) return []
+    const keys = draft.registrars.filter((_, registrar) => signers.includes(registrar)).map(toHex)
+    const authors = places.flatMap((place) => acts[place]!.by ?? [])
+    const names = authors.filter(({ publicKey }) => keys.includes(publicKey)).map(({ name }) => name)
+    const effect = hadBallot ? 'took a ballot out of the count' : 'took effect'
+    const text = `A change signed by ${names.join(' and ')} ${effect}: ${requestText(request, draft)}`
+    const { act, order } = after(acts, last, 'changed', text)
+    return [{ act: { ...act, request: actRequest(request) }, order }]
+  })
 }
 
 /**
@@ -160,9 +216,10 @@ function passedOver(
 
 /**
  * For an election that was abandoned before it opened: returns true if its trustees were the cause, and false
- * if it was just not ready at its opening time.
+ * if it was just not ready in time, or was not opened by hand.
  */
 function wasGivenUp({ record, ceremony }: CertifiedElection): boolean {
+  if (record.electionKey !== undefined) return false
   return endOf(ceremony) !== undefined || (ceremony.step === 'done' && record.roll !== undefined)
 }
 

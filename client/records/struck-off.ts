@@ -2,23 +2,21 @@
  * Reads which voters are struck off because they vote on paper. The registrars' lists are acts on the chain;
  * the certified record says how many voters are struck off.
  */
+
 import { errorOf } from '../error.ts'
 import { type Reader, readElection } from '../reads.ts'
+import { namedByEnough } from './changes.ts'
 import { readActs } from './read.ts'
 
-/** Returns the public credentials, in hexadecimal, that enough registrars have struck off. */
+/** Returns the current public credentials, in hexadecimal, of the voters that enough registrars have struck off. */
 export async function readStruckOff(reader: Reader, uuid: string): Promise<ReadonlySet<string>> {
   const { paper } = (await readElection(reader, uuid)).record
   if (paper === undefined || paper.struck === 0) return new Set()
   const { read, acts } = await readActs(reader, uuid)
-  const { draft, paper: certified } = read.record
-  const strikers = new Map<string, Set<string>>()
-  for (const { by, struck = [] } of acts.filter(({ kind }) => kind === 'rollStrike'))
-    for (const credential of struck)
-      strikers.set(credential, (strikers.get(credential) ?? new Set()).add(by?.publicKey ?? ''))
+  const certified = read.record.paper
   // These credentials were decrypted from tickets that enough registrars named.
   const opened = acts.flatMap(({ kind, struck = [] }) => (kind === 'ticketDecryption' ? struck : []))
-  const named = [...strikers].flatMap(([key, { size }]) => (size >= draft.registrarThreshold ? [key] : []))
+  const named = namedByEnough(read.record, acts)
   let all = new Set([...named, ...opened])
   // A decrypted ticket can contain a credential that is not on the roll, or that belongs to another voter.
   // The ledger may have skipped such a credential, but `opened` includes it. So if the total differs from the

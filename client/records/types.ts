@@ -1,5 +1,5 @@
 /** The types of an election's records. */
-import type { Transaction } from '../../core/ledger/index.ts'
+import type { PlanChange, Transaction } from '../../core/ledger/index.ts'
 import type { CertifiedHead } from '../../network/index.ts'
 import type { ReadAt } from '../api.ts'
 import type { CertifiedElection, CertifiedGenesis } from '../types.ts'
@@ -25,6 +25,11 @@ export type ActKind =
    * skipping of a trustee.
    */
   | ('shuffled' | 'decrypted' | 'passedOver')
+  /**
+   * A registrar takes its signature back; a request has enough signatures; the voting ends without a count;
+   * a meeting's roster expires.
+   */
+  | ('retraction' | 'changed' | 'held' | 'meetingEnded')
 
 /** The author of an act. */
 export interface Actor {
@@ -82,6 +87,19 @@ export interface Act {
    * For paper totals: the sequence number of this report. Each registrar's reports are numbered separately.
    */
   readonly number?: number
+  /** The change of plans that this act signs, retracts or makes. */
+  readonly request?: ActRequest
+  /** Set on the draft and the freezing if the draft provides for changes, or the election was cancelled. */
+  readonly isChangeable?: true
+}
+
+/** A request for a change. It also has the fields of its kind of change, with bytes in hexadecimal. */
+export interface ActRequest {
+  readonly kind: PlanChange['kind']
+  readonly reason: string
+  /** The time from which its signatures are void, in milliseconds since 1970. */
+  readonly expiresAt: number
+  readonly [field: string]: string | number
 }
 
 /** Identifies a roll and, if the act published one part of the roll, that part. */
@@ -90,6 +108,8 @@ export interface RollPart {
   readonly hash: string
   readonly index?: number
   readonly voters?: number
+  /** The number of spare codes that a signature names, if it names any. */
+  readonly spares?: number
 }
 
 /** The proof of an act: a block that a quorum of the validators signed. */

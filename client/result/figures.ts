@@ -30,6 +30,8 @@ export interface Figures {
   readonly paper?: PaperFigures
   /** The rules that decide the election, if its draft has any. */
   readonly rules?: Rules
+  /** Set if `roll` comes from an archive and may include spare codes, so that the turnout is unknown. */
+  readonly mayHaveSpares?: true
   /** The candidates that have withdrawn, in the order of the ballot. Missing if there are none. */
   readonly withdrawn?: readonly Withdrawal[]
   /** Set if these figures must not lead to a verdict. */

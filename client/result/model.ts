@@ -66,6 +66,8 @@ export interface ShareBase {
 export interface ResultTurnout {
   /** Voters on the roll; missing until the roll is accepted. */
   readonly roll?: number
+  /** Set instead of `roll`, `eligible` and `weights` if an archive's roll may include spare codes. */
+  readonly mayHaveSpares?: true
   /** The base of the turnout: the voters on the roll, or the greater number that the rules state. */
   readonly eligible?: number
   /** Voters who voted. A struck-off voter is counted only as having voted on paper. */
@@ -134,12 +136,14 @@ function baseVotes({ voted, votedWeight, roll, paper }: Figures): bigint | undef
 
 /** Computes the turnout, at any phase of an election. */
 export function turnoutOf(figures: Figures): ResultTurnout {
-  const { roll, ballots, voted, votedWeight, paper } = figures
+  const { ballots, voted, votedWeight, paper, mayHaveSpares } = figures
+  const roll = mayHaveSpares ? undefined : figures.roll
   const stated = statedEligible(figures)?.people ?? 0
   const { struck = 0, leftOut = 0, totals } = paper ?? {}
   const hasWeights = roll?.isWeighted === true && votedWeight !== undefined
   return {
     ...(roll && { roll: roll.voters, eligible: Math.max(roll.voters, stated) }),
+    ...(mayHaveSpares && { mayHaveSpares }),
     voters: amountsOf(voted, struck > 0 || totals !== undefined ? struck : undefined),
     ballots: amountsOf(ballots - leftOut, totals?.ballots),
     cast: ballots,

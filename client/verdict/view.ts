@@ -120,6 +120,8 @@ export function turnoutShare(
 function turnoutLines(decision: Decision, words: VerdictWords): readonly string[] {
   const { verdict: t, format } = words
   const { roll, eligible, voters } = decision.turnout
+  const quorum = [...quorumLines(decision.rules, words), ...quorumFigureLines(decision, words)]
+  if (decision.turnout.mayHaveSpares) return [t.turnoutUnknown, ...quorum]
   if (eligible === undefined) return []
   const { share, offRoll } = turnoutShare(decision, format)
   const lines = [
@@ -134,7 +136,7 @@ function turnoutLines(decision: Decision, words: VerdictWords): readonly string[
   if (paper > 0n) lines.push(t.ofWhomOnPaper({ voters: format.number(paper) }))
   if (offRoll > 0n) lines.push(t.offRoll({ voters: format.number(offRoll) }))
   lines.push(...paperDoubts(decision, words))
-  lines.push(...quorumLines(decision.rules, words), ...quorumFigureLines(decision, words))
+  lines.push(...quorum)
   return decision.mayLackPaper ? byElectronic(lines, words) : lines
 }
 

@@ -4,14 +4,17 @@
 
 import {
   addFigures,
+  ballotsOnBoard,
   type CertifiedPoll,
   type ElectionRecords,
   hasPaperBallots,
   recordFigures,
 } from '../../../client/index.ts'
+import { provisionsOf } from '../../../core/ledger/index.ts'
 import { type ExportOptions, exportArchives } from '../../office/audit/export.ts'
 import { writeHints } from '../../office/audit/hints.ts'
 import { auditFailure } from '../../office/audit/verify.ts'
+import { courseFields, phaseText } from '../../office/changes/course.ts'
 import { orFail } from '../../office/error.ts'
 import { type Connection, type NetworkOptions, withNetwork } from '../../office/network.ts'
 import { pollOf } from '../../office/records/poll-text.ts'
@@ -21,6 +24,7 @@ import type { Language } from '../../office/report/languages.ts'
 import { oneLine } from '../../office/text.ts'
 import type { Context } from '../context.ts'
 
+const LACKS_CHANGES = 'An archive shows neither spare codes nor withdrawn candidates.'
 const LACKS_PAPER =
   'People also voted on paper. The archive lacks their ballots, so its recount may name other winners.'
 
@@ -36,11 +40,12 @@ export async function runExport(
     for (const { archive } of archives) hints.push(await writeHints(archive, context))
   const views = archives.map(({ electorate, archive, proofs, companion, bytes, record, isUpdate }, i) => {
     const { draft, phase, board } = record
-    const ballots = record.ballots - (record.paper?.leftOut ?? 0)
+    const ballots = ballotsOnBoard(record)
     const hasPaper = hasPaperBallots(recordFigures(record))
+    const { spares, withdrawals } = provisionsOf(record)
     const hintsOption = hints[i] === undefined ? '' : ` --hints ${hints[i]}`
     context.say(
-      `${archive}: ${bytes} bytes, ${ballots} ballots, phase ${phase}; ` +
+      `${archive}: ${bytes} bytes, ${ballots} ballots, phase ${phaseText(record)}; ` +
         'its last event is certified by a quorum.',
       ...(isUpdate ? ['It extends the earlier archive in this file: nothing is missing or changed.'] : []),
       ...(proofs === undefined
@@ -50,6 +55,7 @@ export async function runExport(
         ? []
         : [`${companion}: any rules and translations. Keep it beside the archive.`]),
       ...(hasPaper ? [`${LACKS_PAPER} psephos election result ${id} shows the whole result.`] : []),
+      ...(spares || withdrawals ? [`${LACKS_CHANGES} psephos verify ${draft.uuid} checks them.`] : []),
       `Recount it: psephos audit ${archive}${hintsOption}`,
     )
     const events = (board?.height ?? -1) + 1
@@ -57,6 +63,7 @@ export async function runExport(
     return {
       ...(isPoll && { electorate }),
       ...about,
+      ...courseFields(record.course),
       ...(proofs && { proofs }),
       ...(hints[i] && { hints: hints[i] }),
       ...(companion && { companion }),

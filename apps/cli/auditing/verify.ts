@@ -1,12 +1,14 @@
 /** Implements `psephos verify UUID` and `psephos compare A.bel B.bel`. */
 
-import { hasPaperBallots, recordFigures } from '../../../client/index.ts'
+import { hasPaperBallots, recordFigures, type Urn } from '../../../client/index.ts'
 import { isoTime, toHex } from '../../../core/base/index.ts'
 import type { AuditReport } from '../../../core/election/audit/index.ts'
 import { compareArchives } from '../../../core/election/index.ts'
+import { type ElectionRecord, madeChanges, provisionsOf } from '../../../core/ledger/index.ts'
 import { withFile } from '../../office/audit/file-source.ts'
 import { auditText } from '../../office/audit/timed-audit.ts'
 import { auditFailure, type VerifyOptions, verifyElection } from '../../office/audit/verify.ts'
+import { changedLines, courseFields } from '../../office/changes/course.ts'
 import { OfficeError, orFail } from '../../office/error.ts'
 import { localTime } from '../../office/local-time.ts'
 import type { Context } from '../context.ts'
@@ -17,14 +19,17 @@ export async function runVerify(uuid: string, options: VerifyOptions, context: C
   const { phase, board } = record
   const hasPaper = hasPaperBallots(recordFigures(record))
   const isEarly = problem === undefined && phase === 'open' && (record.paper?.withdrawn ?? 0) > 0
-  context.say(auditText(audit, isEarly ? record.voted : audit.report.counted))
+  const counted = isEarly ? record.voted : audit.report.counted
+  context.say(auditText(audit, record.course?.cancelledAt === undefined ? counted : 'cancelled'))
+  const hasRevoked = madeChanges(record).some(({ hadBallot }) => hadBallot)
+  const whose = hasRevoked ? 'revoked codes and of any struck-off voters' : 'struck-off voters'
   if (hasPaper && audit.report.result !== undefined)
     context.say(
       '\nThe checks cover only the electronic votes. Registrars count the paper ballots and state the totals.',
     )
   if (isEarly)
     context.say(
-      'The ballots of struck-off voters do not count. They are taken off the board after the closing. Until ' +
+      `The ballots of ${whose} do not count. They are taken off the board after the closing. Until ` +
         'that is done, the number of counted ballots is the one that the validators certified.',
     )
   if (problem === undefined)
@@ -33,24 +38,45 @@ export async function runVerify(uuid: string, options: VerifyOptions, context: C
       `At height ${height} (${localTime(time)}), a quorum of the ${genesis.validators.length} ` +
         `validators of "${genesis.network}" certified that this is the record of the election.`,
     )
-  if (problem === undefined && urn !== undefined)
-    context.say(
-      `${urn.ballots} electronic ballots were cast, including any that were replaced. ` +
-        `${urn.leftOut} of them are not in the record, ` +
-        'because their voters voted on paper. The command has checked each of these ballots: enough ' +
-        `registrars have signed that its voter was struck off. They struck off ${urn.struck} voters in all.`,
-    )
+  if (problem === undefined && urn !== undefined) context.say(urnText(urn))
+  if (problem === undefined)
+    for (const line of [...changedLines(record, time), ...checkedLines(record)]) context.say(line)
   context.end({
     ...audit.summary,
     ...(hasPaper && { lacksPaperBallots: true }),
     ok: problem === undefined,
     phase,
+    ...courseFields(record.course),
     height,
     time: isoTime(time),
     ...(urn && { urn }),
     ...(board && { board: { height: board.height, hash: toHex(board.hash) } }),
   })
   if (problem !== undefined) throw auditFailure(problem)
+}
+
+function urnText({ ballots, leftOut, revoked = 0, struck }: Urn): string {
+  const onPaper =
+    `${leftOut - revoked} of them are not in the record, ` +
+    'because their voters voted on paper. The command has checked each of these ballots: enough ' +
+    `registrars have signed that its voter was struck off. They struck off ${struck} voters in all.`
+  return [
+    `${ballots} electronic ballots were cast, including any that were replaced.`,
+    ...(leftOut > revoked ? [onPaper] : []),
+    ...(revoked > 0 ? [`The record leaves out ${revoked} whose code enough registrars have revoked.`] : []),
+  ].join(' ')
+}
+
+/** Says what was verified about the provisions and changes. */
+function checkedLines(record: ElectionRecord): readonly string[] {
+  const { spares, oneBallot } = provisionsOf(record)
+  const signed = madeChanges(record).length > 0 ? ['Enough registrars have signed each change.'] : []
+  if (record.course?.cancelledAt !== undefined) return signed
+  return [
+    ...signed,
+    ...(spares ? ['By the certified order of ballots, no spare code voted before it was given out.'] : []),
+    ...(oneBallot ? ['No code cast more than one ballot.'] : []),
+  ]
 }
 
 function verifiedText({ result, unproven }: AuditReport): string {
@@ -90,7 +116,7 @@ export async function runCompare(
   throw new OfficeError(
     'board-changed',
     `${first}${others}; keep both files: ` +
-      'if both are from the same election and no voter was struck off, ' +
+      'if both are from the same election and no voter was struck off or code revoked, ' +
       'they are evidence that its record was changed; psephos verify checks an election with paper ballots',
   )
 }

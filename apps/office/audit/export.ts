@@ -73,7 +73,7 @@ async function exportTo(client: Client, uuid: string, out: string, prompter: Pro
   )
   const { record, bytes } = await replaceFileBy(out, async (draft) => {
     const exported = await fetchArchive(client, uuid, draft, prompter)
-    if (isUpdate) checkExtends(out, draft.path, exported.record.paper?.leftOut ?? 0)
+    if (isUpdate) checkExtends(out, draft.path, exported.record)
     return exported
   })
   const proofs = await writeProofs(out, proofsFileOf(record))
@@ -104,7 +104,7 @@ export async function fetchArchive(
 }
 
 async function waitForSortedBoard(client: Client, uuid: string, prompter: Prompter): Promise<void> {
-  prompter.progress('export: waiting until the ballots of voters on paper are off the board')
+  prompter.progress('export: waiting until the ballots that do not count are off the board')
   const signal = prompter.signal()
   const read = await client.waitFor(
     uuid,
@@ -115,7 +115,7 @@ async function waitForSortedBoard(client: Client, uuid: string, prompter: Prompt
   if (!read.ok && read.error.code === 'not-final-in-time')
     throw new OfficeError(
       'not-final-in-time',
-      'the ballots of voters on paper were not off the board within a minute, so nothing was checked or ' +
+      'the ballots that do not count were not off the board within a minute, so nothing was checked or ' +
         `written. Try again later; psephos election show ${uuid} says what the election waits for`,
     )
   orFail(read)
@@ -148,7 +148,13 @@ async function fetchBoard(
   )
 }
 
-function checkExtends(path: string, draft: string, leftOut: number): void {
+function whoseLeftOut({ paper, changes }: ElectionRecord): string {
+  if (!changes?.leftOut) return 'voters who voted on paper'
+  return changes.leftOut === paper?.leftOut ? 'revoked codes' : 'revoked codes and voters who voted on paper'
+}
+
+function checkExtends(path: string, draft: string, record: ElectionRecord): void {
+  const leftOut = record.paper?.leftOut ?? 0
   const compared = withFile(path, (earlier) => withFile(draft, (later) => compareArchives(earlier, later)))
   if (!compared.ok)
     throw new OfficeError(
@@ -161,8 +167,8 @@ function checkExtends(path: string, draft: string, leftOut: number): void {
   if (leftOut > 0)
     throw new OfficeError(
       'file-exists',
-      `when the election closed, ${leftOut} ballots of voters who voted on ` +
-        `paper were removed from the board, so it no longer extends ${path}; ` +
+      `when the election closed, ${leftOut} ballots of ${whoseLeftOut(record)} ` +
+        `were removed from the board, so it no longer extends ${path}; ` +
         'name another file, and run psephos verify to check that nothing else is missing',
     )
   const others = more.length === 0 ? '' : `, and ${more.length} more`

@@ -15,6 +15,8 @@ export interface ElectionBudget {
   readonly rule: BudgetRule
   /** The votes for each answer, paper included, without the blank vote. */
   readonly votes: readonly bigint[]
+  /** The projects that have withdrawn. The file leaves them out, so that no program funds them. */
+  readonly withdrawn?: readonly number[]
   readonly ballots: number
   readonly isWeighted?: boolean
   /** Missing if the election has not decided anything. */
@@ -25,16 +27,16 @@ type Rows = readonly (readonly string[])[]
 
 /** Writes the file of an election. Its section VOTES is empty, because the trustees decrypt only totals. */
 export function electionPabulib(budget: ElectionBudget): string {
-  const { answers, rule, votes, verdict } = budget
+  const { answers, rule, votes, verdict, withdrawn = [] } = budget
   const ids = answers.map((_, project) => String(project + 1))
   // Programs that read such a file expect the projects in the order in which they are funded.
-  const order = [...(rule.tieOrder ?? answers.keys())].sort((one, other) =>
-    compareVotes(votes[one]!, votes[other]!),
-  )
+  const order = [...(rule.tieOrder ?? answers.keys())]
+    .filter((one) => !withdrawn.includes(one))
+    .sort((one, other) => compareVotes(votes[one]!, votes[other]!))
   const meta = new Map([
     ['description', budget.title],
     ['instance', budget.election],
-    ['num_projects', String(answers.length)],
+    ['num_projects', String(order.length)],
     ['num_votes', String(budget.ballots)],
     ['budget', String(rule.amount)],
     ['vote_type', 'approval'],
@@ -43,6 +45,7 @@ export function electionPabulib(budget: ElectionBudget): string {
   meta.set('currency', rule.currency)
   addComments(meta, [
     'The section VOTES is empty, because only the totals were decrypted, never a single ballot.',
+    ...withdrawn.map((one) => `Project ${ids[one]} was withdrawn, and is left out.`),
     ...(budget.isWeighted ? ["The votes are sums of the voters' weights."] : []),
     ...verdictComments(rule, verdict, ids),
   ])

@@ -12,7 +12,13 @@ import { listText } from './figures.ts'
 import type { Rankings } from './rankings.ts'
 import { type ReadRankingsOptions, readRankings } from './read.ts'
 
-type Options = ReadRankingsOptions & { readonly mistakes?: Mistakes }
+export interface LoadOptions extends ReadRankingsOptions {
+  readonly mistakes?: Mistakes
+  /** The answers that are left out of the count. */
+  readonly withdraw?: readonly string[]
+  /** States that no candidate has withdrawn, which an archive cannot show. */
+  readonly noneWithdrawn?: boolean
+}
 
 export interface LoadedFile extends Rankings {
   readonly file: string
@@ -22,7 +28,10 @@ export interface LoadedFile extends Rankings {
  * Reads files, archives first. The first one tells the readers of the others the answers, grades and
  * method.
  */
-export async function loadFiles(files: readonly string[], options: Options): Promise<readonly LoadedFile[]> {
+export async function loadFiles(
+  files: readonly string[],
+  options: LoadOptions,
+): Promise<readonly LoadedFile[]> {
   const inputs: { file: string; path: string; bytes: Uint8Array }[] = []
   for (const file of files) {
     const bytes = await readInput(file, ARCHIVE_BYTES_MAX)
@@ -33,7 +42,7 @@ export async function loadFiles(files: readonly string[], options: Options): Pro
   }
   inputs.sort((one, other) => Number(isArchive(other.bytes)) - Number(isArchive(one.bytes)))
   const all: LoadedFile[] = []
-  let known: Options = { ...options, isInherited: !options.answers, hasOtherFiles: files.length > 1 }
+  let known: LoadOptions = { ...options, isInherited: !options.answers, hasOtherFiles: files.length > 1 }
   for (const { file, bytes } of inputs) {
     const read = await withRules(file, ofFile(file, readRankings(bytes, known)), options)
     const { method, grades, isUnnamed, archived, warnings = [] } = read
@@ -70,12 +79,19 @@ function inferredText(answers: readonly string[]): string {
   return `inferred as the answers: ${names}. To be sure, name all answers with --answers`
 }
 
-/** Adds an archive's rule for mistakes, which is in the companion beside it. */
-async function withRules(file: string, read: Rankings, options: Options): Promise<Rankings> {
+/** Adds an archive's rule for mistakes, which is in the companion beside it. Asks for withdrawals. */
+async function withRules(file: string, read: Rankings, options: LoadOptions): Promise<Rankings> {
   const { archived, method, settings } = read
-  if (archived === undefined || method === undefined || settings === undefined) return read
+  if (archived === undefined) return read
   const { status, companion } = checkCompanion(archived, await readCompanion(file))
   const note = companionNote(status)
+  const isStated = options.withdraw !== undefined || options.noneWithdrawn === true
+  if (companion?.provisions?.withdrawals && !isStated)
+    throw usageError(
+      `${file}: candidates could withdraw from this election, and an archive does not show if any did. ` +
+        `See psephos election show ${archived.uuid}, and then give --withdraw NAMES or --none-withdrawn`,
+    )
+  if (method === undefined || settings === undefined) return read
   if (note !== undefined && mistakesOf(options.method ?? method) && options.mistakes === undefined)
     throw new OfficeError('rankings-invalid', `${file}: ${note} Or give the rule with --mistakes.`)
   const rule = companion?.rules?.questions[archived.index]
@@ -83,6 +99,11 @@ async function withRules(file: string, read: Rankings, options: Options): Promis
   return {
     ...read,
     ...(rule?.kind === 'ranked' && { settings: { ...settings, mistakes: rule.mistakes } }),
-    warnings: mayHaveQuorum ? ['this count checks no quorum; psephos election result does'] : [],
+    warnings: [
+      ...(mayHaveQuorum ? ['this count checks no quorum; psephos election result does'] : []),
+      ...(note !== undefined && !isStated
+        ? ['without its companion, it is unknown if candidates could withdraw']
+        : []),
+    ],
   }
 }

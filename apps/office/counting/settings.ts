@@ -5,10 +5,9 @@ import type { CountSettings, Method, Mistakes } from '../../../core/election/cou
 import { usageError } from '../error.ts'
 import { wordKey } from './cells.ts'
 import { KINDS } from './kinds.ts'
-import type { LoadedFile } from './load-files.ts'
-import type { ReadRankingsOptions } from './read.ts'
+import type { LoadedFile, LoadOptions } from './load-files.ts'
 
-export interface CountOptions extends ReadRankingsOptions {
+export interface CountOptions extends LoadOptions {
   readonly seats?: number
   /**
    * The first tie-breaker for methods that count in rounds: either `tieOrder`, or the votes in earlier
@@ -21,9 +20,6 @@ export interface CountOptions extends ReadRankingsOptions {
   readonly points?: number
   /** The grades that count as a mark for `approval`. */
   readonly marks?: readonly string[]
-  /** The answers that are left out of the count. */
-  readonly withdraw?: readonly string[]
-  readonly mistakes?: Mistakes
   /** Maximum number of empty places in a row that a ballot passes over. */
   readonly skipAtMost?: number
 }
@@ -100,6 +96,8 @@ function refuseUnused(method: Method, mistakes: Mistakes | undefined, options: C
     throw usageError('--mistakes is only for instant-runoff, stv and scottish-stv')
   if (options.skipAtMost !== undefined && !mistakes?.startsWith('skip'))
     throw usageError('--skip-at-most needs --mistakes skip-empty or --mistakes skip-all')
+  if (options.noneWithdrawn && options.withdraw !== undefined)
+    throw usageError('give either --withdraw or --none-withdrawn')
   if (options.marks !== undefined && method !== 'approval') throw usageError('--marks is only for approval')
 }
 

@@ -19,6 +19,7 @@ export function budgetFile(budget: DecidedBudget, figures: Figures): string {
     election: figures.uuid,
     answers: question.answers.flat(),
     rule,
+    withdrawn: budget.withdrawn.map(({ answer }) => answer),
     votes: answerRows(budget).map(({ sum }) => sum),
     ballots: Number(voters.electronic + (ballots.paper ?? 0n)),
     isWeighted: weights !== undefined,

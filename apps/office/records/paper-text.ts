@@ -7,6 +7,7 @@ import { isNumbers } from '../../../core/election/index.ts'
 import {
   agreedTotals,
   type ElectionRecord,
+  madeChanges,
   type PaperTotals,
   undecidedStrikes,
   votersOnPaper,
@@ -25,14 +26,14 @@ export function paperView(record: ElectionRecord, genesis: CertifiedGenesis): ob
     absent: tickets.absent,
     opened: tickets.opened,
   }
-  if (paper === undefined) return opening && { tickets: opening }
+  if (paper === undefined || !usesPaper(record)) return opening && { tickets: opening }
   const totals = agreedTotals(record)
   const registrars = namesOf(genesis, 'registrar', record.draft.registrars)
   return {
     named: paper.named,
     struck: paper.struck,
-    withdrawn: paper.withdrawn,
-    leftOut: paper.leftOut,
+    withdrawn: withdrawnOnPaper(record),
+    leftOut: paper.leftOut - (record.changes?.leftOut ?? 0),
     ...(opening && { tickets: opening }),
     ...(totals && totalsView(totals)),
     stated: paper.totals.map((stated) => ({
@@ -42,6 +43,16 @@ export function paperView(record: ElectionRecord, genesis: CertifiedGenesis): ob
       fate: fateOf(record, stated),
     })),
   }
+}
+
+/** Whether registrars have dealt with votes on paper. A revoked code's ballot alone also sets `paper`. */
+function usesPaper({ paper, tickets }: ElectionRecord): boolean {
+  return tickets !== undefined || (paper !== undefined && paper.named + paper.totals.length > 0)
+}
+
+/** Counts the voters on paper who had also cast an electronic ballot with their current code. */
+function withdrawnOnPaper(record: ElectionRecord): number {
+  return (record.paper?.withdrawn ?? 0) - madeChanges(record).filter(({ hadBallot }) => hadBallot).length
 }
 
 function totalsView({ ballots, counts, details }: PaperTotals): object {
@@ -75,12 +86,12 @@ export function votersAre(voters: number): string {
 
 export function paperText(record: ElectionRecord): string | undefined {
   const { paper, draft, phase } = record
-  if (paper === undefined && record.tickets === undefined) return undefined
-  const { struck = 0, withdrawn = 0 } = paper ?? {}
+  if (!usesPaper(record)) return undefined
+  const { struck = 0 } = paper ?? {}
   const undecided = undecidedStrikes(record)
   const struckOff =
     `${votersAre(struck)} struck off, because they voted on paper. ` +
-    `${withdrawn} of them had also cast an electronic ballot, which does not count.`
+    `${withdrawnOnPaper(record)} of them had also cast an electronic ballot, which does not count.`
   const subject = undecided === 1 ? 'voter is' : 'voters are'
   const waiting =
     undecided > 0

@@ -3,6 +3,7 @@
  * between the draft and the result, and says who took the step and in which block.
  */
 
+import { ENGLISH_CHANGES, originLines, provisionLines } from '../../../client/changes/index.ts'
 import {
   type Act,
   actsForPeople,
@@ -14,6 +15,8 @@ import {
 } from '../../../client/index.ts'
 import { type DecisionField, decide, decisionField } from '../../../client/verdict/index.ts'
 import { isoTime, toBase64 } from '../../../core/base/index.ts'
+import type { ElectionRecord } from '../../../core/ledger/index.ts'
+import { changedFields, changedLines, phaseText } from '../changes/course.ts'
 import { clockTime, localTime, machineTimeZone } from '../local-time.ts'
 import { oneLine, pairs } from '../text.ts'
 import { custodyText } from './custody.ts'
@@ -46,6 +49,8 @@ export function recordsJson({ read, genesis, acts, blocks }: ElectionRecords, pr
     ballots: record.ballots,
     voted: record.voted,
     ...(record.paper === undefined ? {} : { paper: paperView(record, genesis) }),
+    ...changedFields(record),
+    ...standstillFields(record),
     acts: acts.map((act) => ({ ...act, time: times.get(act.height) })),
     blocks: blocks.map(({ blockId, signers, head, ...block }) => ({
       height: block.height,
@@ -59,6 +64,14 @@ export function recordsJson({ read, genesis, acts, blocks }: ElectionRecords, pr
   }
 }
 
+function standstillFields({ changes }: ElectionRecord): object {
+  if (changes === undefined || changes.standstills.length === 0) return {}
+  return {
+    standstills: changes.standstills.map(({ from, to }) => ({ from: isoTime(from), to: isoTime(to) })),
+    unlistedStandstills: changes.unlistedStandstills,
+  }
+}
+
 export function recordsText({ read, genesis, acts, blocks, days }: ElectionRecords, network: string): string {
   const { record, height, time } = read
   const times = new Map(blocks.map((block) => [block.height, clockTime(block.time)]))
@@ -67,10 +80,13 @@ export function recordsText({ read, genesis, acts, blocks, days }: ElectionRecor
     const line = `${times.get(act.height) ?? ''}  ${placeText(act)}  ${actText(act)}`
     return transaction === undefined ? [line] : [line, `${' '.repeat(21)}transaction ${transaction}`]
   })
+  const paper = record.paper && paperText(record)
   const people = new Map(acts.flatMap(({ by }) => (by ? [[by.publicKey, `${by.name} (${by.office})`]] : [])))
   return [
-    `${oneLine(record.draft.name)} (${record.draft.uuid}): ${record.phase}`,
-    ...(record.paper === undefined ? [] : [paperText(record) ?? '']),
+    `${oneLine(record.draft.name)} (${record.draft.uuid}): ${phaseText(record)}`,
+    ...[...originLines(record, ENGLISH_CHANGES), ...provisionLines(record, ENGLISH_CHANGES)].map(oneLine),
+    ...changedLines(record, time),
+    ...(paper === undefined ? [] : [paper]),
     ...decidedLines(recordFigures(record)),
     '',
     `Times are those of ${machineTimeZone()}.`,

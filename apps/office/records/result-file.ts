@@ -3,6 +3,7 @@
 import { extname } from 'node:path'
 import type { Figures } from '../../../client/index.ts'
 import {
+  type DecidedNumbers,
   type DecidedQuestion,
   type Decision,
   decide,
@@ -10,7 +11,9 @@ import {
   publishedCount,
   resultView,
 } from '../../../client/verdict/index.ts'
+import type { Method } from '../../../core/election/counting/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
+import { KINDS } from '../counting/kinds.ts'
 import { ballotsBlt, ballotsCsv } from '../counting/write.ts'
 import { OfficeError, usageError } from '../error.ts'
 import { requireFree, writeNewFile } from '../files.ts'
@@ -77,18 +80,32 @@ async function saveBallots(file: ResultFile, { name }: Figures, decision: Decisi
   )
   const one = chosenAmong(ranked, file, 'rankings or grades')
   requireComplete(one, file)
-  const { question, ballots } = one
+  if (one.verdict.kind === 'no-quorum')
+    throw usageError(
+      `${file.path} was not written: the quorum was missed, but a recount of the file would name winners. ` +
+        'A table in .csv or .xlsx has the figures, and psephos export writes all ballots',
+    )
+  const { ballots } = one
   const counted = publishedCount(one)
   const text =
     file.format === 'blt'
       ? counted && ballotsBlt({ ...counted, ballots, title: name })
-      : ballotsCsv({ answers: question.answers, ballots })
+      : standingCsv(one, counted?.method)
   if (text === undefined)
     throw usageError('a BLT file needs a method that counts rankings; use --save NAME.csv --ballots')
   await writeNewFile(file.path, text, 0o644)
   return file.format === 'blt'
     ? `${file.path} has each ranking as far as it counts, and no invalid ballots.`
     : `${file.path} has the rankings or grades of ${count(ballots.length, 'ballot')}.`
+}
+
+/** Writes the ballots without withdrawn answers. Refuses such rankings, which would have empty places. */
+function standingCsv({ question, ballots, withdrawn }: DecidedNumbers, method: Method | undefined): string {
+  if (withdrawn.length > 0 && method !== undefined && KINDS[method] === 'places')
+    throw usageError('a CSV file of rankings cannot say that a candidate has withdrawn; use --save NAME.blt')
+  const standing = <T>(all: readonly T[]): readonly T[] =>
+    all.filter((_, i) => !withdrawn.some(({ answer }) => answer === i))
+  return ballotsCsv({ answers: standing(question.answers), ballots: ballots.map(standing) })
 }
 
 async function saveBudget(file: ResultFile, figures: Figures, decision: Decision): Promise<string> {

@@ -104,6 +104,18 @@ describe('psephos count with several files and options', () => {
     assert.deepEqual((await count(files, 'a.bel --mistakes invalid')).winners, ['Ann'])
   })
 
+  it('asks who has withdrawn if the election of an archive allowed that', async () => {
+    const companion = JSON.stringify({ format: 1, provisions: { withdrawals: true } })
+    const files = {
+      'a.bel': aDescribedArchive(withCompanionLine('', companion), CHAIR),
+      'a.companion': companion,
+    }
+    assert.match((await count(files, 'a.bel')).error.detail, /could withdraw.*--none-withdrawn/)
+    assert.deepEqual((await count(files, 'a.bel --none-withdrawn')).winners, ['Ann'])
+    assert.ok(!(await count(files, 'a.bel --withdraw Ann')).winners.includes('Ann'))
+    assert.match((await count(files, 'a.bel --withdraw Ann --none-withdrawn')).error.detail, /either/)
+  })
+
   it('gives programs the same lists as if a withdrawn answer had never stood', async () => {
     const files = {
       'with.blt': '3 2\n-2\n3 2 1 3 0\n2 3 1 0\n0\nAnn\nBob\nCy\nChair',

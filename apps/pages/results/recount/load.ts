@@ -1,5 +1,5 @@
 /** Downloads an election's archive from the nodes. The client verifies the archive as it arrives. */
-import { type CertifiedExport, type Client, proofsFileOf } from '../../../../client/index.ts'
+import { type CertifiedExport, type Client, needsUrn, proofsFileOf } from '../../../../client/index.ts'
 import { answered } from '../network.ts'
 
 /**
@@ -76,8 +76,8 @@ export async function loadArchive(
 }
 
 /**
- * Checks that the only ballots missing from an archive are those of people who voted on paper. Returns true
- * if so, and rejects with `urn-wrong` if other ballots are missing. Returns false if the archive is too large
+ * Checks the changes of plans, and that an archive lacks only the ballots of voters on paper and of revoked
+ * codes. Returns true if so, and rejects with `urn-wrong` if not. Returns false if the archive is too large
  * to check.
  */
 export async function checkMissing(
@@ -85,7 +85,7 @@ export async function checkMissing(
   archive: Blob,
   { record }: CertifiedExport,
 ): Promise<boolean> {
-  if ((record.paper?.leftOut ?? 0) === 0) return true
+  if (!needsUrn(record)) return true
   if (archive.size > SEARCHED_BYTES_MAX) return false
   await answered(client.urn({ archive: new Uint8Array(await archive.arrayBuffer()), record }))
   return true

@@ -21,8 +21,8 @@ export type Downloads = { readonly bel: string; readonly proofs?: string; readon
 export interface Outcome extends Recounted, Sources {
   readonly seconds: number
   /**
-   * Whether the only ballots missing from the archive are those of people who voted on paper. Undefined if
-   * this was not checked.
+   * Whether the only ballots missing from the archive are those of voters on paper and of revoked codes.
+   * Undefined if this was not checked.
    */
   readonly isWhole?: boolean | undefined
   /** The links for saving the archive. Set only if the archive was loaded from the network. */
@@ -35,12 +35,11 @@ export interface Outcome extends Recounted, Sources {
 export function outcomeScreen(words: Words, outcome: Outcome, again: () => void): Screen {
   const { texts, format } = words
   const { recount } = texts
-  const { report, seconds, record, download, isWhole } = outcome
+  const { report, seconds, record, download } = outcome
   const { name, ballots, counted, election } = report
   // An archive without a result can still have the ballots of voters who are struck off.
   const isOver = report.result !== undefined
   const counting = [recount.counting, format.number(counted)] as const
-  const leftOut = record?.paper?.leftOut ?? 0
   const saving = (ending: keyof Downloads, text: string): Child =>
     download?.[ending] !== undefined &&
     element('p', {}, element('a', { href: download[ending], download: `${election}.${ending}` }, text))
@@ -48,6 +47,7 @@ export function outcomeScreen(words: Words, outcome: Outcome, again: () => void)
     title: name === '' ? recount.title : recount.titleOf({ election: name }),
     body: [
       verdictOf(words, outcome),
+      record?.course?.cancelledAt !== undefined && element('p', {}, recount.cancelled),
       ...limitsOf(words, report),
       ...recountedVotes(words, outcome, isCertified(outcome)),
       ballots > 0 &&
@@ -56,14 +56,7 @@ export function outcomeScreen(words: Words, outcome: Outcome, again: () => void)
           ...(isOver ? [counting] : []),
           [recount.duration, recount.seconds({ seconds: format.number(Math.ceil(seconds)) })],
         ]),
-      isOver &&
-        leftOut > 0 &&
-        element(
-          'p',
-          {},
-          recount.leftOut({ ballots: format.number(leftOut), count: leftOut }),
-          isWhole && ` ${recount.noOther}`,
-        ),
+      isOver && leftOutOf(words, outcome),
       checksOf(words, report),
       saving('bel', recount.save),
       saving('proofs', recount.saveProofs),
@@ -74,6 +67,17 @@ export function outcomeScreen(words: Words, outcome: Outcome, again: () => void)
       ways(words, record?.draft.uuid),
     ],
   }
+}
+
+/** Says how many ballots the archive leaves out, and why. */
+function leftOutOf({ texts: { recount }, format }: Words, { record, isWhole }: Outcome): Child {
+  const revoked = record?.changes?.leftOut ?? 0
+  const onPaper = (record?.paper?.leftOut ?? 0) - revoked
+  const sentences = [
+    ...(onPaper > 0 ? [recount.leftOut({ ballots: format.number(onPaper), count: onPaper })] : []),
+    ...(revoked > 0 ? [recount.revoked({ ballots: format.number(revoked) })] : []),
+  ]
+  return sentences.length > 0 && element('p', {}, sentences.join(' '), isWhole && ` ${recount.noOther}`)
 }
 
 /** Whether the archive is sound, and is exactly the one that the network has certified. */

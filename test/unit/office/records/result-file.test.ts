@@ -49,6 +49,24 @@ describe('a saved result', () => {
     assert.match(String(await saved('budget.pb', {}, ruledFigures(8))), /2;600;4;Park\s/)
   })
 
+  it('has no ballots after a missed quorum', async () => {
+    await assert.rejects(saved('a.blt', {}, ruledFigures(8)), /quorum was missed/)
+    await assert.rejects(saved('a.csv', { ballots: true }, ruledFigures(8)), /quorum was missed/)
+  })
+
+  it('lets no other program elect a withdrawn answer', async () => {
+    const withdrawn = [
+      { kind: 'withdraw', question: 3, answer: 1 } as const,
+      { kind: 'withdraw', question: 4, answer: 0 } as const,
+    ]
+    const figures = { ...ruledFigures(), withdrawn }
+    assert.match(String(await saved('a.blt', {}, figures)), /^-1$/m)
+    await assert.rejects(saved('a.csv', { ballots: true }, figures), /has withdrawn; use --save NAME.blt/)
+    const budget = String(await saved('a.pb', {}, figures))
+    assert.match(budget, /Project 2 was withdrawn.*Pool;1/s)
+    assert.doesNotMatch(budget, /Park/)
+  })
+
   it('is not written for a recount while paper ballots are missing', async () => {
     for (const name of ['ballots.blt', 'budget.pb'])
       await assert.rejects(saved(name, {}, figuresWithoutPaper()), /not written.*paper ballots is missing/)

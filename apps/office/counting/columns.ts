@@ -48,7 +48,10 @@ export function chooseColumns(table: Table, options: RankingOptions): Choice {
     (one) => !known.includes(one) && !isLabel(one.heading) && namesAny(one, answers),
   )
   if (known.length > 0 && naming.length === 0) return knownAnswers(known, table, options)
-  if (headed.length > 0) return { used: headedPlaces(headed, table, options) }
+  // Among columns of numbers, a single heading such as "Second Place" is the name of an answer.
+  const counts = columns.filter(isCounts)
+  const isAnswer = headed.length === 1 && counts.length > 1 && counts.includes(headed[0]!)
+  if (headed.length > 0 && !isAnswer) return { used: headedPlaces(headed, table, options) }
   const roles = rolesOf(table, options)
   const possible = columns.filter((_, i) => roles[i] !== 'other')
   const words = columns.filter((column) => naming.includes(column) || hasNames(column, table))
@@ -278,7 +281,7 @@ function unheadedPlaces(
   }
   const lists = open.filter(hasRankings)
   if (open.length === 1) return open
-  if (lists.length === 1 && table.hasHeading) return lists
+  if (lists.length === 1 && table.hasHeading && isMostlyFilled(lists[0]!)) return lists
   // Places have answers in common. Districts, or the candidates for another office, have none.
   const apart = open.filter((one) => !sharesName(one, open) && !namesAny(one, answers))
   refuseStrays(apart, 'has no name in common with the other columns', asPlaces(open))
@@ -305,6 +308,10 @@ function inOrder(columns: readonly Column[], read: typeof placeIn): readonly Col
         `${ONLY_THESE}. If that row is a ballot, name all answers with --answers`,
     )
   return sorted.map(({ column }) => column)
+}
+
+function isMostlyFilled({ cells }: Column): boolean {
+  return 2 * cells.filter(Boolean).length > cells.length
 }
 
 function hasRankings({ texts }: Column): boolean {

@@ -47,10 +47,10 @@ export function fitted(read: Rankings, options: FitOptions): Rankings {
   if (kind === needed || (kind === 'names' && needed === 'places')) return read
   // Ballots with only ones mean the same as first places, as marks and as points.
   if (needed !== 'grades' && ballots.every((ballot) => ballot.every((number) => number <= 1))) return read
-  return wrong(
-    kind,
-    kind === 'marks' ? '. If the names in a cell are ranked, name its column with --places' : '',
-  )
+  if (kind === 'marks')
+    return wrong(kind, '. If the names in a cell are ranked, name its column with --places')
+  const canBeMarks = needed === 'marks' && kind === 'places' && read.isTable === true
+  return wrong(kind, canBeMarks ? '. If each name is one vote, name the columns with --places' : '')
 }
 
 /** Turns grades into marks. Of two grades such as "Yes" and "No", the first is the mark by default. */

@@ -17,15 +17,44 @@ import { asCopies, type Choice, chooseColumns, isSettled } from './columns.ts'
 import { canBeCopies, canBeIds, copiesIn, countsMarks, isHeadedAsCopies } from './copies.ts'
 import { isLabel, subjectOf } from './headings.ts'
 import { type Column, columnNamed, columnText, findColumn, rowText, type Table, tableOf } from './layout.ts'
-import { fault, quote, type RankingOptions, type Rankings, someOf } from './rankings.ts'
+import { fault, quote, type RankingOptions, type Rankings, refusing, someOf } from './rankings.ts'
 import { fitOf, neededKind } from './roles.ts'
 import { OWN_HEADING } from './write.ts'
 
 /** Reads the ballots in a sheet. `text` is that of a CSV file. A fault names the line, or an option. */
 export function tableRankings(list: List, options: RankingOptions, text: string = ''): Rankings {
   const sheet = sheetOf(list, options.sheet)
+  const whole = tableOf(sheet.rows, options)
+  const doubt = secondHeading(whole)
+  const read = refusing(() => rankingsIn(whole, { list, sheet, text }, options))
+  if (!read.ok) fault([...doubt, read.error.detail].join('. Otherwise: '))
+  return { ...read.value, warnings: [...doubt, ...(read.value.warnings ?? [])] }
+}
+
+/** Names the first row below the heading if it has no digit in a column in which all later rows have one. */
+function secondHeading({ headingRow, rows, columns, number }: Table): readonly string[] {
+  const hasDigit = (cell: string): boolean => /^\p{Nd}/u.test(cell)
+  const differs = ({ cells: [top = '', ...below] }: Column): boolean => {
+    const others = top === '' ? below : below.filter(Boolean)
+    return !hasDigit(top) && others.length > 0 && others.every(hasDigit)
+  }
+  const words = rows[0]!.cells.filter(Boolean)
+  if (headingRow === undefined || words.some((cell) => number(cell) !== undefined) || !columns.some(differs))
+    return []
+  return [
+    `${rowText(rows[0]!)} is read as a ballot. If it is a heading, ` +
+      'keep only one row of headings, with the names of the answers',
+  ]
+}
+
+interface Source {
+  readonly list: List
+  readonly sheet: Sheet
+  readonly text: string
+}
+
+function rankingsIn(whole: Table, { list, sheet, text }: Source, options: RankingOptions): Rankings {
   const all = sheet.rows
-  const whole = tableOf(all, options)
   const isOwn = whole.columns[0]?.heading === OWN_HEADING
   const columns = whole.columns.slice(isOwn ? 1 : 0)
   const unwanted = namedColumns(whole, options.leaveOut, options)

@@ -39,6 +39,18 @@ describe('a list with a column for each answer', () => {
     assert.match(reading('id,Ann,Bob / 1,5,0 / 2,3,4 / Mean,4,2', SCORE), /counted as ballots: line 4/)
   })
 
+  it('names a second row of headings, whether it counts or refuses the sheet', () => {
+    const boxes = 'Respondent ID,Whom?, / ,Ann,Bob / 11801,Ann, / 11805,,Bob'
+    for (const text of [boxes, 'Board election,2026 / Ann,Bob,Cy / 1,2,3 / 2,1,3'])
+      assert.match(reading(text, { ...APPROVAL, answers: ['Ann', 'Bob'] }), /line 2.*If it is a heading/)
+  })
+
+  it('takes one name like a place for an answer, and no comment for the ballot', () => {
+    reads('Ann,Bob,First Choice Travel / 1,2,3 / 2,1,3 / 1,3,2', 'Ann|Bob|First Choice Travel: 123 213 132')
+    refuses('Chair,Comments / Ann, / Bob,Bob > Ann / Ann,', /--places/, { answers: ['Ann', 'Bob'] })
+    refuses('Choice 1,Choice 2 / Ann,Bob / Bob,Cy', /one vote, name the columns with --places/, APPROVAL)
+  })
+
   it('does not take the "no" in a heading with "(yes/no)" for a denial', () => {
     const options = { answers: ['Ann', 'Bob'] }
     refuses('1st,2nd,Valid (yes/no) / Ann,Bob,yes / Bob,Ann,no', /line 3/, options)

@@ -40,3 +40,5 @@ export const LOCK_WRITING_MS = 500
 export const MEETING_FRESH_MS = 200
 /** How long keys stay unlocked for a meeting. */
 export const UNLOCKED_MS: number = 4 * 3_600_000
+/** Maximum number of records in which the list of elections looks for requests. Each is one read. */
+export const REQUESTS_READ_MAX = 24

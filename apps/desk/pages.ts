@@ -4,6 +4,10 @@ import { pollResultPage } from './afterwards/poll-result.ts'
 import { destroyPage, keptPage, putAwayPage } from './afterwards/put-away.ts'
 import { resultPage } from './afterwards/result.ts'
 import { totalsPage } from './afterwards/totals.ts'
+import { askPage } from './changes/ask.ts'
+import { copyPage } from './changes/copy.ts'
+import { changesPage } from './changes/page.ts'
+import { requestPage } from './changes/request.ts'
 import { closePage } from './closing/page.ts'
 import { draftPage } from './draft/page.ts'
 import { publishPage } from './draft/publish.ts'
@@ -46,6 +50,10 @@ export const PAGES: readonly Page[] = [
   tasksPage,
   draftPage,
   publishPage,
+  changesPage,
+  askPage,
+  requestPage,
+  copyPage,
   trialPage,
   trialLetterPage,
   votersTrialPage,

@@ -5,7 +5,7 @@ import * as z from 'zod'
 import { type Figures, recordFigures } from '../../../client/index.ts'
 import { isoTime, toHex } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
-import { agreedTotals, type ElectionRecord } from '../../../core/ledger/index.ts'
+import { agreedTotals, closingOf, type ElectionRecord } from '../../../core/ledger/index.ts'
 import type { ElectionFolder } from '../folder/election.ts'
 import { JsonFile } from '../folder/json-file.ts'
 import { CONTEST_MS } from '../limits.ts'
@@ -78,8 +78,8 @@ export async function checkedFigures(folder: ElectionFolder, record: ElectionRec
  * Returns the last day on which the election can be contested. Unless the clerk has set that day, it is
  * `CONTEST_MS` after voting closes.
  */
-export function contestDay({ contestUntil }: Afterwards, { draft }: ElectionRecord): string {
-  return contestUntil ?? isoTime(draft.closesAt + CONTEST_MS).slice(0, 10)
+export function contestDay({ contestUntil }: Afterwards, record: ElectionRecord): string {
+  return contestUntil ?? isoTime((record.course?.cancelledAt ?? closingOf(record)) + CONTEST_MS).slice(0, 10)
 }
 
 /** Returns the groups of private files ({@link PLACES}) that are not deleted yet. */

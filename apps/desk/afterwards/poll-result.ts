@@ -1,7 +1,7 @@
 /** The page that adds up the results of several groups of voters who answered the same questions. */
 
 import { addFigures, type CertifiedPoll, lacksPaperTotals, recordFigures } from '../../../client/index.ts'
-import { isPollId } from '../../../core/ledger/index.ts'
+import { closingOf, isPollId } from '../../../core/ledger/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
 import { unknownElection } from '../elections/election-page.ts'
 import { ElectionFolder } from '../folder/election.ts'
@@ -68,7 +68,7 @@ async function show(visit: Visit): Promise<Answer> {
   const notice = await noticeText(
     own,
     figures,
-    formatOf(own).time(poll.electorates[0]!.read.record.draft.closesAt),
+    formatOf(own).time(Math.max(...poll.electorates.map(({ read }) => closingOf(read.record)))),
     page[0],
   )
   return {

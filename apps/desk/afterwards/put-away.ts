@@ -4,7 +4,7 @@
  */
 
 import { isoTime } from '../../../core/base/index.ts'
-import type { ElectionRecord } from '../../../core/ledger/index.ts'
+import { closingOf, type ElectionRecord } from '../../../core/ledger/index.ts'
 import { type Html, html } from '../../office/html.ts'
 import { deletePrivate } from '../../office/voters/forget.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'
@@ -53,7 +53,7 @@ export const keptPage: Page = electionPage({
     const record = election.reading.value?.record
     if (record?.result === undefined) return unknownElection(visit)
     const files = await keptFiles(visit, election)
-    const day = isoTime(record.draft.closesAt).slice(0, 10)
+    const day = isoTime(closingOf(record)).slice(0, 10)
     if (query.file === 'all')
       return {
         content: zipWith((await readMeOf(visit, election, record)).replaceAll('\n', '\r\n'), files),
@@ -73,12 +73,12 @@ export const keptPage: Page = electionPage({
 async function readMeOf(
   { texts }: Visit,
   { folder }: ElectionVisit,
-  { draft }: ElectionRecord,
+  record: ElectionRecord,
 ): Promise<string> {
   const { result, putAway } = texts.afterwards
   const problem = (await afterwardsFile(folder).read()).record?.problem
   if (problem !== undefined) return [result.isNotSound, result.isNotSoundStory, problem].join('\n\n')
-  return putAway.readMe({ election: draft.name, ended: formatOf(texts).time(draft.closesAt) })
+  return putAway.readMe({ election: record.draft.name, ended: formatOf(texts).time(closingOf(record)) })
 }
 
 /**
@@ -114,14 +114,21 @@ function isOver(record: ElectionRecord | undefined): record is ElectionRecord {
   return record !== undefined && (record.phase === 'abandoned' || CLOSED.includes(record.phase))
 }
 
+/** Whether people have voted or could vote, even if the election was cancelled afterwards. */
+function mayBeContested(record: ElectionRecord): boolean {
+  return record.phase !== 'abandoned' || record.ballots > 0 || isPastMeeting(record)
+}
+
 /** Returns the day from which a group of private files can be deleted, such as `2027-06-14`. */
 async function dayOf(id: PlaceId, folder: ElectionFolder, record: ElectionRecord): Promise<string> {
   const { phase, draft } = record
   const own = await PLACES[id].until?.(folder)
   if (own !== undefined && own !== '') return own
-  if ((phase !== 'abandoned' || isPastMeeting(record)) && PLACES[id].isEvidence)
+  if (mayBeContested(record) && PLACES[id].isEvidence)
     return contestDay(await afterwardsFile(folder).read(), record)
-  return isoTime(phase === 'abandoned' ? draft.opensAt : draft.closesAt).slice(0, 10)
+  return isoTime(
+    phase === 'abandoned' ? (record.course?.cancelledAt ?? draft.opensAt) : closingOf(record),
+  ).slice(0, 10)
 }
 
 async function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistakes = {}): Promise<Screen> {
@@ -149,7 +156,7 @@ function stillNeeded(visit: Visit, election: ElectionVisit): string {
   const record = election.reading.value?.record
   return record === undefined
     ? whyNoRecord(visit, election)
-    : texts.afterwards.putAway.stillNeeded({ until: formatOf(texts).time(record.draft.closesAt) })
+    : texts.afterwards.putAway.stillNeeded({ until: formatOf(texts).time(closingOf(record)) })
 }
 
 async function keeping(
@@ -216,7 +223,7 @@ async function destroying(
     paragraph(left.length === 0 ? t.nothingLeft : t.destroyStory),
     list(await Promise.all(rows), 'rows'),
     left.some((id) => PLACES[id].isEvidence) &&
-      record.phase !== 'abandoned' &&
+      mayBeContested(record) &&
       electionForm('put-away', uuid, [
         field(
           {

@@ -5,7 +5,7 @@
 
 import { factorProofsOf } from '../../../client/index.ts'
 import { isNumbers } from '../../../core/election/index.ts'
-import { agreedTotals, type ElectionRecord, votersOnPaper } from '../../../core/ledger/index.ts'
+import { agreedTotals, closingOf, type ElectionRecord, votersOnPaper } from '../../../core/ledger/index.ts'
 import { makePrivateDirectory } from '../../office/files.ts'
 import { type Html, html } from '../../office/html.ts'
 import { withNetwork } from '../../office/network.ts'
@@ -88,7 +88,7 @@ async function show(visit: Visit, election: ElectionVisit): Promise<Answer> {
         texts,
         'notice',
         t.notice,
-        await noticeText(own, figures, formatOf(own).time(record.draft.closesAt), page[0]),
+        await noticeText(own, figures, formatOf(own).time(closingOf(record)), page[0]),
       ),
       textLanguageForm(texts, own, { page: 'result', id: 'notice', query: { election: uuid } }),
       actions(linkButton(linkTo('put-away', { election: uuid }), texts.elections.tasks['put-away'])),

@@ -6,6 +6,7 @@
 import { companionOf } from '../../../core/ledger/index.ts'
 import { foreign, html } from '../../office/html.ts'
 import { readTime } from '../../office/reading/times.ts'
+import { isChangeable } from '../changes/acts.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
 import { type JsonFile, versionOf } from '../folder/json-file.ts'
@@ -47,7 +48,7 @@ export function isSent({ journal, reading, poll }: ElectionVisit, draft: DraftCo
 }
 
 async function fixed(
-  { texts }: Visit,
+  { texts, now }: Visit,
   { uuid, name, reading, folder }: ElectionVisit,
   draft: DraftContent,
 ): Promise<Screen> {
@@ -62,6 +63,9 @@ async function fixed(
     title: name,
     body: [
       panel(isPublished ? t.isPublished : t.isSending),
+      isPublished &&
+        isChangeable(record, now) &&
+        paragraph(linkButton(linkTo('changes', { election: uuid }), texts.plans.title, 'secondary')),
       proofreader !== '' && paragraph(html`${t.wasProofRead} ${foreign(proofreader)}`),
       !isPublished && paragraph(linkButton(linkTo('publish', { election: uuid }), t.publishAgain)),
       heading(t.title),

@@ -1,5 +1,5 @@
 /**
- * The page that publishes an election. It shows the draft once more, warns that a published election cannot
+ * The page that publishes an election. It shows the draft once more, warns that a published wording cannot
  * be changed, and asks the clerk to type the election's name.
  */
 
@@ -13,6 +13,7 @@ import { rulesIn } from '../../office/drafts/preview.ts'
 import { foreign, type Html, html, listed } from '../../office/html.ts'
 import { type PlannedPapers, planPapers } from '../../office/series/papers-file.ts'
 import { nameKey } from '../../office/voters/names.ts'
+import { provisionsHtml } from '../changes/parts.ts'
 import { custodySection } from '../elections/custody.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
@@ -46,7 +47,7 @@ import { groupNames, readFirst } from './groups.ts'
 import { mistakesOf } from './mistakes.ts'
 import { draftWords, questionsHtml, warningsHtml } from './preview.ts'
 import { sendDraft } from './send.ts'
-import { surroundingsOf } from './surroundings.ts'
+import { surroundingsOf, takesRules } from './surroundings.ts'
 import { warningsOf } from './warnings.ts'
 
 export const publishPage: Page = electionPage({
@@ -100,6 +101,8 @@ async function checking(
         await ballotHtml(texts, read.value),
       ]),
       factsOf(visit, read.value, draft),
+      (await takesRules(visit)) &&
+        (await provisionsHtml(texts, { ...read.value.draft, draft: read.value.draft })),
       await custodySection(visit, {
         record: { draft: read.value.draft, administrator: situation.administrator },
       }),

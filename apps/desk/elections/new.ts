@@ -1,19 +1,15 @@
 /** The page that starts a new draft, from a template question or as a copy of an earlier draft. */
 
-import { join } from 'node:path'
 import { createUuid } from '../../../core/election/index.ts'
-import { exists } from '../../../node/home/home.ts'
 import { systemRandom } from '../../../node/random.ts'
-import { readInput } from '../../office/files.ts'
-import { VOTERS_BYTES_MAX } from '../../office/limits.ts'
 import { type DraftContent, questionOf, TEMPLATES } from '../draft/content.ts'
 import { takesRules } from '../draft/surroundings.ts'
+import { copyVoters } from '../folder/copy-voters.ts'
 import { ElectionFolder } from '../folder/election.ts'
 import type { Form } from '../forms.ts'
 import { actions } from '../frame/components.ts'
 import { button, choices, form, hidden } from '../frame/fields.ts'
 import { type Answer, linkTo, type Page, type Visit } from '../page.ts'
-import { storeList } from '../voters/list.ts'
 
 export const newElectionPage: Page = {
   path: 'new',
@@ -46,8 +42,8 @@ export const newElectionPage: Page = {
 /**
  * Draws a hidden field with a new election's id, so that submitting the form twice creates only one election.
  */
-export function newId(): ReturnType<typeof hidden> {
-  return hidden('election', createUuid(systemRandom))
+export function newId(name = 'election'): ReturnType<typeof hidden> {
+  return hidden(name, createUuid(systemRandom))
 }
 
 async function take(visit: Visit, sent: Form): Promise<Answer> {
@@ -59,7 +55,7 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
   const content: Partial<DraftContent> =
     earlier === undefined
       ? { questions: [questionOf(template, texts.draft, await takesRules(visit))] }
-      : { ...earlier, opensAt: '', closesAt: '', eligible: undefined }
+      : { ...earlier, ...withoutTimes(earlier), eligible: undefined, corrects: undefined }
   if (!(await election.hasDraft())) {
     if (from !== '') await copyVoters(new ElectionFolder(folder, from), election)
     await election.draft.change((empty) => ({ ...empty, ...content, uuid: election.uuid }))
@@ -67,15 +63,11 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
   return { goTo: linkTo('draft', { election: election.uuid }) }
 }
 
-/** Copies the list of voters from an earlier election to a new election. */
-async function copyVoters(earlier: ElectionFolder, election: ElectionFolder): Promise<void> {
-  const { voters } = await earlier.journal.read()
-  // The clerk may have deleted the list.
-  if (voters === undefined || !(await exists(join(earlier.path, voters.file)))) return
-  const file = await storeList(
-    election,
-    voters.file,
-    await readInput(join(earlier.path, voters.file), VOTERS_BYTES_MAX),
-  )
-  await election.journal.change((journal) => ({ ...journal, voters: { ...voters, file } }))
+function withoutTimes({ earliestClosing, latestClosing }: DraftContent): Partial<DraftContent> {
+  return {
+    opensAt: '',
+    closesAt: '',
+    earliestClosing: earliestClosing && '',
+    latestClosing: latestClosing && '',
+  }
 }

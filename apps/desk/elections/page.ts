@@ -2,7 +2,7 @@
 
 import { fromHex } from '../../../core/base/index.ts'
 import { checkedExchangesAmong } from '../../../core/election/internal.ts'
-import { type ElectionSummary, isSeriesId, pollIdIn } from '../../../core/ledger/index.ts'
+import { type ElectionSummary, isSeriesId, pollIdIn, seriesIdIn } from '../../../core/ledger/index.ts'
 import { foreign, type Html, html } from '../../office/html.ts'
 import { foundersOf, nameOf } from '../../office/names.ts'
 import { publishedPoll } from '../draft/groups.ts'
@@ -24,11 +24,14 @@ import {
   stack,
   withLink,
 } from '../frame/components.ts'
+import { heldOffices } from '../keys/offices.ts'
+import { REQUESTS_READ_MAX } from '../limits.ts'
 import { withoutMotions } from '../meeting/entries.ts'
 import type { Listed, NetworkCache } from '../network/network-cache.ts'
 import { linkTo, type Page, type Visit } from '../page.ts'
 import { dueLists } from '../polling/attendance-file.ts'
 import { withPapersJoined } from '../series/entries.ts'
+import { isAsked } from '../tasks/changes.ts'
 import { membersAmong } from './members.ts'
 import { type Entry, entriesOf, phaseText } from './poll.ts'
 
@@ -64,6 +67,7 @@ export const electionsPage: Page = {
           panel(
             reading.readAt ? t.asOf({ time: formatOf(texts).recentTime(reading.readAt, now) }) : t.ownFiles,
           ),
+        await requestReminders(visit, published),
         due.map((uuid) =>
           reminder(
             withLink(
@@ -79,6 +83,25 @@ export const electionsPage: Page = {
       ],
     }
   },
+}
+
+/** Draws a reminder for each election of this desk in which a request waits for the clerk's signature. */
+async function requestReminders(
+  { texts, network, folder, now }: Visit,
+  all: readonly Listed[],
+): Promise<Content> {
+  const registrar = (await heldOffices(folder)).find(({ office }) => office === 'registrar')
+  if (registrar === undefined) return undefined
+  const own = new Set(await electionsIn(folder))
+  const live = all
+    .filter(({ phase, hasSafeguards }) => hasSafeguards && ['draft', 'frozen', 'open'].includes(phase))
+    .filter(({ uuid }) => own.has(uuid) || own.has(seriesIdIn(uuid) ?? ''))
+  const rows = live.slice(-REQUESTS_READ_MAX).map(async ({ uuid, name }) => {
+    const { value } = await network!.election(uuid)
+    if (value === undefined || !isAsked([value.record], registrar.publicKey, now)) return undefined
+    return reminder(withLink(texts.plans.asked, linkTo('changes', { election: uuid }), foreign(name)))
+  })
+  return Promise.all(rows)
 }
 
 /** Removes exchanges from the list, because an exchange appears as a task of its main election. */

@@ -3,7 +3,7 @@
  * of elections, and a page that links to each group's tasks.
  */
 
-import { type ElectionSummary, pollIdIn } from '../../../core/ledger/index.ts'
+import { closingOf, type ElectionSummary, pollIdIn } from '../../../core/ledger/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
 import { foreign, type Html } from '../../office/html.ts'
 import { formatOf } from '../format.ts'
@@ -71,9 +71,13 @@ export function entriesOf(
 }
 
 /** Says when voting begins, ends or ended, or that the election was abandoned. */
-export function phaseText(texts: Texts, { phase, opensAt, closesAt }: ElectionSummary): string {
+export function phaseText(texts: Texts, election: ElectionSummary): string {
+  const { phase, opensAt, course } = election
+  const closesAt = closingOf(election)
   const t = texts.elections
-  if (phase === 'abandoned') return t.abandoned
+  if (phase === 'abandoned') return course?.cancelledAt === undefined ? t.abandoned : t.cancelled
+  if (course?.heldUntil !== undefined) return t.obstacles.held
+  if (course?.awaitsOpening) return t.byHand
   if (phase === 'draft' || phase === 'frozen') return t.from({ time: formatOf(texts).time(opensAt) })
   return phase === 'open'
     ? t.until({ time: formatOf(texts).time(closesAt) })
@@ -101,6 +105,10 @@ export async function pollScreen(visit: Visit, id: string): Promise<Screen | und
     body: [
       paragraph(t.pollStory({ count: groups.length })),
       list(rows, 'tasks'),
+      elections.some(({ hasSafeguards }) => hasSafeguards) &&
+        paragraph(
+          linkButton(linkTo('changes', { election: entry.first.uuid }), texts.plans.title, 'secondary'),
+        ),
       groups.some(({ election }) => election.phase === 'tallied') &&
         paragraph(linkButton(linkTo('poll-result', { poll: id }), texts.afterwards.result.ofAll)),
     ],

@@ -7,6 +7,7 @@ import { stat } from 'node:fs/promises'
 import type { CertifiedElection } from '../../../client/index.ts'
 import { type Refusal, toHex } from '../../../core/base/index.ts'
 import { isUuid } from '../../../core/election/index.ts'
+import { companionOf } from '../../../core/ledger/index.ts'
 import { readText } from '../../office/files.ts'
 import type { Html } from '../../office/html.ts'
 import { LETTERS_IN_FILE_MAX, ROLL_BYTES_MAX } from '../../office/limits.ts'
@@ -14,11 +15,14 @@ import { foundersOf, nameOf } from '../../office/names.ts'
 import type { CertifiedPapers } from '../../office/series/papers.ts'
 import { formHash } from '../../office/voters/roll-forms.ts'
 import { isPutAway, placesLeft } from '../afterwards/journal.ts'
+import { isChangeable } from '../changes/acts.ts'
+import { provisionsHtml } from '../changes/parts.ts'
 import { accessOf } from '../draft/content.ts'
 import { publishedPoll, sentGroups } from '../draft/groups.ts'
 import { mistakesOf } from '../draft/mistakes.ts'
 import { draftWords } from '../draft/preview.ts'
 import { countedIn, exchangesWithVoters } from '../enrolment/counted.ts'
+import { copyVoters } from '../folder/copy-voters.ts'
 import { ElectionFolder, type Journal } from '../folder/election.ts'
 import { stack } from '../frame/components.ts'
 import { heldOffices } from '../keys/offices.ts'
@@ -74,6 +78,8 @@ export async function visitElection(visit: Visit, uuid: string): Promise<Electio
     await settleCodes(folder, toHex(accepted.hash))
     await settleComparedList(folder, toHex(accepted.hash))
   }
+  const corrects = read.value?.record.phase === 'draft' && companionOf(read.value.record).corrects
+  if (corrects) await copyVoters(new ElectionFolder(visit.folder, corrects), folder)
   const journal = await folder.journal.read()
   const reading = unlessTaken(read, journal)
   const draft = await folder.draft.read()
@@ -117,7 +123,10 @@ export async function visitElection(visit: Visit, uuid: string): Promise<Electio
   const administratorOf = ({ record }: CertifiedElection): string =>
     nameOf(offices.value ?? foundersOf(network!.trust), 'administrator', record.administrator)
   const termsOf = async (one: CertifiedElection): Promise<Html> =>
-    termsSection(await draftWords(visit.texts), one.record, administratorOf(one), draft.timeZone)
+    stack([
+      termsSection(await draftWords(visit.texts), one.record, administratorOf(one), draft.timeZone),
+      isChangeable(one.record, now) && (await provisionsHtml(visit.texts, one.record)),
+    ])
   const poll = (draft.electorates ?? draft.paperHeads) && (await publishedPoll(folder, network!))
   return {
     uuid,

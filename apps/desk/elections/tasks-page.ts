@@ -3,8 +3,11 @@
  * to act.
  */
 
-import { isPollId } from '../../../core/ledger/index.ts'
+import { type ElectionRecord, isPollId, madeChanges } from '../../../core/ledger/index.ts'
 import { foreign, type Html, html } from '../../office/html.ts'
+import { isChangeable } from '../changes/acts.ts'
+import { copyHtml } from '../changes/copy.ts'
+import { courseHtml } from '../changes/page.ts'
 import { formatOf } from '../format.ts'
 import {
   details,
@@ -16,20 +19,21 @@ import {
   panel,
   paragraph,
   remark,
+  reminder,
   stack,
+  withLink,
 } from '../frame/components.ts'
-import { button, form, hidden, readyText } from '../frame/fields.ts'
+import { readyText } from '../frame/fields.ts'
 import { toMeeting } from '../meeting/entries.ts'
 import { linkTo, type Page, type Screen, type Visit } from '../page.ts'
 import { problemHtml } from '../problem.ts'
 import { paperLinks, seriesOfPaper } from '../series/parts.ts'
 import { TASKS_OF_PAPER } from '../series/routes.ts'
 import { mayLogIn } from '../tasks/enrolment.ts'
-import { type DeskFiles, type Task, type TaskId, tasksOf } from '../tasks/index.ts'
+import { type Task, type TaskId, tasksOf } from '../tasks/index.ts'
 import { filesHtml } from '../voters/files.ts'
 import { outdatedListHtml } from '../voters/outdated-list.ts'
 import { unknownElection } from './election-page.ts'
-import { newId } from './new.ts'
 import { phaseText, pollScreen } from './poll.ts'
 import { type ElectionVisit, takenId, visitElection } from './situation.ts'
 
@@ -44,7 +48,7 @@ export const tasksPage: Page = {
     if (election === undefined) return unknownElection(visit)
     const meeting = toMeeting(election.reading.value?.record)
     if (meeting !== undefined) return meeting
-    const screen = screenOf(visit, election)
+    const screen = await screenOf(visit, election)
     const taken = await takenId(visit, election)
     if (taken === undefined) return screen
     return {
@@ -65,6 +69,8 @@ const PAGES: Readonly<Partial<Record<TaskId, string>>> = {
   letters: 'letters',
   enrolment: 'enrolment',
   exchanged: 'exchanged',
+  requests: 'changes',
+  hold: 'changes',
   voting: 'voting',
   meeting: 'meeting',
   paper: 'paper',
@@ -77,19 +83,19 @@ const PAGES: Readonly<Partial<Record<TaskId, string>>> = {
   unreached: 'unreached',
 }
 
-function screenOf(visit: Visit, election: ElectionVisit): Screen {
+async function screenOf(visit: Visit, election: ElectionVisit): Promise<Screen> {
   const { texts, now } = visit
   const { uuid, name, reading, situation } = election
   const t = texts.elections
   const record = reading.value?.record
   const title = name || t.unnamed
   const back = ['elections', t.title] as const
-  if (record?.phase === 'abandoned')
-    return { title, back, body: abandoned(visit, uuid, situation.files, record.reason) }
+  if (record?.phase === 'abandoned') return { title, back, body: await abandoned(visit, election, record) }
   const series = seriesOfPaper(record)
   const tasks = tasksOf(situation).filter(({ id }) => series === undefined || TASKS_OF_PAPER.includes(id))
   const next = tasks.find(({ state, isOptional }) => state === 'todo' && isOptional !== true)
   const to = linkTo('enrolment', { election: uuid })
+  const changes = linkTo('changes', { election: uuid })
   const evidence = link(to, texts.enrolment.bringTitle)
   const parts = (['before', 'during', 'after'] as const).map((part) =>
     stack([
@@ -108,6 +114,9 @@ function screenOf(visit: Visit, election: ElectionVisit): Screen {
         panel(
           reading.readAt ? t.asOf({ time: formatOf(texts).recentTime(reading.readAt, now) }) : t.ownFiles,
         ),
+      record && (await courseHtml(visit, record)),
+      tasks.some(({ id, state }) => id === 'requests' && state === 'todo') &&
+        reminder(withLink(texts.plans.asked, changes, texts.plans.title)),
       outdatedListHtml(texts, election),
       series !== undefined && paragraph(link(linkTo('election', { election: series }), texts.papers.toAll)),
       next === undefined
@@ -117,6 +126,9 @@ function screenOf(visit: Visit, election: ElectionVisit): Screen {
           ),
       mayLogIn(situation) && paragraph(html`${texts.enrolment.ifLogIn} ${evidence}`),
       parts,
+      record &&
+        (isChangeable(record, now) || madeChanges(record).length > 0) &&
+        paragraph(linkButton(changes, texts.plans.title, 'secondary')),
       election.papers &&
         paperLinks(texts, election.papers, 'election', (one) => phaseText(texts, { ...one, ...one.draft })),
     ],
@@ -180,13 +192,19 @@ export function awaitedHtml(
   ])
 }
 
-function abandoned({ texts }: Visit, uuid: string, files: DeskFiles, reason?: string): Html {
+async function abandoned(visit: Visit, election: ElectionVisit, record: ElectionRecord): Promise<Html> {
+  const { texts } = visit
+  const { uuid, situation, papers } = election
+  const { reason, course } = record
   const t = texts.elections
   const why = reason === undefined ? undefined : html` ${t.reason({ reason: '' })}${foreign(reason)}`
   return stack([
-    panel([t.wasAbandoned, why]),
-    files.hasDraft && form('new', [newId(), hidden('from', uuid), button(t.again)]),
-    files.voters !== undefined &&
+    course?.cancelledAt === undefined ? panel([t.wasAbandoned, why]) : await courseHtml(visit, record),
+    await copyHtml(visit, election, record),
+    papers && paperLinks(texts, papers, 'election', (one) => phaseText(texts, { ...one, ...one.draft })),
+    madeChanges(record).length > 0 &&
+      paragraph(link(linkTo('changes', { election: uuid }), texts.plans.title)),
+    situation.files.voters !== undefined &&
       paragraph(link(linkTo('put-away', { election: uuid }), t.tasks['put-away'])),
   ])
 }

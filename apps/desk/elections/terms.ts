@@ -5,6 +5,7 @@
 
 import { readDescription } from '../../../client/index.ts'
 import {
+  closingOf,
   companionOf,
   isRoster,
   lacksCompanion,
@@ -28,7 +29,8 @@ export function termsSection(
 ): Html {
   const { texts } = words
   const { draft } = record
-  const { name, questions, opensAt, closesAt } = draft
+  const { name, questions, opensAt } = draft
+  const closesAt = closingOf(record)
   const { text: description, file } = readDescription(draft.description)
   const { rules, translations = {} } = companionOf(record)
   const t = texts.draft

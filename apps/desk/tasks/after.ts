@@ -4,6 +4,7 @@ import { type ElectionWithCeremony, missingForTickets, missingNames } from '../.
 import { equalBytes } from '../../../core/base/index.ts'
 import {
   allTrustees,
+  closingOf,
   type ElectionRecord,
   isRoster,
   missingDecryptions,
@@ -53,6 +54,8 @@ const result: Rule = ({ election }) => {
   const phase = election?.record.phase
   if (election !== undefined && isRoster(election.record)) return undefined
   if (phase === 'tallied') return done('result')
+  if (phase === 'abandoned') return blocked('result', 'abandoned')
+  if (election?.record.course?.heldUntil !== undefined) return blocked('result', 'held')
   if (election === undefined || phase === undefined || !CLOSED.includes(phase))
     return blocked('result', 'not-closed')
   return { id: 'result', state: 'awaited', awaited: awaitedForResult(election) }
@@ -80,7 +83,7 @@ const putAway: Rule = (situation) => {
   if (record === undefined || !CLOSED.includes(record.phase)) return blocked('put-away', 'not-closed')
   // The voters' data must be deleted even if the trustees never decrypt the result. So wait for the result
   // only until `CONTEST_MS` after voting closes.
-  if (record.phase !== 'tallied' && now < record.draft.closesAt + CONTEST_MS)
+  if (record.phase !== 'tallied' && now < closingOf(record) + CONTEST_MS)
     return blocked('put-away', 'no-result')
   return files.isPutAway === true ? done('put-away') : todo('put-away')
 }

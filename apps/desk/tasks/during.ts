@@ -1,13 +1,15 @@
 /** The tasks while people vote. */
-import { undecidedStrikes } from '../../../core/ledger/index.ts'
+import { closingOf, undecidedStrikes } from '../../../core/ledger/index.ts'
 import { blocked, CLOSED, done, isRegistrar, type Rule, todo } from './task.ts'
 
 const voting: Rule = ({ election, now }) => {
   if (election === undefined) return blocked('voting', 'not-published')
-  const { phase, draft } = election.record
+  const { phase, draft, course } = election.record
   if (CLOSED.includes(phase)) return done('voting')
   if (phase === 'draft') return blocked('voting', 'not-ready')
-  const until = phase === 'frozen' && now < draft.opensAt ? draft.opensAt : draft.closesAt
+  if (course?.heldUntil !== undefined) return { id: 'voting', state: 'awaited', obstacle: 'held' }
+  if (course?.awaitsOpening) return { id: 'voting', state: 'awaited' }
+  const until = phase === 'frozen' && now < draft.opensAt ? draft.opensAt : closingOf(election.record)
   return { id: 'voting', state: 'awaited', awaited: { names: [], needed: 0, until } }
 }
 

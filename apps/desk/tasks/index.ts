@@ -7,6 +7,7 @@
 import { isRoster } from '../../../core/ledger/index.ts'
 import { AFTER } from './after.ts'
 import { BEFORE } from './before.ts'
+import { CHANGES } from './changes.ts'
 import { DURING } from './during.ts'
 import { MAIL_BEFORE, MAIL_DURING } from './mail.ts'
 import { blocked, type Rule, type Situation, type Task, todo } from './task.ts'
@@ -29,7 +30,7 @@ export function tasksOf(situation: Situation): readonly Task[] {
   const isMeeting = situation.election !== undefined && isRoster(situation.election.record)
   const parts = {
     before: [...BEFORE, ...MAIL_BEFORE],
-    during: isMeeting ? [meeting] : [...DURING, ...MAIL_DURING],
+    during: isMeeting ? [...CHANGES, meeting] : [...CHANGES, ...DURING, ...MAIL_DURING],
     after: AFTER,
   } as const
   return Object.entries(parts).flatMap(([part, rules]) =>

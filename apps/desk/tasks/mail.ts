@@ -24,6 +24,7 @@ const mail: Rule = (situation) => {
 const remind: Rule = (situation) => {
   const { election, files } = situation
   const roll = election?.record.roll
+  if (election?.record.course?.heldUntil !== undefined) return undefined
   if (!isOpen(situation) || roll === undefined || toHex(roll.hash) !== files.roll) return undefined
   return { ...(files.mails?.isReminded === true ? done('remind') : todo('remind')), isOptional: true }
 }

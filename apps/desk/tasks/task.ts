@@ -104,6 +104,8 @@ export type TaskId =
   | 'mail'
   | 'remind'
   | 'unreached'
+  | 'requests'
+  | 'hold'
   | 'voting'
   | 'meeting'
   | 'paper'
@@ -127,6 +129,8 @@ export type Obstacle =
   | 'other-desk'
   | 'not-ready'
   | 'not-closed'
+  | 'held'
+  | 'abandoned'
   | 'no-result'
 
 export interface Task {

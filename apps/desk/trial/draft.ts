@@ -37,6 +37,7 @@ export function trialElection(draft: DraftContent, now: number, texts: Texts): T
     ...trialRules(draft, read),
     opensAt: timeOf(opensAt),
     closesAt: timeOf(closesAt),
+    ...(draft.oneBallot === true && { provisions: { oneBallot: true } }),
     hasKeys: accessOf(draft) !== 'letters',
   }
 }

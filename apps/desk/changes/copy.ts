@@ -1,0 +1,88 @@
+/** Offers a corrected copy of a cancelled election, or a new beginning. */
+import { equalBytes } from '../../../core/base/index.ts'
+import type { ElectionRecord } from '../../../core/ledger/index.ts'
+import { copyOf, whyUncorrectable } from '../../office/drafts/copy.ts'
+import type { Html } from '../../office/html.ts'
+import { type DraftContent, draftContent } from '../draft/content.ts'
+import { sentGroups } from '../draft/groups.ts'
+import { surroundingsOf } from '../draft/surroundings.ts'
+import { electionPage } from '../elections/election-page.ts'
+import { newId } from '../elections/new.ts'
+import type { ElectionVisit } from '../elections/situation.ts'
+import { copyVoters } from '../folder/copy-voters.ts'
+import { ElectionFolder, electionsIn } from '../folder/election.ts'
+import { actions, linkButton, paragraph, stack } from '../frame/components.ts'
+import { button, electionForm, form, hidden } from '../frame/fields.ts'
+import { fieldTime } from '../frame/time-fields.ts'
+import { linkTo, type Page, type Visit } from '../page.ts'
+import { zoneOf } from './parts.ts'
+import { scopeOf } from './scope.ts'
+
+export const copyPage: Page = electionPage({
+  path: 'copy',
+  show: (_, { uuid }) => ({ goTo: linkTo('election', { election: uuid }) }),
+  take: async (visit, election, sent) => {
+    const content = await correctedDraft(visit, election)
+    if (content === undefined) return undefined
+    const copy = new ElectionFolder(visit.folder, sent.text('copy'))
+    if (!(await copy.hasDraft())) {
+      await copyVoters(election.folder, copy)
+      await copy.draft.change(() => ({ ...content, uuid: copy.uuid }))
+    }
+    return { goTo: linkTo('draft', { election: copy.uuid }) }
+  },
+})
+
+const OFFICERS = ['registrars', 'registrarThreshold', 'trustees', 'trusteeThreshold', 'mandatoryTrustees']
+const TIMES = ['opensAt', 'closesAt', 'earliestClosing', 'latestClosing']
+
+/** Returns the draft of a copy; undefined if this clerk cannot publish one, or the form cannot show it. */
+async function correctedDraft(visit: Visit, election: ElectionVisit): Promise<DraftContent | undefined> {
+  const { uuid, folder, papers, reading, situation } = election
+  const { administrator, files } = situation
+  const record = reading.value?.record
+  if (!record?.safeguards || papers !== undefined || whyUncorrectable(record) !== undefined) return undefined
+  if (administrator === undefined || !equalBytes(administrator, record.administrator)) return undefined
+  if ((await scopeOf(visit, election)).isPoll) return undefined
+  const copy = copyOf(record, (await surroundingsOf(visit)).genesis)
+  // The desk's own draft also says how voters get access, but leaves the officers to the network's defaults.
+  const officers = Object.fromEntries(OFFICERS.map((key) => [key, copy[key]]))
+  if (files.hasDraft) return { ...(await folder.draft.read()), ...officers, corrects: uuid }
+  const timeZone = zoneOf(record)
+  const times = TIMES.filter((key) => key in copy).map((key) => [
+    key,
+    fieldTime(Date.parse(`${copy[key]}`), timeZone),
+  ])
+  return draftContent.safeParse({ ...copy, ...Object.fromEntries(times), uuid, timeZone }).data
+}
+
+/** Draws the ways on from an election that is cancelled or abandoned. */
+export async function copyHtml(visit: Visit, election: ElectionVisit, record: ElectionRecord): Promise<Html> {
+  const { plans: t, elections } = visit.texts
+  const { uuid, situation } = election
+  const successor = record.course?.successor
+  if (successor !== undefined)
+    return paragraph(linkButton(linkTo('election', { election: successor }), t.toCopy))
+  const mayCopy = (await correctedDraft(visit, election)) !== undefined
+  const hasCodes = mayCopy && !situation.files.logsIn
+  const from = (record.course?.cancelledAt && (await pollDraftOf(visit, uuid))) || uuid
+  return stack([
+    hasCodes && paragraph(t.copyStory),
+    mayCopy && electionForm('copy', uuid, [newId('copy'), actions(button(t.copy))]),
+    situation.files.hasDraft && [
+      hasCodes && paragraph(t.againStory),
+      form('new', [
+        newId(),
+        hidden('from', from),
+        button(elections.again, undefined, mayCopy ? 'secondary' : undefined),
+      ]),
+    ],
+  ])
+}
+
+/** Returns the id of this desk's draft of the poll to which a group's election belongs. */
+async function pollDraftOf({ folder }: Visit, group: string): Promise<string | undefined> {
+  for (const uuid of await electionsIn(folder))
+    if ((await sentGroups(new ElectionFolder(folder, uuid))).includes(group)) return uuid
+  return undefined
+}

@@ -1,0 +1,80 @@
+/** Draws an election's provisions, and the preview of a change. */
+import { type ChangeWords, changeText, originLines, provisionLines } from '../../../client/changes/index.ts'
+import { companionOf, provisionsOf, type WithCompanion } from '../../../core/ledger/index.ts'
+import { loadTexts } from '../../locales/compiled/changes.ts'
+import type { Texts } from '../../locales/compiled/desk.ts'
+import type { Wish } from '../../office/changes/requests.ts'
+import { foreign, type Html, listed } from '../../office/html.ts'
+import { canShowTimesIn, machineTimeZone } from '../../office/local-time.ts'
+import { lineHtml } from '../../office/report/custody.ts'
+import { isolated } from '../../office/report/words.ts'
+import { formatOf } from '../format.ts'
+import { facts, heading, lead, list, panel, paragraph, stack } from '../frame/components.ts'
+import type { Visit } from '../page.ts'
+import { type Act, isChangeable } from './acts.ts'
+import type { Scope } from './scope.ts'
+
+/** Returns the zone in which the desk shows and reads an election's changed times. */
+export function zoneOf(election: WithCompanion): string {
+  const { timeZone } = companionOf(election)
+  return timeZone !== undefined && canShowTimesIn(timeZone) ? timeZone : machineTimeZone()
+}
+
+export async function changeWords(texts: Texts, election: WithCompanion): Promise<ChangeWords> {
+  return {
+    changes: await loadTexts(texts.tag),
+    format: formatOf(texts),
+    name: isolated,
+    timeZone: zoneOf(election),
+  }
+}
+
+/** Says what will and will not be possible in an election of protocol version 4. */
+export async function provisionsHtml(texts: Texts, election: WithCompanion): Promise<Html> {
+  const t = texts.provisions
+  const words = await changeWords(texts, election)
+  const { closing, spares, withdrawals } = provisionsOf(election)
+  return stack([
+    originLines(election, words).map((line) => paragraph(lineHtml(line))),
+    heading(t.title),
+    list([
+      t.cancel,
+      ...provisionLines(election, words),
+      (closing?.latest ?? 0) <= election.draft.closesAt && t.not.latest,
+      spares === undefined && t.not.spares,
+      withdrawals === undefined && t.not.withdrawals,
+    ]),
+  ])
+}
+
+/** One change with its reason, in one election or in several. */
+export interface Proposal {
+  readonly act: Act | undefined
+  readonly wishes: readonly Wish[]
+  readonly reason: string
+}
+
+/** Shows what a signature will mean. */
+export async function proposalHtml(
+  { texts, now }: Visit,
+  { all }: Scope,
+  { act, wishes, reason }: Proposal,
+): Promise<Html> {
+  const t = texts.plans
+  const records = wishes.map(({ record }) => record)
+  const words = await changeWords(texts, records[0]!)
+  const names = wishes.map(({ record, change }) =>
+    act === 'draft' ? words.changes.kinds.draftWithdrawal : changeText(change, record.draft, words),
+  )
+  return stack([
+    [...new Set(names)].map((name) => lead(lineHtml(name))),
+    act && paragraph(t.acts[act].story),
+    facts([
+      [t.reason, foreign(reason)],
+      [t.appliesTo, listed(records.map(({ draft }) => draft.name))],
+      act !== 'draft' && [t.voted, words.format.number(records.reduce((sum, { voted }) => sum + voted, 0))],
+      act !== 'draft' && [t.needed, Math.max(...records.map(({ draft }) => draft.registrarThreshold))],
+    ]),
+    records.length < all.filter((one) => isChangeable(one, now)).length && panel(t.someParts),
+  ])
+}

@@ -1,0 +1,68 @@
+/** Finds the elections that change together, and signs changes of them in the background. */
+import { type ElectionRecord, pollIdIn } from '../../../core/ledger/index.ts'
+import { OfficeError } from '../../office/error.ts'
+import type { Connection } from '../../office/network.ts'
+import { type SigningKey, withOffice } from '../../office/offices.ts'
+import { membersOf } from '../elections/members.ts'
+import type { ElectionVisit } from '../elections/situation.ts'
+import { type DeskOffice, signingOptions } from '../keys/offices.ts'
+import { linkTo, type Onward, type Visit } from '../page.ts'
+import { papersAt } from '../series/combined.ts'
+import { seriesOfPaper } from '../series/parts.ts'
+
+export interface Scope {
+  /** The visited election, or each of the ballot papers for which it stands. */
+  readonly own: readonly ElectionRecord[]
+  /** All groups of its poll or all papers of its series. They share their closing. */
+  readonly all: readonly ElectionRecord[]
+  readonly isPoll: boolean
+}
+
+/** Reads the scope of a published election. Throws if a part is unknown, so that no change leaves it out. */
+export async function scopeOf({ network }: Visit, { uuid, papers, reading }: ElectionVisit): Promise<Scope> {
+  const own = (papers?.papers ?? (reading.value ? [reading.value] : [])).map(({ record }) => record)
+  const series = seriesOfPaper(reading.value?.record)
+  const siblings = series === undefined ? undefined : (await papersAt(network!, series)).value?.papers
+  if (siblings !== undefined) return { own, all: siblings.map(({ record }) => record), isPoll: false }
+  const poll = pollIdIn(uuid)
+  const members = poll === undefined ? undefined : await membersOf(network!, poll)
+  if (!members?.includes(uuid)) return { own, all: own, isPoll: false }
+  const all: ElectionRecord[] = []
+  for (const member of members) {
+    const { value } = await network!.election(member)
+    if (value === undefined) throw new OfficeError('no-peer', `no peer shows election ${member}; try again`)
+    all.push(value.record)
+  }
+  return { own, all, isPoll: true }
+}
+
+interface Signature {
+  readonly uuid: string
+  readonly scope: Scope
+  readonly office: DeskOffice
+  readonly passphrase: string
+}
+
+/** Runs `sign` with an office's key, and leads to the page "Change plans", which shows the outcome. */
+export async function beginSigning(
+  visit: Visit,
+  { uuid, scope, office, passphrase }: Signature,
+  sign: (connection: Connection, key: SigningKey, timeoutS: number) => Promise<unknown>,
+): Promise<Onward> {
+  const place = linkTo('changes', { election: uuid })
+  const options = signingOptions(visit, office)
+  await visit.work.begin(
+    place,
+    async (prompter) => {
+      try {
+        await withOffice(office, options, prompter, (connection, key) =>
+          sign(connection, key, options.timeout),
+        )
+      } finally {
+        for (const { draft } of scope.all) visit.network!.forget(draft.uuid)
+      }
+    },
+    passphrase,
+  )
+  return { goTo: place }
+}

@@ -1,5 +1,6 @@
 /** Defines the commands with which registrars change a published election. */
 import type { Command } from '../command.ts'
+import { defineVoterChanges } from './voter-commands.ts'
 
 const ID = 'the election, or the id of a poll or series for all its elections'
 
@@ -38,6 +39,7 @@ export function defineChange(program: Command): void {
     .number('--question <n>', 'the number of the question, if several have this name', { min: 1, max: 64 })
     .examples('psephos change withdraw UUID "Ada Roe" --reason "Own wish" --key registrar.key --home DIR')
     .runs(async () => (await import('./ask.ts')).runWithdraw)
+  defineVoterChanges(change)
   change
     .command('list')
     .network()

@@ -4,7 +4,7 @@
  * election opens. The private credential stays on this machine.
  */
 
-import type { Client } from '../../../client/index.ts'
+import { type Client, invalidText } from '../../../client/index.ts'
 import { fromHex } from '../../../core/base/index.ts'
 import { credentialSecret, parseCredential, publicCredential } from '../../../core/election/index.ts'
 import { OfficeError, orFail } from '../../office/error.ts'
@@ -31,7 +31,8 @@ export async function runCheck(
     const { record } = orFail(await client.election(uuid))
     if (record.phase === 'abandoned') throw abandoned(`election ${uuid}`, record.reason)
     if (record.roll === undefined) throw await withoutRoll(client, uuid, enrolled, complaint)
-    const standing = orFail(await client.voter(uuid, point))
+    const standing = orFail(await client.status(uuid, point))
+    if (standing.whyInvalid) throw new OfficeError('code-invalid', invalidText(standing.whyInvalid))
     if (!standing.isOnRoll)
       throw new OfficeError(
         'unknown-credential',

@@ -29,6 +29,7 @@ export function defineCredentials(program: Command): void {
     .requiredOption('--out <dir>', 'the directory for the credentials and the roll')
     .choice('--format <format>', 'the format of the lists that it writes (default: csv)', TABLE_FORMATS)
     .addOption(votersPage(LINKS))
+    .number('--spares <n>', 'the number of spare codes, at most what the draft allows', { min: 0, max: 100_000 })
     .option('--reserve <uuid>', 'the exchange in reserve, for which the same letters shall be valid')
     .option('--yes', 'do it without asking whether the list was understood')
     .explain(`
@@ -46,6 +47,19 @@ command makes tickets, too.
 The command sends nothing, so it can run on a machine without a network.`)
     .examples('psephos credentials generate --voters voters.csv --election UUID --out ./letters')
     .runs(async () => (await import('./registrar.ts')).runGenerate)
+
+  credentials
+    .command('copy')
+    .network()
+    .description('make the roll of a corrected copy from the old codes, so that letters stay valid')
+    .argument('<dir>', 'the directory with the codes of the cancelled election')
+    .requiredOption('--voters <file>', 'the list of voters; the command adds and removes as the registrars did')
+    .listOfPeople()
+    .requiredOption('--election <uuid>', 'the corrected copy')
+    .requiredOption('--out <dir>', 'the directory for the credentials and the roll')
+    .option('--yes', 'do it without asking whether the list was understood')
+    .examples('psephos credentials copy ./letters --voters voters.csv --election UUID --out ./copy --home DIR')
+    .runs(async () => (await import('./copy.ts')).runCopy)
 
   defineTickets(credentials)
 
@@ -97,6 +111,7 @@ function defineLetters(credentials: Command): void {
         "the address of your voters' page, which the QR codes open; give a second one of another institution",
       ),
     )
+    .option('--spares', 'write the numbered letters of the spare codes instead')
     .option('--contact <text>', 'the office that helps voters, such as its telephone number')
     .option('--where <text>', 'where to vote, if you have no such page: a web address, or a place')
     .option('--template <file>', "your city's own text instead of the one that comes with psephos")

@@ -93,7 +93,7 @@ const YAML_STYLE = {
 } as const
 
 const SAME_CODES = [
-  '3. The registrars make and sign its roll (psephos credentials --help, psephos roll publish).',
+  '3. The registrars make and sign its roll (psephos credentials copy, psephos roll publish).',
   '   Old letters stay valid only if that roll is made from the same codes.',
 ]
 const NEW_CODES = [

@@ -1,5 +1,6 @@
 /** Implements `psephos roll check`, `publish`, `sign` and `strike`. */
 import { toHex } from '../../../core/base/index.ts'
+import { withoutSpares } from '../../office/voters/roll.ts'
 import { isSeriesId, MIN_BATCH_TICKETS, undecidedStrikes } from '../../../core/ledger/index.ts'
 import { usageError } from '../../office/error.ts'
 import { custodyText } from '../../office/records/custody.ts'
@@ -29,10 +30,11 @@ export async function runCheck(file: string, options: RollCheckOptions, context:
     isExchanged = false,
   } = await checkRoll(file, options, context)
   const hash = toHex(roll.hash)
-  const totalWeight = roll.entries.reduce((sum, { weight }) => sum + weight, 0n)
+  const totalWeight = withoutSpares(roll).reduce((sum, { weight }) => sum + weight, 0n)
   context.say(
     `${file} is a sound roll: ` +
-      `${roll.entries.length} different credentials, total weight ${totalWeight}, hash ${hash}.`,
+      `${withoutSpares(roll).length} different credentials, total weight ${totalWeight}, hash ${hash}.`,
+    ...sparesText(roll),
     ...(isExchanged && compared === 'nothing' ? [] : comparedText(compared, list)),
     ...(isExchanged
       ? [`It follows from the exchanges of election ${election}: their archives were verified here.`]
@@ -40,7 +42,7 @@ export async function runCheck(file: string, options: RollCheckOptions, context:
     ...(standing === undefined ? [] : [standingText(standing, election)]),
     ...(custody === undefined ? [] : custodyText(custody)),
   )
-  const voters = roll.entries.length
+  const voters = withoutSpares(roll).length
   context.end({
     ok: true,
     voters,
@@ -77,6 +79,10 @@ function comparedText(compared: CheckedRoll['compared'], list: string | undefine
   }
 }
 
+function sparesText({ spares }: CheckedRoll['roll']): readonly string[] {
+  return spares ? [`It also has ${spares.length} spare codes, which cannot vote until they are given out.`] : []
+}
+
 function standingText(
   { isPublished, accepted, signers, registrarThreshold }: NonNullable<CheckedRoll['standing']>,
   election: string | undefined,
@@ -107,7 +113,7 @@ function report(
   context: Context,
 ): void {
   const { accepted, signatures, registrarThreshold, compared, isExchanged } = signed
-  const voters = roll.entries.length
+  const voters = withoutSpares(roll).length
   const hash = toHex(roll.hash)
   const lists = isExchanged ? '' : '--voters LIST --register REGISTER '
   const missing = registrarThreshold - signatures
@@ -117,6 +123,7 @@ function report(
       ? `The roll of election ${election} is accepted: ${voters} voters, hash ${hash}.`
       : `The roll of election ${election} is complete; ${more} must sign it: ` +
           `psephos roll sign ${election} FILE ${lists}--key REGISTRAR.key ...`,
+    ...sparesText(roll),
     ...(isExchanged && compared === 'nothing' ? [] : comparedText(compared, list)),
   )
   context.end({ ok: true, election, voters, hash, ...signed })

@@ -1,7 +1,7 @@
 /** Describes the language of a letter, including its writing direction and how it formats times. */
 import { calendarTime } from '../../../core/base/index.ts'
 import { OfficeError } from '../error.ts'
-import { LETTER_TEXTS } from './texts.ts'
+import { LETTER_TEXTS, ONE_BALLOT_TEXTS } from './texts.ts'
 
 /** Modern scripts that are written from right to left (ISO 15924). */
 const RIGHT_TO_LEFT = new Set([
@@ -30,14 +30,15 @@ export interface Language {
 }
 
 /** Parses a language tag such as `de`, `fr-CA` or `ar`. */
-export function readLanguage(tag: string): Language {
+export function readLanguage(tag: string, isOneBallot = false): Language {
   let locale: Intl.Locale
   try {
     locale = new Intl.Locale(tag)
   } catch {
     throw new OfficeError('usage', `--language: "${tag}" is no language; write one as de, fr-CA or ar`)
   }
-  const texts = Object.hasOwn(LETTER_TEXTS, locale.language) ? LETTER_TEXTS[locale.language] : undefined
+  const all = isOneBallot ? ONE_BALLOT_TEXTS : LETTER_TEXTS
+  const texts = Object.hasOwn(all, locale.language) ? all[locale.language] : undefined
   return {
     tag: locale.toString(),
     direction: RIGHT_TO_LEFT.has(locale.maximize().script ?? '') ? 'rtl' : 'ltr',

@@ -6,8 +6,10 @@
  * as secret as the credentials.
  */
 import { join } from 'node:path'
+import { phrasesIn } from './texts.ts'
+import { SPARE_CODES_FILE, spareIn } from '../spares/lines.ts'
 import * as z from 'zod'
-import { refuse, utf8 } from '../../../core/base/index.ts'
+import { refuse, utf8, ok } from '../../../core/base/index.ts'
 import {
   credentialSecret,
   type FlatRoll,
@@ -27,7 +29,7 @@ import type { Prompter } from '../prompter.ts'
 import { headingKey } from '../reading/headings.ts'
 import { readStructured } from '../reading/structured.ts'
 import { credentialsIn, type PrivateCredential, readCredentials } from '../voters/credentials-file.ts'
-import { isRollOf } from '../voters/roll-forms.ts'
+import { isRollOf, rollParts } from '../voters/roll-forms.ts'
 import { letterAddress } from './address.ts'
 import { addressDoubts, isPlaced } from './address-doubts.ts'
 import { type Field, LATER_FIELDS } from './fields.ts'
@@ -48,13 +50,15 @@ export interface LettersOptions {
   readonly template?: string
   readonly language: string
   readonly timeZone?: string
+  /** Whether to write the numbered letters of the spare codes instead of the voters' letters. */
+  readonly spares?: boolean
 }
 
 /** Letters that are ready to be written. */
 export interface ReadyLetters {
   readonly content: LetterContent
   readonly voters: readonly PrivateCredential[]
-  readonly roll: FlatRoll
+  readonly roll: FlatRoll & { readonly spares: number }
   /** The warnings about the addresses. */
   readonly doubts: readonly Message[]
   /** This machine's time zone, if the letters use it because no other is known. */
@@ -80,10 +84,26 @@ export async function readLetters(
         'roll-differs',
         `the election has accepted another roll, so none of these credentials can vote. Print the letters from the directory whose roll.json was published`,
       )
-    return parseRoll(utf8(text))
+    const { json, spares } = rollParts(text)
+    const parsed = parseRoll(utf8(json))
+    return parsed.ok ? ok({ ...parsed.value, spares: spares.length }) : parsed
   })
+  if (options.spares) {
+    if (roll.spares === 0) throw usageError(`${directory} has no spare codes; leave out --spares`)
+    const { address: _, ...unaddressed } = content
+    return { content: unaddressed, voters: await spareLetters(directory, content), roll, doubts: [], assumedZone }
+  }
   const doubts = addressDoubts(voters, letterAddress(columns), columnsIn(content.template))
   return { content, voters, roll, doubts, assumedZone }
+}
+
+async function spareLetters(directory: string, { language }: LetterContent): Promise<readonly PrivateCredential[]> {
+  const lines = await readBytesAs(join(directory, SPARE_CODES_FILE), limits.CREDENTIALS_BYTES_MAX, readCredentials)
+  return lines.map((line) => ({
+    name: phrasesIn(language.tag).spare({ number: spareIn(line)?.number ?? line.name }),
+    credential: line.credential,
+    columns: { weight: `${spareIn(line)?.weight}` },
+  }))
 }
 
 /**
@@ -112,8 +132,11 @@ export async function writeLetters(
       `${options.draft} names no time zone, so the letters use this machine's, ${ready.assumedZone}. ` +
         'If the voters live in another one, write the letters again with --time-zone',
     )
-  if (voters.length < roll.voters)
-    prompter.warn(`the roll has ${roll.voters} voters, but only ${voters.length} of them got a letter`)
+  if (roll.spares > 0)
+    prompter.progress(options.spares ? 'Seal each letter, write its number on the envelope, and lock them away.' : `Also print the ${roll.spares} spare letters, with --spares.`)
+  const people = roll.voters - roll.spares
+  if (!options.spares && voters.length < people)
+    prompter.warn(`the roll has ${people} voters, but only ${voters.length} of them got a letter`)
   return { ...content, letters: voters.length, files }
 }
 
@@ -139,9 +162,9 @@ async function readContent(
   options: Omit<LettersOptions, 'out'>,
   columns: readonly string[],
 ): Promise<LetterContent & AcceptedRoll & Pick<ReadyLetters, 'assumedZone'>> {
-  const language = readLanguage(options.language)
   const pages = options.page && readPages(options.page)
-  const { opensAt, closesAt, timeZone, isExchange, ...election } = await readElection(options.draft)
+  const { opensAt, closesAt, timeZone, isExchange, isOneBallot, canMove, ...election } = await readElection(options.draft)
+  const language = readLanguage(options.language, isOneBallot)
   const template = await templateFor(options, language, columns, isExchange)
   const knownZone = options.timeZone ?? timeZone
   const zone = knownZone ?? machineTimeZone()
@@ -150,13 +173,14 @@ async function readContent(
   const contact = textOf(options, 'contact')
   requireFields(options, template)
   const address = letterAddress(columns)
+  const time = writeTime(announcedEnd(closesAt, zone))
   return {
     language,
     template,
     ...election,
     where,
     opens: writeTime(opensAt),
-    closes: writeTime(announcedEnd(closesAt, zone)),
+    closes: canMove ? phrasesIn(language.tag).movable({ time }) : time,
     assumedZone: knownZone === undefined ? zone : undefined,
     ...(pages && { pages }),
     ...(contact !== undefined && { contact }),
@@ -238,6 +262,7 @@ const ELECTION = z.looseObject({
   closesAt: z.string(),
   timeZone: z.string().optional(),
   questions: z.array(z.looseObject({})).optional().catch(undefined),
+  provisions: z.looseObject({}).optional(),
   roll: z.looseObject({ hash: z.string() }).optional(),
 })
 
@@ -254,6 +279,8 @@ async function readElection(path: string): Promise<
     readonly closesAt: number
     readonly timeZone?: string
     readonly isExchange: boolean
+    readonly isOneBallot: boolean
+    readonly canMove: boolean
   }
 > {
   const wrong = (what: string): OfficeError =>
@@ -281,6 +308,8 @@ async function readElection(path: string): Promise<
     election: name,
     opensAt: timeOf('opensAt'),
     closesAt: timeOf('closesAt'),
+    isOneBallot: String(file.provisions?.oneBallot ?? file.oneBallot) === 'true',
+    canMove: (file.provisions?.closing ?? file.latestClosing ?? file.earliestClosing) !== undefined,
     isExchange: exchangeIn((file.questions ?? []) as unknown as readonly AnyQuestion[]) !== undefined,
     ...(file.timeZone !== undefined && { timeZone: file.timeZone }),
     ...(file.roll && { acceptedRoll: file.roll.hash }),

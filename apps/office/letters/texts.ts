@@ -25,10 +25,23 @@ const UNFILLED = Object.fromEntries(Object.keys(FIELDS).map((field) => [field, `
   string
 >
 
+function templatesWith(isOneBallot: boolean): Readonly<Record<string, LetterTexts>> {
+  const fields = { ...UNFILLED, isOneBallot }
+  return Object.fromEntries(
+    Object.entries(ALL_TEXTS).map(([language, { plain, withPage, exchange }]) => [
+      language,
+      { plain: plain(fields), withPage: withPage(fields), exchange: exchange(fields) },
+    ]),
+  )
+}
+
 /** The default templates by primary language subtag (BCP 47). */
-export const LETTER_TEXTS: Readonly<Record<string, LetterTexts>> = Object.fromEntries(
-  Object.entries(ALL_TEXTS).map(([language, { plain, withPage, exchange }]) => [
-    language,
-    { plain: plain(UNFILLED), withPage: withPage(UNFILLED), exchange: exchange(UNFILLED) },
-  ]),
-)
+export const LETTER_TEXTS: Readonly<Record<string, LetterTexts>> = templatesWith(false)
+/** The same for elections in which the first ballot is final. */
+export const ONE_BALLOT_TEXTS: Readonly<Record<string, LetterTexts>> = templatesWith(true)
+
+/** Returns the phrases that fill a letter's fields; in English if psephos lacks the language. */
+export function phrasesIn(tag: string): (typeof ALL_TEXTS)['en']['phrases'] {
+  const { language } = new Intl.Locale(tag)
+  return (Object.entries(ALL_TEXTS).find(([key]) => key === language)?.[1] ?? ALL_TEXTS.en).phrases
+}

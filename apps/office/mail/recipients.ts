@@ -3,6 +3,7 @@
  * contains no private credentials. Private credentials are read only for e-mails with voting codes.
  */
 import { access } from 'node:fs/promises'
+import { isPerson } from '../spares/lines.ts'
 import { join } from 'node:path'
 import { setImmediate as turn } from 'node:timers/promises'
 import { toHex } from '../../../core/base/index.ts'
@@ -61,7 +62,7 @@ export async function readRecipients(
 
 async function readRegister(path: string): Promise<readonly Recipient[]> {
   const holders = await readBytesAs(path, CREDENTIALS_BYTES_MAX, readHolders)
-  return holders.map(({ name, id, email, credential }) =>
+  return holders.filter(isPerson).map(({ name, id, email, credential }) =>
     recipientAt(
       {
         name,

@@ -22,7 +22,7 @@ import { type ElectionRecord, isUnusedSpare, revocationOf } from '../../../core/
 import { OfficeError } from '../error.ts'
 import { readBytesAs, readText } from '../files.ts'
 import { CREDENTIALS_BYTES_MAX } from '../limits.ts'
-import { credentialsIn, readCredentials } from '../voters/credentials-file.ts'
+import { credentialsIn, readCredentials, allCodesIn } from '../voters/credentials-file.ts'
 import { POINT_BYTES, pointsFor } from '../voters/issue.ts'
 import { asAccepted, type RollFile, readRoll } from '../voters/roll.ts'
 import { openSeal, sealCell } from '../voters/seal.ts'
@@ -41,8 +41,7 @@ const FILE = z.strictObject({
 /** Returns the text of `motions.json`. `directory` has the roster's roll and voting codes. */
 export async function motionsText(meeting: Proceedings, directory: string): Promise<string> {
   const roll = asAccepted(await readRoll(join(directory, 'roll.json')), meeting.roster.record)
-  const holders = await readBytesAs(await credentialsIn(directory), CREDENTIALS_BYTES_MAX, readCredentials)
-  const codes = holders.map(({ credential }) => credential)
+  const codes = await allCodesIn(directory)
   const { record } = meeting.roster
   const { uuid } = record.draft
   const { hash, isWeighted } = acceptedRoll(record)

@@ -10,16 +10,7 @@ import { readText } from '../files.ts'
 import { ROLL_BYTES_MAX } from '../limits.ts'
 import { warn } from '../message.ts'
 import type { Prompter } from '../prompter.ts'
-import {
-  type CredentialsOptions,
-  entriesOf,
-  type IssuedFiles,
-  issueWithProgress,
-  linksFor,
-  tableOf,
-  writeIssued,
-  writeRoll,
-} from '../voters/credentials.ts'
+import { type CredentialsOptions, entriesOf, type IssuedFiles, issueWithProgress, linksFor, tableOf, writeIssued, writeRoll, sparesFor, writeCodeSet } from '../voters/credentials.ts'
 import { postalDoubtsOf } from '../voters/doubts.ts'
 import { pointsFor } from '../voters/issue.ts'
 import { warnOfWeights } from '../voters/roll.ts'
@@ -39,7 +30,7 @@ export interface PapersCodes extends IssuedFiles {
 
 /** Reads the voters, and writes a code for each voter and a roll for each paper. */
 export async function generatePapers(
-  { id, series }: PapersPlan,
+  { id, series, spares: allowed }: PapersPlan,
   options: CredentialsOptions,
   prompter: Prompter,
 ): Promise<PapersCodes> {
@@ -49,27 +40,20 @@ export async function generatePapers(
   for (const doubt of postalDoubtsOf(list)) warn(prompter, doubt)
   const places = await confirmAllotment(series, list, prompter)
   const table = tableOf(list)
-  const made = await issueWithProgress(id, table.voters, prompter)
-  const issued = await writeIssued(out, table, made, writing)
-  const roll = await writeRoll(out, entriesOf(table.voters, made), table.isWeighted)
+  const spares = sparesFor(table.voters, options.spares ?? allowed, prompter)
+  const lines = [...table.voters, ...spares]
+  const made = await issueWithProgress(id, lines, prompter)
+  const { roll, ...issued } = await writeCodeSet(out, { ...table, voters: lines }, made, writing)
   const files = new Map<string, RollFiles>([[id, { roll, register: issued.register }]])
   const uuids = memberUuids(id, series)
   for (const [i, election] of uuids.entries()) {
     const directory = join(out, election)
     const voters = places[i]!.map((place) => table.voters[place]!)
-    const own = pointsFor(
-      election,
-      places[i]!.map((place) => made.credentials[place]!),
-    )
-    const { register } = await writeIssued(directory, { ...table, voters }, own, {
-      ...writing,
-      election,
-      listOnly: true,
-    })
-    files.set(election, {
-      register,
-      roll: await writeRoll(directory, entriesOf(voters, own), table.isWeighted),
-    })
+    const codes = places[i]!.map((place) => made.credentials[place]!)
+    const own = pointsFor(election, [...codes, ...made.credentials.slice(table.voters.length)])
+    const paper = { ...table, voters: [...voters, ...spares] }
+    const { roll, register } = await writeCodeSet(directory, paper, own, { ...writing, election, listOnly: true })
+    files.set(election, { roll, register })
     warnOfWeights(voters, prompter)
   }
   const registers = join(out, REGISTERS_FILE)

@@ -69,6 +69,7 @@ export function papersJson({ id, series, spares, papers }: CertifiedPapers): obj
     ...present({ timeZone: companionOf(records[0]!).timeZone }),
     series,
     spares,
+    ...present({ provisions: companionOf(timed[0]!).provisions }),
     papers: records.map((record) => ({
       election: record.draft.uuid,
       name: record.draft.name,

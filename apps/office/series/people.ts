@@ -1,5 +1,6 @@
 /** Finds the credentials that a voter has on each ballot paper. */
 import type { CertifiedElection, Client } from '../../../client/index.ts'
+import { addedVoters, type Registers } from '../spares/added.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { OfficeError, usageError } from '../error.ts'
 import { oneLine } from '../text.ts'
@@ -15,7 +16,7 @@ export interface RegisteredPaper {
   readonly register: string
 }
 
-export interface PapersRegisters {
+export interface PapersRegisters extends Registers {
   /** The path of the register of all voters. Its credentials only identify people, and are on no roll. */
   readonly all: string
   readonly papers: readonly RegisteredPaper[]
@@ -43,7 +44,7 @@ export async function withPapersRegisters<T>(
         `"${oneLine(name)}" was corrected; after ${packed}, also give the register of its copy ${uuid}`,
       )
     })
-    return use({ all: files.get(id)!.register, papers })
+    return use({ all: files.get(id)!.register, origin: packed, papers })
   })
 }
 
@@ -53,9 +54,10 @@ export interface PaperPeople extends RegisteredPaper {
 }
 
 /** Matches the register of each paper with the register of all voters. */
-export async function peopleOnPapers({ all, papers }: PapersRegisters): Promise<readonly PaperPeople[]> {
+export async function peopleOnPapers(registers: PapersRegisters): Promise<readonly PaperPeople[]> {
+  const { all, origin = all, papers } = registers
   const known = new Map<string, string>()
-  for (const person of await readRegister('', all)) {
+  for (const person of [...(await readRegister('', all)), ...(await addedVoters(registers))]) {
     if (known.has(personKey(person)))
       throw new OfficeError(
         'register-unfit',
@@ -66,7 +68,8 @@ export async function peopleOnPapers({ all, papers }: PapersRegisters): Promise<
   const found: PaperPeople[] = []
   for (const paper of papers) {
     const credentials = new Map<string, Uint8Array>()
-    for (const person of await readRegister(paper.read.record.draft.uuid, paper.register)) {
+    const added = await addedVoters({ all: paper.register, origin, papers: [paper] })
+    for (const person of [...(await readRegister(paper.read.record.draft.uuid, paper.register)), ...added]) {
       const key = known.get(personKey(person))
       if (key !== undefined) credentials.set(key, person.credentialOf())
     }

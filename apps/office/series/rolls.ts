@@ -16,7 +16,7 @@ import { lookUntil } from '../transact.ts'
 import { labelOf, PeopleDiffer } from '../voters/compare.ts'
 import { personKey } from '../voters/directory.ts'
 import { fingerprintOf, fixRegisters } from '../voters/fixed-registers.ts'
-import { asAccepted, type RollFile, readRoll, warnOfWeights } from '../voters/roll.ts'
+import { asAccepted, type RollFile, readRoll, warnOfWeights, withoutSpares } from '../voters/roll.ts'
 import { type Comparison, compareWithList, type ListOptions } from '../voters/roll-list.ts'
 import { despiteCopies, publishRoll, signRoll, standingOf } from '../voters/roll-transactions.ts'
 import type { Voter } from '../voters/voter-list.ts'
@@ -82,6 +82,7 @@ export async function comparePapers(
       const listed = places?.[i]?.map((place) => list!.voters[place]!)
       const paper = { ...(await compare(own, listed, record).catch(ofPaper(record))), record }
       requireSameLines(lines, paper)
+      requireSameSpares(all, paper)
       papers.push(paper)
     }
     if (papers.length > 0) return { all, papers }
@@ -127,6 +128,13 @@ function requireSameLines(all: ReturnType<typeof linesOf>, paper: PaperRoll): vo
   )
 }
 
+/** Fails unless a paper has all spares. Otherwise, no stolen code of its voters could be replaced. */
+function requireSameSpares(all: Comparison, paper: PaperRoll): void {
+  const namesOf = ({ spares = [] }: Comparison): string => spares.map(({ name }) => name).sort().join()
+  if (namesOf(all) === namesOf(paper)) return
+  throw new OfficeError('register-unfit', `"${oneLine(paper.record.draft.name)}" has other spare codes. Do not sign; ask for new codes`)
+}
+
 export interface PapersSigning extends OfficeOptions, ListOptions {
   /** Whether to publish the rolls, too. Otherwise, another registrar must have published them. */
   readonly publishes: boolean
@@ -147,7 +155,7 @@ export function signPapers(
     const { all, papers } = await comparePapers(connection, certified, file, options, prompter)
     if (!publishes) await requirePublished(connection, id, papers)
     await showBeforeSigning(custodyOf(certified.papers[0]!, genesis), prompter)
-    for (const { roll } of papers) warnOfWeights(roll.entries, prompter)
+    for (const { roll } of papers) warnOfWeights(withoutSpares(roll), prompter)
     await confirmPapers(certified, prompter)
     await options.keep?.({ all, papers })
     for (const { record, roll, registers } of papers) {

@@ -5,6 +5,10 @@
  * the credential.
  */
 import { access } from 'node:fs/promises'
+import { exists } from '../../../node/home/home.ts'
+import { CREDENTIALS_BYTES_MAX } from '../limits.ts'
+import { readBytesAs } from '../files.ts'
+import { SPARE_CODES_FILE } from '../spares/lines.ts'
 import { join } from 'node:path'
 import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
 import { isCredential } from '../../../core/election/index.ts'
@@ -131,4 +135,12 @@ export async function credentialsIn(directory: string): Promise<string> {
     () => workbook,
     () => join(directory, 'credentials.csv'),
   )
+}
+
+/** Returns the private codes of the voters and the spares in a directory. */
+export async function allCodesIn(directory: string): Promise<readonly string[]> {
+  const spares = join(directory, SPARE_CODES_FILE)
+  const paths = [await credentialsIn(directory), ...((await exists(spares)) ? [spares] : [])]
+  const lists = await Promise.all(paths.map((path) => readBytesAs(path, CREDENTIALS_BYTES_MAX, readCredentials)))
+  return lists.flat().map(({ credential }) => credential)
 }

@@ -3,6 +3,7 @@
  * directory with mode 0700:
  * - `credentials.csv` lists each voter's name, credential and weight. With `--page`, it also has a link that
  *   opens the voters' page with that credential.
+ * - `spare-codes.csv` has the spare codes, if there are any.
  * - `voters/` has one file per voter, which contains only the credential.
  * - `register.csv` says which voter has which public credential. Nobody can vote with this file. Registrars
  *   need it to strike off voters who vote on paper.
@@ -10,9 +11,11 @@
  * `roll.json` is public. It is sorted, so its order does not reveal which credential belongs to which voter.
  */
 import { join } from 'node:path'
+import { rollText } from './roll-forms.ts'
+import { isPerson, newSpares, SPARE_CODES_FILE } from '../spares/lines.ts'
 import { letterLink } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
-import type { RollEntry } from '../../../core/election/index.ts'
+import { type RollEntry, compareCredentials } from '../../../core/election/index.ts'
 import { isUuid, publicCredentialsJson, rollDigest } from '../../../core/election/index.ts'
 import { usageError } from '../error.ts'
 import { fileName, makePrivateDirectory, writeNewFile } from '../files.ts'
@@ -45,6 +48,8 @@ export interface CredentialsOptions extends VoterOptions {
   readonly page?: readonly string[]
   /** Whether to write only the tables, and no separate file for each voter in `voters/`. */
   readonly listOnly?: boolean
+  /** The number of spare codes to make. */
+  readonly spares?: number
 }
 
 /** Returns the link that opens the voters' page with this private credential. */
@@ -98,10 +103,11 @@ export async function generateCredentials(
   const linkOf = linksFor(options)
   const table = await tableIn(options, prompter)
   const { voters, isWeighted } = table
-  const made = await issueWithProgress(uuid, voters, prompter)
+  if (reserve !== undefined && options.spares) throw usageError('exchanges have no spare codes; leave out --spares')
+  const lines = [...voters, ...sparesFor(voters, options.spares, prompter)]
+  const made = await issueWithProgress(uuid, lines, prompter)
   const inReserve = reserve === undefined ? undefined : pointsFor(reserve, made.credentials)
-  const files = await writeIssued(out, table, made, { ...options, linkOf, inReserve })
-  const roll = await writeRoll(out, entriesOf(voters, made), isWeighted)
+  const { roll, ...files } = await writeCodeSet(out, { ...table, voters: lines }, made, { ...options, linkOf, inReserve })
   const reserveRoll =
     inReserve && (await writeRoll(join(out, 'reserve'), entriesOf(voters, inReserve), isWeighted))
   const totalWeight = voters.reduce((sum, { weight }) => sum + weight, 0n)
@@ -114,6 +120,35 @@ export async function generateCredentials(
     ...(reserveRoll !== undefined && { reserveRoll }),
     weights: warnOfWeights(voters, prompter),
   }
+}
+
+/** Makes the lines of the spares, and warns if some voters' codes cannot be replaced. */
+export function sparesFor(voters: readonly Voter[], wanted: number | undefined, prompter: Prompter): readonly Voter[] {
+  if (!voters.every(isPerson)) throw usageError('the list of voters has lines of spare codes; delete them')
+  const spares = newSpares(voters, wanted)
+  const weights = new Set(spares.map(({ weight }) => weight))
+  const count = spares.length === 0 ? 0 : voters.filter(({ weight }) => !weights.has(weight)).length
+  if (count > 0) warn(prompter, (t) => t.spares.uncovered({ count }))
+  return spares
+}
+
+/** Writes the private files and the roll. The lines of the spares follow the voters in the table. */
+export async function writeCodeSet(
+  directory: string,
+  table: VoterTable,
+  made: NewCredentials,
+  options: Parameters<typeof writeIssued>[3],
+): Promise<IssuedFiles & { readonly roll: string }> {
+  const files = await writeIssued(directory, table, made, options)
+  const entries = entriesOf(table.voters, made)
+  const first = table.voters.filter(isPerson).length
+  const spares = new Set(entries.slice(first))
+  if (spares.size === 0) return { ...files, roll: await writeRoll(directory, entries, table.isWeighted) }
+  const rows = table.voters.slice(first).map(({ name }, i) => [name, made.credentials[first + i]!])
+  await writeTable(join(directory, SPARE_CODES_FILE), ['name', 'credential'], rows, 0o600)
+  const sorted = entries.toSorted((a, b) => compareCredentials(a.credential, b.credential))
+  const places = sorted.flatMap((entry, place) => (spares.has(entry) ? [place] : []))
+  return { ...files, roll: await writeRoll(directory, entries, table.isWeighted, places) }
 }
 
 /**
@@ -189,10 +224,11 @@ export async function writeRoll(
   directory: string,
   entries: readonly RollEntry[],
   isWeighted: boolean,
+  spares: readonly number[] = [],
 ): Promise<string> {
   await makePrivateDirectory(directory)
   const roll = join(directory, 'roll.json')
-  await writeNewFile(roll, publicCredentialsJson(entries, isWeighted), 0o644)
+  await writeNewFile(roll, rollText(publicCredentialsJson(entries, isWeighted), spares), 0o644)
   return roll
 }
 
@@ -225,16 +261,18 @@ export async function writeIssued(
   const personal = (voter: Voter): readonly string[] => kinds.map((kind) => voter[kind] ?? '')
   const write = async (
     name: string,
+    lines: readonly Voter[],
     heading: readonly string[],
     rowOf: (voter: Voter, i: number) => readonly string[],
   ): Promise<string> => {
     const path = join(directory, `${name}.${format}`)
-    await writeTable(path, heading, mapLazily(voters, rowOf), 0o600)
+    await writeTable(path, heading, mapLazily(lines, rowOf), 0o600)
     return path
   }
   const weight = isWeighted ? ['weight'] : []
   const credentialsFile = await write(
     'credentials',
+    voters.filter(isPerson),
     [
       'name',
       'credential',
@@ -259,6 +297,7 @@ export async function writeIssued(
         : [sealOf(uuid, { voters, headings, isWeighted }, { credentials, points: keys })]
     return write(
       name,
+      voters,
       ['name', 'credential', ...personalHeadings, ...seal.map(() => SEAL_COLUMN)],
       (voter, i) => [
         voter.name,
@@ -274,7 +313,7 @@ export async function writeIssued(
     ...(inReserve && { reserveRegister: await writeRegister('reserve-register', inReserve.points, reserve) }),
   }
   if (listOnly || voters.length > LETTERS_MAX) return files
-  return { ...files, letters: await writeSingleFiles(join(directory, 'voters'), voters, credentials) }
+  return { ...files, letters: await writeSingleFiles(join(directory, 'voters'), voters.filter(isPerson), credentials) }
 }
 
 /** Writes one file per voter into the directory `letters`, and returns the directory's path. */

@@ -4,6 +4,7 @@
  * other files are kept.
  */
 import { open, readdir, rm, rmdir } from 'node:fs/promises'
+import { ADDED_FILE, SPARE_CODES_FILE } from '../spares/lines.ts'
 import { basename, join } from 'node:path'
 import { isUuid } from '../../../core/election/index.ts'
 import { exists } from '../../../node/home/home.ts'
@@ -13,7 +14,7 @@ import { LETTERS_HEAD_BYTES, LETTERS_MARK } from '../letters/page.ts'
 import type { Prompter } from '../prompter.ts'
 import { MATCHES_FILES } from './matches.ts'
 
-const CREDENTIALS: readonly string[] = ['credentials.csv', 'credentials.xlsx']
+const CREDENTIALS: readonly string[] = ['credentials.csv', 'credentials.xlsx', SPARE_CODES_FILE]
 const REGISTERS: readonly string[] = [
   'register.csv',
   'register.xlsx',
@@ -21,6 +22,7 @@ const REGISTERS: readonly string[] = [
   'reserve-register.xlsx',
   'register-for-mails.csv',
   'registers.zip',
+  ADDED_FILE,
 ]
 const LOST_REGISTER =
   '  Voters who vote on paper cannot be struck off, ' +
@@ -68,6 +70,8 @@ export async function forgetCredentials(
     ...lists.map((path) => `  ${path}`),
     ...(single.length > 0 ? [`  ${join(places[i]!, 'voters')}/  ${single.length} files, one per voter`] : []),
   ])
+  if (files.some((path) => basename(path) === SPARE_CODES_FILE))
+    names.push('PRINT THE SPARE LETTERS FIRST (credentials letters --spares). Giving them out needs the register.')
   const loss = keepRegister ? LOSS.replace(LOST_REGISTER, '') : LOSS
   if (!(await prompter.agrees(`These files will be deleted:\n${names.join('\n')}\n\n${loss}`)))
     return { files: files.length, done: false }

@@ -73,6 +73,8 @@ export interface PaperOptions extends VoterOptions {
    * (`missing.csv`, next to the registers) are used instead.
    */
   readonly voters?: string | undefined
+  /** The voters who were added after the registers were made. */
+  readonly added?: readonly Registered[]
 }
 
 /**
@@ -89,7 +91,7 @@ export async function readPaperVoters(
   const { station } = options
   if (station !== undefined) {
     const scans = await readScans(file, { uuid, station })
-    const holderOf = holdersAmong(await readRegisters(uuid, registers))
+    const holderOf = holdersAmong(await readRegisters(uuid, registers, options))
     return eachOnce(
       scans.map(({ line, credential }) => [
         line,
@@ -102,7 +104,7 @@ export async function readPaperVoters(
     confirms: (lines) => prompter.confirms(lines),
     warn: () => {},
   })
-  const people = await readRegisters(uuid, registers)
+  const people = await readRegisters(uuid, registers, options)
   const holderOf = holdersAmong(people)
   const all = await listedVoters(registers, options)
   // If the registers hold private credentials, they contain every voter. A name then cannot also belong to
@@ -261,8 +263,8 @@ interface Found extends Registered {
  * Reads all registers. Lines in different registers count as the same person if their name, voter number and
  * e-mail address are equal. Lines with only a name are never merged.
  */
-async function readRegisters(uuid: string, files: readonly string[]): Promise<readonly Found[]> {
-  const people: Found[] = []
+async function readRegisters(uuid: string, files: readonly string[], { added = [] }: PaperOptions): Promise<readonly Found[]> {
+  const people: Found[] = added.map((person) => ({ ...person, others: [] }))
   const known = new Map<string, Found>()
   for (const file of files) {
     const own: Found[] = (await readRegister(uuid, file)).map((person) => ({ ...person, others: [] }))

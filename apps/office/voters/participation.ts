@@ -6,9 +6,10 @@
  */
 
 import { dirname, join } from 'node:path'
+import { addedVoters, singleRegister } from '../spares/added.ts'
 import { archivedBallots, type Client } from '../../../client/index.ts'
-import { toHex } from '../../../core/base/index.ts'
-import { isSeriesId } from '../../../core/ledger/index.ts'
+import { toHex, fromHex } from '../../../core/base/index.ts'
+import { isSeriesId, currentCredential, firstCredential, madeChanges } from '../../../core/ledger/index.ts'
 import { fetchArchive } from '../audit/export.ts'
 import { sourceOfShared } from '../audit/file-source.ts'
 import { withTemporaryFile } from '../audit/temporary-file.ts'
@@ -18,7 +19,7 @@ import type { Prompter } from '../prompter.ts'
 import { peopleOnPapers, withPapersRegisters } from '../series/people.ts'
 import { REGISTERS_FILE } from '../series/registers.ts'
 import type { Person } from './directory.ts'
-import { readRegister } from './register.ts'
+import { readRegister, type Registered } from './register.ts'
 
 /** How a voter has taken part: with an electronic ballot that counts, on paper, or not at all. */
 export type Way = 'electronic' | 'paper' | 'none'
@@ -42,17 +43,17 @@ export async function readParticipation(
 ): Promise<readonly Participant[]> {
   const people = await readRegister(uuid, register)
   return withNetwork(options, prompter, async ({ client }) => {
-    const { electronic, paper } = isSeriesId(uuid)
+    const { electronic, paper, removed, added } = isSeriesId(uuid)
       ? await votersOfPapers(client, uuid, register, prompter)
-      : await votersOf(client, uuid, prompter)
-    const voters = people.map(({ credentialOf, ...person }): Participant => {
+      : await votersOf(client, uuid, register, prompter)
+    const voters = [...people, ...added].map(({ credentialOf, ...person }): Participant => {
       const credential = toHex(credentialOf())
       const way = paper.has(credential) ? 'paper' : electronic.has(credential) ? 'electronic' : 'none'
       return { ...person, credential, way }
     })
     const known = new Set(voters.map(({ credential }) => credential))
     const strangers = [...electronic, ...paper].filter((credential) => !known.has(credential)).length
-    if (strangers === 0) return voters
+    if (strangers === 0) return voters.filter(({ credential, way }) => way !== 'none' || !removed.has(credential))
     throw new OfficeError(
       'register-differs',
       `${strangers} people have voted who are not in ${register}: ` +
@@ -61,28 +62,40 @@ export async function readParticipation(
   })
 }
 
-/** The hexadecimal credentials of those who have voted. */
-type Voted = Readonly<Record<'electronic' | 'paper', ReadonlySet<string>>>
+/** The first credentials, in hexadecimal, of those who have voted or were removed. */
+interface Voted extends Readonly<Record<'electronic' | 'paper' | 'removed', ReadonlySet<string>>> {
+  readonly added: readonly Registered[]
+}
 
-async function votersOf(client: Client, uuid: string, prompter: Prompter): Promise<Voted> {
+async function votersOf(client: Client, uuid: string, register: string, prompter: Prompter): Promise<Voted> {
   const electronic = await voterCredentials(client, uuid, prompter)
   // Read the struck-off voters after the ballots, so that a voter who is struck off between the two reads
   // is listed as a paper voter.
   const paper = orFail(await client.struckOff(uuid))
-  return { electronic, paper }
+  const { record } = orFail(await client.election(uuid))
+  const changes = madeChanges(record).map(({ request }) => request.change)
+  const revoked = new Set(changes.flatMap((change) => ('credential' in change ? [toHex(change.credential)] : [])))
+  const firsts = (all: readonly string[]): ReadonlySet<string> => new Set(all.map((one) => toHex(firstCredential(record, fromHex(one)!))))
+  const isRemoved = (one: string): boolean => currentCredential(record, fromHex(one)!) === undefined
+  return {
+    electronic: firsts([...electronic].filter((one) => !revoked.has(one))),
+    paper: firsts([...paper].filter((one) => !isRemoved(one))),
+    removed: firsts([...revoked].filter(isRemoved)),
+    added: await addedVoters(singleRegister(record, register)),
+  }
 }
 
 /** Finds those who have voted on any ballot paper of a series. `registers.zip` lies beside the register. */
 function votersOfPapers(client: Client, id: string, register: string, prompter: Prompter): Promise<Voted> {
   return withPapersRegisters(client, id, [join(dirname(register), REGISTERS_FILE)], async (registers) => {
-    const all = { electronic: new Set<string>(), paper: new Set<string>() }
-    for (const { read, credentials } of await peopleOnPapers(registers)) {
+    const all = { electronic: new Set<string>(), paper: new Set<string>(), removed: new Set<string>() }
+    for (const { read, register: own, credentials } of await peopleOnPapers(registers)) {
       const owners = new Map([...credentials].map(([owner, credential]) => [toHex(credential), owner]))
-      const voted = await votersOf(client, read.record.draft.uuid, prompter)
-      for (const way of ['electronic', 'paper'] as const)
+      const voted = await votersOf(client, read.record.draft.uuid, own, prompter)
+      for (const way of ['electronic', 'paper', 'removed'] as const)
         for (const credential of voted[way]) all[way].add(owners.get(credential) ?? credential)
     }
-    return all
+    return { ...all, added: await addedVoters(registers) }
   })
 }
 

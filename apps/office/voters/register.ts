@@ -5,6 +5,7 @@
  * - a file of the entries that voters made with `credentials enrol` and handed in
  */
 import { fromHex } from '../../../core/base/index.ts'
+import { isPerson, type Spare, spareIn } from '../spares/lines.ts'
 import {
   credentialSecret,
   isCredential,
@@ -31,9 +32,12 @@ export interface Registered extends Person {
   readonly isSecret?: boolean
 }
 
+export interface SpareLine extends Registered, Spare {}
+
 /** The parsed content of a register file. */
 export interface RegisterFile {
   readonly people: readonly Registered[]
+  readonly spares: readonly SpareLine[]
   /**
    * Checks that every line was written by someone who holds that line's private credential. The evidence is
    * either a seal (`seal.ts`) or the proofs in the voters' entries. Returns the election and roll that the
@@ -67,11 +71,11 @@ export async function readRegisterFile(uuid: string, file: string): Promise<Regi
       if (enrolment === undefined) throw invalid(`${place}: this is not a complete entry`)
       return { name: enrolment.name, credentialOf: () => enrolment.credential }
     })
-    return { people, proven: () => (uuid !== '' && all.every(isEntry) ? { uuid } : undefined) }
+    return { people, spares: [], proven: () => (uuid !== '' && all.every(isEntry) ? { uuid } : undefined) }
   }
   const holders = readHolders(bytes)
   if (!holders.ok) throw invalid(holders.error.detail)
-  const people = holders.value.map(({ line, credential, columns: _, ...person }): Registered => {
+  const all = holders.value.map(({ line, credential, columns: _, ...person }): Registered => {
     const known = fromHex(credential, CREDENTIAL_BYTES)
     // Do not put the cell into the error, because it may be a private credential.
     if (known === undefined && !isCredential(credential))
@@ -81,6 +85,7 @@ export async function readRegisterFile(uuid: string, file: string): Promise<Regi
     return { ...person, credentialOf, isSecret: true }
   })
   const seal = holders.value.find(({ columns }) => columns[SEAL_COLUMN])?.columns[SEAL_COLUMN]
-  const lines = (): readonly SealedLine[] => people.map((one) => sealedLine(one, one.credentialOf()))
-  return { people, proven: () => (seal === undefined ? undefined : openSeal(lines(), seal)) }
+  const lines = (): readonly SealedLine[] => all.map((one) => sealedLine(one, one.credentialOf()))
+  const spares = all.filter((line) => !isPerson(line)).map((line) => ({ ...line, ...spareIn(line)! }))
+  return { people: all.filter(isPerson), spares, proven: () => (seal === undefined ? undefined : openSeal(lines(), seal)) }
 }

@@ -11,7 +11,7 @@ import { payloadHash } from '../../../core/election/index.ts'
  * (with or without weights of 1), returns `wanted` instead.
  */
 export function formHash(text: string, wanted?: string): string {
-  const json = text.trimEnd()
+  const { json } = rollParts(text)
   const hash = toHex(payloadHash(json))
   if (wanted === undefined || hash === wanted) return hash
   const bare = json.replaceAll(',1"', '"')
@@ -23,4 +23,16 @@ export function formHash(text: string, wanted?: string): string {
 /** Whether a roll file has the same credentials and weights as the roll whose hash is `hash`. */
 export function isRollOf(text: string, hash: string): boolean {
   return formHash(text, hash) === hash
+}
+
+/** Splits a roll file into Belenios' list and the places of the spares. */
+export function rollParts(text: string): { readonly json: string; readonly spares: readonly number[] } {
+  const whole = text.trimEnd()
+  const [head, places = ''] = /^\{"spares":\[([\d,]+)\],"roll":/.exec(whole) ?? []
+  if (head === undefined || !whole.endsWith('}')) return { json: whole, spares: [] }
+  return { json: whole.slice(head.length, -1), spares: places.split(',').map(Number) }
+}
+
+export function rollText(json: string, spares: readonly number[]): string {
+  return spares.length === 0 ? json : `{"spares":[${spares.join()}],"roll":${json}}`
 }

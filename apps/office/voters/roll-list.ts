@@ -1,6 +1,9 @@
 /** Compares a roll with a registrar's own list of voters and with the roll's registers. */
 
 import type { Client } from '../../../client/index.ts'
+import { type RollFile, withoutSpares } from './roll.ts'
+import { correctedList, type OldFiles, originalBook } from '../spares/copy.ts'
+import { compareSpares, requireSpares } from '../spares/signed.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { type RollEntry, rollDigest } from '../../../core/election/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
@@ -29,7 +32,7 @@ import type { VoterList, VoterOptions } from './voter-list.ts'
 import { votersIn } from './voters-in.ts'
 
 /** The files with which a registrar compares a roll. */
-export interface ListOptions extends VoterOptions {
+export interface ListOptions extends VoterOptions, Partial<OldFiles> {
   /** The path of the registrar's own list of voters. */
   readonly voters?: string
   /**
@@ -54,6 +57,8 @@ export interface Comparison {
   readonly compared: 'nothing' | 'numbers' | 'people'
   /** The voters on the roll, if `compared` is `people`. */
   readonly people: readonly ComparedVoter[]
+  /** The lines of the spares in the registers. */
+  readonly spares?: readonly ComparedVoter[]
   /** The content of each register. */
   readonly registers: readonly (readonly Registered[])[]
 }
@@ -68,11 +73,8 @@ export interface RollPlace {
 }
 
 /** A roll, and the file that it was read from. */
-interface ComparedRoll {
+interface ComparedRoll extends RollFile {
   readonly file: string
-  readonly entries: readonly RollEntry[]
-  readonly isWeighted: boolean
-  readonly hash: Uint8Array
 }
 
 /**
@@ -102,8 +104,11 @@ export async function compareWithList(
   options: ListOptions & WithList & { readonly despiteExchange?: boolean },
   prompter: Prompter,
 ): Promise<Comparison> {
-  const { file, entries, hash } = roll
-  const { voters: path, listed: list, register: files = [], despiteExchange = false } = options
+  const { file, hash } = roll
+  const entries = withoutSpares(roll)
+  if (place !== undefined) requireSpares(roll, place.record, prompter)
+  const list = await expectedVoters(place, options, prompter)
+  const { voters: path, register: files = [], despiteExchange = false } = options
   if (path === undefined && files.length > 0)
     throw usageError('--register needs your own list of voters to compare it with: add --voters FILE')
   const mayOmit = options.missing === 'omit'
@@ -123,12 +128,13 @@ export async function compareWithList(
   const exchange = record && exchangeIn(record.draft.questions)
   const others = place === undefined ? [] : await otherExchanges(place.client, place.record)
   const { own: registers, given } = splitRegisters(all, hash, others, list, signer)
+  const spares = compareSpares(roll, read.flatMap((one) => one.spares))
   const found = comparePeople(entries, registers.flat(), list, exchange, mayOmit)
   const proofs = read.map((one) => one.proven())
   const own = proofs.filter((_, i) => registers.includes(all[i]!))
   const isOpen = !exchange && !record?.roll
   for (const [i, people] of all.entries())
-    if (registers.includes(people)) requireOwnRoll(roll, uuid, proofs[i], people.length, isOpen)
+    if (registers.includes(people)) requireOwnRoll(roll, uuid, proofs[i], people.length + spares.length, isOpen)
   const people = found.voters
   const holders = exchange && {
     uuid,
@@ -154,7 +160,15 @@ export async function compareWithList(
     await fixRegisters(signer.key, record, hash, fingerprints, prompter)
     if (holders !== undefined) await noteHolders(signer, holders, comparedRolls)
   }
-  return { compared: 'people', people, registers }
+  return { compared: 'people', people, spares, registers }
+}
+
+/** Returns the registrar's list; for a corrected copy, after the changes of the cancelled election. */
+async function expectedVoters(place: RollPlace | undefined, options: ListOptions & WithList, prompter: Prompter): Promise<WithList['listed']> {
+  const { listed, oldRegister } = options
+  if (oldRegister === undefined) return listed
+  if (place === undefined || listed === undefined) throw usageError('--old-register needs the election and your list of voters (--voters)')
+  return correctedList(listed, await originalBook(place.client, place.record, { ...options, oldRegister }), prompter)
 }
 
 /**

@@ -20,7 +20,7 @@ import { showBeforeSigning } from '../records/custody.ts'
 import { warnOfDescriptions } from '../records/poll-text.ts'
 import { confirmTerms, showTerms } from '../records/terms.ts'
 import { lookUntil } from '../transact.ts'
-import { asAccepted, type RollFile, readRoll, warnOfWeights } from './roll.ts'
+import { asAccepted, type RollFile, readRoll, warnOfWeights, withoutSpares } from './roll.ts'
 import {
   type Comparison,
   compareWithList,
@@ -84,7 +84,7 @@ export async function publishRollFile(
     const { compared } = await compareWithList({ ...roll, file }, place, given, prompter)
     // Do not warn about weights for an exchange, because its result contains no votes.
     const isExchange = exchangeIn(record.draft.questions) !== undefined
-    const weights = warnOfWeights(roll.entries, isExchange ? { warn: () => {} } : prompter)
+    const weights = warnOfWeights(withoutSpares(roll), isExchange ? { warn: () => {} } : prompter)
     const signed = await despiteCopies(connection, uuid, registrar, async () => {
       await publishRoll(connection, uuid, roll, registrar, options.timeout, prompter.progress)
       return signRoll(connection, uuid, roll, registrar, options.timeout)
@@ -212,7 +212,7 @@ export async function checkRoll(
 ): Promise<CheckedRoll> {
   const { election: uuid } = options
   let roll = await readRoll(file)
-  const weights = warnOfWeights(roll.entries, prompter)
+  const weights = warnOfWeights(withoutSpares(roll), prompter)
   const given = await withList(options, prompter)
   const compare = (place?: RollPlace): Promise<Comparison> =>
     compareWithList({ ...roll, file }, place, given, prompter)

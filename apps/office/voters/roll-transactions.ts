@@ -1,13 +1,7 @@
 /** Sends the transactions that publish and sign a roll, and waits until they are final. */
 
 import { equalBytes } from '../../../core/base/index.ts'
-import {
-  type ElectionRecord,
-  signTransaction,
-  splitRoll,
-  type Transaction,
-  withStep,
-} from '../../../core/ledger/index.ts'
+import { type ElectionRecord, signTransaction, splitRoll, type Transaction, withStep, hasSignedRoll } from '../../../core/ledger/index.ts'
 import { OfficeError, orFail } from '../error.ts'
 import type { Connection } from '../network.ts'
 import type { SigningKey } from '../offices.ts'
@@ -97,7 +91,7 @@ export async function signRoll(
   { publicKey, privateKey }: SigningKey,
   timeoutS: number,
 ): Promise<ElectionRecord> {
-  const body = { kind: 'rollSignature', uuid, registrar: publicKey, rollHash: roll.hash } as const
+  const body = { kind: 'rollSignature', uuid, registrar: publicKey, rollHash: roll.hash, ...(roll.spares && { spares: roll.spares }) } as const
   const { record: before } = orFail(await connection.client.election(uuid))
   const transaction = signTransaction(connection.trust.networkId, withStep(before, body), privateKey)
   const hasSigned = (record: ElectionRecord): boolean => {
@@ -123,13 +117,15 @@ export interface Standing {
  * published roll is ignored, because its publisher can claim any hash for it.
  */
 export function standingOf(
-  { roll: accepted, rolls }: ElectionRecord,
-  { hash }: RollFile,
+  record: ElectionRecord,
+  { hash, spares }: RollFile,
 ): Standing | undefined {
+  const { roll: accepted, rolls } = record
   if (accepted !== undefined && equalBytes(accepted.hash, hash))
     return { accepted: true, signers: accepted.signers }
   const complete = rolls.find((roll) => equalBytes(roll.hash, hash) && roll.received === roll.chunks)
-  return complete && { accepted: false, signers: complete.signers }
+  const signers = complete?.signers.filter((signer) => hasSignedRoll(record, signer, hash, spares))
+  return signers && { accepted: false, signers }
 }
 
 /**

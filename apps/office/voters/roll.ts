@@ -13,7 +13,7 @@ import { readText } from '../files.ts'
 import { ROLL_BYTES_MAX } from '../limits.ts'
 import { warn } from '../message.ts'
 import type { Prompter } from '../prompter.ts'
-import { isRollOf } from './roll-forms.ts'
+import { isRollOf, rollParts } from './roll-forms.ts'
 import { type WeightReport, weightReport, weightWarning } from './weight-report.ts'
 
 /** A roll file that was read and checked. */
@@ -22,11 +22,13 @@ export interface RollFile {
   readonly isWeighted: boolean
   /** The roll's hash, computed as Belenios hashes its public credentials. */
   readonly hash: Uint8Array
+  /** The places of the spare codes among the entries, ascending. */
+  readonly spares?: readonly number[]
 }
 
 /** Reads and checks a roll file. If an entry is invalid, the error says which one. */
 export async function readRoll(file: string): Promise<RollFile> {
-  const json = (await readText(file, ROLL_BYTES_MAX)).trimEnd()
+  const { json, spares } = rollParts(await readText(file, ROLL_BYTES_MAX))
   const { entries, weighted } = ofFile(file, parsePublicCredentials(json))
   const total = entries.reduce((sum, { weight }) => sum + weight, 0n)
   if (entries.length > MAX_VOTERS || total > MAX_TOTAL_WEIGHT)
@@ -35,7 +37,15 @@ export async function readRoll(file: string): Promise<RollFile> {
       `${file}: ${entries.length} voters with ${total} votes altogether; ` +
         `an election has at most ${MAX_VOTERS} voters and ${MAX_TOTAL_WEIGHT} votes`,
     )
-  return { entries, isWeighted: weighted, hash: payloadHash(json) }
+  if (spares.some((place, i) => place >= entries.length || place <= (spares[i - 1] ?? -1)))
+    throw new OfficeError('roll-invalid', `${file}: its list of spare codes is damaged; get the file again`)
+  return { entries, isWeighted: weighted, hash: payloadHash(json), ...(spares.length > 0 && { spares }) }
+}
+
+/** Returns the entries of a roll that belong to people. */
+export function withoutSpares({ entries, spares }: RollFile): readonly RollEntry[] {
+  const places = new Set(spares)
+  return spares === undefined ? entries : entries.filter((_, place) => !places.has(place))
 }
 
 /**

@@ -8,17 +8,11 @@
  */
 
 import type { CertifiedElection } from '../../../client/index.ts'
+import { type List, sendKnown } from './strike-lists.ts'
+import { fetchAdded } from '../spares/added.ts'
 import { equalBytes, toHex } from '../../../core/base/index.ts'
 import { exchangeIn, groupOf } from '../../../core/election/internal.ts'
-import {
-  type ElectionRecord,
-  MIN_BATCH_TICKETS,
-  signTransaction,
-  splitStrikes,
-  splitTicketStrikes,
-  type TransactionOf,
-  type Unsigned,
-} from '../../../core/ledger/index.ts'
+import { type ElectionRecord, MIN_BATCH_TICKETS, signTransaction, splitStrikes, splitTicketStrikes, type TransactionOf, type Unsigned, currentCredential } from '../../../core/ledger/index.ts'
 import { OfficeError, orFail } from '../error.ts'
 import type { Connection } from '../network.ts'
 import { type OfficeOptions, type SigningKey, withOffice } from '../offices.ts'
@@ -79,7 +73,8 @@ export async function strikeVoters(
     ...given,
     register: await withoutUnusedRegisters(uuid, given.register ?? [], given, prompter),
   }
-  const voters = await readPaperVoters(uuid, file, options.register, options, prompter)
+  const added = await fetchAdded(uuid, options, prompter)
+  const voters = await readPaperVoters(uuid, file, options.register, { ...options, added }, prompter)
   warnOfRepeated(file, voters, prompter)
   const strike = await strikePaperVoters(uuid, voters, file, options, prompter)
   requireAllStruck(strike.struck)
@@ -297,12 +292,13 @@ export async function strikeOff(
   const keysOf = (voters: readonly PaperVoter[]): readonly Uint8Array[] => [
     ...new Map(voters.map(({ credential }) => [toHex(credential), credential])).values(),
   ]
+  const removed = credentials.filter(({ credential }) => currentCredential(before, credential) === undefined)
   const lists = [
-    ...splitStrikes(draft.uuid, publicKey, keysOf(credentials)),
+    ...splitStrikes(draft.uuid, publicKey, keysOf(credentials.filter((one) => !removed.includes(one)))),
     ...splitTicketStrikes(draft.uuid, publicKey, keysOf(tickets)),
   ]
   const names = new Map([...credentials, ...tickets].map(({ name, credential }) => [toHex(credential), name]))
-  const leftOut: LeftOut[] = []
+  const leftOut: LeftOut[] = removed.map((one) => ({ ...one, code: 'unknown-credential' }))
   let sent = 0
   let pending: List[] = []
   let record = before
@@ -331,60 +327,3 @@ export async function strikeOff(
   return { record, lists: sent, leftOut }
 }
 
-type List = Unsigned<TransactionOf<'rollStrike'>> | Unsigned<TransactionOf<'ticketStrike'>>
-
-/** Sends a list of paper voters. If it is refused because some are on no roll, resends it without them. */
-async function sendKnown(
-  connection: Pick<Connection, 'client' | 'trust'>,
-  list: List,
-  held: readonly ElectionRecord[],
-  privateKey: SigningKey['privateKey'],
-): Promise<{ readonly taken: readonly List[]; readonly unknown: readonly Uint8Array[] }> {
-  try {
-    return { taken: (await sendList(connection, list, privateKey)) ? [list] : [], unknown: [] }
-  } catch (error) {
-    if (!(error instanceof OfficeError && ['unknown-credential', 'unknown-ticket'].includes(error.code)))
-      throw error
-  }
-  const keys = list.kind === 'rollStrike' ? list.credentials : list.tickets
-  const [known, unknown]: [Uint8Array[], Uint8Array[]] = [[], []]
-  for (const key of keys) {
-    const places = list.kind === 'rollStrike' ? [list.uuid] : exchangesFor(key, held)
-    let isOnRoll = false
-    for (const place of places) isOnRoll ||= orFail(await connection.client.voter(place, key)).isOnRoll
-    const kind = isOnRoll ? known : unknown
-    kind.push(key)
-  }
-  const rest = list.kind === 'rollStrike' ? { ...list, credentials: known } : { ...list, tickets: known }
-  return { taken: known.length > 0 && (await sendList(connection, rest, privateKey)) ? [rest] : [], unknown }
-}
-
-/** Returns the exchanges for the group that a ticket belongs to. The ledger searches only these for it. */
-function exchangesFor(ticket: Uint8Array, held: readonly ElectionRecord[]): readonly string[] {
-  return held.flatMap(({ draft }) => {
-    const stated = exchangeIn(draft.questions)
-    return stated !== undefined && groupOf(ticket, stated.groups) === stated.group ? [draft.uuid] : []
-  })
-}
-
-/** Signs and sends a list. Returns false if all its voters are already struck off. */
-async function sendList(
-  connection: Pick<Connection, 'client' | 'trust'>,
-  list: List,
-  privateKey: SigningKey['privateKey'],
-): Promise<boolean> {
-  try {
-    await send(connection, [signTransaction(connection.trust.networkId, list, privateKey)])
-    return true
-  } catch (error) {
-    if (!(error instanceof OfficeError)) throw error
-    if (error.code === 'already-struck' && !(error instanceof DoubtfulRefusal)) return false
-    if (error.code !== 'wrong-version') throw error
-    throw new OfficeError(
-      error.code,
-      'the network does not know tickets yet: its validators must decide on protocol version 3 (psephos ' +
-        'governance propose upgrade). Until then, only voters who bring their credential can vote on paper',
-      error,
-    )
-  }
-}

@@ -1,0 +1,135 @@
+/** Implements `psephos change replace`, `proxy`, `add`, `remove` and `voters`. */
+import type { Client } from '../../../client/index.ts'
+import { isSeriesId, seriesIdIn, isRoster } from '../../../core/ledger/index.ts'
+import { planRequests } from '../../office/changes/requests.ts'
+import { OfficeError, orFail, usageError } from '../../office/error.ts'
+import { textOf, warn } from '../../office/message.ts'
+import { type NetworkOptions, withNetwork } from '../../office/network.ts'
+import { type OfficeOptions, withOffice } from '../../office/offices.ts'
+import { type PapersRegisters, withPapersRegisters } from '../../office/series/people.ts'
+import { notePerson } from '../../office/spares/added.ts'
+import { type Book, type Entry, entriesIn, loadBook, unseenAdditions, unusedSpares } from '../../office/spares/book.ts'
+import { type Decision, planChange, planNotes } from '../../office/spares/plan.ts'
+import { entryText } from '../../office/spares/words.ts'
+import { oneLine } from '../../office/text.ts'
+import { labelOf } from '../../office/voters/compare.ts'
+import { Directory, type Person, personKey } from '../../office/voters/directory.ts'
+import { cleanName, faultOfName, nameKey } from '../../office/voters/names.ts'
+import { checkRegisters } from '../../office/voters/strike.ts'
+import type { Context } from '../context.ts'
+import { confirmAndSign } from './signing.ts'
+
+interface Options extends OfficeOptions {
+  readonly register: readonly string[]
+  readonly reason?: string
+  readonly number?: string
+  readonly weight?: number
+  readonly paper?: readonly string[]
+}
+
+type Run = (id: string, voter: string, options: Options, context: Context) => Promise<void>
+
+const changing =
+  (kind: Decision['kind']): Run =>
+  (id, voter, options, context) =>
+    withOffice('registrar', options, context, async (connection, key, genesis) => {
+      const { client } = connection
+      const doubts = new Set<string>()
+      const typed = kind === 'add' ? newVoter(voter, options) : undefined
+      const book = await withRegistersOf(client, id, options, async (registers) => {
+        for (const { read, register } of registers.papers) {
+          const own = { key: options.key, register: [register] }
+          for (const doubt of await checkRegisters(connection, read, key, own, 'so nothing was signed. Give that one')) doubts.add(doubt)
+        }
+        if (typed !== undefined) await notePerson(registers, typed)
+        return loadBook(registers)
+      })
+      const person = typed ?? voterIn(book, voter)
+      requireNameless(options.reason, person)
+      if (typed !== undefined) warnOfUnseen(book, context)
+      const decision = { kind, person, ...(typed && { weight: BigInt(options.weight ?? 1), papers: papersOf(book, options) }) }
+      const plan = await planChange(client, book, decision, key)
+      const notes = [...planNotes(decision, plan).map((note) => textOf(note, 'en')), ...doubts]
+      const signings = planRequests(plan.wishes, options.reason, key)
+      const reported =
+        signings.length === 0
+          ? { ok: true, made: true, requests: [] }
+          : await confirmAndSign({ connection, key, genesis }, signings, notes, options, context)
+      const entries = entriesIn(await withRegistersOf(client, id, options, loadBook))
+      say(entries.filter((one) => one.person && personKey(one.person) === personKey(person)), context)
+      if (!reported.made) context.say(`psephos change voters ${id} shows when the change is made.`)
+      context.end({ ...reported, voter: labelOf(person), ...(reported.made && { letter: plan.spare }) })
+    })
+
+export const runReplace: Run = changing('replace')
+export const runProxy: Run = changing('proxy')
+export const runAdd: Run = changing('add')
+export const runRemove: Run = changing('remove')
+
+export function runVoters(id: string, options: NetworkOptions & Pick<Options, 'register'>, context: Context): Promise<void> {
+  return withNetwork(options, context, async ({ client }) => {
+    const book = await withRegistersOf(client, id, options, loadBook)
+    const [entries, unused] = [entriesIn(book), unusedSpares(book).length]
+    warnOfUnseen(book, context)
+    say(entries, context)
+    context.say(`Unused spare codes: ${unused}`)
+    const changes = entries.map(({ person, spare, ...entry }) => ({
+      ...entry,
+      voter: person && labelOf(person),
+      ...(entry.state === 'made' && { letter: spare }),
+    }))
+    context.end({ ok: true, election: id, unused, changes })
+  })
+}
+
+async function withRegistersOf<T>(
+  client: Client,
+  id: string,
+  { register: files }: Pick<Options, 'register'>,
+  use: (registers: PapersRegisters) => Promise<T>,
+): Promise<T> {
+  if (isSeriesId(id)) return withPapersRegisters(client, id, files, use)
+  const read = orFail(await client.election(id))
+  if (seriesIdIn(id) !== undefined && !isRoster(read.record))
+    throw usageError(`other elections have the same codes; give the id of all, ${seriesIdIn(id)}`)
+  if (files.length > 1) throw usageError('give only the register that was made with the codes')
+  return use({ all: files[0]!, papers: [{ read, register: files[0]! }] })
+}
+
+function newVoter(typed: string, { number = '' }: Options): Person {
+  const [name, id] = [cleanName(typed), cleanName(number)]
+  const fault = faultOfName(name) ?? (id === '' ? undefined : faultOfName(id))
+  if (fault !== undefined) throw usageError(`correct the name or number of the new voter: ${fault}`)
+  return { name, id }
+}
+
+function voterIn({ people }: Book, name: string): Person {
+  const found = new Directory(people).find({ name })
+  if (typeof found === 'object') return found
+  const who = found === undefined ? 'no voter in the register is' : 'several voters are'
+  throw new OfficeError('voters-unknown', `${who} "${oneLine(name)}"; give the voter's number or e-mail address`)
+}
+
+function requireNameless(reason: string | undefined, { name }: Person): void {
+  const words = (text = ''): readonly string[] => text.split(/[^\p{L}\p{M}\p{N}]+/u).filter(Boolean).map(nameKey)
+  if (reason !== undefined && words(name).every((word) => words(reason).includes(word)))
+    throw usageError("the reason stays public for ever; leave the voter's name out of it")
+}
+
+function papersOf({ sheets }: Book, { paper = [] }: Options): readonly string[] {
+  const drafts = sheets.map(({ record }) => record.draft)
+  if (drafts.length === 1 && paper.length === 0) return [drafts[0]!.uuid]
+  const chosen = drafts.filter(({ name }) => paper.includes(name))
+  if (chosen.length > 0 && chosen.length === paper.length) return chosen.map(({ uuid }) => uuid)
+  const names = drafts.map(({ name }) => `"${oneLine(name)}"`).join(', ')
+  throw usageError(`name the voter's ballot papers with --paper; there are ${names}`)
+}
+
+function warnOfUnseen(book: Book, context: Context): void {
+  const count = unseenAdditions(book)
+  if (count > 0) warn(context, (t) => t.spares.unseen({ count }))
+}
+
+function say(entries: readonly Entry[], context: Context): void {
+  context.say(...entries.map((entry) => oneLine(textOf(entryText(entry), 'en'))))
+}

@@ -1,0 +1,110 @@
+/**
+ * Knows the names of added voters. The chain has only a keyed tag of each. A registrar notes the people whom
+ * it types, and a note counts only if a certified change has its tag. So a wrong note can mislead no strike.
+ */
+import { createHmac } from 'node:crypto'
+import { warn } from '../message.ts'
+import { type Prompter } from '../prompter.ts'
+import { type NetworkOptions, withNetwork } from '../network.ts'
+import { basename, dirname, join } from 'node:path'
+import * as z from 'zod'
+import { toHex } from '../../../core/base/index.ts'
+import { type ElectionRecord, issueOf, madeChanges, seriesIdIn } from '../../../core/ledger/index.ts'
+import { exists } from '../../../node/home/home.ts'
+import { OfficeError, orFail } from '../error.ts'
+import { readText, replaceFile } from '../files.ts'
+import { VOTERS_BYTES_MAX } from '../limits.ts'
+import { type Person, personKey } from '../voters/directory.ts'
+import { type Registered, readRegisterFile, type SpareLine } from '../voters/register.ts'
+import { ADDED_FILE } from './lines.ts'
+
+/** The registers of the elections that share one set of codes. A single election is its only paper. */
+export interface Registers {
+  /** The path of the register of all voters. */
+  readonly all: string
+  /** The file beside which added voters are noted, if `all` is only a temporary copy. */
+  readonly origin?: string
+  readonly papers: readonly { readonly read: { readonly record: ElectionRecord }; readonly register: string }[]
+}
+
+export function singleRegister(record: ElectionRecord, register: string): Registers {
+  return { all: register, papers: [{ read: { record }, register }] }
+}
+
+/** Returns the public tag of a person. It covers the name and the voter number. */
+export function tagOf([spare]: readonly SpareLine[], { name, id = '' }: Person): Uint8Array {
+  const hmac = createHmac('sha256', spare?.secret ?? '')
+  return new Uint8Array(hmac.update(`psephos/added-voter\n${personKey({ name, id })}`).digest())
+}
+
+const NOTES = z.array(z.strictObject({ name: z.string(), id: z.string() }))
+
+async function notesIn(directory: string): Promise<readonly Person[]> {
+  const path = join(directory, ADDED_FILE)
+  if (!(await exists(path))) return []
+  const text = await readText(path, VOTERS_BYTES_MAX)
+  try {
+    return NOTES.parse(JSON.parse(text))
+  } catch (error) {
+    throw new OfficeError('register-invalid', `${path} is damaged; delete it, and type the added voters again`, error)
+  }
+}
+
+/** Returns the people whom this registrar has typed, by their tags in hexadecimal. */
+export async function notedPeople(
+  { all, origin = all }: Registers,
+  spares: readonly SpareLine[],
+): Promise<ReadonlyMap<string, Person>> {
+  const directory = dirname(origin)
+  const ofSeries = seriesIdIn(basename(directory)) === undefined ? [] : await notesIn(dirname(directory))
+  return new Map([...ofSeries, ...(await notesIn(directory))].map((one) => [toHex(tagOf(spares, one)), one]))
+}
+
+export async function notePerson({ all, origin = all }: Registers, { name, id = '' }: Person): Promise<void> {
+  const others = (await notesIn(dirname(origin))).filter((one) => personKey(one) !== personKey({ name, id }))
+  await replaceFile(join(dirname(origin), ADDED_FILE), JSON.stringify([...others, { name, id }]), 0o600)
+}
+
+/** An added voter, with the spare's credential in the register of all voters. */
+export interface Added extends Registered {
+  readonly weight: bigint
+  /** If this registrar has not typed the person, the name only says which spare the person has. */
+  readonly isSeen: boolean
+}
+
+export function hasAdditions(record: ElectionRecord): boolean {
+  return madeChanges(record).some(({ request }) => request.change.kind === 'add')
+}
+
+/** Returns the added voters, including those who were removed later. */
+export async function addedVoters(registers: Registers): Promise<readonly Added[]> {
+  const papers = registers.papers.filter(({ read }) => hasAdditions(read.record))
+  if (papers.length === 0) return []
+  const { spares } = await readRegisterFile('', registers.all)
+  const noted = await notedPeople(registers, spares)
+  const people = new Map<number, Person | undefined>()
+  for (const { read, register } of papers)
+    for (const { number, credentialOf } of (await readRegisterFile('', register)).spares) {
+      const change = issueOf(read.record, credentialOf())?.request.change
+      if (change?.kind === 'add') people.set(number, noted.get(toHex(change.person)))
+    }
+  return spares
+    .filter(({ number }) => people.has(number))
+    .map(({ number, weight, credentialOf }) => {
+      const person = people.get(number)
+      return { name: `[spare ${number}]`, ...person, weight, credentialOf, isSeen: person !== undefined }
+    })
+}
+
+/** Returns the added voters of one election. Asks the network only if a register has spares. */
+export async function fetchAdded(uuid: string, options: NetworkOptions & { readonly register: readonly string[] }, prompter: Prompter): Promise<readonly Added[]> {
+  for (const register of options.register) {
+    if ((await readRegisterFile(uuid, register)).spares.length === 0) continue
+    const { record } = orFail(await withNetwork(options, prompter, ({ client }) => client.election(uuid)))
+    const added = await addedVoters(singleRegister(record, register))
+    const count = added.filter(({ isSeen }) => !isSeen).length
+    if (count > 0) warn(prompter, (t) => t.spares.unseen({ count }))
+    return added
+  }
+  return []
+}

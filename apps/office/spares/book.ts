@@ -1,0 +1,122 @@
+/** Joins a registrar's own registers with the certified changes, to say which person has which code now. */
+import { equalBytes, toHex } from '../../../core/base/index.ts'
+import {
+  currentCredential,
+  type ElectionRecord,
+  firstCredential,
+  issueOf,
+  isVoterChange,
+  madeChanges,
+  type VoterChange,
+} from '../../../core/ledger/index.ts'
+import { waitingRequests } from '../changes/standing.ts'
+import { usageError } from '../error.ts'
+import { type Person, personKey } from '../voters/directory.ts'
+import { type Registered, readRegisterFile, type SpareLine } from '../voters/register.ts'
+import { type Added, addedVoters, notedPeople, type Registers } from './added.ts'
+
+/** One election of a book. */
+export interface Sheet {
+  readonly record: ElectionRecord
+  /** The credentials of the spares, by number. */
+  readonly spares: ReadonlyMap<number, Uint8Array>
+  /** Each voter's first credential, by `personKey`. */
+  readonly firsts: ReadonlyMap<string, Uint8Array>
+  /** The voters, by their first credentials in hexadecimal. */
+  readonly owners: ReadonlyMap<string, Person>
+}
+
+export interface Book {
+  readonly registers: Registers
+  /** All who ever were voters, including the added ones. */
+  readonly people: readonly Registered[]
+  readonly added: readonly Added[]
+  readonly noted: ReadonlyMap<string, Person>
+  readonly spares: readonly SpareLine[]
+  readonly sheets: readonly Sheet[]
+}
+
+export async function loadBook(registers: Registers): Promise<Book> {
+  const all = await readRegisterFile('', registers.all)
+  if (all.people.some(({ isSecret }) => isSecret))
+    throw usageError(`${registers.all} has the voters' secret codes; give register.csv instead`)
+  const noted = await notedPeople(registers, all.spares)
+  const sheets: Sheet[] = []
+  for (const { read, register } of registers.papers) {
+    const own = register === registers.all ? all : await readRegisterFile('', register)
+    const people = [...own.people, ...(await addedVoters({ origin: registers.origin ?? registers.all, all: register, papers: [{ read, register }] }))]
+    sheets.push({
+      record: read.record,
+      spares: new Map(own.spares.map(({ number, credentialOf }) => [number, credentialOf()])),
+      firsts: new Map(people.map((one) => [personKey(one), one.credentialOf()])),
+      owners: new Map(people.map((one) => [toHex(one.credentialOf()), one])),
+    })
+  }
+  const added = await addedVoters(registers)
+  return { registers, people: [...all.people, ...added], added, noted, spares: all.spares, sheets }
+}
+
+/** Returns a person's valid credential in an election, if the person has one. */
+export function credentialOn({ record, firsts }: Sheet, person: Person): Uint8Array | undefined {
+  const first = firsts.get(personKey(person))
+  return first && currentCredential(record, first)
+}
+
+/** Returns the number of the spare letter that has this credential. */
+export function numberOn({ spares }: Sheet, credential: Uint8Array | undefined): number | undefined {
+  return credential && [...spares].find(([, spare]) => equalBytes(spare, credential))?.[0]
+}
+
+export function isUnusedOn({ record, spares }: Sheet, number: number): boolean {
+  return spares.has(number) && issueOf(record, spares.get(number)!) === undefined
+}
+
+/** Returns the spares that no election has given out. */
+export function unusedSpares({ spares, sheets }: Book): readonly SpareLine[] {
+  return spares.filter(({ number }) => sheets.every((sheet) => !sheet.spares.has(number) || isUnusedOn(sheet, number)))
+}
+
+/** Returns the person whom a change is about; undefined if the registrar's own files do not say. */
+export function personIn({ noted }: Book, { record, owners }: Sheet, change: VoterChange): Person | undefined {
+  if (change.kind === 'add') return noted.get(toHex(change.person))
+  return owners.get(toHex(firstCredential(record, change.credential)))
+}
+
+/** A change of one voter in all of that voter's elections. */
+export interface Entry {
+  readonly kind: VoterChange['kind']
+  readonly person: Person | undefined
+  readonly spare: number | undefined
+  readonly reason: string
+  /** A change is `waiting` until all elections have made it, and `void` if its spare was revoked later. */
+  readonly state: 'made' | 'waiting' | 'void'
+}
+
+export function isLive({ record }: Sheet): boolean {
+  return ['draft', 'frozen', 'open'].includes(record.phase)
+}
+
+/** Lists the changes of voters that are made or requested. */
+export function entriesIn(book: Book): readonly Entry[] {
+  const entries = new Map<string, Entry>()
+  for (const isMade of [true, false])
+    for (const sheet of book.sheets)
+      for (const { request } of isMade ? madeChanges(sheet.record) : waitingRequests([sheet.record])) {
+        const { change, reason } = request
+        if (!isVoterChange(change)) continue
+        const person = personIn(book, sheet, change)
+        const spare = 'spare' in change ? numberOn(sheet, change.spare) : undefined
+        const isVoid = 'spare' in change && numberOn(sheet, currentCredential(sheet.record, change.spare)) !== spare
+        const lags = (other: Sheet): boolean =>
+          person !== undefined && credentialOn(other, person) !== undefined && (spare === undefined || isUnusedOn(other, spare))
+        const isWhole = isMade && !book.sheets.filter(isLive).some(lags)
+        const state = isVoid ? 'void' : isWhole ? 'made' : 'waiting'
+        entries.set([change.kind, spare, person && personKey(person)].join(), { kind: change.kind, person, spare, reason, state })
+      }
+  return [...entries.values()]
+}
+
+/** Returns the number of additions, made or requested, whose person this registrar has not typed. */
+export function unseenAdditions(book: Book): number {
+  return entriesIn(book).filter(({ kind, person }) => kind === 'add' && person === undefined).length
+}

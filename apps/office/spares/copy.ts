@@ -1,0 +1,91 @@
+/**
+ * Carries the voters of a cancelled election over to its corrected copy. Each keeps the code that was valid
+ * last. Other registrars can check the people, but only the holder of the codes knows which codes they have.
+ */
+import type { Client } from '../../../client/index.ts'
+import { toHex } from '../../../core/base/index.ts'
+import { companionOf, type ElectionRecord, membershipOf, provisionsOf } from '../../../core/ledger/index.ts'
+import { OfficeError, orFail, usageError } from '../error.ts'
+import { warn } from '../message.ts'
+import type { Prompter } from '../prompter.ts'
+import { finderOf, labelOf } from '../voters/compare.ts'
+import { type CredentialsOptions, issueWithProgress, linksFor, tableOf, writeCodeSet } from '../voters/credentials.ts'
+import { allCodesIn } from '../voters/credentials-file.ts'
+import { POINT_BYTES, pointsFor } from '../voters/issue.ts'
+import type { Voter } from '../voters/voter-list.ts'
+import { votersIn } from '../voters/voters-in.ts'
+import { singleRegister } from './added.ts'
+import { type Book, credentialOn, loadBook, unusedSpares } from './book.ts'
+import { newSpares } from './lines.ts'
+
+/** The registrar's files of the election that a copy corrects. */
+export interface OldFiles {
+  readonly oldRegister: string
+  /** See `Registers.origin`. */
+  readonly oldOrigin?: string
+}
+
+/** Loads the book of the election that `copy` corrects. */
+export async function originalBook(client: Client, copy: ElectionRecord, { oldRegister, oldOrigin = oldRegister }: OldFiles): Promise<Book> {
+  const { corrects } = companionOf(copy)
+  if (corrects === undefined) throw usageError(`${copy.draft.uuid} is no corrected copy; draft one with psephos election copy`)
+  const { record } = orFail(await client.election(corrects))
+  const book = await loadBook({ ...singleRegister(record, oldRegister), origin: oldOrigin })
+  const [first] = book.people
+  if (first && record.roll && orFail(await client.voter(corrects, first.credentialOf())).isOnRoll) return book
+  throw new OfficeError('register-unfit', `${oldRegister} is not the register of a roll that ${corrects} accepted; give that one, or make new codes`)
+}
+
+/** Returns a list without the removed voters, and with the added ones. A ballot paper keeps its own voters. */
+export function correctedList(list: readonly Voter[], book: Book, prompter: Prompter): readonly Voter[] {
+  const sheet = book.sheets[0]!
+  const isPaper = membershipOf(sheet.record)?.series.kind === 'papers'
+  const find = finderOf(list)
+  const before = new Map(book.people.map((person) => [find(person), person]))
+  const kept = list.filter((voter) => (before.has(voter) ? credentialOn(sheet, before.get(voter)!) : !isPaper))
+  const added = book.added.filter((person) => credentialOn(sheet, person) && find(person) === undefined)
+  const count = added.filter(({ isSeen }) => !isSeen).length
+  if (count > 0) warn(prompter, (t) => t.spares.unseen({ count }))
+  return [...kept, ...added.map(({ name, id = '', weight }) => ({ name, id, weight }))]
+}
+
+export interface CopyOptions extends CredentialsOptions, OldFiles {
+  /** The directory of the old codes. Without it, all voters get new codes. */
+  readonly oldCodes?: string
+}
+
+export interface CopiedCodes {
+  readonly roll: string
+  readonly register: string
+  readonly voters: number
+  /** The voters who had no code before. */
+  readonly newLetters: readonly string[]
+}
+
+/** Writes the codes, register and roll of a corrected copy. Unused spare letters stay spares. */
+export async function copyCodes(client: Client, options: CopyOptions, prompter: Prompter): Promise<CopiedCodes> {
+  const { election, oldCodes, out } = options
+  const { record } = orFail(await client.election(election))
+  const book = await originalBook(client, record, options)
+  const sheet = book.sheets[0]!
+  const table = tableOf(await votersIn(options.voters, options, prompter))
+  const voters = correctedList(table.voters, book, prompter)
+  const old = pointsFor(sheet.record.draft.uuid, oldCodes === undefined ? [] : await allCodesIn(oldCodes))
+  const codes = new Map(old.credentials.map((code, i) => [toHex(old.points.subarray(i * POINT_BYTES, (i + 1) * POINT_BYTES)), code]))
+  const { spares: most = 0 } = provisionsOf(record)
+  const keepsSpares = oldCodes !== undefined && book.spares.length > 0
+  const unused = keepsSpares ? unusedSpares(book).slice(0, most) : []
+  const find = finderOf(voters)
+  const current = new Map<Voter | undefined, Uint8Array | undefined>([
+    ...book.people.map((person) => [find(person), credentialOn(sheet, person)] as const),
+    ...unused.map((spare) => [spare, spare.credentialOf()] as const),
+  ])
+  const codeOf = (line: Voter): string | undefined => codes.get(toHex(current.get(line) ?? new Uint8Array()))
+  const lines = [...voters, ...(keepsSpares ? unused : newSpares(voters, most))]
+  const fresh = [...(await issueWithProgress(election, lines.filter((line) => !codeOf(line)), prompter)).credentials]
+  const made = pointsFor(election, lines.map((line) => codeOf(line) ?? fresh.pop()!))
+  const headings = { ...(voters.some(({ id }) => id) && { id: 'number' }), ...table.headings }
+  const isWeighted = table.isWeighted || lines.some(({ weight }) => weight !== 1n)
+  const { roll, register } = await writeCodeSet(out, { ...table, headings, isWeighted, voters: lines }, made, { ...options, linkOf: linksFor(options) })
+  return { roll, register, voters: voters.length, newLetters: voters.filter((one) => !codeOf(one)).map(labelOf) }
+}

@@ -1,0 +1,140 @@
+/**
+ * Turns a registrar's decision about one person into a change for each of that person's elections. All of
+ * them give out the same spare letter. If an earlier attempt reached only some, the plan completes it.
+ */
+import type { Client } from '../../../client/index.ts'
+import { toHex } from '../../../core/base/index.ts'
+import { isSameChange, provisionsOf, type VoterChange } from '../../../core/ledger/index.ts'
+import { registrarIndex, type Wish } from '../changes/requests.ts'
+import { waitingRequests } from '../changes/standing.ts'
+import { OfficeError, orFail } from '../error.ts'
+import { type Message, textOf } from '../message.ts'
+import type { SigningKey } from '../offices.ts'
+import { labelOf } from '../voters/compare.ts'
+import { type Person, personKey } from '../voters/directory.ts'
+import { nameKey } from '../voters/names.ts'
+import { tagOf } from './added.ts'
+import { type Book, credentialOn, isLive, isUnusedOn, numberOn, personIn, type Sheet, unusedSpares } from './book.ts'
+
+export interface Decision {
+  readonly kind: VoterChange['kind']
+  readonly person: Person
+  /** The weight of a new voter. */
+  readonly weight?: bigint
+  /** The uuids of a new voter's ballot papers. Default: all. */
+  readonly papers?: readonly string[]
+}
+
+export interface Plan {
+  /** Empty if the person is added already. */
+  readonly wishes: readonly Wish[]
+  readonly spare: number | undefined
+  /** Whether the old code has a ballot that counts. */
+  readonly hasBallot: boolean
+  /** The number of the spare letter that the person has now. */
+  readonly held: number | undefined
+}
+
+/** Thrown if a person's change is impossible. The desk shows `words` in the clerk's language. */
+export class Impossible extends OfficeError {
+  readonly words: Message
+  constructor(words: Message) {
+    super('change-invalid', textOf(words, 'en'))
+    this.words = words
+  }
+}
+
+type Signer = Pick<SigningKey, 'publicKey'>
+
+/** Plans a change. A new voter must be noted (`notePerson`) before the book is loaded. */
+export async function planChange(client: Pick<Client, 'voter'>, book: Book, decision: Decision, signer: Signer): Promise<Plan> {
+  const { kind, person, papers } = decision
+  const name = labelOf(person)
+  const live = book.sheets.filter(isLive)
+  if (!live.some(({ record }) => record.roll && provisionsOf(record).spares)) throw new Impossible((t) => t.spares.fixed)
+  const own = live.filter((sheet) => credentialOn(sheet, person))
+  if (kind === 'add') requireNew(book, person, own.length > 0)
+  else if (own.length === 0) throw new Impossible((t) => t.spares.noCode({ name }))
+  const numbers = own.flatMap((sheet) => numberOn(sheet, credentialOn(sheet, person)) ?? [])
+  const isChosen = (sheet: Sheet): boolean => !sheet.firsts.has(personKey(person)) && (papers?.includes(sheet.record.draft.uuid) ?? true)
+  const all = kind === 'add' ? live.filter(isChosen) : own
+  const begun = kind === 'remove' ? undefined : numbers.find((number) => all.some((sheet) => isUnusedOn(sheet, number)))
+  const sheets = all.filter((sheet) => begun === undefined || isUnusedOn(sheet, begun))
+  const [held] = numbers
+  if (sheets.length === 0) return { wishes: [], spare: held, hasBallot: false, held }
+  let { weight = 1n } = decision
+  let hasBallot = false
+  for (const sheet of kind === 'add' ? [] : sheets) {
+    const standing = orFail(await client.voter(sheet.record.draft.uuid, credentialOn(sheet, person)!))
+    if (!standing.isOnRoll) throw new Impossible((t) => t.spares.noCode({ name }))
+    if (standing.isStruckOff) throw new Impossible((t) => t.spares.onPaper({ name }))
+    weight = standing.weight
+    hasBallot ||= standing.tracker !== undefined
+  }
+  const wishesWith = (number = 0): readonly Wish[] =>
+    sheets.map((sheet) => ({ record: sheet.record, change: changeOn(book, sheet, decision, number) }))
+  if (kind === 'remove') return { wishes: wishesWith(), spare: undefined, hasBallot, held }
+  const fitting = unusedSpares(book).filter((one) => one.weight === weight && sheets.every((sheet) => isUnusedOn(sheet, one.number)))
+  const spare = begun ?? bestSpare(book, fitting.map(({ number }) => number), person, signer)
+  // The register is another registrar's word, so the roll must confirm the weight.
+  const fits = async ({ record, spares }: Sheet): Promise<boolean> =>
+    spare !== undefined && orFail(await client.voter(record.draft.uuid, spares.get(spare)!)).weight === weight
+  for (const sheet of sheets) if (!(await fits(sheet))) throw new Impossible((t) => t.spares.usedUp({ weight: `${weight}` }))
+  return { wishes: wishesWith(spare), spare, hasBallot, held }
+}
+
+function changeOn(book: Book, sheet: Sheet, { kind, person }: Decision, number: number): VoterChange {
+  const [credential, spare] = [credentialOn(sheet, person)!, sheet.spares.get(number)!]
+  if (kind === 'add') return { kind, spare, person: tagOf(book.spares, person) }
+  return kind === 'remove' ? { kind, credential } : { kind, credential, spare }
+}
+
+/** Prefers a spare that is requested for this person, then a free one. Never signs one for two people. */
+function bestSpare(book: Book, numbers: readonly number[], person: Person, signer: Signer): number | undefined {
+  const claims = book.sheets.flatMap((sheet) =>
+    waitingRequests([sheet.record]).flatMap(({ request: { change }, signers }) => {
+      if (!('spare' in change)) return []
+      const other = personIn(book, sheet, change)
+      const isSame = other !== undefined && personKey(other) === personKey(person)
+      return [{ number: numberOn(sheet, change.spare), isSame, isSigned: signers.includes(registrarIndex(sheet.record, signer)) }]
+    }),
+  )
+  const on = (number: number): typeof claims => claims.filter((claim) => claim.number === number)
+  const allowed = numbers.filter((number) => on(number).every(({ isSame, isSigned }) => isSame || !isSigned))
+  return (
+    allowed.find((number) => on(number).some(({ isSame }) => isSame)) ??
+    allowed.find((number) => on(number).length === 0) ??
+    allowed[0]
+  )
+}
+
+/** Fails if the person may be a voter, or was one. A removed voter may have voted on paper before. */
+function requireNew({ people, added, spares }: Book, person: Person, hasCode: boolean): void {
+  const tag = toHex(tagOf(spares, person))
+  if (hasCode && added.some((one) => toHex(tagOf(spares, one)) === tag)) return
+  const [name, id] = [nameKey(person.name), nameKey(person.id ?? '')]
+  const known = people.find((one) => {
+    const marks = [one.name, one.id ?? '', one.email ?? ''].map(nameKey)
+    if (id !== '' && marks.includes(id)) return true
+    return marks.includes(name) && (id === '' || marks[1] === '')
+  })
+  if (known !== undefined) throw new Impossible((t) => t.spares.onList({ name: labelOf(known) }))
+}
+
+/** Returns the reason of a waiting request for one of these wishes. */
+export function waitingReason(wishes: readonly Wish[]): string | undefined {
+  return wishes.flatMap(({ record, change }) =>
+    waitingRequests([record]).filter(({ request }) => isSameChange(request.change, change)),
+  )[0]?.request.reason
+}
+
+/** Returns what a registrar must know before signing a plan. */
+export function planNotes({ kind, person, weight = 1n }: Decision, { hasBallot, held }: Plan): readonly Message[] {
+  const notes: (Message | false)[] = [
+    (t) => t.spares.acts[kind]({ name: labelOf(person) }),
+    kind === 'add' && ((t) => t.spares.weight({ weight: `${weight}` })),
+    hasBallot && ((t) => t.spares.hasBallot),
+    held !== undefined && ((t) => t.spares.held({ number: held })),
+  ]
+  return notes.filter((note) => note !== false)
+}

@@ -1,0 +1,44 @@
+/** Checks the spares that a registrar signs with a roll. A voter who is signed as a spare could not vote. */
+import { toHex } from '../../../core/base/index.ts'
+import { type ElectionRecord, hasSignedRoll, provisionsOf } from '../../../core/ledger/index.ts'
+import { OfficeError } from '../error.ts'
+import { warn } from '../message.ts'
+import type { Prompter } from '../prompter.ts'
+import type { ComparedVoter } from '../voters/compare.ts'
+import type { SpareLine } from '../voters/register.ts'
+import type { RollFile } from '../voters/roll.ts'
+
+/** Fails unless the register's spares are exactly those of the roll file. Returns their lines. */
+export function compareSpares(
+  { entries, spares = [] }: RollFile,
+  lines: readonly SpareLine[],
+): readonly ComparedVoter[] {
+  const found = lines.map(({ name, weight, credentialOf }) => ({ name, weight, credential: toHex(credentialOf()) }))
+  const marked = spares.map((place) => `${toHex(entries[place]!.credential)} ${entries[place]!.weight}`)
+  const listed = found.map(({ credential, weight }) => `${credential} ${weight}`)
+  const isNumbered = new Set(lines.map(({ number }) => number)).size === lines.length
+  const hasOneSecret = new Set(lines.map(({ secret }) => secret)).size <= 1
+  if (isNumbered && hasOneSecret && marked.sort().join() === listed.sort().join()) return found
+  throw new OfficeError(
+    'register-unfit',
+    `the ${marked.length} spare codes of the roll are not the ${lines.length} of the register. ` +
+      'Do not sign; ask for both files as they were made with the codes',
+  )
+}
+
+/** Fails if the election cannot take the roll's spares, and warns if it provides for some in vain. */
+export function requireSpares({ hash, spares = [] }: RollFile, record: ElectionRecord, prompter: Prompter): void {
+  const most = provisionsOf(record).spares ?? 0
+  if (spares.length > most)
+    throw new OfficeError(
+      'roll-invalid',
+      `the roll has ${spares.length} spare codes, but the draft allows ${most}; make new codes with --spares ${most}`,
+    )
+  if (most === 0) return
+  if (record.roll?.signers.every((signer) => !hasSignedRoll(record, signer, hash, spares)))
+    throw new OfficeError(
+      'roll-differs',
+      'the registrars have accepted other spare codes than this roll file names; ask them why',
+    )
+  if (spares.length === 0) warn(prompter, (t) => t.spares.none)
+}

@@ -37,6 +37,7 @@ import { paperCodesPage } from './polling/paper-codes.ts'
 import { strikePage } from './polling/strike.ts'
 import { votingPage } from './polling/voting.ts'
 import { papersResultPage } from './series/result.ts'
+import { sparesPage } from './spares/page.ts'
 import { trialLetterPage } from './trial/letter.ts'
 import { trialPage } from './trial/page.ts'
 import { trialDraftsPage, trialResultsPage, votersTrialPage } from './trial/voters-page.ts'
@@ -82,6 +83,7 @@ export const PAGES: readonly Page[] = [
   unreachedPage,
   mailServerPage,
   votingPage,
+  sparesPage,
   paperPage,
   paperCodesPage,
   strikePage,

@@ -12,20 +12,35 @@ export function defineVoterChanges(change: Command): void {
       .networkWithKey("a registrar's private key")
       .description(description)
       .argument('<uuid>', ID)
-      .argument('<voter>', name === 'add' ? "the new voter's name" : "the voter's name, number or e-mail address")
+      .argument(
+        '<voter>',
+        name === 'add' ? "the new voter's name" : "the voter's name, number or e-mail address",
+      )
       .requiredOption('--register <file...>', REGISTER)
-      .option('--reason <text>', `the public reason, without names: "${reason}"; leave it out to join a request`)
+      .option(
+        '--reason <text>',
+        `the public reason, without names: "${reason}"; leave it out to join a request`,
+      )
       .option('--yes', 'do it without asking')
       .timeout()
       .examples(`psephos change ${name} UUID "Ada Roe" --reason "${reason}" ${FILES}`)
-  about('replace', 'revoke a lost or stolen code with its ballot, and give the voter a spare', 'Lost').runs(async () => (await import('./voters.ts')).runReplace)
-  about('proxy', "revoke a code with its ballot, and give the voter's proxy a spare", 'Proxy').runs(async () => (await import('./voters.ts')).runProxy)
+  about('replace', 'revoke a lost or stolen code with its ballot, and give the voter a spare', 'Lost').runs(
+    async () => (await import('./voters.ts')).runReplace,
+  )
+  about('proxy', "revoke a code with its ballot, and give the voter's proxy a spare", 'Proxy').runs(
+    async () => (await import('./voters.ts')).runProxy,
+  )
   about('add', 'give a spare code to a person who is missing on the list of voters', 'Forgotten')
     .option('--number <text>', 'the voter number; all registrars must type the same name and number')
-    .number('--weight <n>', "the voter's number of votes (default: 1)", { min: 1, max: Number.MAX_SAFE_INTEGER })
+    .number('--weight <n>', "the voter's number of votes (default: 1)", {
+      min: 1,
+      max: Number.MAX_SAFE_INTEGER,
+    })
     .option('--paper <name...>', 'for several ballot papers: the names of all that the voter gets')
     .runs(async () => (await import('./voters.ts')).runAdd)
-  about('remove', "revoke a voter's code with its ballot, for good", 'Ineligible').runs(async () => (await import('./voters.ts')).runRemove)
+  about('remove', "revoke a voter's code with its ballot, for good", 'Ineligible').runs(
+    async () => (await import('./voters.ts')).runRemove,
+  )
   change
     .command('voters')
     .network()

@@ -1,6 +1,6 @@
 /** Implements `psephos change replace`, `proxy`, `add`, `remove` and `voters`. */
 import type { Client } from '../../../client/index.ts'
-import { isSeriesId, seriesIdIn, isRoster } from '../../../core/ledger/index.ts'
+import { isRoster, isSeriesId, seriesIdIn } from '../../../core/ledger/index.ts'
 import { planRequests } from '../../office/changes/requests.ts'
 import { OfficeError, orFail, usageError } from '../../office/error.ts'
 import { textOf, warn } from '../../office/message.ts'
@@ -8,7 +8,14 @@ import { type NetworkOptions, withNetwork } from '../../office/network.ts'
 import { type OfficeOptions, withOffice } from '../../office/offices.ts'
 import { type PapersRegisters, withPapersRegisters } from '../../office/series/people.ts'
 import { notePerson } from '../../office/spares/added.ts'
-import { type Book, type Entry, entriesIn, loadBook, unseenAdditions, unusedSpares } from '../../office/spares/book.ts'
+import {
+  type Book,
+  type Entry,
+  entriesIn,
+  loadBook,
+  unseenAdditions,
+  unusedSpares,
+} from '../../office/spares/book.ts'
 import { type Decision, planChange, planNotes } from '../../office/spares/plan.ts'
 import { entryText } from '../../office/spares/words.ts'
 import { oneLine } from '../../office/text.ts'
@@ -39,7 +46,14 @@ const changing =
       const book = await withRegistersOf(client, id, options, async (registers) => {
         for (const { read, register } of registers.papers) {
           const own = { key: options.key, register: [register] }
-          for (const doubt of await checkRegisters(connection, read, key, own, 'so nothing was signed. Give that one')) doubts.add(doubt)
+          for (const doubt of await checkRegisters(
+            connection,
+            read,
+            key,
+            own,
+            'so nothing was signed. Give that one',
+          ))
+            doubts.add(doubt)
         }
         if (typed !== undefined) await notePerson(registers, typed)
         return loadBook(registers)
@@ -47,7 +61,11 @@ const changing =
       const person = typed ?? voterIn(book, voter)
       requireNameless(options.reason, person)
       if (typed !== undefined) warnOfUnseen(book, context)
-      const decision = { kind, person, ...(typed && { weight: BigInt(options.weight ?? 1), papers: papersOf(book, options) }) }
+      const decision = {
+        kind,
+        person,
+        ...(typed && { weight: BigInt(options.weight ?? 1), papers: papersOf(book, options) }),
+      }
       const plan = await planChange(client, book, decision, key)
       const notes = [...planNotes(decision, plan).map((note) => textOf(note, 'en')), ...doubts]
       const signings = planRequests(plan.wishes, options.reason, key)
@@ -56,7 +74,10 @@ const changing =
           ? { ok: true, made: true, requests: [] }
           : await confirmAndSign({ connection, key, genesis }, signings, notes, options, context)
       const entries = entriesIn(await withRegistersOf(client, id, options, loadBook))
-      say(entries.filter((one) => one.person && personKey(one.person) === personKey(person)), context)
+      say(
+        entries.filter((one) => one.person && personKey(one.person) === personKey(person)),
+        context,
+      )
       if (!reported.made) context.say(`psephos change voters ${id} shows when the change is made.`)
       context.end({ ...reported, voter: labelOf(person), ...(reported.made && { letter: plan.spare }) })
     })
@@ -66,7 +87,11 @@ export const runProxy: Run = changing('proxy')
 export const runAdd: Run = changing('add')
 export const runRemove: Run = changing('remove')
 
-export function runVoters(id: string, options: NetworkOptions & Pick<Options, 'register'>, context: Context): Promise<void> {
+export function runVoters(
+  id: string,
+  options: NetworkOptions & Pick<Options, 'register'>,
+  context: Context,
+): Promise<void> {
   return withNetwork(options, context, async ({ client }) => {
     const book = await withRegistersOf(client, id, options, loadBook)
     const [entries, unused] = [entriesIn(book), unusedSpares(book).length]
@@ -107,11 +132,18 @@ function voterIn({ people }: Book, name: string): Person {
   const found = new Directory(people).find({ name })
   if (typeof found === 'object') return found
   const who = found === undefined ? 'no voter in the register is' : 'several voters are'
-  throw new OfficeError('voters-unknown', `${who} "${oneLine(name)}"; give the voter's number or e-mail address`)
+  throw new OfficeError(
+    'voters-unknown',
+    `${who} "${oneLine(name)}"; give the voter's number or e-mail address`,
+  )
 }
 
 function requireNameless(reason: string | undefined, { name }: Person): void {
-  const words = (text = ''): readonly string[] => text.split(/[^\p{L}\p{M}\p{N}]+/u).filter(Boolean).map(nameKey)
+  const words = (text = ''): readonly string[] =>
+    text
+      .split(/[^\p{L}\p{M}\p{N}]+/u)
+      .filter(Boolean)
+      .map(nameKey)
   if (reason !== undefined && words(name).every((word) => words(reason).includes(word)))
     throw usageError("the reason stays public for ever; leave the voter's name out of it")
 }

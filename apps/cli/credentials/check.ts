@@ -31,8 +31,9 @@ export async function runCheck(
     const { record } = orFail(await client.election(uuid))
     if (record.phase === 'abandoned') throw abandoned(`election ${uuid}`, record.reason)
     if (record.roll === undefined) throw await withoutRoll(client, uuid, enrolled, complaint)
-    const standing = orFail(await client.status(uuid, point))
-    if (standing.whyInvalid) throw new OfficeError('code-invalid', invalidText(standing.whyInvalid))
+    const { whyInvalid } = orFail(await client.status(uuid, point))
+    if (whyInvalid) throw new OfficeError('code-invalid', invalidText(whyInvalid))
+    const standing = orFail(await client.voter(uuid, point))
     if (!standing.isOnRoll)
       throw new OfficeError(
         'unknown-credential',

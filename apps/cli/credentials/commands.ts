@@ -29,7 +29,10 @@ export function defineCredentials(program: Command): void {
     .requiredOption('--out <dir>', 'the directory for the credentials and the roll')
     .choice('--format <format>', 'the format of the lists that it writes (default: csv)', TABLE_FORMATS)
     .addOption(votersPage(LINKS))
-    .number('--spares <n>', 'the number of spare codes, at most what the draft allows', { min: 0, max: 100_000 })
+    .number('--spares <n>', 'the number of spare codes, at most what the draft allows', {
+      min: 0,
+      max: 100_000,
+    })
     .option('--reserve <uuid>', 'the exchange in reserve, for which the same letters shall be valid')
     .option('--yes', 'do it without asking whether the list was understood')
     .explain(`
@@ -53,12 +56,17 @@ The command sends nothing, so it can run on a machine without a network.`)
     .network()
     .description('make the roll of a corrected copy from the old codes, so that letters stay valid')
     .argument('<dir>', 'the directory with the codes of the cancelled election')
-    .requiredOption('--voters <file>', 'the list of voters; the command adds and removes as the registrars did')
+    .requiredOption(
+      '--voters <file>',
+      'the list of voters; the command adds and removes as the registrars did',
+    )
     .listOfPeople()
     .requiredOption('--election <uuid>', 'the corrected copy')
     .requiredOption('--out <dir>', 'the directory for the credentials and the roll')
     .option('--yes', 'do it without asking whether the list was understood')
-    .examples('psephos credentials copy ./letters --voters voters.csv --election UUID --out ./copy --home DIR')
+    .examples(
+      'psephos credentials copy ./letters --voters voters.csv --election UUID --out ./copy --home DIR',
+    )
     .runs(async () => (await import('./copy.ts')).runCopy)
 
   defineTickets(credentials)

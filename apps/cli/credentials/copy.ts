@@ -5,12 +5,20 @@ import { copyCodes } from '../../office/spares/copy.ts'
 import type { CredentialsOptions } from '../../office/voters/credentials.ts'
 import type { Context } from '../context.ts'
 
-export function runCopy(oldCodes: string, options: CredentialsOptions & NetworkOptions, context: Context): Promise<void> {
+export function runCopy(
+  oldCodes: string,
+  options: CredentialsOptions & NetworkOptions,
+  context: Context,
+): Promise<void> {
   return withNetwork(options, context, async ({ client }) => {
     const { election } = options
-    const made = await copyCodes(client, { ...options, oldCodes, oldRegister: await registerIn(oldCodes) }, context)
+    const made = await copyCodes(
+      client,
+      { ...options, oldCodes, oldRegister: await registerIn(oldCodes) },
+      context,
+    )
     context.say(
-      `${made.voters - made.newLetters.length} of ${made.voters} voters keep their codes in election ${election}.`,
+      `${made.voters - made.newLetters.length} of ${made.voters} voters keep their codes.`,
       ...made.newLetters.map((name) => `  ${name} needs a new letter`),
       `${options.out} is PRIVATE. Publish its roll; the other registrars sign it with --old-register:`,
       `  psephos roll publish ${election} ${made.roll} --key REGISTRAR.key ...`,

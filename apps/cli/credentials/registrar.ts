@@ -30,7 +30,9 @@ export async function runGenerate(options: CredentialsOptions, context: Context)
   context.say(
     `${made.voters} credentials for election ${election}${weighted}:`,
     ...filesText(election, made.roll, files),
-    ...(options.spares ? [`Print the ${options.spares} spare codes with psephos credentials letters --spares.`] : []),
+    ...(options.spares
+      ? [`Print the ${options.spares} spare codes with psephos credentials letters --spares.`]
+      : []),
     ...(reserve === undefined
       ? []
       : [

@@ -15,6 +15,10 @@ const REGISTER = [
   '--register <file...>',
   'who has which credential of the roll, to compare the people: register.csv, or the entries of voters',
 ] as const
+const OLD_REGISTER = [
+  '--old-register <file>',
+  'for a corrected copy: your register of the cancelled election, whose changes then apply to your list',
+] as const
 const MISSING = [
   '--missing <what>',
   'with --register: accept a roll that leaves out voters who did not enrol, and name them',
@@ -70,6 +74,7 @@ Registrars know the owner of each ticket, but nobody knows whose credential is w
     .argument('<file>', 'the roll.json to check')
     .option(...VOTERS)
     .option(...REGISTER)
+    .option(...OLD_REGISTER)
     .choice(...MISSING)
     .listOfPeople()
     .option('--election <uuid>', 'the election on the chain to compare the roll with, and its exchanges')
@@ -88,6 +93,7 @@ Registrars know the owner of each ticket, but nobody knows whose credential is w
     .argument('<file>', 'the roll.json of `credentials generate` or `collect`, or of `roll exchange`')
     .option(...VOTERS)
     .option(...REGISTER)
+    .option(...OLD_REGISTER)
     .choice(...MISSING)
     .option('--yes', 'sign without asking')
     .listOfPeople()
@@ -108,6 +114,7 @@ The other registrars must then sign again.`)
     .argument('<file>', 'the same roll, as this registrar received and checked it')
     .option(...VOTERS)
     .option(...REGISTER)
+    .option(...OLD_REGISTER)
     .choice(...MISSING)
     .option('--yes', 'sign without asking')
     .listOfPeople()

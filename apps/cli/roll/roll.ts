@@ -1,10 +1,10 @@
 /** Implements `psephos roll check`, `publish`, `sign` and `strike`. */
 import { toHex } from '../../../core/base/index.ts'
-import { withoutSpares } from '../../office/voters/roll.ts'
 import { isSeriesId, MIN_BATCH_TICKETS, undecidedStrikes } from '../../../core/ledger/index.ts'
 import { usageError } from '../../office/error.ts'
 import { custodyText } from '../../office/records/custody.ts'
 import { votersAre } from '../../office/records/paper-text.ts'
+import { withoutSpares } from '../../office/voters/roll.ts'
 import type {
   CheckedRoll,
   RollCheckOptions,
@@ -80,7 +80,9 @@ function comparedText(compared: CheckedRoll['compared'], list: string | undefine
 }
 
 function sparesText({ spares }: CheckedRoll['roll']): readonly string[] {
-  return spares ? [`It also has ${spares.length} spare codes, which cannot vote until they are given out.`] : []
+  return spares
+    ? [`It also has ${spares.length} spare codes, which cannot vote until they are given out.`]
+    : []
 }
 
 function standingText(

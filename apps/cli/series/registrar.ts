@@ -15,6 +15,7 @@ import {
   signPapers,
 } from '../../office/series/rolls.ts'
 import { strikeOffPapers } from '../../office/series/strike.ts'
+import { addedVoters } from '../../office/spares/added.ts'
 import { table } from '../../office/text.ts'
 import type { CredentialsOptions } from '../../office/voters/credentials.ts'
 import { readPaperVoters, warnOfRepeated } from '../../office/voters/paper-voters.ts'
@@ -119,7 +120,8 @@ export async function runStrikePapers(
 ): Promise<void> {
   await withOffice('registrar', options, context, (connection, registrar) =>
     withPapersRegisters(connection.client, id, options.register ?? [], async (registers) => {
-      const voters = await readPaperVoters(id, file, [registers.all], options, context)
+      const added = await addedVoters(registers)
+      const voters = await readPaperVoters(id, file, [registers.all], { ...options, added }, context)
       warnOfRepeated(file, voters, context)
       const records = await strikeOffPapers(connection, registrar, { registers, voters }, options, context)
       if (records === undefined) {

@@ -5,16 +5,19 @@
 
 import { join } from 'node:path'
 import { parsePageAddress } from '../../../client/index.ts'
+import { isoTime } from '../../../core/base/index.ts'
+import { closingOf, provisionsOf } from '../../../core/ledger/index.ts'
 import { exists } from '../../../node/home/home.ts'
 import { LANGUAGES } from '../../locales/index.ts'
 import { OfficeError } from '../../office/error.ts'
-import { replaceFile } from '../../office/files.ts'
+import { readText, replaceFile } from '../../office/files.ts'
 import { foreign, type Html, html } from '../../office/html.ts'
 import { OWN_COLUMNS } from '../../office/letters/address-doubts.ts'
 import { lettersOf, type ReadyLetters } from '../../office/letters/letters.ts'
-import { CONTACT_LENGTH_MAX, LETTERS_IN_FILE_MAX } from '../../office/limits.ts'
-import { type Message, textOf as messageText } from '../../office/message.ts'
+import { CONTACT_LENGTH_MAX, DRAFT_BYTES_MAX, LETTERS_IN_FILE_MAX } from '../../office/limits.ts'
+import { textOf as messageText } from '../../office/message.ts'
 import { electionJson } from '../../office/records/election-text.ts'
+import { SPARE_CODES_FILE } from '../../office/spares/lines.ts'
 import { toJson } from '../../office/text.ts'
 import { nameKey } from '../../office/voters/names.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'
@@ -51,17 +54,14 @@ export const lettersPage: Page = electionPage({
 
 /**
  * Shows letters for printing. The parameter `batch` selects a batch, counted from 1. The parameter `letter`
- * selects a single letter, counted from 0.
+ * selects a single letter, counted from 0, and `spares` the letters of all spare codes.
  */
 export const lettersFilePage: Page = electionPage({
   path: 'letters-file',
   show: async (visit, election) => {
     const { query, work } = visit
-    const ready = await lettersIn(visit, election)
-    const from =
-      query.letter === undefined ? (Number(query.batch) - 1) * LETTERS_IN_FILE_MAX : Number(query.letter)
-    const upTo =
-      query.letter === undefined ? Math.min(from + LETTERS_IN_FILE_MAX, ready.voters.length) : from + 1
+    const ready = await lettersIn(visit, election, query.spares !== undefined)
+    const [from, upTo] = rangeOf(query, ready.voters.length)
     if (!(from >= 0 && upTo <= ready.voters.length && from < upTo)) return unknownElection(visit)
     return {
       content: [...lettersOf(ready, { from, upTo }, work.prompter)].join(''),
@@ -73,13 +73,29 @@ export const lettersFilePage: Page = electionPage({
   },
 })
 
+function rangeOf({ spares, letter, batch }: Visit['query'], count: number): readonly [number, number] {
+  if (spares !== undefined) return [0, count]
+  if (letter !== undefined) return [Number(letter), Number(letter) + 1]
+  return [(Number(batch) - 1) * LETTERS_IN_FILE_MAX, Math.min(Number(batch) * LETTERS_IN_FILE_MAX, count)]
+}
+
 /** The file with the election's data for the letters, as `psephos election show --json` prints it. */
 const ELECTION_FILE = 'election.json'
 
-async function lettersIn({ texts }: Visit, election: ElectionVisit): Promise<ReadyLetters> {
+/** Writes a moved closing into that file, so that later letters state it. */
+async function followClosing({ folder, reading: { value } }: ElectionVisit): Promise<void> {
+  if (value === undefined || provisionsOf(value.record).closing === undefined) return
+  const path = join(folder.path, ELECTION_FILE)
+  const text = await readText(path, DRAFT_BYTES_MAX)
+  const moved = toJson({ ...JSON.parse(text), closesAt: isoTime(closingOf(value.record)) })
+  if (moved !== text) await replaceFile(path, moved)
+}
+
+async function lettersIn({ texts }: Visit, election: ElectionVisit, spares = false): Promise<ReadyLetters> {
   const { folder, journal } = election
   const { letters } = journal
   if (letters === undefined) throw new OfficeError('no-letters', texts.letters.settings)
+  await followClosing(election)
   const timeZone = await votersZone(election)
   const { language, contact, page } = letters
   const isPage = parsePageAddress(page).ok
@@ -87,6 +103,7 @@ async function lettersIn({ texts }: Visit, election: ElectionVisit): Promise<Rea
     draft: join(folder.path, ELECTION_FILE),
     language,
     timeZone,
+    spares,
     ...(isPage ? { page: [page] } : { where: page }),
     // Only letters for voting on a web page have a line for the office's contact details.
     ...(isPage && contact !== '' && { contact }),
@@ -125,14 +142,19 @@ async function screenOf(
   const editing = settingsForm(visit, uuid, { stored: journal.letters, preset }, mistakes, more.sent)
   const outdated = outdatedListHtml(texts, election)
   if (!isReady) return { ...common, body: [outdated, paragraph(t.settings), editing] }
+  const ready = await lettersIfAny(visit, election)
   return {
     ...common,
     body: [
       outdated,
       paragraph(t.story),
       paragraph(t.zone({ zone: await votersZone(election) })),
-      (await doubtsIn(visit, election)).map((doubt) => panel(messageText(doubt, texts.tag))),
-      batches(visit, election),
+      ready?.doubts.map((doubt) => panel(messageText(doubt, texts.tag))),
+      batches(visit, election, ready?.voters.length ?? journal.voters?.voters ?? 0),
+      (await exists(join(folder.credentials, SPARE_CODES_FILE))) && [
+        paragraph(texts.spares.printStory),
+        paragraph(link(linkTo('letters-file', { election: uuid, spares: 1 }), texts.spares.print, NEW_TAB)),
+      ],
       heading(t.again),
       paragraph(t.againStory),
       electionForm('letters', uuid, [
@@ -145,19 +167,18 @@ async function screenOf(
   }
 }
 
-/** Returns the warnings about addresses. If the letters cannot be made, opening a batch shows the reason. */
-async function doubtsIn(visit: Visit, election: ElectionVisit): Promise<readonly Message[]> {
+/** Returns undefined if the letters cannot be made. Opening a batch shows the reason. */
+async function lettersIfAny(visit: Visit, election: ElectionVisit): Promise<ReadyLetters | undefined> {
   try {
-    return (await lettersIn(visit, election)).doubts
+    return await lettersIn(visit, election)
   } catch (error) {
-    if (error instanceof OfficeError) return []
+    if (error instanceof OfficeError) return undefined
     throw error
   }
 }
 
-function batches({ texts }: Visit, { uuid, journal }: ElectionVisit): Html {
+function batches({ texts }: Visit, { uuid, journal }: ElectionVisit, count: number): Html {
   const t = texts.letters
-  const count = journal.voters?.voters ?? 0
   const all = Array.from({ length: Math.ceil(count / LETTERS_IN_FILE_MAX) }, (_, i) => i + 1)
   return list(
     all.map((batch) => {

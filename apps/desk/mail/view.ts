@@ -4,6 +4,8 @@
  */
 
 import { parsePageAddress } from '../../../client/index.ts'
+import { closingOf, openingOf, provisionsOf } from '../../../core/ledger/index.ts'
+import { phrasesIn } from '../../office/letters/texts.ts'
 import { announcedEnd } from '../../office/local-time.ts'
 import { type Recipient, readRecipients } from '../../office/mail/recipients.ts'
 import type { MailRecord } from '../../office/mail/record.ts'
@@ -20,6 +22,8 @@ import { formatOf } from '../format.ts'
 import { votersTexts } from '../languages.ts'
 import { votersZone } from '../letters/zone.ts'
 import type { Visit } from '../page.ts'
+import { peopleOf } from '../polling/people.ts'
+import { recordsOf } from '../spares/registers.ts'
 import { type Obstacle, tasksOf } from '../tasks/index.ts'
 import { bookOf, type MailSettings, mailFile, type ServerSettings, serverFile } from './store.ts'
 
@@ -55,12 +59,23 @@ export async function visitMail(visit: Visit, election: ElectionVisit): Promise<
     record,
     obstacle: task === undefined ? 'others' : task.obstacle,
     // This list is empty if the register has been deleted, which happens after the election.
-    recipients: await readRecipients(folder.credentials, record.addresses),
+    recipients: await withValidCodes(election, await readRecipients(folder.credentials, record.addresses)),
     settings: await mailFile(folder).read(),
     server: await serverFile(visit.folder).read(),
     page: journal.letters?.page ?? page[0] ?? '',
     contact: journal.letters?.contact ?? contact,
   }
+}
+
+/** Leaves out voters whose code is revoked, because e-mails contain that code or refer to it. */
+async function withValidCodes(
+  election: ElectionVisit,
+  all: readonly Recipient[],
+): Promise<readonly Recipient[]> {
+  if (!recordsOf(election).some((record) => provisionsOf(record).spares)) return all
+  const { people = [] } = (await peopleOf(election)) ?? {}
+  const gone = new Set(people.filter(({ revoked }) => revoked).map(({ credential }) => credential))
+  return all.filter(({ voter }) => !gone.has(voter))
 }
 
 /** Returns the mailing with this name, or undefined if there is none. */
@@ -106,15 +121,16 @@ export async function textOf(visit: Visit, mails: MailVisit, mailing: Mailing): 
   const { election, settings, page, contact } = mails
   const written = settings.texts[mailing]
   if (written !== undefined) return written
-  const draft = election.reading.value?.record.draft
+  const record = election.reading.value?.record
   const timeZone = await votersZone(election)
   const texts = await votersTexts(visit, election.journal.letters)
   const time = (ms = 0): string => formatOf(texts).timeInZone(ms, timeZone)
   const [safePage, safeContact] = [withoutFields(page), withoutFields(contact)]
+  const closes = time(record && announcedEnd(closingOf(record), timeZone))
   const facts = {
     election: quotedName(election.name),
-    opens: time(draft?.opensAt),
-    closes: time(draft && announcedEnd(draft.closesAt, timeZone)),
+    opens: time(record && openingOf(record)),
+    closes: record && provisionsOf(record).closing ? phrasesIn(texts.tag).movable({ time: closes }) : closes,
     page: safePage,
     hasPage: safePage !== '',
     contact: safeContact,

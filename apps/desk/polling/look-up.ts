@@ -7,6 +7,7 @@
  */
 
 import { fromHex } from '../../../core/base/index.ts'
+import { currentCredential, type ElectionRecord, issueOf, provisionsOf } from '../../../core/ledger/index.ts'
 import { foreign, type Html } from '../../office/html.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
 import type { Form } from '../forms.ts'
@@ -26,7 +27,8 @@ import {
 import { button, electionForm, field } from '../frame/fields.ts'
 import { linkTo, type Mistakes, type Visit } from '../page.ts'
 import { type BallotBox, boxesOf } from '../series/people.ts'
-import { caseOf } from './case.ts'
+import { recordsOf } from '../spares/registers.ts'
+import { caseOf, type VoterCase } from './case.ts'
 import { paperFileOf } from './paper-file.ts'
 import { type DeskElectorate, peopleOf } from './people.ts'
 import { aboutOf, findPeople, type KnownVoter, looksLikeCode } from './search.ts'
@@ -75,7 +77,9 @@ export async function takeHelp(visit: Visit, election: ElectionVisit, sent: Form
   const found = findPeople(people, name)
   const others = absentHtml(visit, absent, name)
   if (found.length === 0 && others !== undefined) return { found: others }
-  if (found.length === 0) return { found: stack([subheading(t.nobody), sayHtml(visit, t.sayNobody)]) }
+  const spares = sparesLink(visit, election)
+  const say = spares ? [t.sayNobody[0]!, visit.texts.spares.sayAdd] : t.sayNobody
+  if (found.length === 0) return { found: stack([subheading(t.nobody), sayHtml(visit, say), spares]) }
   const count =
     found.length > FOUND_MAX
       ? t.foundMany({ count: found.length, shown: FOUND_MAX })
@@ -129,7 +133,13 @@ async function standingHtml(visit: Visit, election: ElectionVisit, voter: KnownV
   for (const box of await boxesOf(visit, election))
     if (box.credentialOf(voter.credential) !== undefined)
       parts.push(await standingIn(box, visit, election, voter))
-  return stack(parts)
+  return stack([parts, sparesLink(visit, election)])
+}
+
+/** Links to the spare codes, if any are left. */
+function sparesLink({ texts }: Visit, election: ElectionVisit): Html | undefined {
+  if (!recordsOf(election).some(({ changes }) => changes?.unusedSpares.length)) return undefined
+  return paragraph(linkButton(linkTo('spares', { election: election.uuid }), texts.spares.title, 'secondary'))
 }
 
 async function standingIn(
@@ -141,8 +151,12 @@ async function standingIn(
   const { texts, network } = visit
   const { uuid, folder } = election
   const t = texts.voting
-  const reading = await network!.voter(box.uuid, fromHex(box.credentialOf(voter.credential)!)!)
+  const record = recordsOf(election).find(({ draft }) => draft.uuid === box.uuid)!
+  const current = currentCredential(record, fromHex(box.credentialOf(voter.credential)!)!)
   const top = box.paper !== undefined && subheading(foreign(box.paper))
+  if (current === undefined) return stack([top, lead(texts.spares.removed)])
+  const reading = await network!.voter(box.uuid, current)
+  const hasSpare = issueOf(record, current) !== undefined
   // Do not fall back to a cached answer, because the voter may have voted since.
   if (reading.value === undefined || reading.problem !== undefined)
     return stack([top, panel(texts.errors['no-peer'])])
@@ -152,10 +166,30 @@ async function standingIn(
   return stack([
     top,
     lead(t.cases[standing]),
-    sayHtml(visit, t.say[standing]),
+    hasSpare && paragraph(texts.spares.hasSpare),
+    sayHtml(visit, adviceFor(visit, standing, record, hasSpare)),
     standing === 'not-voted' &&
+      !hasSpare &&
       paragraph(linkButton(linkTo('letters', { election: uuid }), t.printAgain, 'secondary')),
   ])
+}
+
+/** The place of the offer to print a letter again, among the sentences for a person who has not voted. */
+const REPRINT = 3
+
+function adviceFor(
+  { texts }: Visit,
+  standing: VoterCase,
+  record: ElectionRecord,
+  hasSpare: boolean,
+): readonly string[] {
+  const usual = texts.voting.say[standing]
+  const offer = record.changes?.unusedSpares.length ? [texts.spares.sayReplace] : []
+  if (standing === 'not-voted') return [...usual.filter((_, i) => !hasSpare || i !== REPRINT), ...offer]
+  if (standing !== 'voted') return usual
+  const [again = '', onPaper = '', late = ''] = usual
+  if (provisionsOf(record).oneBallot) return [texts.spares.sayFinal, ...offer, onPaper]
+  return offer.length > 0 ? [again, ...offer, onPaper] : [again, onPaper, late]
 }
 
 function sayHtml({ texts }: Visit, sentences: readonly string[]): Html {

@@ -4,7 +4,7 @@
  */
 
 import { csvLine, equalBytes, fromHex } from '../../../core/base/index.ts'
-import { type ElectionRecord, undecidedStrikes } from '../../../core/ledger/index.ts'
+import { closingOf, type ElectionRecord, undecidedStrikes } from '../../../core/ledger/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
 import { foreign, type Html, html, listed } from '../../office/html.ts'
 import { readHolders } from '../../office/voters/credentials-file.ts'
@@ -66,7 +66,7 @@ export function othersHtml(
       texts,
       'ask',
       t.askThem,
-      t.askText({ election: name, until: formatOf(texts).time(draft.closesAt) }),
+      t.askText({ election: name, until: formatOf(texts).time(closingOf(situation.election!.record)) }),
     ),
   ])
 }

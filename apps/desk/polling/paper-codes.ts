@@ -12,7 +12,8 @@
  * it refuses names. Once it has accepted a name, it refuses codes with an unknown owner.
  */
 
-import { toHex } from '../../../core/base/index.ts'
+import { fromHex, toHex } from '../../../core/base/index.ts'
+import { firstCredential, isUnusedSpare, revocationOf } from '../../../core/ledger/index.ts'
 import { foreign, type Html, html } from '../../office/html.ts'
 import { readPaperCode } from '../../office/voters/paper-codes.ts'
 import { electionPage } from '../elections/election-page.ts'
@@ -108,25 +109,33 @@ async function take(visit: Visit, election: ElectionVisit, sent: Form): Promise<
   // Check the roll, because anybody can make a valid code for an invented credential.
   const { value, problem } = await visit.network!.voter(uuid, read.credential)
   if (value === undefined || problem !== undefined) return refuse({ code: visit.texts.errors['no-peer'] })
-  if (!value.isOnRoll) return refuse({ code: t.notOnRoll })
+  const { record } = situation.election!
+  if (!value.isOnRoll || isUnusedSpare(record, value.place) || revocationOf(record, read.credential))
+    return refuse({ code: t.notOnRoll })
   if (value.isStruckOff) return refuse({ code: t.again })
   const credential = toHex(read.credential)
-  const known = ownerOfCode((await paperPeopleOf(election)) ?? [], credential)
+  const first = toHex(firstCredential(record, read.credential))
+  const known = ownerOfCode((await paperPeopleOf(election)) ?? [], first)
   // Remove white space. A valid code can contain any amount of it, which could make the exported file
   // unreadable for the other registrars.
   const code = sent.text('code').replace(/\s+/g, '')
   const voter = known ?? { name: t.voter({ code: credential.slice(0, 8) }), about: station, credential, code }
-  const hasTickets = situation.election!.record.tickets !== undefined
+  const hasTickets = record.tickets !== undefined
   let fault: string | undefined
   // Check and save in one step, because another window can tick off the same voter at the same moment.
   await paperFileOf(folder).change((file) => {
-    if ([...file.waiting, ...file.sent].some((one) => one.credential === credential)) fault = t.again
+    if (
+      [...file.waiting, ...file.sent].some(
+        (one) => toHex(firstCredential(record, fromHex(one.credential)!)) === first,
+      )
+    )
+      fault = t.again
     else if (known === undefined && (hasTickets || hasNames(file))) fault = t.afterNames
     return fault === undefined ? ticked(file, [voter]) : file
   })
   if (fault !== undefined) return refuse({ code: fault })
   // Show the clerk the weight of the scanned credential. The paper ballot must get this weight and not the
   // voter's own, because the voter might have shown the code of someone who has fewer votes.
-  const weight = situation.election!.record.roll?.isWeighted ? { weight: `${value.weight}` } : {}
+  const weight = record.roll?.isWeighted ? { weight: `${value.weight}` } : {}
   return { goTo: `${linkTo('paper-codes', { election: uuid, station, only, taken: '1', ...weight })}#code` }
 }

@@ -3,7 +3,7 @@
  * ticked-off voters are collected and later struck off together (`strike.ts`).
  */
 
-import { undecidedStrikes } from '../../../core/ledger/index.ts'
+import { closingOf, undecidedStrikes } from '../../../core/ledger/index.ts'
 import { foreign, type Html, html } from '../../office/html.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
@@ -92,7 +92,7 @@ async function screenOf(visit: Visit, election: ElectionVisit, outcome: Outcome 
   if (electorate !== undefined && file.offered !== undefined)
     return previewScreen(visit, election, electorate, file)
   const people = electorate?.people
-  const { closesAt } = record.draft
+  const closesAt = record.course?.heldUntil ?? closingOf(record)
   const left = closesAt - now
   const undecided = undecidedStrikes(record)
   return {
@@ -287,6 +287,8 @@ async function find(
   const files = sourcesIn(file)
   const sources = new Map(waitingIn(file).map((voter) => [tickOf(voter), voter.source]))
   const rows = found.slice(0, FOUND_MAX).map((voter) => {
+    if (voter.revoked === 'removed')
+      return html`${foreign(voter.name)} ${quiet(foreign(voter.about))} ${texts.spares.removed}`
     if (!isTicked(voter)) return voterButton(voter)
     const mark = html`<strong>${t.isTicked}</strong>`
     const source = sources.get(tickOf(voter))

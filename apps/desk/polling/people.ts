@@ -3,10 +3,15 @@
  * voters adds details that distinguish people with the same name.
  */
 import { join } from 'node:path'
-import { toHex } from '../../../core/base/index.ts'
+import { present, toHex } from '../../../core/base/index.ts'
+import { isVoterChange, madeChanges } from '../../../core/ledger/index.ts'
+import { exists } from '../../../node/home/home.ts'
 import { readInput } from '../../office/files.ts'
 import { lastRead } from '../../office/last-read.ts'
 import { VOTERS_BYTES_MAX } from '../../office/limits.ts'
+import { loadBook, revokedPeople } from '../../office/spares/book.ts'
+import { ADDED_FILE } from '../../office/spares/lines.ts'
+import { personKey } from '../../office/voters/directory.ts'
 import { registersIn } from '../../office/voters/forget.ts'
 import { enrolledBeside, missingBeside } from '../../office/voters/missing.ts'
 import { type Electorate, electorateOf, electorateWithMissing } from '../../office/voters/paper-list.ts'
@@ -15,6 +20,7 @@ import { readVoterList, type Voter } from '../../office/voters/voter-list.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
 import { countedIn, registerPath } from '../enrolment/counted.ts'
 import { acceptedRegisters } from '../enrolment/registers.ts'
+import { knownRegisters, recordsOf } from '../spares/registers.ts'
 import { keptRegister } from '../voters/kept-register.ts'
 import { aboutOf, type RegisteredVoter } from './search.ts'
 
@@ -80,8 +86,16 @@ async function peopleIn(
     return undefined
   }
   const paths = [...registers.values()]
+  const changes = recordsOf(election)
+    .flatMap(madeChanges)
+    .filter(({ request }) => isVoterChange(request.change))
+  const notes = join(paths[0]!, '..', ADDED_FILE)
   const read = async (): Promise<DeskElectorate> => {
     const registered = await Promise.all([...registers].map(([uuid, path]) => readRegister(uuid, path)))
+    const book = changes.length === 0 ? undefined : await loadBook(await knownRegisters(election, paths[0]!))
+    const revoked = book && revokedPeople(book)
+    if (book)
+      registered.push(book.added.map(({ name, id = '', credentialOf }) => ({ name, id, credentialOf })))
     const list = await listOf(election)
     const { people, absent } =
       list.length > 0
@@ -91,11 +105,15 @@ async function peopleIn(
       ...person,
       about: aboutOf({ ...person, others: person.listed?.others ?? [] }),
       credential: toHex(credentialOf()),
+      ...present({ revoked: revoked?.get(personKey(person)) }),
       ...(isTicket && { isTicket }),
     }))
     return { people: voters, absent }
   }
-  return last.read(paths, read, election.journal.voters)
+  return last.read((await exists(notes)) ? [...paths, notes] : paths, read, [
+    election.journal.voters,
+    changes.length,
+  ])
 }
 
 /**

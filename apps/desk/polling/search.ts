@@ -25,7 +25,10 @@ export interface KnownVoter {
 }
 
 /** A voter in the register of this desk. */
-export interface RegisteredVoter extends KnownVoter, Enrolled {}
+export interface RegisteredVoter extends KnownVoter, Enrolled {
+  /** Set if registrars have revoked the code of the register. */
+  readonly revoked?: 'replaced' | 'removed'
+}
 
 /**
  * Maximum number of details, such as the voter number and the address, that are shown to distinguish people

@@ -1,5 +1,5 @@
 /** Computes the turnout so far from the network's certified figures. */
-import type { ElectionRecord } from '../../../core/ledger/index.ts'
+import { type ElectionRecord, eligibleOf } from '../../../core/ledger/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
 import { formatOf } from '../format.ts'
 
@@ -11,12 +11,14 @@ export interface TurnoutFigures {
   readonly voters: number
 }
 
-export function turnoutOf({
-  roll,
-  voted,
-  paper,
-}: Pick<ElectionRecord, 'roll' | 'voted' | 'paper'>): TurnoutFigures {
-  return { electronic: voted, paper: paper?.struck ?? 0, voters: roll?.voters ?? 0 }
+export function turnoutOf(
+  record: Pick<ElectionRecord, 'roll' | 'voted' | 'paper' | 'course'>,
+): TurnoutFigures {
+  return {
+    electronic: record.voted,
+    paper: record.paper?.struck ?? 0,
+    voters: eligibleOf(record)?.voters ?? 0,
+  }
 }
 
 /** Formats the turnout, for example as `1,204 of 2,320 voters (51.9%)`. */

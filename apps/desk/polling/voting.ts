@@ -3,6 +3,7 @@
  * for voters whose code does not work.
  */
 
+import { closingOf, openingOf } from '../../../core/ledger/index.ts'
 import { type Html, html } from '../../office/html.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
@@ -11,7 +12,7 @@ import { facts, link, panel, paragraph, stack } from '../frame/components.ts'
 import { readyText } from '../frame/fields.ts'
 import { textLanguageForm } from '../frame/language.ts'
 import { votersTexts } from '../languages.ts'
-import { linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
+import { type Answer, linkTo, type Mistakes, type Page, type Visit } from '../page.ts'
 import { paperLinks, seriesOfPaper } from '../series/parts.ts'
 import { CLOSED, isRegistrar } from '../tasks/task.ts'
 import { helpHtml, takeHelp } from './look-up.ts'
@@ -28,7 +29,7 @@ async function screenOf(
   visit: Visit,
   election: ElectionVisit,
   help: { readonly found?: Html; readonly mistakes?: Mistakes } = {},
-): Promise<Screen> {
+): Promise<Answer> {
   const { texts, now } = visit
   const { uuid, reading, situation } = election
   const t = texts.voting
@@ -36,6 +37,8 @@ async function screenOf(
   const { value } = reading
   if (value === undefined) return { ...common, body: panel(texts.errors['no-peer']) }
   const { phase } = value.record
+  const { cancelledAt, heldUntil } = value.record.course ?? {}
+  if ((cancelledAt ?? heldUntil) !== undefined) return { goTo: linkTo('election', { election: uuid }) }
   if (phase === 'draft' || phase === 'abandoned')
     return { ...common, body: panel(texts.elections.obstacles['not-ready']) }
   const isOver = CLOSED.includes(phase)
@@ -64,7 +67,8 @@ async function turnoutHtml(
 ): Promise<Html> {
   const { texts, folder } = visit
   const t = texts.voting
-  const { name, opensAt, closesAt } = record.draft
+  const { name } = record.draft
+  const [opensAt, closesAt] = [openingOf(record), closingOf(record)]
   const figures = turnoutOf(record)
   const { electronic, paper } = figures
   const until = formatOf(texts).time(closesAt)

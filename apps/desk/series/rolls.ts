@@ -44,7 +44,8 @@ export async function cosignPapers(
       all.roll.hash,
       new Map(papers.map((one) => [one.record.draft.uuid, one.roll.hash])),
     )
-    for (const { roll, people } of [...papers, all]) await keepRegister(folder, roll.hash, people)
+    for (const { roll, people, spares = [] } of [...papers, all])
+      await keepRegister(folder, roll.hash, [...people, ...spares])
     await noteComparedList(folder, all.roll.hash, list, false)
   }
   const options = {

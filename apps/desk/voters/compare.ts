@@ -37,6 +37,7 @@ import { isPassphrase, signingOptions } from '../keys/offices.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
 import { codeOf } from '../problem.ts'
 import { cosignPapers } from '../series/rolls.ts'
+import { oldFilesOf } from '../spares/registers.ts'
 import { foreignRolls, hasSignedForeign, mayMakeCodes, tasksOf } from '../tasks/index.ts'
 import { noteComparedList } from './compared-list.ts'
 import { keepRegister, keptPath, keptRegister } from './kept-register.ts'
@@ -207,13 +208,14 @@ async function exchangeList(
  * they match. Returns the path of the roll.
  */
 async function compareAndKeep(
-  { network }: Visit,
-  { uuid, folder, journal, situation }: ElectionVisit,
+  visit: Visit,
+  election: ElectionVisit,
   rollBytes: Uint8Array,
   registerBytes: Uint8Array,
   unproven: 'trust' | 'refuse',
   prompter: Prompter,
 ): Promise<string> {
+  const { uuid, folder, journal, situation } = election
   const { file, options } = journal.voters!
   const offeredRoll = join(folder.path, 'register-offered.json')
   const offeredRegister = join(folder.path, 'register-offered.csv')
@@ -222,15 +224,15 @@ async function compareAndKeep(
     await replaceFile(offeredRoll, rollBytes)
     await replaceFile(offeredRegister, registerBytes, 0o600)
     const list = { ...options, voters: join(folder.path, file), register: [offeredRegister], election: uuid }
-    const checking = { ...network!.options, ...list, unproven }
-    const { roll, standing, people } = await checkRoll(offeredRoll, checking, prompter)
+    const checking = { ...visit.network!.options, ...(await oldFilesOf(visit, election)), ...list, unproven }
+    const { roll, standing, people, spares = [] } = await checkRoll(offeredRoll, checking, prompter)
     if (standing?.isPublished !== true)
       throw new OfficeError('roll-unknown', `this roll is not published for election ${uuid}`)
     // Never replace an exchange's register. Signing stores a second copy of the register next to the
     // registrar's key file, and that copy is never replaced.
     const isExchange = exchangeIn(situation.election!.record.draft.questions) !== undefined
     const replaces = unproven === 'refuse' && !standing.accepted && !isExchange
-    await keepRegister(folder, roll.hash, people, replaces)
+    await keepRegister(folder, roll.hash, [...people, ...spares], replaces)
     await noteComparedList(folder, roll.hash, journal.voters!, replaces)
     await moveDurably(offeredRoll, path)
     return path

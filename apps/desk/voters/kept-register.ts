@@ -19,7 +19,7 @@ import type { ElectionFolder, StoredList } from '../folder/election.ts'
 import { noteComparedList } from './compared-list.ts'
 
 /** Returns the path at which the register of a roll is kept. */
-export function keptPath({ path }: ElectionFolder, rollHash: Uint8Array): string {
+export function keptPath({ path }: Pick<ElectionFolder, 'path'>, rollHash: Uint8Array): string {
   return join(path, `register-${toHex(rollHash)}.csv`)
 }
 

@@ -5,19 +5,23 @@
 import { readdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { toHex } from '../../../core/base/index.ts'
+import { companionOf, provisionsOf } from '../../../core/ledger/index.ts'
 import { createDirectory } from '../../../node/file-system.ts'
+import { warn } from '../../office/message.ts'
 import { withOffice } from '../../office/offices.ts'
 import type { Prompter } from '../../office/prompter.ts'
 import { generatePapers } from '../../office/series/codes.ts'
-import { generateCredentials } from '../../office/voters/credentials.ts'
+import { copyCodes } from '../../office/spares/copy.ts'
+import { type CredentialsOptions, generateCredentials } from '../../office/voters/credentials.ts'
 import { readRoll } from '../../office/voters/roll.ts'
 import { signRollFile } from '../../office/voters/roll-signing.ts'
 import { despiteCopies, publishRoll } from '../../office/voters/roll-transactions.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
-import type { StoredList } from '../folder/election.ts'
+import { ElectionFolder, type StoredList } from '../folder/election.ts'
 import { signingOptions } from '../keys/offices.ts'
 import type { Visit } from '../page.ts'
 import { publishPapers } from '../series/rolls.ts'
+import { oldFilesOf } from '../spares/registers.ts'
 import { keepCodes, useCodes } from './code-sets.ts'
 
 /** Makes codes for `voters`, and publishes and signs their roll. An interrupted run starts afresh. */
@@ -55,21 +59,26 @@ export async function replaceRoll(
  * is complete.
  */
 export async function writeCodes(
-  { folder: desk }: Visit,
-  { uuid, folder: { path }, papers }: ElectionVisit,
+  visit: Visit,
+  election: ElectionVisit,
   { file, options }: StoredList,
   directory: string,
   prompter: Prompter,
 ): Promise<string> {
-  const { page } = await desk.settings.read()
+  const {
+    uuid,
+    folder: { path },
+  } = election
+  const { page } = await visit.folder.settings.read()
   for (const name of await readdir(path))
     if (name.startsWith('credentials.new-')) await rm(join(path, name), { recursive: true })
-  const generate = papers === undefined ? generateCredentials : generatePapers.bind(undefined, papers)
   await createDirectory(
     directory,
     'file-exists',
     (out): Promise<unknown> =>
       generate(
+        visit,
+        election,
         {
           ...options,
           voters: join(path, file),
@@ -78,8 +87,33 @@ export async function writeCodes(
           listOnly: true,
           ...(page.length > 0 && { page: page.slice(0, 1) }),
         },
-        { ...prompter, warn: () => {} },
+        prompter,
       ),
   )
   return join(directory, 'roll.json')
+}
+
+async function generate(
+  visit: Visit,
+  election: ElectionVisit,
+  options: CredentialsOptions,
+  prompter: Prompter,
+): Promise<unknown> {
+  const { papers, situation, folder } = election
+  // The clerk has seen the warnings about the list when importing it.
+  const quiet = { ...prompter, warn: () => {} }
+  if (papers !== undefined) return generatePapers(papers, options, quiet)
+  const old = await oldFilesOf(visit, election)
+  const record = situation.election?.record
+  if (old === undefined)
+    return generateCredentials({ ...options, spares: (record && provisionsOf(record).spares) ?? 0 }, quiet)
+  const { client } = await visit.network!.connection()
+  const { newLetters } = await copyCodes(client, { ...options, ...old }, prompter)
+  const names = newLetters.join(', ')
+  if (old.oldCodes !== undefined)
+    warn(prompter, ({ spares: t }) => (names === '' ? t.oldLetters : t.newLetters({ names })))
+  // The batches that were printed for the cancelled election serve the copy, too.
+  const before = await new ElectionFolder(visit.folder, companionOf(record!).corrects!).journal.read()
+  const printed = names === '' ? before.printed : []
+  return folder.journal.change((journal) => ({ ...journal, printed }))
 }

@@ -6,10 +6,8 @@
  * as secret as the credentials.
  */
 import { join } from 'node:path'
-import { phrasesIn } from './texts.ts'
-import { SPARE_CODES_FILE, spareIn } from '../spares/lines.ts'
 import * as z from 'zod'
-import { refuse, utf8, ok } from '../../../core/base/index.ts'
+import { ok, refuse, utf8 } from '../../../core/base/index.ts'
 import {
   credentialSecret,
   type FlatRoll,
@@ -28,6 +26,7 @@ import { type Message, warn } from '../message.ts'
 import type { Prompter } from '../prompter.ts'
 import { headingKey } from '../reading/headings.ts'
 import { readStructured } from '../reading/structured.ts'
+import { SPARE_CODES_FILE, spareIn } from '../spares/lines.ts'
 import { credentialsIn, type PrivateCredential, readCredentials } from '../voters/credentials-file.ts'
 import { isRollOf, rollParts } from '../voters/roll-forms.ts'
 import { letterAddress } from './address.ts'
@@ -36,6 +35,7 @@ import { type Field, LATER_FIELDS } from './fields.ts'
 import { type Language, readLanguage, timeWriter } from './language.ts'
 import { LETTERS_END, type LetterContent, letter, lettersHead } from './page.ts'
 import { type Block, columnsIn, hasField, readTemplate, withoutLinesOf } from './template.ts'
+import { phrasesIn } from './texts.ts'
 import { readPages } from './voters-page.ts'
 
 export interface LettersOptions {
@@ -91,14 +91,27 @@ export async function readLetters(
   if (options.spares) {
     if (roll.spares === 0) throw usageError(`${directory} has no spare codes; leave out --spares`)
     const { address: _, ...unaddressed } = content
-    return { content: unaddressed, voters: await spareLetters(directory, content), roll, doubts: [], assumedZone }
+    return {
+      content: unaddressed,
+      voters: await spareLetters(directory, content),
+      roll,
+      doubts: [],
+      assumedZone,
+    }
   }
   const doubts = addressDoubts(voters, letterAddress(columns), columnsIn(content.template))
   return { content, voters, roll, doubts, assumedZone }
 }
 
-async function spareLetters(directory: string, { language }: LetterContent): Promise<readonly PrivateCredential[]> {
-  const lines = await readBytesAs(join(directory, SPARE_CODES_FILE), limits.CREDENTIALS_BYTES_MAX, readCredentials)
+async function spareLetters(
+  directory: string,
+  { language }: LetterContent,
+): Promise<readonly PrivateCredential[]> {
+  const lines = await readBytesAs(
+    join(directory, SPARE_CODES_FILE),
+    limits.CREDENTIALS_BYTES_MAX,
+    readCredentials,
+  )
   return lines.map((line) => ({
     name: phrasesIn(language.tag).spare({ number: spareIn(line)?.number ?? line.name }),
     credential: line.credential,
@@ -133,7 +146,11 @@ export async function writeLetters(
         'If the voters live in another one, write the letters again with --time-zone',
     )
   if (roll.spares > 0)
-    prompter.progress(options.spares ? 'Seal each letter, write its number on the envelope, and lock them away.' : `Also print the ${roll.spares} spare letters, with --spares.`)
+    prompter.progress(
+      options.spares
+        ? 'Seal each letter, write its number on the envelope, and lock them away.'
+        : `Also print the ${roll.spares} spare letters, with --spares.`,
+    )
   const people = roll.voters - roll.spares
   if (!options.spares && voters.length < people)
     prompter.warn(`the roll has ${people} voters, but only ${voters.length} of them got a letter`)
@@ -163,7 +180,9 @@ async function readContent(
   columns: readonly string[],
 ): Promise<LetterContent & AcceptedRoll & Pick<ReadyLetters, 'assumedZone'>> {
   const pages = options.page && readPages(options.page)
-  const { opensAt, closesAt, timeZone, isExchange, isOneBallot, canMove, ...election } = await readElection(options.draft)
+  const { opensAt, closesAt, timeZone, isExchange, isOneBallot, canMove, ...election } = await readElection(
+    options.draft,
+  )
   const language = readLanguage(options.language, isOneBallot)
   const template = await templateFor(options, language, columns, isExchange)
   const knownZone = options.timeZone ?? timeZone

@@ -3,7 +3,6 @@
  * contains no private credentials. Private credentials are read only for e-mails with voting codes.
  */
 import { access } from 'node:fs/promises'
-import { isPerson } from '../spares/lines.ts'
 import { join } from 'node:path'
 import { setImmediate as turn } from 'node:timers/promises'
 import { toHex } from '../../../core/base/index.ts'
@@ -13,6 +12,7 @@ import { OfficeError } from '../error.ts'
 import { readBytesAs } from '../files.ts'
 import { lastRead } from '../last-read.ts'
 import { CREDENTIALS_BYTES_MAX } from '../limits.ts'
+import { isPerson } from '../spares/lines.ts'
 import { credentialsIn, type Holder, readCredentials, readHolders } from '../voters/credentials-file.ts'
 import type { Person } from '../voters/directory.ts'
 import { addressIn } from './addresses.ts'

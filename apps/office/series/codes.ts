@@ -10,7 +10,15 @@ import { readText } from '../files.ts'
 import { ROLL_BYTES_MAX } from '../limits.ts'
 import { warn } from '../message.ts'
 import type { Prompter } from '../prompter.ts'
-import { type CredentialsOptions, entriesOf, type IssuedFiles, issueWithProgress, linksFor, tableOf, writeIssued, writeRoll, sparesFor, writeCodeSet } from '../voters/credentials.ts'
+import {
+  type CredentialsOptions,
+  type IssuedFiles,
+  issueWithProgress,
+  linksFor,
+  sparesFor,
+  tableOf,
+  writeCodeSet,
+} from '../voters/credentials.ts'
 import { postalDoubtsOf } from '../voters/doubts.ts'
 import { pointsFor } from '../voters/issue.ts'
 import { warnOfWeights } from '../voters/roll.ts'
@@ -52,7 +60,11 @@ export async function generatePapers(
     const codes = places[i]!.map((place) => made.credentials[place]!)
     const own = pointsFor(election, [...codes, ...made.credentials.slice(table.voters.length)])
     const paper = { ...table, voters: [...voters, ...spares] }
-    const { roll, register } = await writeCodeSet(directory, paper, own, { ...writing, election, listOnly: true })
+    const { roll, register } = await writeCodeSet(directory, paper, own, {
+      ...writing,
+      election,
+      listOnly: true,
+    })
     files.set(election, { roll, register })
     warnOfWeights(voters, prompter)
   }

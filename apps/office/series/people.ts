@@ -1,8 +1,8 @@
 /** Finds the credentials that a voter has on each ballot paper. */
 import type { CertifiedElection, Client } from '../../../client/index.ts'
-import { addedVoters, type Registers } from '../spares/added.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { OfficeError, usageError } from '../error.ts'
+import { addedVoters, type Registers } from '../spares/added.ts'
 import { oneLine } from '../text.ts'
 import { labelOf } from '../voters/compare.ts'
 import { personKey } from '../voters/directory.ts'

@@ -130,9 +130,16 @@ function requireSameLines(all: ReturnType<typeof linesOf>, paper: PaperRoll): vo
 
 /** Fails unless a paper has all spares. Otherwise, no stolen code of its voters could be replaced. */
 function requireSameSpares(all: Comparison, paper: PaperRoll): void {
-  const namesOf = ({ spares = [] }: Comparison): string => spares.map(({ name }) => name).sort().join()
+  const namesOf = ({ spares = [] }: Comparison): string =>
+    spares
+      .map(({ name }) => name)
+      .sort()
+      .join()
   if (namesOf(all) === namesOf(paper)) return
-  throw new OfficeError('register-unfit', `"${oneLine(paper.record.draft.name)}" has other spare codes. Do not sign; ask for new codes`)
+  throw new OfficeError(
+    'register-unfit',
+    `"${oneLine(paper.record.draft.name)}" has other spare codes. Do not sign; ask for new codes`,
+  )
 }
 
 export interface PapersSigning extends OfficeOptions, ListOptions {

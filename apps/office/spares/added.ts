@@ -3,9 +3,6 @@
  * it types, and a note counts only if a certified change has its tag. So a wrong note can mislead no strike.
  */
 import { createHmac } from 'node:crypto'
-import { warn } from '../message.ts'
-import { type Prompter } from '../prompter.ts'
-import { type NetworkOptions, withNetwork } from '../network.ts'
 import { basename, dirname, join } from 'node:path'
 import * as z from 'zod'
 import { toHex } from '../../../core/base/index.ts'
@@ -14,6 +11,9 @@ import { exists } from '../../../node/home/home.ts'
 import { OfficeError, orFail } from '../error.ts'
 import { readText, replaceFile } from '../files.ts'
 import { VOTERS_BYTES_MAX } from '../limits.ts'
+import { warn } from '../message.ts'
+import { type NetworkOptions, withNetwork } from '../network.ts'
+import type { Prompter } from '../prompter.ts'
 import { type Person, personKey } from '../voters/directory.ts'
 import { type Registered, readRegisterFile, type SpareLine } from '../voters/register.ts'
 import { ADDED_FILE } from './lines.ts'
@@ -24,7 +24,10 @@ export interface Registers {
   readonly all: string
   /** The file beside which added voters are noted, if `all` is only a temporary copy. */
   readonly origin?: string
-  readonly papers: readonly { readonly read: { readonly record: ElectionRecord }; readonly register: string }[]
+  readonly papers: readonly {
+    readonly read: { readonly record: ElectionRecord }
+    readonly register: string
+  }[]
 }
 
 export function singleRegister(record: ElectionRecord, register: string): Registers {
@@ -46,7 +49,11 @@ async function notesIn(directory: string): Promise<readonly Person[]> {
   try {
     return NOTES.parse(JSON.parse(text))
   } catch (error) {
-    throw new OfficeError('register-invalid', `${path} is damaged; delete it, and type the added voters again`, error)
+    throw new OfficeError(
+      'register-invalid',
+      `${path} is damaged; delete it, and type the added voters again`,
+      error,
+    )
   }
 }
 
@@ -97,7 +104,11 @@ export async function addedVoters(registers: Registers): Promise<readonly Added[
 }
 
 /** Returns the added voters of one election. Asks the network only if a register has spares. */
-export async function fetchAdded(uuid: string, options: NetworkOptions & { readonly register: readonly string[] }, prompter: Prompter): Promise<readonly Added[]> {
+export async function fetchAdded(
+  uuid: string,
+  options: NetworkOptions & { readonly register: readonly string[] },
+  prompter: Prompter,
+): Promise<readonly Added[]> {
   for (const register of options.register) {
     if ((await readRegisterFile(uuid, register)).spares.length === 0) continue
     const { record } = orFail(await withNetwork(options, prompter, ({ client }) => client.election(uuid)))

@@ -44,7 +44,14 @@ export async function loadBook(registers: Registers): Promise<Book> {
   const sheets: Sheet[] = []
   for (const { read, register } of registers.papers) {
     const own = register === registers.all ? all : await readRegisterFile('', register)
-    const people = [...own.people, ...(await addedVoters({ origin: registers.origin ?? registers.all, all: register, papers: [{ read, register }] }))]
+    const people = [
+      ...own.people,
+      ...(await addedVoters({
+        origin: registers.origin ?? registers.all,
+        all: register,
+        papers: [{ read, register }],
+      })),
+    ]
     sheets.push({
       record: read.record,
       spares: new Map(own.spares.map(({ number, credentialOf }) => [number, credentialOf()])),
@@ -73,11 +80,17 @@ export function isUnusedOn({ record, spares }: Sheet, number: number): boolean {
 
 /** Returns the spares that no election has given out. */
 export function unusedSpares({ spares, sheets }: Book): readonly SpareLine[] {
-  return spares.filter(({ number }) => sheets.every((sheet) => !sheet.spares.has(number) || isUnusedOn(sheet, number)))
+  return spares.filter(({ number }) =>
+    sheets.every((sheet) => !sheet.spares.has(number) || isUnusedOn(sheet, number)),
+  )
 }
 
 /** Returns the person whom a change is about; undefined if the registrar's own files do not say. */
-export function personIn({ noted }: Book, { record, owners }: Sheet, change: VoterChange): Person | undefined {
+export function personIn(
+  { noted }: Book,
+  { record, owners }: Sheet,
+  change: VoterChange,
+): Person | undefined {
   if (change.kind === 'add') return noted.get(toHex(change.person))
   return owners.get(toHex(firstCredential(record, change.credential)))
 }
@@ -106,12 +119,21 @@ export function entriesIn(book: Book): readonly Entry[] {
         if (!isVoterChange(change)) continue
         const person = personIn(book, sheet, change)
         const spare = 'spare' in change ? numberOn(sheet, change.spare) : undefined
-        const isVoid = 'spare' in change && numberOn(sheet, currentCredential(sheet.record, change.spare)) !== spare
+        const isVoid =
+          'spare' in change && numberOn(sheet, currentCredential(sheet.record, change.spare)) !== spare
         const lags = (other: Sheet): boolean =>
-          person !== undefined && credentialOn(other, person) !== undefined && (spare === undefined || isUnusedOn(other, spare))
+          person !== undefined &&
+          credentialOn(other, person) !== undefined &&
+          (spare === undefined || isUnusedOn(other, spare))
         const isWhole = isMade && !book.sheets.filter(isLive).some(lags)
         const state = isVoid ? 'void' : isWhole ? 'made' : 'waiting'
-        entries.set([change.kind, spare, person && personKey(person)].join(), { kind: change.kind, person, spare, reason, state })
+        entries.set([change.kind, spare, person && personKey(person)].join(), {
+          kind: change.kind,
+          person,
+          spare,
+          reason,
+          state,
+        })
       }
   return [...entries.values()]
 }
@@ -119,4 +141,15 @@ export function entriesIn(book: Book): readonly Entry[] {
 /** Returns the number of additions, made or requested, whose person this registrar has not typed. */
 export function unseenAdditions(book: Book): number {
   return entriesIn(book).filter(({ kind, person }) => kind === 'add' && person === undefined).length
+}
+
+/** Returns the people whose first code is revoked, by `personKey`. */
+export function revokedPeople(book: Book): ReadonlyMap<string, 'replaced' | 'removed'> {
+  return new Map(
+    entriesIn(book).flatMap(({ kind, person, state }) =>
+      person === undefined || kind === 'add' || state === 'waiting'
+        ? []
+        : [[personKey(person), kind === 'remove' ? 'removed' : 'replaced'] as const],
+    ),
+  )
 }

@@ -9,7 +9,13 @@ import { OfficeError, orFail, usageError } from '../error.ts'
 import { warn } from '../message.ts'
 import type { Prompter } from '../prompter.ts'
 import { finderOf, labelOf } from '../voters/compare.ts'
-import { type CredentialsOptions, issueWithProgress, linksFor, tableOf, writeCodeSet } from '../voters/credentials.ts'
+import {
+  type CredentialsOptions,
+  issueWithProgress,
+  linksFor,
+  tableOf,
+  writeCodeSet,
+} from '../voters/credentials.ts'
 import { allCodesIn } from '../voters/credentials-file.ts'
 import { POINT_BYTES, pointsFor } from '../voters/issue.ts'
 import type { Voter } from '../voters/voter-list.ts'
@@ -21,29 +27,44 @@ import { newSpares } from './lines.ts'
 /** The registrar's files of the election that a copy corrects. */
 export interface OldFiles {
   readonly oldRegister: string
-  /** See `Registers.origin`. */
-  readonly oldOrigin?: string
 }
 
 /** Loads the book of the election that `copy` corrects. */
-export async function originalBook(client: Client, copy: ElectionRecord, { oldRegister, oldOrigin = oldRegister }: OldFiles): Promise<Book> {
+export async function originalBook(
+  client: Client,
+  copy: ElectionRecord,
+  { oldRegister }: OldFiles,
+): Promise<Book> {
   const { corrects } = companionOf(copy)
-  if (corrects === undefined) throw usageError(`${copy.draft.uuid} is no corrected copy; draft one with psephos election copy`)
+  if (corrects === undefined)
+    throw usageError(`${copy.draft.uuid} is no corrected copy; draft one with psephos election copy`)
   const { record } = orFail(await client.election(corrects))
-  const book = await loadBook({ ...singleRegister(record, oldRegister), origin: oldOrigin })
+  const book = await loadBook(singleRegister(record, oldRegister))
   const [first] = book.people
   if (first && record.roll && orFail(await client.voter(corrects, first.credentialOf())).isOnRoll) return book
-  throw new OfficeError('register-unfit', `${oldRegister} is not the register of a roll that ${corrects} accepted; give that one, or make new codes`)
+  throw new OfficeError(
+    'register-unfit',
+    `${oldRegister} is not the register of a roll that ${corrects} accepted; give that one`,
+  )
 }
 
-/** Returns a list without the removed voters, and with the added ones. A ballot paper keeps its own voters. */
+/** Returns a list without the removed voters, and with the added ones. */
 export function correctedList(list: readonly Voter[], book: Book, prompter: Prompter): readonly Voter[] {
   const sheet = book.sheets[0]!
-  const isPaper = membershipOf(sheet.record)?.series.kind === 'papers'
+  // The list may have voters of other ballot papers, or voters who were removed before an earlier copy.
+  const isClosed =
+    membershipOf(sheet.record) !== undefined || companionOf(sheet.record).corrects !== undefined
   const find = finderOf(list)
   const before = new Map(book.people.map((person) => [find(person), person]))
-  const kept = list.filter((voter) => (before.has(voter) ? credentialOn(sheet, before.get(voter)!) : !isPaper))
+  const kept = list.filter((voter) =>
+    before.has(voter) ? credentialOn(sheet, before.get(voter)!) : !isClosed,
+  )
   const added = book.added.filter((person) => credentialOn(sheet, person) && find(person) === undefined)
+  const lost = book.people
+    .slice(0, book.people.length - book.added.length)
+    .filter((one) => credentialOn(sheet, one) && !find(one))
+  if (lost.length > 0)
+    warn(prompter, (t) => t.omitted({ count: lost.length, names: lost.map(labelOf).join(', ') }))
   const count = added.filter(({ isSeen }) => !isSeen).length
   if (count > 0) warn(prompter, (t) => t.spares.unseen({ count }))
   return [...kept, ...added.map(({ name, id = '', weight }) => ({ name, id, weight }))]
@@ -63,7 +84,11 @@ export interface CopiedCodes {
 }
 
 /** Writes the codes, register and roll of a corrected copy. Unused spare letters stay spares. */
-export async function copyCodes(client: Client, options: CopyOptions, prompter: Prompter): Promise<CopiedCodes> {
+export async function copyCodes(
+  client: Client,
+  options: CopyOptions,
+  prompter: Prompter,
+): Promise<CopiedCodes> {
   const { election, oldCodes, out } = options
   const { record } = orFail(await client.election(election))
   const book = await originalBook(client, record, options)
@@ -71,7 +96,12 @@ export async function copyCodes(client: Client, options: CopyOptions, prompter: 
   const table = tableOf(await votersIn(options.voters, options, prompter))
   const voters = correctedList(table.voters, book, prompter)
   const old = pointsFor(sheet.record.draft.uuid, oldCodes === undefined ? [] : await allCodesIn(oldCodes))
-  const codes = new Map(old.credentials.map((code, i) => [toHex(old.points.subarray(i * POINT_BYTES, (i + 1) * POINT_BYTES)), code]))
+  const codes = new Map(
+    old.credentials.map((code, i) => [
+      toHex(old.points.subarray(i * POINT_BYTES, (i + 1) * POINT_BYTES)),
+      code,
+    ]),
+  )
   const { spares: most = 0 } = provisionsOf(record)
   const keepsSpares = oldCodes !== undefined && book.spares.length > 0
   const unused = keepsSpares ? unusedSpares(book).slice(0, most) : []
@@ -82,10 +112,31 @@ export async function copyCodes(client: Client, options: CopyOptions, prompter: 
   ])
   const codeOf = (line: Voter): string | undefined => codes.get(toHex(current.get(line) ?? new Uint8Array()))
   const lines = [...voters, ...(keepsSpares ? unused : newSpares(voters, most))]
-  const fresh = [...(await issueWithProgress(election, lines.filter((line) => !codeOf(line)), prompter)).credentials]
-  const made = pointsFor(election, lines.map((line) => codeOf(line) ?? fresh.pop()!))
+  const fresh = [
+    ...(
+      await issueWithProgress(
+        election,
+        lines.filter((line) => !codeOf(line)),
+        prompter,
+      )
+    ).credentials,
+  ]
+  const made = pointsFor(
+    election,
+    lines.map((line) => codeOf(line) ?? fresh.pop()!),
+  )
   const headings = { ...(voters.some(({ id }) => id) && { id: 'number' }), ...table.headings }
   const isWeighted = table.isWeighted || lines.some(({ weight }) => weight !== 1n)
-  const { roll, register } = await writeCodeSet(out, { ...table, headings, isWeighted, voters: lines }, made, { ...options, linkOf: linksFor(options) })
-  return { roll, register, voters: voters.length, newLetters: voters.filter((one) => !codeOf(one)).map(labelOf) }
+  const { roll, register } = await writeCodeSet(
+    out,
+    { ...table, headings, isWeighted, voters: lines },
+    made,
+    { ...options, linkOf: linksFor(options) },
+  )
+  return {
+    roll,
+    register,
+    voters: voters.length,
+    newLetters: voters.filter((one) => !codeOf(one)).map(labelOf),
+  }
 }

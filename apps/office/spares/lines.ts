@@ -3,9 +3,9 @@
  * number of the spare's letter, its weight and the register's secret, so the seal covers all three.
  */
 import { toHex } from '../../../core/base/index.ts'
-import { usageError } from '../error.ts'
 import { MAX_SPARES } from '../../../core/election/rules/index.ts'
 import { systemRandom } from '../../../node/random.ts'
+import { usageError } from '../error.ts'
 import type { Person } from '../voters/directory.ts'
 import type { Voter } from '../voters/voter-list.ts'
 
@@ -32,7 +32,7 @@ export function isPerson(line: Person): boolean {
   return !LINE.test(line.name)
 }
 
-/** Makes the lines of spares. Each weight gets one, the commonest first; the rest are shared in proportion. */
+/** Makes the lines of spares. Each weight gets one, the commonest first; the rest go in proportion. */
 export function newSpares(voters: readonly Voter[], count = 0): readonly Voter[] {
   if (count === 0) return []
   if (count > MAX_SPARES) throw usageError(`a roll has at most ${MAX_SPARES} spare codes; ask for fewer`)

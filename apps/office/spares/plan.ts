@@ -14,7 +14,16 @@ import { labelOf } from '../voters/compare.ts'
 import { type Person, personKey } from '../voters/directory.ts'
 import { nameKey } from '../voters/names.ts'
 import { tagOf } from './added.ts'
-import { type Book, credentialOn, isLive, isUnusedOn, numberOn, personIn, type Sheet, unusedSpares } from './book.ts'
+import {
+  type Book,
+  credentialOn,
+  isLive,
+  isUnusedOn,
+  numberOn,
+  personIn,
+  type Sheet,
+  unusedSpares,
+} from './book.ts'
 
 export interface Decision {
   readonly kind: VoterChange['kind']
@@ -47,18 +56,29 @@ export class Impossible extends OfficeError {
 type Signer = Pick<SigningKey, 'publicKey'>
 
 /** Plans a change. A new voter must be noted (`notePerson`) before the book is loaded. */
-export async function planChange(client: Pick<Client, 'voter'>, book: Book, decision: Decision, signer: Signer): Promise<Plan> {
+export async function planChange(
+  client: Pick<Client, 'voter'>,
+  book: Book,
+  decision: Decision,
+  signer: Signer,
+): Promise<Plan> {
   const { kind, person, papers } = decision
   const name = labelOf(person)
+  const noted = book.added.some((one) => personKey(one) === personKey(person))
   const live = book.sheets.filter(isLive)
-  if (!live.some(({ record }) => record.roll && provisionsOf(record).spares)) throw new Impossible((t) => t.spares.fixed)
+  if (kind === 'add' && noted && live.length === 0)
+    return { wishes: [], spare: undefined, hasBallot: false, held: undefined }
+  if (!live.some(({ record }) => record.roll && provisionsOf(record).spares && !record.course?.heldUntil))
+    throw new Impossible((t) => t.spares.fixed)
   const own = live.filter((sheet) => credentialOn(sheet, person))
   if (kind === 'add') requireNew(book, person, own.length > 0)
   else if (own.length === 0) throw new Impossible((t) => t.spares.noCode({ name }))
   const numbers = own.flatMap((sheet) => numberOn(sheet, credentialOn(sheet, person)) ?? [])
-  const isChosen = (sheet: Sheet): boolean => !sheet.firsts.has(personKey(person)) && (papers?.includes(sheet.record.draft.uuid) ?? true)
+  const isChosen = (sheet: Sheet): boolean =>
+    !sheet.firsts.has(personKey(person)) && (papers?.includes(sheet.record.draft.uuid) ?? true)
   const all = kind === 'add' ? live.filter(isChosen) : own
-  const begun = kind === 'remove' ? undefined : numbers.find((number) => all.some((sheet) => isUnusedOn(sheet, number)))
+  const begun =
+    kind === 'remove' ? undefined : numbers.find((number) => all.some((sheet) => isUnusedOn(sheet, number)))
   const sheets = all.filter((sheet) => begun === undefined || isUnusedOn(sheet, begun))
   const [held] = numbers
   if (sheets.length === 0) return { wishes: [], spare: held, hasBallot: false, held }
@@ -74,12 +94,24 @@ export async function planChange(client: Pick<Client, 'voter'>, book: Book, deci
   const wishesWith = (number = 0): readonly Wish[] =>
     sheets.map((sheet) => ({ record: sheet.record, change: changeOn(book, sheet, decision, number) }))
   if (kind === 'remove') return { wishes: wishesWith(), spare: undefined, hasBallot, held }
-  const fitting = unusedSpares(book).filter((one) => one.weight === weight && sheets.every((sheet) => isUnusedOn(sheet, one.number)))
-  const spare = begun ?? bestSpare(book, fitting.map(({ number }) => number), person, signer)
+  const fitting = unusedSpares(book).filter(
+    (one) => one.weight === weight && sheets.every((sheet) => isUnusedOn(sheet, one.number)),
+  )
+  const spare =
+    begun ??
+    bestSpare(
+      book,
+      fitting.map(({ number }) => number),
+      person,
+      signer,
+    )
   // The register is another registrar's word, so the roll must confirm the weight.
-  const fits = async ({ record, spares }: Sheet): Promise<boolean> =>
-    spare !== undefined && orFail(await client.voter(record.draft.uuid, spares.get(spare)!)).weight === weight
-  for (const sheet of sheets) if (!(await fits(sheet))) throw new Impossible((t) => t.spares.usedUp({ weight: `${weight}` }))
+  for (const { record, spares } of sheets) {
+    const entry =
+      spare === undefined ? undefined : orFail(await client.voter(record.draft.uuid, spares.get(spare)!))
+    if (!entry?.isOnRoll || entry.weight !== weight)
+      throw new Impossible((t) => t.spares.usedUp({ weight: `${weight}` }))
+  }
   return { wishes: wishesWith(spare), spare, hasBallot, held }
 }
 
@@ -90,13 +122,24 @@ function changeOn(book: Book, sheet: Sheet, { kind, person }: Decision, number: 
 }
 
 /** Prefers a spare that is requested for this person, then a free one. Never signs one for two people. */
-function bestSpare(book: Book, numbers: readonly number[], person: Person, signer: Signer): number | undefined {
+function bestSpare(
+  book: Book,
+  numbers: readonly number[],
+  person: Person,
+  signer: Signer,
+): number | undefined {
   const claims = book.sheets.flatMap((sheet) =>
     waitingRequests([sheet.record]).flatMap(({ request: { change }, signers }) => {
       if (!('spare' in change)) return []
       const other = personIn(book, sheet, change)
       const isSame = other !== undefined && personKey(other) === personKey(person)
-      return [{ number: numberOn(sheet, change.spare), isSame, isSigned: signers.includes(registrarIndex(sheet.record, signer)) }]
+      return [
+        {
+          number: numberOn(sheet, change.spare),
+          isSame,
+          isSigned: signers.includes(registrarIndex(sheet.record, signer)),
+        },
+      ]
     }),
   )
   const on = (number: number): typeof claims => claims.filter((claim) => claim.number === number)
@@ -129,7 +172,10 @@ export function waitingReason(wishes: readonly Wish[]): string | undefined {
 }
 
 /** Returns what a registrar must know before signing a plan. */
-export function planNotes({ kind, person, weight = 1n }: Decision, { hasBallot, held }: Plan): readonly Message[] {
+export function planNotes(
+  { kind, person, weight = 1n }: Decision,
+  { hasBallot, held }: Plan,
+): readonly Message[] {
   const notes: (Message | false)[] = [
     (t) => t.spares.acts[kind]({ name: labelOf(person) }),
     kind === 'add' && ((t) => t.spares.weight({ weight: `${weight}` })),

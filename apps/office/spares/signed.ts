@@ -13,7 +13,11 @@ export function compareSpares(
   { entries, spares = [] }: RollFile,
   lines: readonly SpareLine[],
 ): readonly ComparedVoter[] {
-  const found = lines.map(({ name, weight, credentialOf }) => ({ name, weight, credential: toHex(credentialOf()) }))
+  const found = lines.map(({ name, weight, credentialOf }) => ({
+    name,
+    weight,
+    credential: toHex(credentialOf()),
+  }))
   const marked = spares.map((place) => `${toHex(entries[place]!.credential)} ${entries[place]!.weight}`)
   const listed = found.map(({ credential, weight }) => `${credential} ${weight}`)
   const isNumbered = new Set(lines.map(({ number }) => number)).size === lines.length
@@ -27,12 +31,16 @@ export function compareSpares(
 }
 
 /** Fails if the election cannot take the roll's spares, and warns if it provides for some in vain. */
-export function requireSpares({ hash, spares = [] }: RollFile, record: ElectionRecord, prompter: Prompter): void {
+export function requireSpares(
+  { hash, spares = [] }: RollFile,
+  record: ElectionRecord,
+  prompter: Prompter,
+): void {
   const most = provisionsOf(record).spares ?? 0
   if (spares.length > most)
     throw new OfficeError(
       'roll-invalid',
-      `the roll has ${spares.length} spare codes, but the draft allows ${most}; make new codes with --spares ${most}`,
+      `the roll has ${spares.length} spare codes, but the draft allows ${most}; make new codes`,
     )
   if (most === 0) return
   if (record.roll?.signers.every((signer) => !hasSignedRoll(record, signer, hash, spares)))

@@ -5,16 +5,16 @@
  * the credential.
  */
 import { access } from 'node:fs/promises'
-import { exists } from '../../../node/home/home.ts'
-import { CREDENTIALS_BYTES_MAX } from '../limits.ts'
-import { readBytesAs } from '../files.ts'
-import { SPARE_CODES_FILE } from '../spares/lines.ts'
 import { join } from 'node:path'
 import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
 import { isCredential } from '../../../core/election/index.ts'
+import { exists } from '../../../node/home/home.ts'
+import { readBytesAs } from '../files.ts'
+import { CREDENTIALS_BYTES_MAX } from '../limits.ts'
 import { headingKey, kindOf } from '../reading/headings.ts'
 import { readList } from '../reading/read.ts'
 import type { Row, Sheet } from '../reading/table.ts'
+import { SPARE_CODES_FILE } from '../spares/lines.ts'
 import type { Person } from './directory.ts'
 import { cleanName, faultOfName } from './names.ts'
 import { credentialsOf, faultOfUnread, proofsOf, type ReadEntry, unreadText } from './unread.ts'
@@ -141,6 +141,8 @@ export async function credentialsIn(directory: string): Promise<string> {
 export async function allCodesIn(directory: string): Promise<readonly string[]> {
   const spares = join(directory, SPARE_CODES_FILE)
   const paths = [await credentialsIn(directory), ...((await exists(spares)) ? [spares] : [])]
-  const lists = await Promise.all(paths.map((path) => readBytesAs(path, CREDENTIALS_BYTES_MAX, readCredentials)))
+  const lists = await Promise.all(
+    paths.map((path) => readBytesAs(path, CREDENTIALS_BYTES_MAX, readCredentials)),
+  )
   return lists.flat().map(({ credential }) => credential)
 }

@@ -11,12 +11,15 @@
  * `roll.json` is public. It is sorted, so its order does not reveal which credential belongs to which voter.
  */
 import { join } from 'node:path'
-import { rollText } from './roll-forms.ts'
-import { isPerson, newSpares, SPARE_CODES_FILE } from '../spares/lines.ts'
 import { letterLink } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
-import { type RollEntry, compareCredentials } from '../../../core/election/index.ts'
-import { isUuid, publicCredentialsJson, rollDigest } from '../../../core/election/index.ts'
+import {
+  compareCredentials,
+  isUuid,
+  publicCredentialsJson,
+  type RollEntry,
+  rollDigest,
+} from '../../../core/election/index.ts'
 import { usageError } from '../error.ts'
 import { fileName, makePrivateDirectory, writeNewFile } from '../files.ts'
 import { readPages } from '../letters/voters-page.ts'
@@ -24,11 +27,13 @@ import { LETTERS_MAX } from '../limits.ts'
 import { warn } from '../message.ts'
 import { type Prompter, slowProgress } from '../prompter.ts'
 import { kindOf } from '../reading/headings.ts'
+import { isPerson, newSpares, SPARE_CODES_FILE } from '../spares/lines.ts'
 import { writeTable } from '../spreadsheet.ts'
 import type { TableFormat } from '../table-format.ts'
 import { postalDoubtsOf } from './doubts.ts'
 import { issueHere, issueOnThreads, type NewCredentials, POINT_BYTES, pointsFor } from './issue.ts'
 import { warnOfWeights } from './roll.ts'
+import { rollText } from './roll-forms.ts'
 import { SEAL_COLUMN, sealCell, sealedLine } from './seal.ts'
 import type { Voter, VoterList, VoterOptions } from './voter-list.ts'
 import { votersIn } from './voters-in.ts'
@@ -103,11 +108,16 @@ export async function generateCredentials(
   const linkOf = linksFor(options)
   const table = await tableIn(options, prompter)
   const { voters, isWeighted } = table
-  if (reserve !== undefined && options.spares) throw usageError('exchanges have no spare codes; leave out --spares')
+  if (reserve !== undefined && options.spares)
+    throw usageError('exchanges have no spare codes; leave out --spares')
   const lines = [...voters, ...sparesFor(voters, options.spares, prompter)]
   const made = await issueWithProgress(uuid, lines, prompter)
   const inReserve = reserve === undefined ? undefined : pointsFor(reserve, made.credentials)
-  const { roll, ...files } = await writeCodeSet(out, { ...table, voters: lines }, made, { ...options, linkOf, inReserve })
+  const { roll, ...files } = await writeCodeSet(out, { ...table, voters: lines }, made, {
+    ...options,
+    linkOf,
+    inReserve,
+  })
   const reserveRoll =
     inReserve && (await writeRoll(join(out, 'reserve'), entriesOf(voters, inReserve), isWeighted))
   const totalWeight = voters.reduce((sum, { weight }) => sum + weight, 0n)
@@ -123,7 +133,11 @@ export async function generateCredentials(
 }
 
 /** Makes the lines of the spares, and warns if some voters' codes cannot be replaced. */
-export function sparesFor(voters: readonly Voter[], wanted: number | undefined, prompter: Prompter): readonly Voter[] {
+export function sparesFor(
+  voters: readonly Voter[],
+  wanted: number | undefined,
+  prompter: Prompter,
+): readonly Voter[] {
   if (!voters.every(isPerson)) throw usageError('the list of voters has lines of spare codes; delete them')
   const spares = newSpares(voters, wanted)
   const weights = new Set(spares.map(({ weight }) => weight))
@@ -313,7 +327,10 @@ export async function writeIssued(
     ...(inReserve && { reserveRegister: await writeRegister('reserve-register', inReserve.points, reserve) }),
   }
   if (listOnly || voters.length > LETTERS_MAX) return files
-  return { ...files, letters: await writeSingleFiles(join(directory, 'voters'), voters.filter(isPerson), credentials) }
+  return {
+    ...files,
+    letters: await writeSingleFiles(join(directory, 'voters'), voters.filter(isPerson), credentials),
+  }
 }
 
 /** Writes one file per voter into the directory `letters`, and returns the directory's path. */

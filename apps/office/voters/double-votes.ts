@@ -5,6 +5,7 @@
 
 import type { Client } from '../../../client/index.ts'
 import { fromHex, toHex } from '../../../core/base/index.ts'
+import { currentCredential } from '../../../core/ledger/index.ts'
 import { interrupted, OfficeError, orFail } from '../error.ts'
 import { type NetworkOptions, withNetwork } from '../network.ts'
 import type { Prompter } from '../prompter.ts'
@@ -48,11 +49,14 @@ export function votedTwice(
   prompter: Prompter,
 ): Promise<readonly PaperVoter[]> {
   return withNetwork(options, prompter, async ({ client }) => {
+    const { record } = orFail(await client.election(uuid))
     const twice: PaperVoter[] = []
     for (let from = 0; from < voters.length; from += AT_ONCE) {
       if (prompter.signal().aborted) interrupted(prompter.signal().reason)
       const some = voters.slice(from, from + AT_ONCE)
-      const standings = await Promise.all(some.map(({ credential }) => client.voter(uuid, credential)))
+      const standings = await Promise.all(
+        some.map(({ credential }) => client.voter(uuid, currentCredential(record, credential) ?? credential)),
+      )
       const found = standings.map(orFail)
       const stranger = some.find(({ isTicket }, i) => isTicket || !found[i]!.isOnRoll)
       if (stranger !== undefined)

@@ -4,7 +4,6 @@
  * other files are kept.
  */
 import { open, readdir, rm, rmdir } from 'node:fs/promises'
-import { ADDED_FILE, SPARE_CODES_FILE } from '../spares/lines.ts'
 import { basename, join } from 'node:path'
 import { isUuid } from '../../../core/election/index.ts'
 import { exists } from '../../../node/home/home.ts'
@@ -12,6 +11,7 @@ import { OfficeError } from '../error.ts'
 import { unreadable } from '../files.ts'
 import { LETTERS_HEAD_BYTES, LETTERS_MARK } from '../letters/page.ts'
 import type { Prompter } from '../prompter.ts'
+import { ADDED_FILE, SPARE_CODES_FILE } from '../spares/lines.ts'
 import { MATCHES_FILES } from './matches.ts'
 
 const CREDENTIALS: readonly string[] = ['credentials.csv', 'credentials.xlsx', SPARE_CODES_FILE]
@@ -71,7 +71,9 @@ export async function forgetCredentials(
     ...(single.length > 0 ? [`  ${join(places[i]!, 'voters')}/  ${single.length} files, one per voter`] : []),
   ])
   if (files.some((path) => basename(path) === SPARE_CODES_FILE))
-    names.push('PRINT THE SPARE LETTERS FIRST (credentials letters --spares). Giving them out needs the register.')
+    names.push(
+      'PRINT THE SPARE LETTERS FIRST (credentials letters --spares). Giving them out needs the register.',
+    )
   const loss = keepRegister ? LOSS.replace(LOST_REGISTER, '') : LOSS
   if (!(await prompter.agrees(`These files will be deleted:\n${names.join('\n')}\n\n${loss}`)))
     return { files: files.length, done: false }

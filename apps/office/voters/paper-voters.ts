@@ -263,7 +263,11 @@ interface Found extends Registered {
  * Reads all registers. Lines in different registers count as the same person if their name, voter number and
  * e-mail address are equal. Lines with only a name are never merged.
  */
-async function readRegisters(uuid: string, files: readonly string[], { added = [] }: PaperOptions): Promise<readonly Found[]> {
+async function readRegisters(
+  uuid: string,
+  files: readonly string[],
+  { added = [] }: PaperOptions,
+): Promise<readonly Found[]> {
   const people: Found[] = added.map((person) => ({ ...person, others: [] }))
   const known = new Map<string, Found>()
   for (const file of files) {

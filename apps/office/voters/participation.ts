@@ -6,10 +6,9 @@
  */
 
 import { dirname, join } from 'node:path'
-import { addedVoters, singleRegister } from '../spares/added.ts'
 import { archivedBallots, type Client } from '../../../client/index.ts'
-import { toHex, fromHex } from '../../../core/base/index.ts'
-import { isSeriesId, currentCredential, firstCredential, madeChanges } from '../../../core/ledger/index.ts'
+import { fromHex, toHex } from '../../../core/base/index.ts'
+import { currentCredential, firstCredential, isSeriesId, madeChanges } from '../../../core/ledger/index.ts'
 import { fetchArchive } from '../audit/export.ts'
 import { sourceOfShared } from '../audit/file-source.ts'
 import { withTemporaryFile } from '../audit/temporary-file.ts'
@@ -18,8 +17,9 @@ import { type NetworkOptions, withNetwork } from '../network.ts'
 import type { Prompter } from '../prompter.ts'
 import { peopleOnPapers, withPapersRegisters } from '../series/people.ts'
 import { REGISTERS_FILE } from '../series/registers.ts'
+import { addedVoters, singleRegister } from '../spares/added.ts'
 import type { Person } from './directory.ts'
-import { readRegister, type Registered } from './register.ts'
+import { type Registered, readRegister } from './register.ts'
 
 /** How a voter has taken part: with an electronic ballot that counts, on paper, or not at all. */
 export type Way = 'electronic' | 'paper' | 'none'
@@ -53,7 +53,8 @@ export async function readParticipation(
     })
     const known = new Set(voters.map(({ credential }) => credential))
     const strangers = [...electronic, ...paper].filter((credential) => !known.has(credential)).length
-    if (strangers === 0) return voters.filter(({ credential, way }) => way !== 'none' || !removed.has(credential))
+    if (strangers === 0)
+      return voters.filter(({ credential, way }) => way !== 'none' || !removed.has(credential))
     throw new OfficeError(
       'register-differs',
       `${strangers} people have voted who are not in ${register}: ` +
@@ -74,8 +75,11 @@ async function votersOf(client: Client, uuid: string, register: string, prompter
   const paper = orFail(await client.struckOff(uuid))
   const { record } = orFail(await client.election(uuid))
   const changes = madeChanges(record).map(({ request }) => request.change)
-  const revoked = new Set(changes.flatMap((change) => ('credential' in change ? [toHex(change.credential)] : [])))
-  const firsts = (all: readonly string[]): ReadonlySet<string> => new Set(all.map((one) => toHex(firstCredential(record, fromHex(one)!))))
+  const revoked = new Set(
+    changes.flatMap((change) => ('credential' in change ? [toHex(change.credential)] : [])),
+  )
+  const firsts = (all: readonly string[]): ReadonlySet<string> =>
+    new Set(all.map((one) => toHex(firstCredential(record, fromHex(one)!))))
   const isRemoved = (one: string): boolean => currentCredential(record, fromHex(one)!) === undefined
   return {
     electronic: firsts([...electronic].filter((one) => !revoked.has(one))),

@@ -5,7 +5,6 @@
  * - a file of the entries that voters made with `credentials enrol` and handed in
  */
 import { fromHex } from '../../../core/base/index.ts'
-import { isPerson, type Spare, spareIn } from '../spares/lines.ts'
 import {
   credentialSecret,
   isCredential,
@@ -16,6 +15,7 @@ import { OfficeError, ofFile } from '../error.ts'
 import { readInput } from '../files.ts'
 import { CREDENTIALS_BYTES_MAX } from '../limits.ts'
 import { readTextBytes } from '../reading/text.ts'
+import { isPerson, type Spare, spareIn } from '../spares/lines.ts'
 import { readHolders } from './credentials-file.ts'
 import type { Person } from './directory.ts'
 import { type EnrolmentEntry, isProven, readEnrolments } from './enrolments-file.ts'
@@ -87,5 +87,9 @@ export async function readRegisterFile(uuid: string, file: string): Promise<Regi
   const seal = holders.value.find(({ columns }) => columns[SEAL_COLUMN])?.columns[SEAL_COLUMN]
   const lines = (): readonly SealedLine[] => all.map((one) => sealedLine(one, one.credentialOf()))
   const spares = all.filter((line) => !isPerson(line)).map((line) => ({ ...line, ...spareIn(line)! }))
-  return { people: all.filter(isPerson), spares, proven: () => (seal === undefined ? undefined : openSeal(lines(), seal)) }
+  return {
+    people: all.filter(isPerson),
+    spares,
+    proven: () => (seal === undefined ? undefined : openSeal(lines(), seal)),
+  }
 }

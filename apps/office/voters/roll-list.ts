@@ -1,11 +1,8 @@
 /** Compares a roll with a registrar's own list of voters and with the roll's registers. */
 
 import type { Client } from '../../../client/index.ts'
-import { type RollFile, withoutSpares } from './roll.ts'
-import { correctedList, type OldFiles, originalBook } from '../spares/copy.ts'
-import { compareSpares, requireSpares } from '../spares/signed.ts'
 import { toHex } from '../../../core/base/index.ts'
-import { type RollEntry, rollDigest } from '../../../core/election/index.ts'
+import { rollDigest } from '../../../core/election/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
 import type { ElectionRecord } from '../../../core/ledger/index.ts'
 import { OfficeError, orFail, usageError } from '../error.ts'
@@ -18,6 +15,8 @@ import {
 } from '../exchange/groups.ts'
 import { warn } from '../message.ts'
 import type { Prompter } from '../prompter.ts'
+import { correctedList, type OldFiles, originalBook } from '../spares/copy.ts'
+import { compareSpares, requireSpares } from '../spares/signed.ts'
 import {
   type ComparedPeople,
   type ComparedVoter,
@@ -27,6 +26,7 @@ import {
 } from './compare.ts'
 import { canBeExchanged, fingerprintOf, fixRegisters, heldExchanges } from './fixed-registers.ts'
 import { type Registered, type RegisterFile, readRegisterFile } from './register.ts'
+import { type RollFile, withoutSpares } from './roll.ts'
 import type { SealedFor } from './seal.ts'
 import type { VoterList, VoterOptions } from './voter-list.ts'
 import { votersIn } from './voters-in.ts'
@@ -128,13 +128,17 @@ export async function compareWithList(
   const exchange = record && exchangeIn(record.draft.questions)
   const others = place === undefined ? [] : await otherExchanges(place.client, place.record)
   const { own: registers, given } = splitRegisters(all, hash, others, list, signer)
-  const spares = compareSpares(roll, read.flatMap((one) => one.spares))
+  const spares = compareSpares(
+    roll,
+    read.flatMap((one) => one.spares),
+  )
   const found = comparePeople(entries, registers.flat(), list, exchange, mayOmit)
   const proofs = read.map((one) => one.proven())
   const own = proofs.filter((_, i) => registers.includes(all[i]!))
   const isOpen = !exchange && !record?.roll
   for (const [i, people] of all.entries())
-    if (registers.includes(people)) requireOwnRoll(roll, uuid, proofs[i], people.length + spares.length, isOpen)
+    if (registers.includes(people))
+      requireOwnRoll(roll, uuid, proofs[i], people.length + spares.length, isOpen)
   const people = found.voters
   const holders = exchange && {
     uuid,
@@ -164,11 +168,20 @@ export async function compareWithList(
 }
 
 /** Returns the registrar's list; for a corrected copy, after the changes of the cancelled election. */
-async function expectedVoters(place: RollPlace | undefined, options: ListOptions & WithList, prompter: Prompter): Promise<WithList['listed']> {
+async function expectedVoters(
+  place: RollPlace | undefined,
+  options: ListOptions & WithList,
+  prompter: Prompter,
+): Promise<WithList['listed']> {
   const { listed, oldRegister } = options
   if (oldRegister === undefined) return listed
-  if (place === undefined || listed === undefined) throw usageError('--old-register needs the election and your list of voters (--voters)')
-  return correctedList(listed, await originalBook(place.client, place.record, { ...options, oldRegister }), prompter)
+  if (place === undefined || listed === undefined)
+    throw usageError('--old-register needs the election and your list of voters (--voters)')
+  return correctedList(
+    listed,
+    await originalBook(place.client, place.record, { ...options, oldRegister }),
+    prompter,
+  )
 }
 
 /**

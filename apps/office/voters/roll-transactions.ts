@@ -1,7 +1,14 @@
 /** Sends the transactions that publish and sign a roll, and waits until they are final. */
 
 import { equalBytes } from '../../../core/base/index.ts'
-import { type ElectionRecord, signTransaction, splitRoll, type Transaction, withStep, hasSignedRoll } from '../../../core/ledger/index.ts'
+import {
+  type ElectionRecord,
+  hasSignedRoll,
+  signTransaction,
+  splitRoll,
+  type Transaction,
+  withStep,
+} from '../../../core/ledger/index.ts'
 import { OfficeError, orFail } from '../error.ts'
 import type { Connection } from '../network.ts'
 import type { SigningKey } from '../offices.ts'
@@ -91,7 +98,13 @@ export async function signRoll(
   { publicKey, privateKey }: SigningKey,
   timeoutS: number,
 ): Promise<ElectionRecord> {
-  const body = { kind: 'rollSignature', uuid, registrar: publicKey, rollHash: roll.hash, ...(roll.spares && { spares: roll.spares }) } as const
+  const body = {
+    kind: 'rollSignature',
+    uuid,
+    registrar: publicKey,
+    rollHash: roll.hash,
+    ...(roll.spares && { spares: roll.spares }),
+  } as const
   const { record: before } = orFail(await connection.client.election(uuid))
   const transaction = signTransaction(connection.trust.networkId, withStep(before, body), privateKey)
   const hasSigned = (record: ElectionRecord): boolean => {
@@ -116,10 +129,7 @@ export interface Standing {
  * Returns a roll's status on the chain, or undefined if no registrar has published the whole roll. A partly
  * published roll is ignored, because its publisher can claim any hash for it.
  */
-export function standingOf(
-  record: ElectionRecord,
-  { hash, spares }: RollFile,
-): Standing | undefined {
+export function standingOf(record: ElectionRecord, { hash, spares }: RollFile): Standing | undefined {
   const { roll: accepted, rolls } = record
   if (accepted !== undefined && equalBytes(accepted.hash, hash))
     return { accepted: true, signers: accepted.signers }

@@ -1,23 +1,17 @@
 /** Sends one list of paper voters, without those whom the ledger does not know. */
 
-import type { CertifiedElection } from '../../../client/index.ts'
-import { fetchAdded } from '../spares/added.ts'
-import { equalBytes, toHex } from '../../../core/base/index.ts'
 import { exchangeIn, groupOf } from '../../../core/election/internal.ts'
-import { type ElectionRecord, MIN_BATCH_TICKETS, signTransaction, splitStrikes, splitTicketStrikes, type TransactionOf, type Unsigned, currentCredential } from '../../../core/ledger/index.ts'
+import {
+  currentCredential,
+  type ElectionRecord,
+  signTransaction,
+  type TransactionOf,
+  type Unsigned,
+} from '../../../core/ledger/index.ts'
 import { OfficeError, orFail } from '../error.ts'
 import type { Connection } from '../network.ts'
-import { type OfficeOptions, type SigningKey, withOffice } from '../offices.ts'
-import { type Prompter, slowProgress } from '../prompter.ts'
-import { rankingsText } from '../records/paper-text.ts'
-import { oneLine } from '../text.ts'
+import type { SigningKey } from '../offices.ts'
 import { DoubtfulRefusal, send } from '../transact.ts'
-import { canBeExchanged, fingerprintOf, fixedRegisters, heldExchanges } from './fixed-registers.ts'
-import { listed, type PaperVoter, readPaperVoters, warnOfRepeated } from './paper-voters.ts'
-import { readRegister } from './register.ts'
-import { waitForLists } from './strike-wait.ts'
-import { withoutUnusedRegisters } from './unused-registers.ts'
-import type { VoterOptions } from './voter-list.ts'
 
 const UNKNOWN: readonly string[] = ['unknown-credential', 'unknown-ticket', 'strike-invalid']
 
@@ -33,8 +27,7 @@ export async function sendKnown(
   try {
     return { taken: (await sendList(connection, list, privateKey)) ? [list] : [], unknown: [] }
   } catch (error) {
-    if (!(error instanceof OfficeError && UNKNOWN.includes(error.code)))
-      throw error
+    if (!(error instanceof OfficeError && UNKNOWN.includes(error.code))) throw error
   }
   const keys = list.kind === 'rollStrike' ? list.credentials : list.tickets
   const [known, unknown]: [Uint8Array[], Uint8Array[]] = [[], []]
@@ -80,7 +73,11 @@ async function sendList(
 }
 
 /** Whether a voter has or had this credential. Unused spares and removed voters do not count. */
-async function isOfVoter({ client }: Pick<Connection, 'client'>, uuid: string, key: Uint8Array): Promise<boolean> {
+async function isOfVoter(
+  { client }: Pick<Connection, 'client'>,
+  uuid: string,
+  key: Uint8Array,
+): Promise<boolean> {
   const { isOnRoll, whyInvalid } = orFail(await client.status(uuid, key))
   if (whyInvalid !== 'replace' && whyInvalid !== 'proxy') return isOnRoll
   return currentCredential(orFail(await client.election(uuid)).record, key) !== undefined

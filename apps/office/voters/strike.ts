@@ -8,21 +8,28 @@
  */
 
 import type { CertifiedElection } from '../../../client/index.ts'
-import { type List, sendKnown } from './strike-lists.ts'
-import { fetchAdded } from '../spares/added.ts'
 import { equalBytes, toHex } from '../../../core/base/index.ts'
-import { exchangeIn, groupOf } from '../../../core/election/internal.ts'
-import { type ElectionRecord, MIN_BATCH_TICKETS, signTransaction, splitStrikes, splitTicketStrikes, type TransactionOf, type Unsigned, currentCredential } from '../../../core/ledger/index.ts'
+import {
+  currentCredential,
+  type ElectionRecord,
+  MIN_BATCH_TICKETS,
+  provisionsOf,
+  signTransaction,
+  splitStrikes,
+  splitTicketStrikes,
+} from '../../../core/ledger/index.ts'
 import { OfficeError, orFail } from '../error.ts'
 import type { Connection } from '../network.ts'
 import { type OfficeOptions, type SigningKey, withOffice } from '../offices.ts'
 import { type Prompter, slowProgress } from '../prompter.ts'
 import { rankingsText } from '../records/paper-text.ts'
+import { fetchAdded } from '../spares/added.ts'
 import { oneLine } from '../text.ts'
-import { DoubtfulRefusal, send } from '../transact.ts'
+import { DoubtfulRefusal } from '../transact.ts'
 import { canBeExchanged, fingerprintOf, fixedRegisters, heldExchanges } from './fixed-registers.ts'
 import { listed, type PaperVoter, readPaperVoters, warnOfRepeated } from './paper-voters.ts'
 import { readRegister } from './register.ts'
+import { type List, sendKnown } from './strike-lists.ts'
 import { waitForLists } from './strike-wait.ts'
 import { withoutUnusedRegisters } from './unused-registers.ts'
 import type { VoterOptions } from './voter-list.ts'
@@ -116,6 +123,7 @@ export function strikePaperVoters(
         `"${oneLine(before.record.draft.name)}".`,
       ...namesText(voters),
       ...(await weightsText(connection, before.record, voters)),
+      ...(await invalidCodesText(connection, before.record, voters)),
       ...doubts,
       ...ticketsText(named.tickets.length),
       ...rankingsText(before.record),
@@ -198,6 +206,19 @@ async function weightsText(
     if (standing.isOnRoll) lines.push(`  "${name}" has weight ${standing.weight}`)
   }
   return lines.length === 0 ? [] : ['For each code, hand out a paper ballot of its weight only:', ...lines]
+}
+
+/** Names scanned codes that are not valid now. A thief can show a code that was replaced. */
+async function invalidCodesText(
+  { client }: Pick<Connection, 'client'>,
+  record: ElectionRecord,
+  voters: readonly PaperVoter[],
+): Promise<readonly string[]> {
+  const lines: string[] = []
+  for (const { name, credential } of provisionsOf(record).spares ? voters.filter(({ isCode }) => isCode) : [])
+    if (orFail(await client.status(record.draft.uuid, credential)).whyInvalid !== undefined)
+      lines.push(`NOT VALID: "${name}" is revoked or an unused spare. Hand out no paper ballot for it.`)
+  return lines
 }
 
 /** The voters to strike off, split into those identified by a credential and those identified by a ticket. */
@@ -326,4 +347,3 @@ export async function strikeOff(
   if (doubt !== undefined) throw doubt
   return { record, lists: sent, leftOut }
 }
-

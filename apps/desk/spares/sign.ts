@@ -1,0 +1,168 @@
+/** Shows the clerk what a change of one voter does, and signs exactly the change that was shown. */
+import { toHex } from '../../../core/base/index.ts'
+import { planRequests, signRequests } from '../../office/changes/requests.ts'
+import { requestId } from '../../office/changes/standing.ts'
+import { foreign } from '../../office/html.ts'
+import { textOf } from '../../office/message.ts'
+import { withOffice } from '../../office/offices.ts'
+import { notePerson } from '../../office/spares/added.ts'
+import { type Book, loadBook, unseenAdditions } from '../../office/spares/book.ts'
+import {
+  type Decision,
+  Impossible,
+  type Plan,
+  planChange,
+  planNotes,
+  waitingReason,
+} from '../../office/spares/plan.ts'
+import { cleanName, faultOfName } from '../../office/voters/names.ts'
+import { readVotes } from '../../office/voters/votes.ts'
+import type { ElectionVisit } from '../elections/situation.ts'
+import { versionOf } from '../folder/json-file.ts'
+import type { Form } from '../forms.ts'
+import { actions, facts, list, panel, paragraph } from '../frame/components.ts'
+import { button, electionForm, hidden, passphraseField } from '../frame/fields.ts'
+import { isPassphrase, signingOptions } from '../keys/offices.ts'
+import { type Answer, linkTo, type Mistakes, type Screen, type Visit } from '../page.ts'
+import { paperFileOf } from '../polling/paper-file.ts'
+import { registerOf } from '../polling/people.ts'
+import { papersRegisters } from '../series/people.ts'
+import { isRegistrar } from '../tasks/task.ts'
+import { keptRegister } from '../voters/kept-register.ts'
+import { knownRegisters } from './registers.ts'
+
+/** The fixed public reasons, and the change that each calls for. Free text could reveal a name for ever. */
+const KINDS = { lost: 'replace', stolen: 'replace', proxy: 'proxy', add: 'add', remove: 'remove' } as const
+export type Cause = keyof typeof KINDS
+
+/** Loads the book of this desk's registers; undefined if it has none, or is no registrar. */
+export async function bookOf(visit: Visit, election: ElectionVisit): Promise<Book | undefined> {
+  const all = (await registerOf(election)) ?? (await keptRegister(election))
+  if (all === undefined || !isRegistrar(election.situation)) return undefined
+  return loadBook(await (election.papers ? papersRegisters(visit, election) : knownRegisters(election, all)))
+}
+
+/** Handles the form of a change. `refuse` draws the page with errors. */
+export async function takeDecision(
+  visit: Visit,
+  election: ElectionVisit,
+  sent: Form,
+  refuse: (mistakes: Mistakes) => Promise<Answer>,
+): Promise<Answer> {
+  const cause = sent.text('cause') as Cause
+  let book = await bookOf(visit, election)
+  if (book === undefined || !Object.hasOwn(KINDS, cause)) return refuse({})
+  const decision =
+    cause === 'add'
+      ? additionIn(visit, election, book, sent)
+      : await choiceIn(visit, election, book, sent, cause)
+  if ('mistakes' in decision) return refuse(decision.mistakes)
+  if (cause === 'add') {
+    await notePerson(book.registers, decision.person)
+    book = await loadBook(book.registers)
+  }
+  try {
+    const { client } = await visit.network!.connection()
+    const plan = await planChange(client, book, decision, { publicKey: election.situation.registrar! })
+    if (plan.wishes.length === 0) return { goTo: linkTo('spares', { election: election.uuid }) }
+    const reason = waitingReason(plan.wishes) ?? visit.texts.spares.causes[cause]
+    return await confirm(visit, election, sent, { book, decision, plan, reason })
+  } catch (error) {
+    if (error instanceof Impossible) return refuse({ '': textOf(error.words, visit.texts.tag) })
+    throw error
+  }
+}
+
+type Typed = Decision | { readonly mistakes: Mistakes }
+
+function additionIn(
+  { texts: { spares: t } }: Visit,
+  election: ElectionVisit,
+  { sheets }: Book,
+  sent: Form,
+): Typed {
+  const [name, id] = [cleanName(sent.text('person')), cleanName(sent.text('number'))]
+  if (faultOfName(name) !== undefined) return { mistakes: { person: t.wrong } }
+  if (id !== '' && faultOfName(id) !== undefined) return { mistakes: { number: t.wrong } }
+  const weight = readVotes(sent.text('weight') || '1')
+  if (!weight.ok) return { mistakes: { weight: t.wrong } }
+  const papers = sheets
+    .map(({ record }) => record.draft.uuid)
+    .filter((uuid) => election.papers === undefined || sent.text(uuid) === 'yes')
+  if (papers.length === 0) return { mistakes: { '': t.noPaper } }
+  return { kind: 'add', person: { name, id }, weight: weight.value, papers }
+}
+
+async function choiceIn(
+  { texts }: Visit,
+  { folder }: ElectionVisit,
+  { people }: Book,
+  sent: Form,
+  cause: Cause,
+): Promise<Typed> {
+  const chosen = sent.text('voter')
+  const person = people.find((one) => toHex(one.credentialOf()) === chosen)
+  if (person === undefined) return { mistakes: { name: texts.voting.noName } }
+  const file = await paperFileOf(folder).read()
+  const isTicked = [...file.waiting, ...file.sent].some(({ credential }) => credential === chosen)
+  return isTicked ? { mistakes: { '': texts.voting.cases.ticked } } : { kind: KINDS[cause], person }
+}
+
+interface Planned {
+  readonly book: Book
+  readonly decision: Decision
+  readonly plan: Plan
+  readonly reason: string
+}
+
+async function confirm(
+  visit: Visit,
+  { uuid, papers }: ElectionVisit,
+  sent: Form,
+  { book, decision, plan, reason }: Planned,
+): Promise<Answer> {
+  const { texts, folder, network, work } = visit
+  const t = texts.spares
+  const place = linkTo('spares', { election: uuid })
+  const seen = versionOf([
+    plan.hasBallot,
+    ...plan.wishes.map(({ change }) => requestId({ change, reason, expiresAt: 0 })),
+  ])
+  const count = decision.kind === 'add' ? unseenAdditions(book) : 0
+  const fields = ['cause', 'voter', 'person', 'number', 'weight', ...(decision.papers ?? [])]
+  const preview = (mistakes: Mistakes): Screen => ({
+    title: t.review,
+    back: [place, t.title],
+    mistakes,
+    body: [
+      planNotes(decision, plan).map((note) => paragraph(textOf(note, texts.tag))),
+      papers && list(plan.wishes.map(({ record }) => foreign(record.draft.name))),
+      facts([[t.reason, foreign(reason)]]),
+      count > 0 && panel(textOf((all) => all.spares.unseen({ count }), texts.tag)),
+      panel(t.check),
+      electionForm('spares', uuid, [
+        fields.map((name) => hidden(name, sent.text(name))),
+        hidden('seen', seen),
+        passphraseField(texts, 'registrar', mistakes),
+        actions(button(t.sign, 'sign')),
+      ]),
+    ],
+  })
+  if (sent.text('does') !== 'sign') return preview({})
+  if (sent.text('seen') !== seen) return preview({ '': t.changed })
+  const passphrase = sent.exact('passphrase')
+  if (!(await isPassphrase(folder, 'registrar', passphrase)))
+    return preview({ passphrase: texts.errors['passphrase-wrong'] })
+  const options = signingOptions(visit, 'registrar')
+  await work.begin(
+    place,
+    (prompter) =>
+      withOffice('registrar', options, prompter, async (connection, key) => {
+        await signRequests(connection, planRequests(plan.wishes, reason, key), key, options.timeout)
+      }).finally(() => {
+        for (const { record } of plan.wishes) network!.forget(record.draft.uuid)
+      }),
+    passphrase,
+  )
+  return { goTo: place }
+}

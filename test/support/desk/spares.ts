@@ -1,0 +1,94 @@
+/** One election with weights and four spare codes, on a desk's network. */
+import { readFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { isoTime, unwrap } from '../../../core/base/index.ts'
+import { createBallot, credentialSecret } from '../../../core/election/index.ts'
+import type { ElectionRecord } from '../../../core/ledger/index.ts'
+import { type CommandRun, runCommand } from '../../unit/cli/command-line.ts'
+import {
+  beleniosOf,
+  cast,
+  extend,
+  QUESTIONS as questions,
+  recordOf,
+  seededRandom,
+} from '../ledger/ledger-builders.ts'
+import { openPapers, type PapersScene, succeeded, withPapers } from './ballot-papers.ts'
+
+/** Spare 2 has Cy's weight. */
+export const LIST = 'Name,Number,Weight\nAda,11,1\nBen,12,1\nCy,13,2\nDora,14,1\nFay,16,1\n'
+
+export interface SparesScene extends PapersScene {
+  readonly uuid: string
+  path(name: string): string
+  record(): ElectionRecord
+  /** Makes the directory `codes`, and publishes its roll. */
+  publish(registrar: string): Promise<void>
+  /** Signs a roll as registrar 2, with the file `register.csv`. */
+  cosign(roll: string): Promise<CommandRun>
+  open(): void
+  vote(code: string): void
+  /** Cancels the election, and returns the uuid of its corrected copy. */
+  correct(): Promise<string>
+}
+
+export function codesIn(file: string): readonly string[] {
+  return readFileSync(file, 'utf8').match(/\b\w{5}-\w{6}-\w{5}-\w{6}\b/g) ?? []
+}
+
+export function withSpares(use: (scene: SparesScene) => Promise<void>, file: object = {}): Promise<void> {
+  return withPapers(async (scene) => {
+    const { as, save, chain } = scene
+    const path = (name: string): string => join(dirname(scene.folder), name)
+    const draft = async (inMs: number, more: object): Promise<string> => {
+      const times = { opensAt: isoTime(Date.now() + inMs), closesAt: isoTime(Date.now() + inMs + 600_000) }
+      const saved = await save(
+        'one.json',
+        JSON.stringify({ name: 'Club', questions, spares: 4, ...times, ...more }),
+      )
+      return JSON.parse(succeeded(await as('administrator 1', 'election', 'draft', saved, '--json'))).election
+    }
+    const uuid = await draft(200_000, file)
+    const record = (): ElectionRecord => recordOf(chain, uuid)
+    const list = ['--voters', await save('list.csv', LIST)]
+    await use({
+      ...scene,
+      uuid,
+      path,
+      record,
+      publish: async (registrar) => {
+        succeeded(
+          await runCommand([
+            'credentials',
+            'generate',
+            ...list,
+            '--election',
+            uuid,
+            '--spares',
+            '4',
+            '--out',
+            path('codes'),
+          ]),
+        )
+        succeeded(await as(registrar, 'roll', 'publish', uuid, path('codes/roll.json')))
+      },
+      cosign: (roll) =>
+        as('registrar 2', 'roll', 'sign', uuid, roll, ...list, '--register', path('register.csv')),
+      open: () => openPapers({ ...scene, records: () => [record()] }),
+      vote: (code) => {
+        const ballot = createBallot(
+          beleniosOf(chain, uuid),
+          credentialSecret(uuid, code),
+          [[1, 0]],
+          seededRandom(code),
+        )
+        extend(chain, [cast(unwrap(ballot))])
+      },
+      correct: async () => {
+        for (const one of [1, 2])
+          succeeded(await as(`registrar ${one}`, 'change', 'cancel', uuid, '--reason', 'Typo', '--yes'))
+        return draft(900_000, { corrects: uuid })
+      },
+    })
+  })
+}

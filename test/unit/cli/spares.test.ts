@@ -1,0 +1,192 @@
+/** Spare codes, by the commands of two registrars who each have their own files. */
+import { strict as assert } from 'node:assert'
+import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { newSpares } from '../../../apps/office/spares/lines.ts'
+import { MAX_SPARES } from '../../../core/election/rules/index.ts'
+import { eligibleOf } from '../../../core/ledger/index.ts'
+import { generated, openPapers, succeeded, withPapers } from '../../support/desk/ballot-papers.ts'
+import { codesIn, LIST, type SparesScene, withSpares } from '../../support/desk/spares.ts'
+import { type CommandRun, runCommand } from './command-line.ts'
+
+const told = ({ stdout, stderr }: CommandRun): string => stdout + stderr
+
+async function signed(scene: SparesScene): Promise<void> {
+  await scene.publish('registrar 1')
+  await scene.save('register.csv', readFileSync(scene.path('codes/register.csv')))
+  succeeded(await scene.cosign(scene.path('codes/roll.json')))
+  scene.open()
+}
+
+function run({ as, path }: SparesScene, registrar: 1 | 2, ...args: readonly string[]): Promise<CommandRun> {
+  const register = path(registrar === 1 ? 'codes/register.csv' : 'register.csv')
+  return as(`registrar ${registrar}`, ...args, '--register', register, '--yes')
+}
+
+async function agree(scene: SparesScene, kind: string, ...args: readonly string[]): Promise<string> {
+  const first = succeeded(await run(scene, 1, 'change', kind, scene.uuid, ...args, '--reason', 'Why'))
+  assert.match(first, /Hand out no letter yet/)
+  return succeeded(await run(scene, 2, 'change', kind, scene.uuid, ...args))
+}
+
+describe('spare codes by commands', () => {
+  it('are shared among the weights, up to their limit', () => {
+    const voters = [5n, 1n, 1n, 1n].map((weight) => ({ name: 'A', weight }))
+    assert.equal(
+      newSpares(voters, 6)
+        .map(({ weight }) => weight)
+        .join(),
+      '1,5,1,1,1,5',
+    )
+    assert.equal(newSpares(voters, MAX_SPARES).length, MAX_SPARES)
+    assert.throws(() => newSpares(voters, MAX_SPARES + 1), /at most/)
+  })
+
+  it("replace a stolen code by one of the same weight, and take the thief's ballot out", () =>
+    withSpares(async (scene) => {
+      await signed(scene)
+      scene.vote(codesIn(scene.path('codes/credentials.csv'))[2]!)
+      assert.match(await agree(scene, 'replace', 'Cy'), /Cy \(13\).*It will not count.*letter no\. 2/s)
+      assert.equal(scene.record().voted, 0)
+      scene.vote(codesIn(scene.path('codes/spare-codes.csv'))[1]!)
+      assert.deepEqual([scene.record().voted, eligibleOf(scene.record())?.voters], [1, 5])
+    }))
+
+  it('are not signed if the roll file marks others than the register @long', () =>
+    withSpares(async (scene) => {
+      await scene.publish('registrar 1')
+      await scene.save('register.csv', readFileSync(scene.path('codes/register.csv')))
+      const file = scene.path('codes/roll.json')
+      const { spares, roll } = JSON.parse(readFileSync(file, 'utf8')) as { spares: number[]; roll: string[] }
+      const voter = roll.findIndex((_, place) => !spares.includes(place))
+      for (const wrong of [spares.slice(1), [...spares.slice(1), voter].sort()]) {
+        writeFileSync(file, JSON.stringify({ spares: wrong, roll }))
+        assert.match(told(await scene.cosign(file)), /spare codes of the roll are not/)
+      }
+      assert.equal(scene.record().roll, undefined)
+    }))
+
+  it('are printed with numbers and the rules of the draft, and forgotten @long', () =>
+    withSpares(
+      async ({ publish, path, save, as, uuid }) => {
+        await publish('registrar 1')
+        const shown = await save('show.json', succeeded(await as('', 'election', 'show', uuid, '--json')))
+        const options = ['--draft', shown, '--where', 'Hall', '--out', path('spares.html'), '--spares']
+        succeeded(await runCommand(['credentials', 'letters', path('codes'), ...options]))
+        const letters = readFileSync(path('spares.html'), 'utf8')
+        assert.match(letters, /Spare letter no\. 4.*may be moved.*only once/s)
+        assert.doesNotMatch(letters, /vote again|>Ada</)
+        assert.deepEqual(codesIn(path('spares.html')), codesIn(path('codes/spare-codes.csv')))
+        succeeded(await runCommand(['credentials', 'forget', path('codes'), '--yes']))
+        assert.ok(!existsSync(path('codes/spare-codes.csv')))
+      },
+      { oneBallot: true, latestClosing: '+1h' },
+    ))
+
+  it('are followed by strikes and by the list of those who voted @long', () =>
+    withSpares(async (scene) => {
+      const { uuid, path } = scene
+      await signed(scene)
+      await agree(scene, 'add', 'Eve', '--number', '15')
+      await agree(scene, 'proxy', 'Ada')
+      await agree(scene, 'replace', 'Cy')
+      scene.vote(codesIn(path('codes/credentials.csv'))[1]!)
+      await agree(scene, 'remove', 'Ben')
+      for (const code of codesIn(path('codes/spare-codes.csv')).slice(0, 3)) scene.vote(code)
+      const paper = await scene.save('paper.csv', 'Name\nEve\nAda\nBen\n')
+      for (const one of [1, 2] as const)
+        assert.match(told(await run(scene, one, 'roll', 'strike', uuid, paper)), /"Ben" is not on the roll/)
+      assert.deepEqual([scene.record().voted, scene.record().paper?.struck], [1, 2])
+      succeeded(
+        await scene.as('', 'roll', 'voted', uuid, '--register', path('register.csv'), '--out', path('v.csv')),
+      )
+      const voted = readFileSync(path('v.csv'), 'utf8')
+      assert.match(voted, /Ada.*on paper.*\s+.*Cy.*electronically.*\s+.*Eve.*on paper/)
+      assert.doesNotMatch(voted, /Ben/)
+      for (const [kind, name, reason, refusal] of [
+        ['add', 'dora', 'Why', /Dora \(14\) is or was on the list/],
+        ['add', 'Ben', 'Why', /is or was on the list/],
+        ['replace', 'Ada', 'Why', /has voted on paper/],
+        ['replace', 'Dora', 'Dora lost it', /leave the voter's name out/],
+        ['replace', 'Cy', 'Why', /No spare code is free/],
+      ] as const)
+        assert.match(told(await run(scene, 1, 'change', kind, uuid, name, '--reason', reason)), refusal)
+    }))
+
+  it('stay valid in a corrected copy, and revoked codes do not come back @long', () =>
+    withSpares(async (scene) => {
+      const { path, as } = scene
+      await signed(scene)
+      await agree(scene, 'add', 'Eve')
+      await agree(scene, 'replace', 'Cy')
+      await agree(scene, 'remove', 'Ben')
+      const copy = await scene.correct()
+      const list = ['--voters', await scene.save('list.csv', LIST)]
+      succeeded(
+        await as(
+          '',
+          'credentials',
+          'copy',
+          path('codes'),
+          ...list,
+          '--election',
+          copy,
+          '--out',
+          path('copy'),
+        ),
+      )
+      const [old, spares] = [codesIn(path('codes/credentials.csv')), codesIn(path('codes/spare-codes.csv'))]
+      assert.deepEqual(codesIn(path('copy/credentials.csv')), [old[0], spares[1], old[3], old[4], spares[0]])
+      assert.deepEqual(codesIn(path('copy/spare-codes.csv')), spares.slice(2))
+      succeeded(await as('registrar 1', 'roll', 'publish', copy, path('copy/roll.json')))
+      const sign = [
+        'roll',
+        'sign',
+        copy,
+        path('copy/roll.json'),
+        ...list,
+        '--register',
+        path('copy/register.csv'),
+      ]
+      assert.match(told(await as('registrar 2', ...sign)), /Eve.*Ben/)
+      succeeded(await as('registrar 2', ...sign, '--old-register', path('register.csv')))
+      assert.equal(scene.record().course?.successor, copy)
+    }))
+
+  it('serve all ballot papers of a voter with one letter @long', () =>
+    withPapers(
+      async (scene) => {
+        const { id, as, records } = scene
+        const zip = `${await generated(scene)}/registers.zip`
+        succeeded(await as('registrar 1', 'roll', 'publish', id, zip))
+        succeeded(
+          await as(
+            'registrar 2',
+            'roll',
+            'sign',
+            id,
+            zip,
+            '--voters',
+            zip.replace('letters/registers.zip', 'voters.csv'),
+          ),
+        )
+        openPapers(scene)
+        const both = async (...args: readonly string[]): Promise<string> => {
+          succeeded(await as('registrar 1', ...args, '--register', zip, '--yes'))
+          return succeeded(await as('registrar 2', ...args, '--register', zip, '--yes'))
+        }
+        assert.match(await both('change', 'replace', id, 'Ben', '--reason', 'Lost'), /letter no\. 1/)
+        assert.match(
+          await both('change', 'add', id, 'Eve', '--paper', 'South', '--reason', 'New'),
+          /letter no\. 2/,
+        )
+        await both('roll', 'strike', id, await scene.save('paper.csv', 'Name\nEve\nBen\n'))
+        assert.deepEqual(
+          records().map(
+            (one) => `${eligibleOf(one)?.voters} ${one.changes?.made.length} ${one.paper?.struck}`,
+          ),
+          ['5 1 1', '2 1 1', '4 1 1'],
+        )
+      },
+      { spares: 3 },
+    ))
+})

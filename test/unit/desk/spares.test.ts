@@ -1,0 +1,150 @@
+/** Spare codes at the desk. The other registrar works with commands. */
+import { strict as assert } from 'node:assert'
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { utf8 } from '../../../core/base/index.ts'
+import { succeeded } from '../../support/desk/ballot-papers.ts'
+import { type Browser, PASSPHRASE as passphrase } from '../../support/desk/desk.ts'
+import { formFields } from '../../support/desk/desk-drafts.ts'
+import { codesIn, LIST, withSpares } from '../../support/desk/spares.ts'
+
+type Shown = { readonly text: string }
+const words = ({ text }: Shown): string => text.replace(/(<[^>]+>|\s)+/g, ' ')
+const voterIn = ({ text }: Shown): string => /name="voter" value="(\w+)"/.exec(text)![1]!
+
+async function bring(browser: Browser, election: string): Promise<void> {
+  const page = await browser.send('voters', { election, does: 'bring', list: utf8(LIST) })
+  await browser.send('voters', { election, does: 'take', seen: formFields(page.text).seen ?? '' })
+}
+
+async function sign(browser: Browser, fields: Record<string, string>): Promise<string> {
+  const preview = await browser.send('spares', { ...fields, does: 'check' })
+  return words(await browser.send('spares', { ...formFields(preview.text), does: 'sign', passphrase }))
+}
+
+describe('spare codes at the desk', () => {
+  it('are made, printed, given out, looked up and kept for a copy @long', () =>
+    withSpares(async (scene) => {
+      const { uuid: election, save, path } = scene
+      let { browser } = scene
+      const codes = (uuid: string, name: string): readonly string[] =>
+        codesIn(join(scene.folder, 'elections', uuid, 'credentials', name))
+      await bring(browser, election)
+      await browser.send('codes', { election, passphrase })
+      await save('register.csv', (await browser.open(`roll?election=${election}&register=1`)).bytes)
+      succeeded(
+        await scene.cosign(await save('roll.json', (await browser.open(`roll?election=${election}`)).bytes)),
+      )
+      scene.open()
+      browser = await scene.restart()
+      const settings = formFields((await browser.open(`letters?election=${election}`)).text)
+      assert.match(
+        words(await browser.send('letters', { ...settings, language: 'de', page: 'https://vote.example/' })),
+        /Open the spare letters/,
+      )
+      assert.match(
+        words(await browser.open(`letters-file?election=${election}&spares=1`)),
+        /Ersatzbrief Nr\. 4/,
+      )
+      assert.match(words(await browser.send('voting', { election, name: 'Eve' })), /registrars can add you/)
+      const voter = voterIn(await browser.send('spares', { election, does: 'find', name: 'Ada' }))
+      const unseen = await browser.send('spares', {
+        election,
+        voter,
+        cause: 'remove',
+        does: 'sign',
+        passphrase,
+      })
+      assert.match(words(unseen), /Read this page again/)
+      assert.match(
+        await sign(browser, { election, voter, cause: 'stolen' }),
+        /Ada \(11\)\. Signatures are missing/,
+      )
+      succeeded(
+        await scene.as(
+          'registrar 2',
+          'change',
+          'replace',
+          election,
+          'Ada',
+          '--register',
+          path('register.csv'),
+          '--yes',
+        ),
+      )
+      const [spare] = codes(election, 'spare-codes.csv')
+      scene.vote(spare!)
+      browser = await scene.restart()
+      assert.match(words(await browser.open(`spares?election=${election}`)), /Hand out spare letter no\. 1/)
+      assert.match(
+        words(await browser.send('voting', { election, voter })),
+        /1 of 5.*has arrived, and it counts/,
+      )
+      const copy = await scene.correct()
+      browser = await scene.restart()
+      await bring(browser, copy)
+      assert.match(
+        words(await browser.send('codes', { election: copy, passphrase })),
+        /old letters stay valid/,
+      )
+      assert.deepEqual(codes(copy, 'credentials.csv'), codes(election, 'credentials.csv').with(0, spare!))
+    }))
+
+  it('are compared by a second desk, which joins requests and knows the voters afterwards @long', () =>
+    withSpares(async (scene) => {
+      const { uuid: election, path } = scene
+      let { browser } = scene
+      const compare = async (uuid: string, directory: string): Promise<void> => {
+        await bring(browser, uuid)
+        const [roll, register] = ['roll.json', 'register.csv'].map((name) =>
+          readFileSync(path(`${directory}/${name}`)),
+        )
+        await browser.send('compare', { election: uuid, roll: roll!, register: register!, passphrase })
+      }
+      await scene.publish('registrar 2')
+      await compare(election, 'codes')
+      scene.open()
+      const options = ['--reason', 'Why', '--register', path('codes/register.csv'), '--yes']
+      succeeded(await scene.as('registrar 2', 'change', 'add', election, 'Eve', ...options))
+      succeeded(await scene.as('registrar 2', 'change', 'remove', election, 'Ben', ...options))
+      browser = await scene.restart()
+      const page = await browser.open(`spares?election=${election}`)
+      assert.match(words(page), /not typed: 1.*Remove Ben \(12\).*unknown person/)
+      assert.match(
+        await sign(browser, { election, cause: 'remove', voter: voterIn(page) }),
+        /for good\. Done/,
+      )
+      assert.match(
+        words(await browser.send('spares', { election, cause: 'add', person: 'Dora' })),
+        /is or was on/,
+      )
+      assert.match(await sign(browser, { election, cause: 'add', person: 'Eve' }), /Add Eve\. Done.*no\. 1/)
+      const find = (name: string): Promise<Shown> => browser.send('paper', { election, does: 'find', name })
+      assert.match(words(await find('Ben')), /have removed this person/)
+      await browser.send('paper', { election, voter: voterIn(await find('Eve')) })
+      await browser.send('strike', {
+        ...formFields((await browser.open(`strike?election=${election}`)).text),
+        passphrase,
+      })
+      assert.equal(scene.record().paper?.named, 1)
+      const copy = await scene.correct()
+      succeeded(
+        await scene.as(
+          '',
+          'credentials',
+          'copy',
+          path('codes'),
+          '--voters',
+          path('list.csv'),
+          '--election',
+          copy,
+          '--out',
+          path('copy'),
+        ),
+      )
+      succeeded(await scene.as('registrar 2', 'roll', 'publish', copy, path('copy/roll.json')))
+      browser = await scene.restart()
+      await compare(copy, 'copy')
+      assert.equal(scene.record().course?.successor, copy)
+    }))
+})

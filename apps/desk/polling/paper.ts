@@ -302,7 +302,9 @@ async function find(
   return {
     found: stack([
       paragraph(count, { role: 'status' }),
-      electionForm('paper', uuid, [hidden('unclear', sent.text('unclear')), list(rows, 'rows')]),
+      found.every(({ revoked }) => revoked === 'removed')
+        ? list(rows, 'rows')
+        : electionForm('paper', uuid, [hidden('unclear', sent.text('unclear')), list(rows, 'rows')]),
       others,
     ]),
   }

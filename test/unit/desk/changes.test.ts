@@ -1,0 +1,168 @@
+/** Changes of plans at the desk: the options of a draft, requests, and corrected copies. */
+import { strict as assert } from 'node:assert'
+import { mistakesOf } from '../../../apps/desk/draft/mistakes.ts'
+import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
+import { requestId } from '../../../apps/office/changes/standing.ts'
+import {
+  type ChangeRequest,
+  closingOf,
+  companionOf,
+  MAX_CHANGE_REASON_BYTES,
+  openRequests,
+  provisionsOf,
+  withdrawalsOf,
+} from '../../../core/ledger/index.ts'
+import { withPapers } from '../../support/desk/ballot-papers.ts'
+import { atADesk, type Browser, type DeskScene, PASSPHRASE, type Reply } from '../../support/desk/desk.ts'
+import { aDraftAtTheDesk, DRAFT, dayIn, formFields, WRITTEN } from '../../support/desk/desk-drafts.ts'
+import { aRequest, aSignature } from '../../support/ledger/changes.ts'
+import { extend, recordOf, type TestChain } from '../../support/ledger/ledger-builders.ts'
+
+type Fields = Readonly<Record<string, string>>
+const LATER = { 'has-latest': 'yes', reopenWithin: '2h', zone: 'UTC' }
+const MOVE = { act: 'move', 'end-date': dayIn(31), 'end-time': '18:00' }
+
+const publish = (browser: Browser, election: string): Promise<Reply> =>
+  browser.send('publish', { election, name: WRITTEN.name, passphrase: PASSPHRASE })
+
+/** Calls `use` with the uuid of a published election, or those of a poll's groups. */
+function withPublished(
+  fields: Fields,
+  use: (scene: DeskScene, ...uuids: string[]) => Promise<void>,
+): Promise<void> {
+  return atADesk(
+    async (scene) => {
+      extend(scene.chain, [], Date.now())
+      const uuid = await aDraftAtTheDesk(scene.browser, fields)
+      const groups = (await publish(scene.browser, uuid)).text.match(/(?<="election\?election=)\w{30}/g)
+      await use(scene, ...(groups ?? [uuid]))
+    },
+    { protocolVersion: 4 },
+  )
+}
+
+function confirm(browser: Browser, { page, text }: Reply, more: Fields = {}): Promise<Reply> {
+  return browser.send(page.split('?')[0]!, {
+    ...formFields(text),
+    passphrase: PASSPHRASE,
+    does: 'sign',
+    ...more,
+  })
+}
+
+async function ask(browser: Browser, fields: Fields): Promise<Reply> {
+  return confirm(browser, await browser.send('change', { reason: 'A <storm>', ...fields }))
+}
+
+const waiting = (chain: TestChain, uuid: string): readonly ChangeRequest[] =>
+  openRequests(recordOf(chain, uuid), Date.now()).map(({ request }) => request)
+
+function cosign(chain: TestChain, uuid: string): void {
+  extend(chain, [aSignature(chain, uuid, 2, waiting(chain, uuid)[0]!)])
+}
+
+describe('changes of plans at the desk', () => {
+  it('mark the wrong options of a draft', () => {
+    const wrong = (more: object): string => Object.keys(mistakesOf({ ...DRAFT, ...more }, 0, TEXTS)).join()
+    assert.equal(wrong({ spares: 2000, leastVoters: 3, earliestClosing: '2027-05-04 08:00' }), '')
+    assert.equal(wrong({ spares: 2001, leastVoters: 2 }), 'leastVoters,spares')
+    assert.equal(wrong({ spares: 1, exchange: false }), 'spares')
+    assert.equal(wrong({ latestClosing: DRAFT.closesAt, earliestClosing: '' }), 'latest-date,earliest-date')
+  })
+
+  it('are off unless chosen, but a draft can be withdrawn and corrected as a copy', () =>
+    withPublished({}, async ({ browser, chain }, election) => {
+      assert.deepEqual(provisionsOf(recordOf(chain, election)), {})
+      const { text } = await browser.open(`changes?election=${election}`)
+      assert.deepEqual(text.match(/(?<=act=)\w+/g), ['draft', 'cancel'])
+      const withdrawn = await ask(browser, { election, act: 'draft' })
+      assert.match(withdrawn.text, /The administrator withdrew this election.*A &lt;storm&gt;/s)
+      const { copy = '' } = formFields(withdrawn.text)
+      await browser.send('copy', { election, copy })
+      assert.match(
+        (await browser.open(`publish?election=${copy}`)).text,
+        /corrected copy of.*cannot be extended/s,
+      )
+      await publish(browser, copy)
+      assert.equal(companionOf(recordOf(chain, copy)).corrects, election)
+      assert.match((await browser.open('elections')).text, /Cancelled/)
+    }))
+
+  it('sign nothing that is wrong or unseen, and can be retracted @long', () =>
+    withPublished(LATER, async ({ browser, chain }, election) => {
+      const reason = 'x'.repeat(MAX_CHANGE_REASON_BYTES)
+      const preview = await browser.send('change', { election, ...MOVE, reason })
+      for (const [more, message] of [
+        [{ 'end-time': '18:01' }, /end-date-mistake/],
+        [{ reason: '' }, /Give the reason/],
+        [{ reason: `${reason}x` }, /too long/],
+        [{ 'end-time': '17:00' }, /Nothing was signed/],
+        [{ passphrase: 'wrong' }, /passphrase is wrong/],
+      ] as const)
+        assert.match((await confirm(browser, preview, more)).text, message)
+      assert.deepEqual(waiting(chain, election), [])
+      assert.match((await confirm(browser, preview)).text, /not yet in force.*Waiting for registrar 2/s)
+      const page = `request?election=${election}&request=${requestId(waiting(chain, election)[0]!)}`
+      await confirm(browser, await browser.open(page), { does: 'retract' })
+      assert.deepEqual(waiting(chain, election), [])
+    }))
+
+  it('reach all groups of a poll @long', () =>
+    withPublished(
+      { ...LATER, 'has-withdrawals': 'yes', lists: 'several', groups: 'A\nB' },
+      async ({ browser, chain }, election, other) => {
+        await ask(browser, { election, ...MOVE })
+        cosign(chain, other)
+        assert.equal(closingOf(recordOf(chain, other)), Date.parse(`${dayIn(31)}T18:00Z`))
+        assert.match(
+          (await browser.open(`change?election=${election}&act=withdraw`)).text,
+          /value="all,0,1,"/,
+        )
+        await ask(browser, { election, act: 'withdraw', candidate: 'all,0,1,' })
+        cosign(chain, other)
+        assert.deepEqual(withdrawalsOf(recordOf(chain, other)), [
+          { kind: 'withdraw', question: 0, answer: 1 },
+        ])
+      },
+    ))
+
+  it('show the request of another registrar, and sign it only for the groups that were shown @long', () =>
+    withPublished({ lists: 'several', groups: 'A\nB' }, async ({ chain, restart }, election, other) => {
+      const request = aRequest({ kind: 'cancel' }, { expiresAt: Date.now() + 3_600_000 })
+      extend(chain, [aSignature(chain, other, 2, request)])
+      const browser = await restart()
+      for (const page of ['elections', `election?election=${other}`])
+        assert.match((await browser.open(page)).text, /A registrar asks you to sign/)
+      const preview = await browser.open(
+        `request?election=${election}&request=${requestId(request)}&does=sign`,
+      )
+      assert.match(preview.text, /does not apply to all parts/)
+      extend(chain, [aSignature(chain, election, 2, request)])
+      const again = await confirm(browser, preview)
+      assert.match(again.text, /Nothing was signed/)
+      assert.match(
+        (await confirm(browser, again)).text,
+        /The registrars cancelled.*registrar 2, registrar 1/s,
+      )
+      assert.equal(recordOf(chain, other).phase, 'abandoned')
+    }))
+
+  it('move all ballot papers together, but cancel and copy a single one @long', () =>
+    withPapers(
+      async ({ browser, chain, records }) => {
+        const election = records()[1]!.draft.uuid
+        await ask(browser, { election, ...MOVE })
+        assert.deepEqual(
+          records().map(({ draft }) => waiting(chain, draft.uuid).length),
+          [1, 1, 1],
+        )
+        const { copy = '' } = formFields((await ask(browser, { election, act: 'draft' })).text)
+        assert.deepEqual(
+          records().map(({ phase }) => phase),
+          ['draft', 'abandoned', 'draft'],
+        )
+        assert.equal(formFields((await browser.send('copy', { election, copy })).text).name, '<North>')
+      },
+      { latestClosing: `${dayIn(40)}T00:00:00Z` },
+    ))
+})

@@ -72,7 +72,7 @@ describe('several groups of voters', () => {
       assert.match((await again.open(`election?election=${athens}`)).text, /Next: Import the list of voters/)
       assert.equal((await again.open(`draft?election=${election}`)).page, poll.page)
       const draft = await again.open(`draft?election=${athens}`)
-      assert.match(draft.text, /Nobody can change it any more.*Proof-read by <bdi>Ben/s)
+      assert.match(draft.text, /Nobody can change its wording any more.*Proof-read by <bdi>Ben/s)
     }))
 
   it('are one entry in the list of elections, in the phase that says most', () => {

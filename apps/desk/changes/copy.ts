@@ -9,7 +9,7 @@ import { surroundingsOf } from '../draft/surroundings.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { newId } from '../elections/new.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
-import { copyVoters } from '../folder/copy-voters.ts'
+import { inheritVoters } from '../folder/copy-voters.ts'
 import { ElectionFolder, electionsIn } from '../folder/election.ts'
 import { actions, linkButton, paragraph, stack } from '../frame/components.ts'
 import { button, electionForm, form, hidden } from '../frame/fields.ts'
@@ -26,7 +26,7 @@ export const copyPage: Page = electionPage({
     if (content === undefined) return undefined
     const copy = new ElectionFolder(visit.folder, sent.text('copy'))
     if (!(await copy.hasDraft())) {
-      await copyVoters(election.folder, copy)
+      await inheritVoters(visit.folder, election.reading.value!.record, copy)
       await copy.draft.change(() => ({ ...content, uuid: copy.uuid }))
     }
     return { goTo: linkTo('draft', { election: copy.uuid }) }

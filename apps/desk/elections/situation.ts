@@ -22,7 +22,7 @@ import { publishedPoll, sentGroups } from '../draft/groups.ts'
 import { mistakesOf } from '../draft/mistakes.ts'
 import { draftWords } from '../draft/preview.ts'
 import { countedIn, exchangesWithVoters } from '../enrolment/counted.ts'
-import { copyVoters } from '../folder/copy-voters.ts'
+import { inheritVoters } from '../folder/copy-voters.ts'
 import { ElectionFolder, type Journal } from '../folder/election.ts'
 import { stack } from '../frame/components.ts'
 import { heldOffices } from '../keys/offices.ts'
@@ -79,7 +79,8 @@ export async function visitElection(visit: Visit, uuid: string): Promise<Electio
     await settleComparedList(folder, toHex(accepted.hash))
   }
   const corrects = read.value?.record.phase === 'draft' && companionOf(read.value.record).corrects
-  if (corrects) await copyVoters(new ElectionFolder(visit.folder, corrects), folder)
+  const original = corrects ? (await network!.election(corrects)).value : undefined
+  if (original !== undefined) await inheritVoters(visit.folder, original.record, folder)
   const journal = await folder.journal.read()
   const reading = unlessTaken(read, journal)
   const draft = await folder.draft.read()

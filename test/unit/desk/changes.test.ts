@@ -12,7 +12,7 @@ import {
   provisionsOf,
   withdrawalsOf,
 } from '../../../core/ledger/index.ts'
-import { withPapers } from '../../support/desk/ballot-papers.ts'
+import { WARD_LIST, withPapers } from '../../support/desk/ballot-papers.ts'
 import { atADesk, type Browser, type DeskScene, PASSPHRASE, type Reply } from '../../support/desk/desk.ts'
 import { aDraftAtTheDesk, DRAFT, dayIn, formFields, WRITTEN } from '../../support/desk/desk-drafts.ts'
 import { aRequest, aSignature } from '../../support/ledger/changes.ts'
@@ -149,7 +149,13 @@ describe('changes of plans at the desk', () => {
 
   it('move all ballot papers together, but cancel and copy a single one @long', () =>
     withPapers(
-      async ({ browser, chain, records }) => {
+      async ({ browser, chain, records, id }) => {
+        const offered = await browser.send('voters', {
+          election: id,
+          does: 'bring',
+          list: Buffer.from(WARD_LIST),
+        })
+        await confirm(browser, offered, { does: 'take' })
         const election = records()[1]!.draft.uuid
         await ask(browser, { election, ...MOVE })
         assert.deepEqual(
@@ -162,6 +168,9 @@ describe('changes of plans at the desk', () => {
           ['draft', 'abandoned', 'draft'],
         )
         assert.equal(formFields((await browser.send('copy', { election, copy })).text).name, '<North>')
+        const { text } = await browser.open(`voters?election=${copy}`)
+        assert.match(text, /2 voters are on the list.*Ben/s)
+        assert.doesNotMatch(text, /Dora/)
       },
       { latestClosing: `${dayIn(40)}T00:00:00Z` },
     ))

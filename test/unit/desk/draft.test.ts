@@ -146,7 +146,10 @@ describe('writing a draft at the desk', () => {
       assert.equal(recordOf(chain, election).draft.name, WRITTEN.name)
       const { length } = chain.blocks
       assert.match((await browser.send('publish', right)).page, /^election/)
-      assert.match((await browser.open(`draft?election=${election}`)).text, /Nobody can change its wording any more/)
+      assert.match(
+        (await browser.open(`draft?election=${election}`)).text,
+        /Nobody can change its wording any more/,
+      )
       assert.equal(chain.blocks.length, length)
     }))
 

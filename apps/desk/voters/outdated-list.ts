@@ -3,6 +3,7 @@
  * and what to do.
  */
 
+import { provisionsOf } from '../../../core/ledger/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
 import type { Html } from '../../office/html.ts'
 import { nameKey } from '../../office/voters/names.ts'
@@ -33,7 +34,7 @@ export function outdatedListHtml({ elections }: Texts, { uuid, journal }: Electi
  */
 export async function outdatedPeopleHtml(
   texts: Texts,
-  { folder, journal }: ElectionVisit,
+  { uuid, folder, journal, situation }: ElectionVisit,
   { voters: accepted, otherColumns }: VoterList,
 ): Promise<Html | undefined> {
   if (journal.newerVoters === undefined) return undefined
@@ -53,8 +54,11 @@ export async function outdatedPeopleHtml(
     [t.sharedNames, some(shared)],
   ])
   const addresses = keepsOldAddresses(otherColumns, list.value.otherColumns) ? [t.oldAddresses] : []
-  const help = [...addresses, ...t.outdatedHelp].map((text) => paragraph(text))
-  return largePanel([paragraph(t.outdatedList), people, ...help])
+  const hasSpares = situation.election && provisionsOf(situation.election.record).spares !== undefined
+  const advice = hasSpares ? [t.outdatedHelp[1]!, texts.spares.outdated] : t.outdatedHelp
+  const help = [...addresses, ...advice].map((text) => paragraph(text))
+  const remedy = hasSpares && paragraph(link(linkTo('spares', { election: uuid }), texts.spares.title))
+  return largePanel([paragraph(t.outdatedList), people, ...help, remedy])
 }
 
 /**

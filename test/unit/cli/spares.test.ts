@@ -1,11 +1,13 @@
 /** Spare codes, by the commands of two registrars who each have their own files. */
 import { strict as assert } from 'node:assert'
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { newSpares } from '../../../apps/office/spares/lines.ts'
 import { MAX_SPARES } from '../../../core/election/rules/index.ts'
 import { eligibleOf } from '../../../core/ledger/index.ts'
 import { generated, openPapers, succeeded, withPapers } from '../../support/desk/ballot-papers.ts'
 import { codesIn, LIST, type SparesScene, withSpares } from '../../support/desk/spares.ts'
+import { QUESTIONS } from '../../support/ledger/ledger-builders.ts'
 import { type CommandRun, runCommand } from './command-line.ts'
 
 const told = ({ stdout, stderr }: CommandRun): string => stdout + stderr
@@ -186,6 +188,28 @@ describe('spare codes by commands', () => {
           ),
           ['5 1 1', '2 1 1', '4 1 1'],
         )
+        const south = records()[2]!.draft.uuid
+        const beside = (name: string): string => join(zip, '..', name)
+        for (const one of [1, 2])
+          succeeded(await as(`registrar ${one}`, 'change', 'cancel', south, '--reason', 'Typo', '--yes'))
+        const file = {
+          name: 'South',
+          questions: QUESTIONS,
+          spares: 3,
+          corrects: south,
+          opensAt: '+1h',
+          closesAt: '+2h',
+        }
+        const draft = await scene.save('copy.json', JSON.stringify(file))
+        const { election } = JSON.parse(
+          succeeded(await as('administrator 1', 'election', 'draft', draft, '--json')),
+        )
+        const files = ['--voters', beside('../voters.csv'), '--out', beside('copy')]
+        assert.match(
+          succeeded(await as('', 'credentials', 'copy', beside(south), '--election', election, ...files)),
+          /4 of 4 voters keep/,
+        )
+        assert.match(readFileSync(beside('copy/register.csv'), 'utf8'), /Eve/)
       },
       { spares: 3 },
     ))

@@ -3,7 +3,7 @@
  * ballot.
  */
 import { optionText } from './advice.ts'
-import { isAmong, placeIn, remembering, wordKey } from './cells.ts'
+import { isAmong, isEmptyPlace, placeIn, remembering } from './cells.ts'
 import { isRankingHeading } from './headings.ts'
 import { type Column, columnText, type Table } from './layout.ts'
 import { namedBallots } from './names.ts'
@@ -44,16 +44,12 @@ export function byPlace(
 function separatorIn(column: Column, { answers }: RankingOptions): string | undefined {
   const separator = ['>', ';', ','].find((sign) => column.texts.some((text) => text.includes(sign)))
   if (separator !== ',' || answers !== undefined) return separator
-  // Names such as "Weiß, Jörg" give pairs of parts, whose second part never begins a cell.
-  const rows = column.texts.map((text) => text.split(',').map(wordKey))
-  if (rows.every((row) => row.length % 2 === 0)) {
-    const firsts = new Set(rows.map((row) => row[0]))
-    const parts = [...new Set(column.texts.flatMap((text) => text.split(/ *, */)))]
-    if (!rows.some((row) => firsts.has(row[1])))
-      fault(
-        `${quote(column.texts[0]!)} can be one name or several. If each cell is one name, give ` +
-          `${optionText('--answers', column.texts)}. Otherwise give ${optionText('--answers', parts)}`,
-      )
-  }
-  return separator
+  // A comma can also be a part of a name, as in "Weiß, Jörg".
+  const cells = column.texts.filter((text) => !isEmptyPlace(text))
+  const parts = [...new Set(cells.flatMap((text) => text.split(/ *, */)))]
+  return fault(
+    `${quote(column.texts.find((text) => text.includes(','))!)} can be one name or several. ` +
+      `If each cell is one name, give ${optionText('--answers', cells)}. ` +
+      `Otherwise give ${optionText('--answers', parts)}`,
+  )
 }

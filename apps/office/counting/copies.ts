@@ -9,7 +9,8 @@ import { fault, quote, type RankingOptions } from './rankings.ts'
 
 /** Whether a column has numbers under a heading such as "Count". */
 export function isHeadedAsCopies({ heading, texts }: Column, { answers }: RankingOptions): boolean {
-  return isCopiesHeading(heading) && !isAmong(heading, answers) && texts.some((text) => /^\p{Nd}/u.test(text))
+  const isAmount = (text: string): boolean => /^\p{Nd}\P{L}*$/u.test(text)
+  return isCopiesHeading(heading) && !isAmong(heading, answers) && texts.some(isAmount)
 }
 
 /** Whether a column that seems to count equal ballots can number the rows instead. */

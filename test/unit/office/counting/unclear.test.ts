@@ -231,12 +231,14 @@ describe('a list whose cells name answers', () => {
     refuses('7 Ann > Bob / 2 Bob > Ann', /can be the same answer/)
     refuses('Ann,Bob * 7 / Bob,Ann', /does not look like the name/)
     refuses('Id,Vote / 1,"Lund, Ann" / 2,"Berg, Bob"', /one name or several/)
+    refuses('Id,Vote / 1,"Al King, Jr." / 2,Bob', /one name or several/, APPROVAL)
+    reads('Id,Vote / 1,20 euros / 2,No change', '20 euros|No change: 10 01', APPROVAL)
   })
 
   it('has marks, not places, if it comes from check boxes', () => {
     for (const cell of ['Ann;Bob', '"Ann, Bob"']) {
       const text = `Time,Whom? / 9:10,${cell} / 9:11,Bob / 9:12,Cy`
-      reads(text, 'Ann|Bob|Cy: 110 010 001', APPROVAL)
+      reads(text, 'Ann|Bob|Cy: 110 010 001', { ...APPROVAL, answers: ['Ann', 'Bob', 'Cy'] })
       refuses(text, /it has marks, but stv counts places/)
       reads(text, 'Ann|Bob|Cy: 120 010 001', { places: ['2'] })
     }

@@ -11,7 +11,14 @@ import {
 } from '../../../core/ledger/index.ts'
 import { registrarIndex, type Wish } from '../../office/changes/requests.ts'
 import type { Situation } from '../tasks/index.ts'
-import type { Scope } from './scope.ts'
+
+export interface Scope {
+  /** The visited election, or each of the ballot papers for which it stands. */
+  readonly own: readonly ElectionRecord[]
+  /** All groups of its poll or all papers of its series. They share their closing. */
+  readonly all: readonly ElectionRecord[]
+  readonly isPoll: boolean
+}
 
 /** The changes as clerks know them. On hold, a move is `reopen` and a closing is `count`. */
 export const ACTS = ['reopen', 'count', 'move', 'close', 'withdraw', 'draft', 'cancel'] as const

@@ -22,9 +22,9 @@ import { button, choices, electionForm, field, hidden, passphraseField } from '.
 import { fieldTime, timeFields, timeFrom } from '../frame/time-fields.ts'
 import { isPassphrase } from '../keys/offices.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
-import { ACTS, type Act, candidatesOf, movesTo, subjectsOf } from './acts.ts'
+import { ACTS, type Act, candidatesOf, movesTo, type Scope, subjectsOf } from './acts.ts'
 import { proposalHtml, zoneOf } from './parts.ts'
-import { beginSigning, type Scope, scopeOf } from './scope.ts'
+import { beginSigning, scopeOf } from './scope.ts'
 
 export const askPage: Page = electionPage({
   path: 'change',

@@ -11,8 +11,7 @@ import { isolated } from '../../office/report/words.ts'
 import { formatOf } from '../format.ts'
 import { facts, heading, lead, list, panel, paragraph, stack } from '../frame/components.ts'
 import type { Visit } from '../page.ts'
-import { type Act, isChangeable } from './acts.ts'
-import type { Scope } from './scope.ts'
+import { type Act, isChangeable, type Scope } from './acts.ts'
 
 /** Returns the zone in which the desk shows and reads an election's changed times. */
 export function zoneOf(election: WithCompanion): string {

@@ -28,9 +28,9 @@ import { button, electionForm, hidden, passphraseField, readyText } from '../fra
 import { isPassphrase } from '../keys/offices.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Visit } from '../page.ts'
 import type { Situation } from '../tasks/index.ts'
-import { actOf } from './acts.ts'
+import { actOf, type Scope } from './acts.ts'
 import { proposalHtml } from './parts.ts'
-import { beginSigning, type Scope, scopeOf } from './scope.ts'
+import { beginSigning, scopeOf } from './scope.ts'
 
 export const requestPage: Page = electionPage({
   path: 'request',

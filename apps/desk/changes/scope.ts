@@ -1,4 +1,5 @@
 /** Finds the elections that change together, and signs changes of them in the background. */
+
 import { type ElectionRecord, pollIdIn } from '../../../core/ledger/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import type { Connection } from '../../office/network.ts'
@@ -9,14 +10,7 @@ import { type DeskOffice, signingOptions } from '../keys/offices.ts'
 import { linkTo, type Onward, type Visit } from '../page.ts'
 import { papersAt } from '../series/combined.ts'
 import { seriesOfPaper } from '../series/parts.ts'
-
-export interface Scope {
-  /** The visited election, or each of the ballot papers for which it stands. */
-  readonly own: readonly ElectionRecord[]
-  /** All groups of its poll or all papers of its series. They share their closing. */
-  readonly all: readonly ElectionRecord[]
-  readonly isPoll: boolean
-}
+import type { Scope } from './acts.ts'
 
 /** Reads the scope of a published election. Throws if a part is unknown, so that no change leaves it out. */
 export async function scopeOf({ network }: Visit, { uuid, papers, reading }: ElectionVisit): Promise<Scope> {

@@ -238,9 +238,10 @@ describe('a list whose cells name answers', () => {
   it('has marks, not places, if it comes from check boxes', () => {
     for (const cell of ['Ann;Bob', '"Ann, Bob"']) {
       const text = `Time,Whom? / 9:10,${cell} / 9:11,Bob / 9:12,Cy`
-      reads(text, 'Ann|Bob|Cy: 110 010 001', { ...APPROVAL, answers: ['Ann', 'Bob', 'Cy'] })
-      refuses(text, /it has marks, but stv counts places/)
-      reads(text, 'Ann|Bob|Cy: 120 010 001', { places: ['2'] })
+      const named = cell.includes(',') ? { answers: ['Ann', 'Bob', 'Cy'] } : {}
+      reads(text, 'Ann|Bob|Cy: 110 010 001', { ...APPROVAL, ...named })
+      refuses(text, /it has marks, but stv counts places/, named)
+      reads(text, 'Ann|Bob|Cy: 120 010 001', { ...named, places: ['2'] })
     }
   })
 

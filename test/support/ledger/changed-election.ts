@@ -7,6 +7,8 @@ import { aDecryption, aStrike, cast, extend, QUESTIONS, recordOf, type TestChain
 import { ALL_TYPES, aLongDecryption, anAnyBallot, aShuffle } from './mixing-builders.ts'
 import { aNewestChain } from './newest-chain.ts'
 
+type Kind = 'plain' | 'ranked'
+
 const KINDS = {
   plain: { questions: QUESTIONS, Yes: [1, 0], No: [0, 1] },
   ranked: { questions: ALL_TYPES.slice(2, 3), Yes: [1, 2, 3], No: [3, 2, 1] },
@@ -23,7 +25,7 @@ export interface Changeable {
 }
 
 /** Opens an election with the voters 0 to 3 and the spares 4 to 6. */
-export function aChangeableElection(kind: keyof typeof KINDS): Changeable {
+export function aChangeableElection(kind: Kind): Changeable {
   const chain = aNewestChain()
   const { questions, ...answers } = KINDS[kind]
   const draft = aDraftWith({ provisions: { closing: RANGE, spares: 3 } }, { questions })
@@ -54,7 +56,7 @@ export function aChangeableElection(kind: keyof typeof KINDS): Changeable {
  * Holds an election that ends with two Yes and one No. A thief votes with the code of voter 0. Voter 1 gets a
  * new code and then votes on paper, voter 2 is removed, and one voter is added.
  */
-export function aChangedElection(kind: keyof typeof KINDS): Changeable {
+export function aChangedElection(kind: Kind): Changeable {
   const election = aChangeableElection(kind)
   const { chain, uuid, vote, change, count } = election
   vote('No', 0, 1, 2, 3)

@@ -75,7 +75,7 @@ async function firstRolls(world: World, contest: Contest): Promise<Rolls | undef
   const { draft, exchange, people, spares = [] } = contest
   if (world.plan.hasLogIn) return enrolledRolls(world, contest)
   if (exchange === undefined)
-    return new Map([[draft.uuid, (await handedRoll(world)) ?? rollOf([...people, ...spares])]])
+    return new Map([[draft.uuid, (await handedRoll(world)) ?? rollOf(people, spares)]])
   const tickets = people.map(({ ticket }) => ({ credential: publicCredential(ticket), weight: 1n }))
   return new Map([[exchange.uuid, rollOf(tickets)]])
 }
@@ -92,12 +92,16 @@ async function handedRoll(world: World): Promise<RollFile | undefined> {
   })
 }
 
-export function rollOf(voters: readonly RollEntry[]): RollFile {
-  const entries = voters
+export function rollOf(voters: readonly RollEntry[], spares: readonly RollEntry[] = []): RollFile {
+  const entries = [...voters, ...spares]
     .map(({ credential, weight }) => ({ credential, weight }))
     .sort((a, b) => compareCredentials(a.credential, b.credential))
   const isWeighted = entries.some(({ weight }) => weight !== 1n)
-  return { entries, isWeighted, hash: payloadHash(publicCredentialsJson(entries, isWeighted)) }
+  const hash = payloadHash(publicCredentialsJson(entries, isWeighted))
+  const places = [...entries.keys()].filter((place) =>
+    spares.some(({ credential }) => equalBytes(credential, entries[place]!.credential)),
+  )
+  return { entries, isWeighted, hash, ...(places.length > 0 && { spares: places }) }
 }
 
 /** Computes the roll as `psephos roll exchange` does. */
@@ -119,7 +123,7 @@ async function bringRoll(
   uuid: string,
   roll: RollFile,
 ): Promise<void> {
-  const connection = { client: clientFor(world, name, sparesOn(world, uuid, roll)), trust: world.site }
+  const connection = { client: clientFor(world, name), trust: world.site }
   const pen = { publicKey: keyOf(name), privateKey: privateKeyOf(name) }
   const publish = (one: RollFile): Promise<void> =>
     publishRoll(connection, uuid, one, pen, TIMEOUT_S, () => undefined)
@@ -139,21 +143,11 @@ async function bringRoll(
   }
 }
 
-/** Returns the places of an election's spare codes on its roll. */
-function sparesOn({ contests }: World, uuid: string, { entries }: RollFile): readonly number[] {
-  const spares = contests.find(({ draft }) => draft.uuid === uuid)?.spares ?? []
-  return [...entries.keys()].filter((place) =>
-    spares.some(({ credential }) => equalBytes(credential, entries[place]!.credential)),
-  )
-}
-
 /**
  * Returns the part of a client that `publishRoll` and `signRoll` use. It reads the state without proofs,
  * which saves time.
  */
-function clientFor(world: World, name: string, spares: readonly number[]): Client {
-  const withSpares = (one: Transaction): Transaction =>
-    one.kind === 'rollSignature' && spares.length > 0 ? world.sign(name, { ...one, spares }) : one
+function clientFor(world: World, name: string): Client {
   const read = (uuid: string) => ({
     ...world.election(uuid)!,
     height: world.height,
@@ -162,7 +156,7 @@ function clientFor(world: World, name: string, spares: readonly number[]): Clien
   const methods = {
     election: async (uuid: string) => ok(read(uuid)),
     submit: async (all: readonly Transaction[]) =>
-      ok([{ peer: NODE, outcomes: await Promise.all(all.map((one) => world.send(name, withSpares(one)))) }]),
+      ok([{ peer: NODE, outcomes: await Promise.all(all.map((one) => world.send(name, one))) }]),
     waitFor: async (uuid: string, isDone: (record: ElectionRecord) => boolean, timeoutMs: number) => {
       const deadline = world.clock.now() + timeoutMs
       await world.until(() => isDone(read(uuid).record) || world.clock.now() >= deadline)

@@ -53,6 +53,8 @@ export async function followMeeting(
   if (roster === undefined || !isRoster(roster.value.record))
     return { ok: false, error: { code: 'unknown-election', detail: `"${id}" is not the id of a meeting` } }
   const uuids = memberUuids(id, membershipOf(roster.value.record)!.series).slice(1)
+  // Load the arithmetic before the count, so that the first verdict does not wait for it.
+  if (before === undefined) await loadArithmetic()
   const motions = [...(before?.motions ?? [])]
   for (const [i, uuid] of uuids.entries()) {
     const known = motions[i]
@@ -61,8 +63,6 @@ export async function followMeeting(
     if (!read.ok && read.error.code === 'unknown-election') break
     if (!read.ok) return read
     if (known !== undefined && read.value.height < known.height) continue
-    // Load the arithmetic before the count, so that the first verdict does not wait for it.
-    await loadArithmetic()
     const wrong = read.value.record.phase === 'tallied' ? faultOfResult(read.value) : undefined
     if (wrong !== undefined) return { ok: false, error: wrong }
     motions[i] = { ...read.value, number: i + 1, stage: stageOf(read.value) }

@@ -2,7 +2,7 @@
 import { join } from 'node:path'
 import { custodyOf, followMeeting } from '../../../client/index.ts'
 import { createUuid } from '../../../core/election/index.ts'
-import { seriesIdIn } from '../../../core/ledger/index.ts'
+import { provisionsOf, seriesIdIn } from '../../../core/ledger/index.ts'
 import { systemRandom } from '../../../node/random.ts'
 import { timeZoneOf } from '../../office/drafts/draft-file.ts'
 import { draftPreview } from '../../office/drafts/preview.ts'
@@ -25,7 +25,7 @@ export async function runDraft(file: string, options: OfficeOptions, context: Co
   const json = await readBytesAs(file, DRAFT_BYTES_MAX, (bytes) =>
     readStructured(bytes, (line) => context.warn(`${file}: ${oneLine(line)}`)),
   )
-  const { uuid } = await withOffice('administrator', options, context, async (connection, key, offices) => {
+  const roster = await withOffice('administrator', options, context, async (connection, key, offices) => {
     const version = versionIn(orFail(await connection.client.governance()))
     const administrator = key.publicKey
     const around = {
@@ -42,10 +42,13 @@ export async function runDraft(file: string, options: OfficeOptions, context: Co
     await sendDrafts(connection, [draft], key, options.timeout)
     return draft
   })
+  const { uuid } = roster
   const id = seriesIdIn(uuid)
+  const { spares } = provisionsOf({ ...roster, draft: roster })
+  const withSpares = spares === undefined ? '' : ` --spares ${spares}`
   context.say(
     `Meeting ${id} is drafted. Before it begins:`,
-    `  psephos credentials generate --voters members.csv --election ${uuid} --out ./letters`,
+    `  psephos credentials generate --voters members.csv --election ${uuid} --out ./letters${withSpares}`,
     `  psephos roll publish ${uuid} ./letters/roll.json --key REGISTRAR.key ...`,
     `  psephos meeting prepare ${id} ./letters ...`,
     `The screen for the hall is results.html#${id}/hall`,

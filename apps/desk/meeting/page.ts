@@ -157,7 +157,7 @@ async function moreLinks(visit: Visit, meeting: Proceedings): Promise<Content> {
         : withDetail(t.hall, hall),
       meeting.roster.record.phase === 'abandoned'
         ? link(linkIn(meeting, 'put-away'), texts.elections.tasks['put-away'])
-        : link(linkIn(meeting, 'changes'), t.changes),
+        : link(linkIn(meeting, 'spares'), t.changes),
       rolls && link(linkIn(meeting, 'meeting', { file: 'yes' }), t.saveFile),
       link(linkIn(meeting, 'meeting'), texts.lookAgain),
     ]),

@@ -93,10 +93,10 @@ export const PATIENCE_MS = 5000
 /** How long a refused browser should wait before it asks again. */
 export const RETRY_AFTER_S = 5
 /**
- * How long an answer that is the same for all clients is reused. The delay hardly matters, because a block is
- * already about this old when it reaches the node.
+ * How long an answer that is the same for all clients is reused. It is short, because the people at a
+ * meeting wait for each opening and verdict.
  */
-export const SHARED_MS = 1000
+export const SHARED_MS = 250
 /** Maximum bytes of shared answers in memory. */
 export const MAX_SHARED_BYTES: number = 32 * 1024 * 1024
 /** The node collects this many bytes of an answer before it sends them to the server's thread. */

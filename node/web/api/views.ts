@@ -25,9 +25,12 @@ import {
   type ElectionRecord,
   type ElectionSummary,
   electorateUuid,
+  eligibleOf,
   pollIdIn,
+  seriesIdIn,
 } from '../../../core/ledger/index.ts'
 import { decodeCertifiedAnswer, encodeElectionsRequest, encodeUuid } from '../../../network/index.ts'
+import { courseView, plansView } from './changes.ts'
 import { ApiError, type Read } from './reading.ts'
 
 /**
@@ -73,20 +76,20 @@ function summaryViews(
     elections.map(({ uuid }) => uuid),
     administrators,
   )
-  return elections.map(({ uuid, name, phase, opensAt, closesAt, ...rest }) => {
-    const { roll, voted, ballots, paper } = rest
+  return elections.map((election) => {
+    const { uuid, name, phase, voted, ballots, paper } = election
     // A summary lacks the voters on paper who are not on the roll.
     const paperOnRoll = paper?.struck ?? 0
-    const [poll, exchangeFor] = [pollIdIn(uuid), exchanges.get(uuid)]
+    const [poll, series, exchangeFor] = [pollIdIn(uuid), seriesIdIn(uuid), exchanges.get(uuid)]
     return {
       uuid,
       name,
       phase,
       ...(poll !== undefined && { poll }),
       ...(exchangeFor !== undefined && { exchangeFor }),
-      opensAt: isoTime(opensAt),
-      closesAt: isoTime(closesAt),
-      voters: roll?.voters ?? 0,
+      ...(series !== undefined && { series }),
+      ...courseView(election),
+      voters: eligibleOf(election)?.voters ?? 0,
       voted,
       ballots,
       paperOnRoll,
@@ -121,7 +124,7 @@ export function electionRows(elections: readonly ElectionSummary[]): readonly (r
 /** Describes one election, without its result. */
 export function electionView(read: Read<CertifiedElection>): object {
   const { record, height, time } = read.value
-  const { uuid, name, description, questions, opensAt, closesAt } = record.draft
+  const { uuid, name, description, questions } = record.draft
   const { rules, timeZone } = companionOf(record)
   const waiting = waitingText(read.value)
   return {
@@ -132,8 +135,7 @@ export function electionView(read: Read<CertifiedElection>): object {
     ...(record.reason !== undefined && { reason: record.reason }),
     ...(waiting !== undefined && { waiting }),
     missing: missingNames(read.value),
-    opensAt: isoTime(opensAt),
-    closesAt: isoTime(closesAt),
+    ...plansView(record),
     questions,
     ...(rules && { rules }),
     ...(timeZone !== undefined && { timeZone }),
@@ -153,6 +155,7 @@ export function resultView(read: Read<CertifiedElection & { readonly result: Cou
     uuid,
     name,
     phase: record.phase,
+    ...plansView(record),
     questions: votesView(decision),
     ...decisionField(decision),
     ...turnoutView(record),
@@ -201,6 +204,7 @@ export function pollView(read: Read<CertifiedPoll>): object {
         electorate: one.name,
         uuid,
         phase: record.phase,
+        ...plansView(record),
         ...(one.result && { questions: votesView(decide(recordFigures(record))) }),
         ...turnoutView(record),
         height,

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { proofsFileOf } from '../../../client/index.ts'
 import { decodeCertificate, verifyCertificate } from '../../../consensus/index.ts'
-import { fromBase64, unwrap } from '../../../core/base/index.ts'
+import { fromBase64, isoTime, toHex, unwrap } from '../../../core/base/index.ts'
 import {
   blockId,
   decodeElectionProof,
@@ -19,6 +19,16 @@ import type { Answerer } from '../../../network/index.ts'
 import { type Api, createApi } from '../../../node/web/api/addresses.ts'
 import { openReading } from '../../../node/web/api/reading.ts'
 import { aPeer, viewOf } from '../../support/client/certified-peers.ts'
+import {
+  ADA,
+  aMeetingWithCodes,
+  COPY,
+  change,
+  correct,
+  openWithCodes,
+  replaceCode,
+} from '../../support/client/voters-with-codes.ts'
+import { atSecond, RANGE } from '../../support/ledger/changes.ts'
 import { aRuledElection, COMPANION } from '../../support/ledger/companions.ts'
 import {
   aChain,
@@ -32,6 +42,7 @@ import {
   signed,
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
+import { aNewestChain } from '../../support/ledger/newest-chain.ts'
 import { aTalliedPoll } from '../../support/ledger/polls.ts'
 import { createMemoryHub } from '../../support/network/memory-hub.ts'
 
@@ -272,5 +283,48 @@ describe('the addresses of an election with rules and paper rankings', () => {
     assert.deepEqual(questions[0].blank.paper, 1)
     const rows = /^[^\n]*\n[^\n]*,\(blank\),.*,Green,,,2,.*\n,voters,3,4,7\n.*,"verdict 3: Winner: Green"/s
     assert.match(await read('/result.csv'), rows)
+  })
+})
+
+describe('the addresses for software when plans change', () => {
+  const ask = async (chain: TestChain, address: string): ReturnType<typeof jsonOf> =>
+    jsonOf((await anApi(chain)).api, `${address}.json`)
+  const second = (number: number): string => isoTime(atSecond(number))
+
+  it('state a hold, the real closing, the people who may vote, and each change', async () => {
+    const chain = aNewestChain()
+    const uuid = openWithCodes(chain, { provisions: { spares: 1, closing: RANGE } })
+    replaceCode(chain, uuid, ADA)
+    extend(chain, [], atSecond(100))
+    const [held] = (await ask(chain, 'elections')).elections
+    assert.deepEqual([held.phase, held.heldUntil, held.voters], ['open', second(110), 3])
+    change(chain, uuid, { kind: 'move', from: atSecond(20), to: atSecond(200) })
+    const moved = await ask(chain, `elections/${uuid}`)
+    assert.deepEqual(
+      [moved.closesAt, moved.draftedClosesAt, moved.heldUntil],
+      [second(200), second(20), undefined],
+    )
+    assert.equal(moved.standstills[0].to, second(100))
+    assert.deepEqual(moved.changes[1], {
+      kind: 'move',
+      from: second(20),
+      to: second(200),
+      time: moved.time,
+      reason: 'The board has decided so',
+      registrars: ['registrar 1', 'registrar 2'].map((name) => toHex(keyOf(name))),
+    })
+  })
+
+  it("mark a cancelled election, its copy, and a meeting's roster", async () => {
+    const chain = aNewestChain()
+    const uuid = openWithCodes(chain, { timeZone: 'UTC' })
+    change(chain, uuid, { kind: 'cancel' })
+    const time = isoTime(chain.state.head.time)
+    correct(chain, uuid, [ADA])
+    const { id } = aMeetingWithCodes(chain)
+    const [old, , roster] = (await ask(chain, 'elections')).elections
+    assert.deepEqual([old.cancelledAt, old.successor, roster.series], [time, COPY, id])
+    assert.equal((await ask(chain, `elections/${COPY}`)).corrects, uuid)
+    assert.equal((await ask(chain, `elections/${roster.uuid}`)).isRoster, true)
   })
 })

@@ -10,7 +10,6 @@ import {
   custodyOf,
   type Figures,
   keyHolder,
-  lacksPaperVotes,
   readDescription,
   recordFigures,
   ticketSteps,
@@ -24,17 +23,21 @@ import {
   agreedTotals,
   allTrustees,
   awaitedPlaces,
+  closingOf,
   type ElectionRecord,
+  isRoster,
   missingDecryptions,
+  openingOf,
   placeOfOwner,
 } from '../../../core/ledger/index.ts'
 import { rangeValues } from '../../locales/index.ts'
 import { type Child, element, foreign } from '../parts/element.ts'
 import type { Screen } from '../parts/frame.ts'
+import { changeSections, hasTurnout, originParts, standingParts, takesBallots } from './changes.ts'
 import { translationsSection } from './translations.ts'
 import { turnoutParts } from './turnout.ts'
 import { drawnLater } from './verdict/place.ts'
-import { section, table, votingAddress, type Words, ways } from './words.ts'
+import { bullets, section, table, votingAddress, type Words, ways } from './words.ts'
 
 /**
  * An election, and the network's validators, administrators and registrars. The network certifies all this
@@ -49,14 +52,11 @@ export interface ElectionView {
 export function electionScreen(words: Words, view: ElectionView): Screen {
   const { texts, format } = words
   const { read, genesis } = view
-  const { draft, phase, reason } = read.record
-  const isMixing = phase === 'decrypting' && read.record.mixing !== undefined
-  const figures = recordFigures(read.record)
+  const { record } = read
+  const { draft } = record
+  const figures = recordFigures(record)
   const description = readDescription(draft.description).text
   const exchange = exchangeIn(draft.questions)
-  const isPartial = phase === 'tallied' && lacksPaperVotes(figures)
-  const lacking = figures.paper?.totals === undefined ? texts.withoutPaper : texts.withoutPaperRankings
-  const standing = isMixing ? texts.mixing : isPartial ? lacking : texts.standing[phase]
   return {
     title: draft.name,
     body: [
@@ -64,42 +64,21 @@ export function electionScreen(words: Words, view: ElectionView): Screen {
       description !== '' &&
         exchange === undefined &&
         element('p', { class: 'description' }, foreign(description)),
-      // The usual description of each phase is about voting, so an exchange of credentials gets its own
-      // explanation instead.
-      exchange === undefined || phase === 'abandoned'
-        ? element('p', {}, element('strong', {}, standing))
-        : element('p', {}, element('strong', {}, texts.exchange)),
+      ...originParts(words, record),
+      ...standingParts(words, record),
       exchange && element('p', {}, element('a', { href: `#${exchange.election}` }, texts.toElection)),
-      reason !== undefined && element('p', {}, texts.reason({ reason })),
       section(texts.awaited, ...awaitedOf(words, view)),
       figures.result &&
         section(
           texts.result,
           drawnLater(words, (drawer) => drawer.result(figures)),
         ),
-      actionsOf(words, read.record, exchange !== undefined),
-      section(
-        texts.turnout,
-        ...turnoutParts(words, figures, exchange === undefined && read.record.board !== undefined),
-      ),
-      figures.result === undefined && questionsSection(words, figures),
-      exchange === undefined && translationsSection(words, read.record),
-      section(
-        texts.dates,
-        times(
-          exchange === undefined
-            ? [
-                [texts.begins, format.timeWithZone(draft.opensAt)],
-                [texts.ends, format.timeWithZone(draft.closesAt)],
-              ]
-            : [
-                [
-                  texts.exchange,
-                  `${format.timeWithZone(draft.opensAt)} – ${format.timeWithZone(draft.closesAt)}`,
-                ],
-              ],
-        ),
-      ),
+      actionsOf(words, record, exchange !== undefined),
+      section(texts.turnout, ...turnoutParts(words, figures, exchange === undefined && hasTurnout(record))),
+      figures.result === undefined && !isRoster(record) && questionsSection(words, figures),
+      exchange === undefined && translationsSection(words, record),
+      datesSection(words, record),
+      ...changeSections(words, record, genesis),
       section(texts.key, ...keyHolders(words, view)),
       section(texts.committee, ...committee(words, read, genesis)),
       element(
@@ -116,16 +95,14 @@ export function electionScreen(words: Words, view: ElectionView): Screen {
  * Draws the links for voting, recounting and viewing the election's records. The link that the visitor is
  * most likely to want is styled as a button.
  */
-function actionsOf(
-  { texts }: Words,
-  { draft: { uuid }, phase, board }: ElectionRecord,
-  isExchange: boolean,
-): HTMLElement {
+function actionsOf({ texts }: Words, record: ElectionRecord, isExchange: boolean): HTMLElement {
+  const { phase, board } = record
+  const { uuid } = record.draft
   const hasResult = phase === 'tallied'
   return element(
     'p',
     { class: 'actions' },
-    phase === 'open' &&
+    takesBallots(record) &&
       !isExchange &&
       element('a', { class: 'button', href: votingAddress(uuid) }, texts.toVoting),
     board !== undefined &&
@@ -137,6 +114,17 @@ function actionsOf(
       ),
     element('a', { href: `#${uuid}/records` }, texts.records.see),
   )
+}
+
+/** Shows the times that apply after all changes. None apply to a cancelled election. */
+function datesSection({ texts, format }: Words, record: ElectionRecord): Child {
+  const { draft, course } = record
+  if (course?.cancelledAt !== undefined) return undefined
+  const [from, to] = [format.timeWithZone(openingOf(record)), format.timeWithZone(closingOf(record))]
+  if (exchangeIn(draft.questions) !== undefined)
+    return section(texts.dates, times([[texts.exchange, `${from} – ${to}`]]))
+  const end = [texts.ends, to] as const
+  return section(texts.dates, times(course?.awaitsOpening ? [end] : [[texts.begins, from], end]))
 }
 
 function times(rows: readonly (readonly [name: string, time: string])[]): HTMLElement {
@@ -188,7 +176,7 @@ function awaitedOf({ texts, format, custody }: Words, { read, genesis }: Electio
   const isOver = phase === 'decrypting' || phase === 'tallied'
   if (isOver && (paper?.struck ?? 0) > 0 && agreedTotals(record) === undefined)
     lines.push(texts.awaitsPaper({ needed: format.number(draft.registrarThreshold) }))
-  return lines.length === 0 ? [] : [element('ul', {}, ...lines.map((line) => element('li', {}, line)))]
+  return [bullets(lines)]
 }
 
 /** Lists the questions with their rules and answers. Used for an election that has no result. */

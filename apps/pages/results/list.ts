@@ -1,14 +1,16 @@
 /**
- * Lists all elections on the network, grouped by phase. A poll appears as one entry, however many electorates
- * it has.
+ * Lists all elections on the network, grouped by their state. A poll or a series appears as one entry.
  */
 import { exchangesAmong } from '../../../core/election/internal.ts'
+import type { Series } from '../../../core/election/rules/index.ts'
 import {
+  closingOf,
   type ElectionSummary,
   electorateUuid,
   isIdTaken,
   MAX_ELECTORATES,
   pollIdIn,
+  seriesIdIn,
 } from '../../../core/ledger/index.ts'
 import { element, foreign } from '../parts/element.ts'
 import type { Screen } from '../parts/frame.ts'
@@ -17,7 +19,9 @@ import type { Words } from './words.ts'
 /** Minimum number of entries that the list must have before it shows a search field. */
 const SEARCHED_FROM = 12
 
-type Group = keyof Words['texts']['groups']
+/** The parts of the list, from top to bottom. */
+const SHOWN = ['open', 'held', 'counting', 'tallied', 'coming', 'meetings', 'cancelled', 'abandoned'] as const
+type Group = (typeof SHOWN)[number]
 const GROUPS: Readonly<Record<ElectionSummary['phase'], Group>> = {
   draft: 'coming',
   frozen: 'coming',
@@ -37,14 +41,18 @@ interface Listed {
    * matched by their uuids alone.
    */
   readonly exchanges?: ReadonlyMap<string, string>
+  /** The certified series, by id. */
+  readonly series?: ReadonlyMap<string, Series>
 }
 
-/** One row of the list: an election or a poll. */
+/** One row of the list: an election, a poll or a series. */
 export interface Entry {
   readonly id: string
   readonly name: string
   readonly group: Group
-  readonly first: ElectionSummary
+  /** The election whose state and times the entry shows. */
+  readonly leading: ElectionSummary
+  readonly series?: Series
   readonly electorates: number
   /** The uuids of the exchanges that produce this election's roll. */
   readonly exchanges: readonly string[]
@@ -56,14 +64,15 @@ export function listScreen(words: Words, listed: Listed): Screen {
   if (listed.elections.length === 0)
     return { title: texts.elections, body: [element('p', {}, texts.noElection)] }
   const entries = entriesOf(listed)
-  const lists = (Object.keys(texts.groups) as Group[]).flatMap((group) => {
+  const headings = { ...texts.groups, ...words.plans.changes.states }
+  const lists = SHOWN.flatMap((group) => {
     const some = entries.filter((entry) => entry.group === group)
     if (some.length === 0) return []
     const items = some.map((entry) => itemOf(words, entry))
     return element(
       'section',
       {},
-      element('h2', {}, texts.groups[group]),
+      element('h2', {}, headings[group]),
       element('ul', { class: 'rows' }, ...items),
     )
   })
@@ -72,36 +81,52 @@ export function listScreen(words: Words, listed: Listed): Screen {
   return { title: texts.elections, body: [element('p', {}, texts.about), search, ...lists, recountLink] }
 }
 
-/** Returns an entry for each election or poll, newest first. An exchange is part of its election's entry. */
+/** Returns the entries, newest first. An exchange is part of its election's entry. */
 export function entriesOf(listed: Listed): readonly Entry[] {
   const { elections, administrators } = listed
   const polls = pollsAmong(listed)
+  const members = membersAmong(listed)
   const byId = new Map<string, ElectionSummary[]>()
   const uuids = elections.map(({ uuid }) => uuid)
   const exchanges = [...(listed.exchanges ?? exchangesAmong(uuids, administrators))]
   const hidden = new Set(exchanges.map(([exchange]) => exchange))
   for (const election of elections.filter(({ uuid }) => !hidden.has(uuid))) {
-    // The prefix prevents a clash between a poll and an ordinary election whose uuid equals the poll's id.
-    const poll = polls.get(election.uuid)
-    const key = poll === undefined ? election.uuid : `poll ${poll}`
+    // The prefix prevents a clash with an ordinary election whose uuid equals the id of a poll or series.
+    const whole = polls.get(election.uuid) ?? members.get(election.uuid)
+    const key = whole === undefined ? election.uuid : `all ${whole}`
     byId.set(key, [...(byId.get(key) ?? []), election])
   }
   return [...byId.values()]
     .map((all): Entry => {
-      const [first, ...others] = [...all].sort((a, b) => (a.uuid < b.uuid ? -1 : 1))
-      const { uuid, name, phase } = first!
-      const own = exchanges.flatMap(([exchange, of]) => (of === uuid ? [exchange] : []))
-      const common = { first: first!, electorates: 1 + others.length, exchanges: own }
-      return others.length === 0
-        ? { ...common, id: uuid, name, group: GROUPS[phase] }
-        : {
-            ...common,
-            id: pollIdIn(uuid)!,
-            name: pollName(name),
-            group: GROUPS[leastAdvanced([first!, ...others])],
-          }
+      const leading = leadingOf(all)
+      const { uuid, name } = leading
+      const own = exchanges.flatMap(([exchange, of]) =>
+        all.some((one) => one.uuid === of) ? [exchange] : [],
+      )
+      const entry = { id: uuid, name, group: groupOf(leading), leading, electorates: 1, exchanges: own }
+      const id = members.get(uuid)
+      if (id !== undefined) {
+        const series = listed.series!.get(id)!
+        const group = series.kind === 'meeting' && entry.group !== 'open' ? 'meetings' : entry.group
+        return { ...entry, id, name: series.name, series, group }
+      }
+      if (all.length === 1) return entry
+      return { ...entry, id: pollIdIn(uuid)!, name: pollName(name), electorates: all.length }
     })
     .reverse()
+}
+
+/** Maps the uuid of each member of a series, and of each corrected copy of one, to the id of the series. */
+function membersAmong({ elections, series }: Listed): ReadonlyMap<string, string> {
+  const members = new Map<string, string>()
+  // The list has each copy after its original.
+  for (const { uuid, course } of elections) {
+    const id = members.get(uuid) ?? seriesIdIn(uuid)
+    if (id === undefined || !series?.has(id)) continue
+    members.set(uuid, id)
+    if (course?.successor !== undefined) members.set(course.successor, id)
+  }
+  return members
 }
 
 /**
@@ -132,38 +157,48 @@ function pollName(electionName: string): string {
   return electionName.split(': ').slice(0, -1).join(': ')
 }
 
-const ORDER: readonly ElectionSummary['phase'][] = [
-  'open',
-  'sorting',
-  'decrypting',
-  'draft',
-  'frozen',
-  'tallied',
-  'abandoned',
-]
-
-/** Returns the phase to show for a poll: the first phase in `ORDER` that any of its elections is in. */
-function leastAdvanced(some: readonly ElectionSummary[]): ElectionSummary['phase'] {
-  return ORDER.find((phase) => some.some((election) => election.phase === phase)) ?? 'abandoned'
+function groupOf({ phase, course }: ElectionSummary): Group {
+  if (course?.cancelledAt !== undefined) return 'cancelled'
+  return course?.heldUntil === undefined ? GROUPS[phase] : 'held'
 }
 
-function itemOf({ texts, format }: Words, entry: Entry): HTMLElement {
-  const { id, name, group, first, electorates, exchanges } = entry
-  const { opensAt, closesAt } = first
-  const times: Readonly<Record<Group, string | undefined>> = {
-    coming: texts.votingFrom({ time: format.timeWithZone(opensAt) }),
-    open: texts.votingUntil({ time: format.timeWithZone(closesAt) }),
-    counting: texts.votingEnded({ time: format.timeWithZone(closesAt) }),
-    tallied: texts.votingEnded({ time: format.timeWithZone(closesAt) }),
-    abandoned: undefined,
+const ORDER: readonly Group[] = ['open', 'held', 'counting', 'coming', 'tallied', 'cancelled', 'abandoned']
+
+/** Returns the election whose state comes first in `ORDER`, and among those the last one to close. */
+function leadingOf(some: readonly ElectionSummary[]): ElectionSummary {
+  const rank = (election: ElectionSummary): number => ORDER.indexOf(groupOf(election))
+  return [...some].sort((one, other) => rank(one) - rank(other) || closingOf(other) - closingOf(one))[0]!
+}
+
+function timeText({ texts, format, plans }: Words, { group, leading }: Entry): string | undefined {
+  const time = format.timeWithZone(closingOf(leading))
+  switch (group) {
+    case 'coming':
+      if (leading.course?.awaitsOpening) return plans.changes.provisions.opensByHand
+      return texts.votingFrom({ time: format.timeWithZone(leading.opensAt) })
+    case 'open':
+      return texts.votingUntil({ time })
+    case 'counting':
+    case 'tallied':
+      return texts.votingEnded({ time })
+    default:
+      return undefined
   }
+}
+
+function itemOf(words: Words, entry: Entry): HTMLElement {
+  const { texts, format, plans } = words
+  const { id, name, series, electorates, exchanges } = entry
+  const papers =
+    series?.kind === 'papers' && texts.series.papers({ names: format.all(series.papers.map(plans.name)) })
   const several = electorates > 1 && ` (${texts.electorates({ count: format.number(electorates) })})`
-  const time = times[group]
+  const time = timeText(words, entry)
   return element(
     'li',
     {},
     element('a', { href: `#${id}` }, foreign(name)),
     several,
+    papers && element('span', { class: 'quiet' }, papers),
     time !== undefined && element('span', { class: 'quiet' }, time),
     exchanges.length > 0 &&
       element(

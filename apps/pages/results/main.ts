@@ -1,21 +1,23 @@
 /**
  * The entry point of the observers' pages. The part of the URL after `#` selects the screen:
  * - Nothing: the list of elections.
- * - `ID`: an election or a poll.
+ * - `ID`: an election, a poll or a series.
  * - `ID/records`: an election's history.
  * - `ID/recount`: an election's recount.
  * - `ID/hall`: the screen for the hall of a meeting.
  * - `recount`: the recount of an archive file. This screen works without the network.
  */
 
+import { ENGLISH_CHANGES } from '../../../client/changes/index.ts'
 import { CUSTODY_TEXTS } from '../../../client/custody/index.ts'
 import { createFormat } from '../../../client/format/index.ts'
 import type { ElectionRecord } from '../../../core/ledger/index.ts'
+import { loadTexts as loadChangeTexts } from '../../locales/compiled/changes.ts'
 import { loadTexts as loadCustodyTexts } from '../../locales/compiled/custody.ts'
 import { loadTexts, TEXTS } from '../../locales/compiled/results.ts'
 import { localeOf } from '../../locales/index.ts'
 import { custodyWords } from '../parts/custody-words.ts'
-import { button, element } from '../parts/element.ts'
+import { button, element, inOrder } from '../parts/element.ts'
 import { createFrame, type Screen } from '../parts/frame.ts'
 import { connectEarly, loadSite } from '../parts/opening.ts'
 import { errorDetails, errorText, PageError } from '../parts/problem.ts'
@@ -31,15 +33,16 @@ const [site, translation] = await Promise.all([
   openTranslation(TEXTS, loadTexts),
 ])
 if (site !== undefined) connectEarly(site)
-const custodyTexts = await translation.add(CUSTODY_TEXTS, loadCustodyTexts)
+const [custodyTexts, changeTexts] = await Promise.all([
+  translation.add(CUSTODY_TEXTS, loadCustodyTexts),
+  translation.add(ENGLISH_CHANGES.changes, loadChangeTexts),
+])
 const words = (): Words => {
   const language = translation.language()
-  return {
-    language,
-    texts: translation.texts(),
-    format: createFormat(localeOf(language)),
-    custody: custodyWords(language, custodyTexts()),
-  }
+  const format = createFormat(localeOf(language))
+  const custody = custodyWords(language, custodyTexts())
+  const plans = { changes: changeTexts(), format, name: (name: string) => custody.name(inOrder(name)) }
+  return { language, texts: translation.texts(), format, custody, plans }
 }
 const frame = createFrame(site ?? {}, translation.language, translation.choose)
 

@@ -2,14 +2,27 @@
  * Provides the observers' client and the screens that need it. The page loads this module only after it has
  * shown its first screen.
  */
+
+import { type CertifiedElection, type Client, readMember, readSeries } from '../../../client/index.ts'
 import { checkedExchangesAmong } from '../../../core/election/internal.ts'
-import { isPollId } from '../../../core/ledger/index.ts'
+import type { Series } from '../../../core/election/rules/index.ts'
+import {
+  type ElectionRecord,
+  type ElectionSummary,
+  isPollId,
+  isSeriesId,
+  membershipOf,
+  memberUuid,
+  seriesIdIn,
+} from '../../../core/ledger/index.ts'
 import type { Draw } from '../parts/frame.ts'
+import { setTranslations } from '../parts/original.ts'
 import { electionScreen } from './election.ts'
 import { listScreen } from './list.ts'
 import { answered, type Network, openNetwork } from './network.ts'
 import { pollScreen } from './poll.ts'
 import { recordsScreen } from './records.ts'
+import { seriesScreen } from './series.ts'
 import type { Words } from './words.ts'
 
 export { answered, openNetwork }
@@ -21,7 +34,7 @@ export interface Observed {
   readonly canChange: boolean
 }
 
-/** Reads an election or a poll, or the list of all elections if the id is empty. */
+/** Reads an election, a poll or a series, or the list of all elections if the id is empty. */
 export async function observe({ client }: Network, id: string, words: () => Words): Promise<Observed> {
   if (id === '') {
     const listed = await answered(client.elections())
@@ -29,7 +42,20 @@ export async function observe({ client }: Network, id: string, words: () => Word
       const read = await client.election(uuid)
       return read.ok ? read.value.record.draft.questions : undefined
     })
-    return { draw: () => listScreen(words(), { ...listed, exchanges }), canChange: true }
+    await learnSeries(client, listed.elections)
+    const draw: Draw = () => {
+      // The translations of the election that was read last must not apply to other names.
+      setTranslations({})
+      return listScreen(words(), { ...listed, exchanges, series: knownSeries })
+    }
+    return { draw, canChange: true }
+  }
+  const read = (uuid: string): Promise<CertifiedElection> => answered(client.election(uuid))
+  // An election from before protocol version 4 can have a uuid that looks like the id of a series.
+  if (isSeriesId(id) && (await readMember(read, id, 0)) !== undefined) {
+    const series = await readSeries(read, id)
+    for (const member of series.members) await checkResult(client, member.read.record)
+    return { draw: () => seriesScreen(words(), series), canChange: true }
   }
   const poll = isPollId(id) ? await client.poll(id) : undefined
   if (poll?.ok) {
@@ -40,13 +66,41 @@ export async function observe({ client }: Network, id: string, words: () => Word
   // ordinary election with this id could show the wrong election, because an administrator can draft an
   // election with the id of an existing poll.
   if (poll !== undefined && poll.error.code !== 'unknown-election') await answered(Promise.resolve(poll))
-  const [election, genesis] = await Promise.all([answered(client.election(id)), answered(client.genesis())])
-  const { phase, paper } = election.record
-  // `client.result` recomputes the result from the trustees' decryptions. This line throws if the recomputed
-  // result differs from the certified one.
-  if (phase === 'tallied') await answered(client.result(id))
-  const isOver = phase === 'abandoned' || (phase === 'tallied' && paper === undefined)
+  const [election, genesis] = await Promise.all([read(id), answered(client.genesis())])
+  const { phase, paper, course } = election.record
+  await checkResult(client, election.record)
+  // An abandoned election can still get a corrected copy.
+  const isOver = course?.successor !== undefined || (phase === 'tallied' && paper === undefined)
   return { draw: () => electionScreen(words(), { read: election, genesis }), canChange: !isOver }
+}
+
+/** The uuids of the elections whose result this page has recomputed. */
+const recomputed = new Set<string>()
+
+/** Recomputes a result from the trustees' decryptions. Throws if it differs from the certified one. */
+async function checkResult(client: Client, { phase, draft: { uuid } }: ElectionRecord): Promise<void> {
+  if (phase !== 'tallied' || recomputed.has(uuid)) return
+  await answered(client.result(uuid))
+  recomputed.add(uuid)
+}
+
+/** The series that this page has read, by id. A series never changes, because its id is its hash. */
+const knownSeries = new Map<string, Series>()
+const READ_AT_ONCE = 8
+
+/** Reads the first member of each new series. If that fails, the list shows the members one by one. */
+async function learnSeries(client: Client, elections: readonly ElectionSummary[]): Promise<void> {
+  const firsts = elections.filter(({ uuid }) => {
+    const id = seriesIdIn(uuid)
+    return id !== undefined && !knownSeries.has(id) && uuid === memberUuid(id, 0)
+  })
+  while (firsts.length > 0) {
+    const reads = firsts.splice(0, READ_AT_ONCE).map(({ uuid }) => client.election(uuid))
+    for (const read of await Promise.all(reads)) {
+      const member = read.ok ? membershipOf(read.value.record) : undefined
+      if (member !== undefined) knownSeries.set(member.id, member.series)
+    }
+  }
 }
 
 /** Reads the history of an election: who did what, and when. */

@@ -2,6 +2,7 @@
  * Draws the page of a poll with several electorates. The page shows the combined result, and each
  * electorate's phase and turnout.
  */
+import { courseLines, withdrawalLines } from '../../../client/changes/index.ts'
 import { loneRegistrarLines } from '../../../client/custody/index.ts'
 import {
   type CertifiedGenesis,
@@ -11,12 +12,14 @@ import {
   pollFigures,
   recordFigures,
 } from '../../../client/index.ts'
+import { eligibleOf, madeChanges } from '../../../core/ledger/index.ts'
 import { element, foreign } from '../parts/element.ts'
 import type { Screen } from '../parts/frame.ts'
+import { hasTurnout, phaseText } from './changes.ts'
 import { questionsSection } from './election.ts'
 import { quorumPart, turnoutParts } from './turnout.ts'
 import { drawnLater } from './verdict/place.ts'
-import { section, table, type Words, ways } from './words.ts'
+import { linkTo, section, table, type Words, ways } from './words.ts'
 
 /** Draws the page of a poll. */
 export function pollScreen(words: Words, poll: CertifiedPoll, genesis: CertifiedGenesis): Screen {
@@ -27,12 +30,13 @@ export function pollScreen(words: Words, poll: CertifiedPoll, genesis: Certified
   const sum = pollFigures(poll)
   const missing = electorates.filter((one) => one.result === undefined || isPaperMissing(one))
   const rows = electorates.map(({ name, read }) => {
-    const { draft, phase, roll, board, voted, paper } = read.record
+    const { draft, voted, paper } = read.record
+    const roll = eligibleOf(read.record)
     const votedOnRoll = voted + (paper?.struck ?? 0)
-    const isKnown = roll !== undefined && board !== undefined
+    const isKnown = roll !== undefined && hasTurnout(read.record)
     return [
       element('a', { href: `#${draft.uuid}` }, foreign(name)),
-      texts.phases[phase],
+      phaseText(words, read.record),
       isKnown
         ? texts.numberOf({
             number: format.number(votedOnRoll),
@@ -67,8 +71,20 @@ export function pollScreen(words: Words, poll: CertifiedPoll, genesis: Certified
         ...(sum === undefined ? [quorumPart(words, first)] : turnoutParts(words, sum, true)),
       ),
       section(texts.electoratesHeading, table([texts.electorate, texts.phase, texts.turnout], rows)),
+      changesSection(words, poll),
       sum === undefined && questionsSection(words, first),
       ways(words),
     ],
   }
+}
+
+/** Links to each electorate that has changes, and states those that affect its times or candidates. */
+function changesSection({ plans }: Words, { electorates }: CertifiedPoll): HTMLElement | undefined {
+  const parts = electorates.flatMap(({ name, read: { record } }) => {
+    if (madeChanges(record).length === 0) return []
+    const lines = [...courseLines(record, plans), ...withdrawalLines(record, plans)]
+    const heading = element('h3', {}, linkTo(record.draft.uuid, foreign(name)))
+    return [heading, ...lines.map((line) => element('p', {}, line))]
+  })
+  return section(plans.changes.headings.history, ...parts)
 }

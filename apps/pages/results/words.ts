@@ -1,4 +1,5 @@
 /** Defines the type for a language's texts and formats, and draws the elements that several screens share. */
+import type { ChangeWords } from '../../../client/changes/index.ts'
 import type { CustodyWords } from '../../../client/custody/index.ts'
 import type { Format } from '../../../client/format/index.ts'
 import type { Texts } from '../../locales/compiled/results.ts'
@@ -12,6 +13,18 @@ export interface Words {
   readonly format: Format
   /** The texts and formatters for explaining who can decrypt the ballots. */
   readonly custody: CustodyWords
+  /** The texts and formatters for changes of plans. */
+  readonly plans: ChangeWords
+}
+
+/** Draws a link to another screen. `place` is the part of its URL after `#`. */
+export function linkTo(place: string, text: Child): HTMLElement {
+  return element('a', { href: `#${place}` }, text)
+}
+
+/** Draws a list. Returns undefined if there are no lines. */
+export function bullets(lines: readonly string[]): HTMLElement | undefined {
+  return lines.length === 0 ? undefined : element('ul', {}, ...lines.map((line) => element('li', {}, line)))
 }
 
 /** Draws a section with a heading. Returns undefined if there is no content. */

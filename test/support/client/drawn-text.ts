@@ -1,11 +1,19 @@
 /** Draws parts of the observers' page without a browser, and keeps only their text. */
+
 import { setImmediate } from 'node:timers/promises'
 import { TEXTS } from '../../../apps/locales/compiled/results.ts'
 import type { Words } from '../../../apps/pages/results/words.ts'
+import { ENGLISH_CHANGES } from '../../../client/changes/index.ts'
 import { ENGLISH_CUSTODY } from '../../../client/custody/index.ts'
 import { createFormat } from '../../../client/format/index.ts'
 
-const WORDS: Words = { language: 'en', texts: TEXTS, format: createFormat('en'), custody: ENGLISH_CUSTODY }
+const WORDS: Words = {
+  language: 'en',
+  texts: TEXTS,
+  format: createFormat('en'),
+  custody: ENGLISH_CUSTODY,
+  plans: ENGLISH_CHANGES,
+}
 
 /** Returns the English text that `draw` shows, once the parts that load later are drawn, too. */
 export async function drawnText(

@@ -12,9 +12,10 @@ import {
   STALE_AFTER_MS,
   turnoutOf,
 } from '../../../../client/index.ts'
-import { cancellationOf } from '../../../../core/ledger/index.ts'
+import { cancellationOf, companionOf } from '../../../../core/ledger/index.ts'
 import { type Child, element, foreign } from '../../parts/element.ts'
 import type { Frame, Screen } from '../../parts/frame.ts'
+import { setTranslations } from '../../parts/original.ts'
 import { answered, type Network } from '../network.ts'
 import { quorumPart } from '../turnout.ts'
 import { drawnLater } from '../verdict/place.ts'
@@ -88,6 +89,8 @@ function hallScreen(words: Words, meeting: Proceedings, isStale: boolean): Scree
   const t = words.texts.hall
   const { record, time } = meeting.roster
   const motion = shownMotion(meeting)
+  // The election that was read last may be an unsigned motion, whose translations must not appear.
+  setTranslations(companionOf(motion?.record ?? record).translations ?? {})
   const isOver = record.phase === 'abandoned'
   const hall = element(
     'div',

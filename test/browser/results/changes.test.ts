@@ -1,0 +1,142 @@
+/** Changed plans, ballot papers and a meeting on the observers' page. Peers answer from the test's chain. */
+import assert from 'node:assert/strict'
+import type { Browser, Page } from 'playwright-core'
+import { companionOf, memberUuid } from '../../../core/ledger/index.ts'
+import { requireBuild } from '../../e2e/processes.ts'
+import { viewOf } from '../../support/client/certified-peers.ts'
+import {
+  ADA,
+  aMeetingWithCodes,
+  aVoterOn,
+  aVotingDay,
+  BEN,
+  CY,
+  change,
+  correct,
+  openWithCodes,
+  replaceCode,
+} from '../../support/client/voters-with-codes.ts'
+import { aWebPeer } from '../../support/client/web-peers.ts'
+import { atSecond, RANGE } from '../../support/ledger/changes.ts'
+import { aDraftWith, draftBy } from '../../support/ledger/companions.ts'
+import { extend, recordOf, type TestChain } from '../../support/ledger/ledger-builders.ts'
+import { aNewestChain } from '../../support/ledger/newest-chain.ts'
+import { requireChromium, startChromium } from '../chromium.ts'
+import { assertEveryLanguage } from '../vote/screen.ts'
+import { aBrowser } from '../vote/stage.ts'
+import { servePages } from './chain-site.ts'
+
+const follow = (page: Page, name: string): Promise<void> => page.getByRole('link', { name }).click()
+
+/** Waits for these texts, and returns all that the page then says. */
+async function sees(page: Page, ...texts: readonly string[]): Promise<string> {
+  for (const text of texts) await page.locator('main').getByText(text).first().waitFor()
+  return page.locator('main').innerText()
+}
+
+describe("the observers' page when plans change", () => {
+  let browser: Browser
+  before(async function () {
+    requireChromium(this)
+    requireBuild()
+    browser = await startChromium()
+  })
+  after(() => browser?.close())
+
+  async function visiting(chain: TestChain, visit: (page: Page) => Promise<void>): Promise<void> {
+    const peers = await Promise.all([1, 2].map(() => aWebPeer(chain.networkId, () => viewOf(chain))))
+    const site = await servePages(chain, peers)
+    const { page, complaints } = await aBrowser({ browser })
+    try {
+      await page.goto(`${site.origin}/results.html`)
+      await visit(page)
+      assert.deepEqual(complaints, [])
+    } finally {
+      await page.context().close()
+      await Promise.all([site.close(), ...peers.map((peer) => peer.stop())])
+    }
+  }
+
+  it('shows a hold, its standstill, the reopening, and who signed each change', async () => {
+    const chain = aNewestChain()
+    const uuid = openWithCodes(chain, { provisions: { spares: 1, closing: RANGE } }, { name: 'Pool' })
+    replaceCode(chain, uuid, ADA)
+    extend(chain, [], atSecond(100))
+    await visiting(chain, async (page) => {
+      await sees(page, 'Count on hold')
+      await follow(page, 'Pool')
+      const held = await sees(page, 'The count waits', 'stood still from', 'one spare code')
+      assert.match(held, /Voters on the list\s+3.*Replacement.*decided so”\s+Signed by [^\n]+ and /s)
+      assert.doesNotMatch(held, /Voting is open/)
+      assert.equal(await page.locator('main .button').count(), 0)
+      await assertEveryLanguage(page, 'held')
+      change(chain, uuid, { kind: 'move', from: atSecond(20), to: atSecond(200) })
+      await follow(page, 'All elections')
+      await follow(page, 'Pool')
+      assert.match(
+        await sees(page, 'Voting is open'),
+        /moved the closing from [^\n]+ to ([^\n]+)\.\n.*Voting ends\s+\1/s,
+      )
+    })
+  })
+
+  it('lists ballot papers as one entry, and links a cancelled paper and its copy', async () => {
+    const chain = aNewestChain()
+    const north = memberUuid(aVotingDay(chain), 1)
+    change(chain, north, { kind: 'cancel' })
+    correct(chain, north, [ADA, CY])
+    await visiting(chain, async (page) => {
+      await sees(page, 'Ballot papers: Mayor')
+      assert.deepEqual(await page.locator('.rows a').allInnerTexts(), ['Voting day'])
+      await follow(page, 'Voting day')
+      await sees(page, 'Each ballot paper')
+      assert.deepEqual(await page.locator('h2').allInnerTexts(), [
+        'Mayor',
+        'Corrected',
+        'South',
+        'Referendum',
+      ])
+      await assertEveryLanguage(page, 'papers')
+      await follow(page, 'This is a corrected copy')
+      assert.doesNotMatch(
+        await sees(page, 'The registrars cancelled', 'paper 2 of 4'),
+        /abandoned|Voting ends/,
+      )
+      await follow(page, 'Go to the corrected copy')
+      await sees(page, 'Voting is open')
+    })
+  })
+
+  it('shows the verdicts of a meeting that is over, and does not call its roster abandoned', async () => {
+    const chain = aNewestChain()
+    const meeting = aMeetingWithCodes(chain)
+    const election = meeting.word(1)
+    change(chain, election, { kind: 'open' })
+    const voter = await aVoterOn(chain)
+    for (const credential of [ADA, BEN, CY]) await voter.cast({ election, credential, answers: [[1, 0]] })
+    await voter.close()
+    meeting.count(election)
+    // No registrar signs the next motion, whose translation would reword the first one.
+    const first = recordOf(chain, election)
+    const translations = { en: { 'Shall it be built?': 'Shall it be sold?' } }
+    const next = { uuid: memberUuid(meeting.id, 2), opensAt: first.draft.opensAt, closesAt: RANGE.latest }
+    const unsigned = aDraftWith({ ...companionOf(first), translations }, next)
+    extend(chain, [draftBy(chain, unsigned)])
+    extend(chain, [], RANGE.latest)
+    await visiting(chain, async (page) => {
+      assert.doesNotMatch(await sees(page, 'Meetings'), /Abandoned|Motion 1/)
+      await follow(page, 'General meeting')
+      await page.locator('.decision').waitFor()
+      assert.doesNotMatch(await sees(page, 'The meeting is over', 'Motion 1'), /sold/)
+      await follow(page, 'The list of voters')
+      assert.doesNotMatch(
+        await sees(page, 'Who holds the key'),
+        /abandoned|The reason|Questions|Voting begins\n/,
+      )
+      await follow(page, 'General meeting')
+      await follow(page, 'Screen for the hall')
+      await page.locator('.hall .decision').waitFor()
+      assert.equal(await page.locator('h1').innerText(), 'Shall it be built?')
+    })
+  })
+})

@@ -116,7 +116,8 @@ export async function printLetters(clerk: Clerk): Promise<readonly string[]> {
   return codes
 }
 
-function codesIn(letters: Page): Promise<readonly string[]> {
+/** Returns the voting codes in a window with letters. */
+export function codesIn(letters: Page): Promise<readonly string[]> {
   return letters.evaluate(() =>
     [...document.querySelectorAll('section')].map(
       (letter) => /\w{5}-\w{6}-\w{5}-\w{6}/.exec(letter.textContent ?? '')?.[0] ?? '',

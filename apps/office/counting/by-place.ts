@@ -20,7 +20,7 @@ export function byPlace(
   const isHeaded = options.places === undefined && placeIn(first.heading) !== undefined
   const separator = used.length === 1 && !isHeaded ? separatorIn(first, options) : undefined
   const divided = remembering((cell: string) =>
-    separator === undefined || isAmong(cell, options.answers) ? [cell] : cell.split(separator),
+    separator === undefined ? [cell] : namesIn(cell, separator, options.answers),
   )
   const entries = rows.map(({ number, cells }, i) => ({
     line: number,
@@ -40,6 +40,20 @@ export function byPlace(
   }
 }
 
+/** Divides a cell at a separator, but not within the name of a known answer. */
+function namesIn(cell: string, separator: string, answers: readonly string[] = []): readonly string[] {
+  const parts = cell.split(separator)
+  const most = Math.max(1, ...answers.map((name) => name.split(separator).length))
+  const names: string[] = []
+  for (let at = 0; at < parts.length; ) {
+    let length = most
+    while (length > 1 && !isAmong(parts.slice(at, at + length).join(separator), answers)) length -= 1
+    names.push(parts.slice(at, at + length).join(separator))
+    at += length
+  }
+  return names
+}
+
 /** Returns the sign between the names in the cells of a column, if there is one. */
 function separatorIn(column: Column, { answers }: RankingOptions): string | undefined {
   const separator = ['>', ';', ','].find((sign) => column.texts.some((text) => text.includes(sign)))
@@ -50,6 +64,7 @@ function separatorIn(column: Column, { answers }: RankingOptions): string | unde
   return fault(
     `${quote(column.texts.find((text) => text.includes(','))!)} can be one name or several. ` +
       `If each cell is one name, give ${optionText('--answers', cells)}. ` +
-      `Otherwise give ${optionText('--answers', parts)}`,
+      `Otherwise give ${optionText('--answers', parts)}. ` +
+      'In that option each comma divides two names, unless you end each name with a semicolon',
   )
 }

@@ -51,6 +51,10 @@ export function chooseColumns(table: Table, options: RankingOptions): Choice {
   // Among columns of numbers, a single heading such as "Second Place" is the name of an answer.
   const counts = columns.filter(isCounts)
   const isAnswer = headed.length === 1 && counts.length > 1 && counts.includes(headed[0]!)
+  const hasVotes =
+    neededKind(options) !== 'places' && answers === undefined && !headed.some((one) => hasNames(one, table))
+  if (headed.length > 1 && hasVotes)
+    fault(`its headings can be places or answers. ${asAnswers(headed)} ${asPlaces(headed)}`)
   if (headed.length > 0 && !isAnswer) return { used: headedPlaces(headed, table, options) }
   const roles = rolesOf(table, options)
   const possible = columns.filter((_, i) => roles[i] !== 'other')

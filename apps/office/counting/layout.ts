@@ -113,6 +113,7 @@ function isHeading(
     return under.some((one) => one !== cell && isAnswer(one)) && !under.some((one) => number(one))
   }
   if (row.cells.some((cell, at) => isAnswer(cell) && isAboveAnswers(cell, at))) return false
+  if (isBallotOfNames(row, below, number)) return false
   const formOf = remembering((cell: string) => {
     if (isStamp(cell) || /^\P{L}*\p{Nd}\P{L}*$/u.test(cell.slice(0, 20))) return 'digits'
     return isNumber(cell) ? 'mark' : 'word'
@@ -129,6 +130,17 @@ function isHeading(
   if ((below.length > 0 || cells.every(isNumber)) && below.every((one) => one.cells.every(isNumber)))
     return standsOut || !cells.every(isNumber) || (isNamed && options.places === undefined)
   return standsOut || (!isNamed && !namesAgain(row, below))
+}
+
+/** Whether all words of a row recur in other columns, one of them below another. Headings do not move. */
+function isBallotOfNames({ cells }: Row, below: readonly Row[], number: Table['number']): boolean {
+  const words = new Set(cells.filter((cell) => /\p{L}/u.test(cell) && number(cell) === undefined))
+  const later = new Set(
+    below.flatMap((row) => row.cells.filter((cell, at) => cell !== cells[at] && words.has(cell))),
+  )
+  const isSwapped = (row: Row): boolean =>
+    row.cells.some((cell, at) => cell !== cells[at] && words.has(cell) && words.has(cells[at] ?? ''))
+  return later.size === words.size && below.some(isSwapped)
 }
 
 /** Whether a name in a row occurs again in the rows below. */

@@ -12,7 +12,7 @@ import { count } from '../text.ts'
 import { columnsOption, optionText } from './advice.ts'
 import { byAnswer } from './by-answer.ts'
 import { byPlace } from './by-place.ts'
-import { isAmong, isEmptyPlace, isInvalidWord, wordKey } from './cells.ts'
+import { isAmong, isEmptyPlace, isInvalidWord, placeIn, wordKey } from './cells.ts'
 import { asCopies, type Choice, chooseColumns, isSettled } from './columns.ts'
 import { canBeCopies, canBeIds, copiesIn, countsMarks, isHeadedAsCopies } from './copies.ts'
 import { isLabel, subjectOf } from './headings.ts'
@@ -88,6 +88,9 @@ function rankingsIn(whole: Table, { list, sheet, text }: Source, options: Rankin
   const start = [
     ...(sheet.name === undefined ? [] : [`only the sheet ${quote(sheet.name)} is counted`]),
     ...(table.hasHeading ? [] : [`it has no heading, so ${rowText(all[0]!)} counts as a ballot`]),
+    ...(whole.headingRow && answers === undefined && !placeIn(used[0]!.heading)
+      ? [`${rowText(whole.headingRow)} is the heading, and no ballot`]
+      : []),
     ...(others.length === 0 ? [] : ['every row counts, whatever a column that is left out says']),
   ]
   return {

@@ -235,6 +235,20 @@ describe('a list whose cells name answers', () => {
     reads('Id,Vote / 1,20 euros / 2,No change', '20 euros|No change: 10 01', APPROVAL)
   })
 
+  it('keeps a known name with a comma whole, and a first ballot above numbers', () => {
+    reads('Id,Whom? / 1,"Ann, Bob, Jr." / 2,Ann', 'Ann|Bob, Jr.: 11 10', {
+      ...APPROVAL,
+      answers: ['Ann', 'Bob, Jr.'],
+    })
+    assert.match(
+      reading('1984,Dune,Emma / Dune,1984,Emma / Emma,1984,Dune', { places: ['1', '2', '3'] }),
+      /^.*:( \d{3}){3}\n/,
+    )
+    assert.match(reading('1,Dee,Eve / 2,Ann,Bob', { places: ['2', '3'] }), /line 1.* is the heading/)
+    reads(',Ann,Bob / Ann,1,2 / Bob,2,1 / Cy,1,2', 'Ann|Bob: 12 21 12')
+    refuses('Choice 1,Choice 2 / x, / x,x', /--answers "Choice 1, Choice 2"/, APPROVAL)
+  })
+
   it('has marks, not places, if it comes from check boxes', () => {
     for (const cell of ['Ann;Bob', '"Ann, Bob"']) {
       const text = `Time,Whom? / 9:10,${cell} / 9:11,Bob / 9:12,Cy`

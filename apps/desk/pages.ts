@@ -36,6 +36,7 @@ import { paperPage } from './polling/paper.ts'
 import { paperCodesPage } from './polling/paper-codes.ts'
 import { strikePage } from './polling/strike.ts'
 import { votingPage } from './polling/voting.ts'
+import { seriesReportPage } from './series/report.ts'
 import { papersResultPage } from './series/result.ts'
 import { sparesPage } from './spares/page.ts'
 import { trialLetterPage } from './trial/letter.ts'
@@ -74,6 +75,7 @@ export const PAGES: readonly Page[] = [
   resultPage,
   pollResultPage,
   papersResultPage,
+  seriesReportPage,
   putAwayPage,
   destroyPage,
   keptPage,

@@ -14,7 +14,12 @@ export function assertFields(args: readonly string[], printed: unknown): void {
   const words = args.filter((word) => word !== '--json')
   const command = [3, 2, 1].map((count) => words.slice(0, count).join(' ')).find((name) => name in FIELDS)
   if (command === undefined) return
-  const missing = (FIELDS[command] ?? []).filter((path) => !isThere(printed, path.split('.')))
+  // Series came later. `verify` prints the fields of an election for each of their members.
+  const { members } = printed as { readonly members?: readonly unknown[] }
+  const answers = command === 'verify' && members !== undefined ? members : [printed]
+  const missing = (FIELDS[command] ?? []).filter((path) =>
+    answers.some((one) => !isThere(one, path.split('.'))),
+  )
   assert.deepEqual(missing, [], `psephos ${command} --json lacks fields that it used to print`)
 }
 

@@ -14,7 +14,7 @@ export function defineAuditing(program: Command): void {
     .network()
     .summary('save the public record of an election as a file')
     .description('write the Belenios archive of an election, whose last event a quorum has certified')
-    .argument('<uuid>', 'the election, or a poll: then --out names a directory for its archives')
+    .argument('<uuid>', 'the election, or a poll or series: then --out names a directory')
     .requiredOption('--out <file>', 'the archive; if there is an earlier archive, the new one must extend it')
     .option('--hints', 'also write hints beside the archive (election.hints), with which an audit is faster')
     .explain(`
@@ -28,11 +28,11 @@ When trustees have decrypted, the command also writes the proofs of their decryp
     .network()
     .summary('who did what and when, with proof; a report to keep')
     .description('print every act of an election in order: who did what, when, and the blocks that prove it')
-    .argument('<uuid>', 'the election, or a poll for all its electorates and their sum in the report')
+    .argument('<uuid>', 'the election, or a poll or series for all its parts in one report')
     .option('--html <file>', REPORT)
     .choice(...LANGUAGE)
     .explain(`
-The acts are the draft, key ceremony, roll, signatures, opening, closing, decryptions and result, and any
+The acts are the draft, key ceremony, roll, signatures, changes, opening, closing, decryptions, result, and
 evidence against validators from that time. The command asks two peers where the acts are. The record of the
 election, which a quorum certified, shows that none is missing. Ballots are only counted, not listed.`)
     .examples(
@@ -63,7 +63,7 @@ and no other party has to be trusted. An archive alone does not fully prove its 
     .network()
     .summary('export and audit in one step')
     .description('fetch the certified record of an election, and run every check of audit on it')
-    .argument('<uuid>')
+    .argument('<uuid>', 'the election, or a series: all its ballot papers or motions')
     .number('--threads <n>', 'number of cores that verify (default: all)', { min: 1, max: THREADS_MAX })
     .examples('psephos verify UUID --genesis genesis.json --peer /dns4/votes.example/tcp/7001')
     .runs(async () => (await import('./verify.ts')).runVerify)

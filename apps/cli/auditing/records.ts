@@ -1,5 +1,5 @@
 /**
- * Implements `psephos export` and `psephos records`, for one election or for a poll with several electorates.
+ * Implements `psephos export` and `psephos records`, for one election or for all elections of a poll or series.
  */
 
 import {
@@ -16,10 +16,12 @@ import { writeHints } from '../../office/audit/hints.ts'
 import { auditFailure } from '../../office/audit/verify.ts'
 import { courseFields, phaseText } from '../../office/changes/course.ts'
 import { orFail } from '../../office/error.ts'
+import { requireFree, writeNewFile } from '../../office/files.ts'
 import { type Connection, type NetworkOptions, withNetwork } from '../../office/network.ts'
 import { pollOf } from '../../office/records/poll-text.ts'
 import { decidedLines, recordsJson, recordsText, soundDecision } from '../../office/records/records-text.ts'
-import { reportElection, reportPoll } from '../../office/report/certified.ts'
+import { type WholeSeries, wholeSeries } from '../../office/records/series.ts'
+import { reportElection, reportPoll, seriesReport } from '../../office/report/certified.ts'
 import type { Language } from '../../office/report/languages.ts'
 import { oneLine } from '../../office/text.ts'
 import type { Context } from '../context.ts'
@@ -28,13 +30,13 @@ const LACKS_CHANGES = 'An archive shows neither spare codes nor withdrawn candid
 const LACKS_PAPER =
   'People also voted on paper. The archive lacks their ballots, so its recount may name other winners.'
 
-/** Writes the archive of one election, or a directory with an archive for each electorate of a poll. */
+/** Writes the archive of one election, or a directory with an archive for each election of a poll or series. */
 export async function runExport(
   id: string,
   options: ExportOptions & { readonly hints?: boolean },
   context: Context,
 ): Promise<void> {
-  const { isPoll, archives } = await exportArchives(id, options, context)
+  const { of, archives } = await exportArchives(id, options, context)
   const hints: (string | undefined)[] = []
   if (options.hints === true)
     for (const { archive } of archives) hints.push(await writeHints(archive, context))
@@ -61,7 +63,7 @@ export async function runExport(
     const events = (board?.height ?? -1) + 1
     const about = { election: draft.uuid, archive, bytes, phase, events, ballots }
     return {
-      ...(isPoll && { electorate }),
+      ...(of === 'poll' && { electorate }),
       ...about,
       ...courseFields(record.course),
       ...(proofs && { proofs }),
@@ -70,7 +72,12 @@ export async function runExport(
       ...(hasPaper && { lacksPaperBallots: true }),
     }
   })
-  context.end({ ok: true, ...(isPoll ? { poll: id, archives: views } : views[0]) })
+  const fields = {
+    election: views[0],
+    poll: { poll: id, archives: views },
+    series: { series: id, members: views },
+  }
+  context.end({ ok: true, ...fields[of] })
 }
 
 export interface RecordsOptions extends NetworkOptions {
@@ -84,10 +91,14 @@ export async function runRecords(id: string, options: RecordsOptions, context: C
   await withNetwork(options, context, async (network) => {
     const { client, trust } = network
     const poll = await pollOf(client, id)
+    const series = await wholeSeries(client, id)
+    if (html !== undefined && series !== undefined)
+      return reportSeries(series, html, network, context, language)
     if (html !== undefined && poll !== undefined) return reportAll(poll, html, network, context, language)
     if (html !== undefined) return reportOne(id, html, network, context, language)
     const all: ElectionRecords[] = []
-    for (const uuid of poll?.electorates.map(({ read }) => read.record.draft.uuid) ?? [id]) {
+    const parts = series?.records ?? poll?.electorates.map(({ read }) => read.record)
+    for (const uuid of parts?.map(({ draft }) => draft.uuid) ?? [id]) {
       context.progress(`looking for the acts of election ${uuid}, and verifying the blocks that have them`)
       all.push(orFail(await client.records(uuid)))
     }
@@ -96,6 +107,7 @@ export async function runRecords(id: string, options: RecordsOptions, context: C
     if (verdict.length > 0) context.say(`The whole poll (${id})`, ...verdict, '\n')
     context.say(all.map((records) => recordsText(records, trust.genesis.network)).join('\n\n\n'))
     const views = all.map((records) => recordsJson(records))
+    if (series !== undefined) return context.end({ ok: true, series: id, name: series.name, members: views })
     if (poll === undefined) return context.end(views[0] ?? {})
     const electorates = views.map((view, i) => ({ electorate: poll.electorates[i]?.name, ...view }))
     context.end({ ok: true, poll: id, name: poll.name, ...soundDecision(sum), electorates })
@@ -123,6 +135,25 @@ async function reportOne(
   )
   const audit = summary && { audit: summary }
   context.end({ ...recordsJson(chain.records, problem), ok: problem === undefined, report: file, ...audit })
+  if (problem !== undefined) throw auditFailure(problem)
+}
+
+async function reportSeries(
+  series: WholeSeries,
+  file: string,
+  network: Connection,
+  context: Context,
+  language?: Language,
+): Promise<void> {
+  await requireFree(file)
+  const { page, problem } = await seriesReport(series, network, context, language)
+  await writeNewFile(file, page, 0o644)
+  const failure = problem === undefined ? '' : ', with a check that FAILED'
+  context.say(
+    `${file}: the report of ${oneLine(series.name)}${failure}. ` +
+      'For all acts in one of its parts: psephos records UUID --html FILE',
+  )
+  context.end({ ok: problem === undefined, series: series.id, name: series.name, report: file })
   if (problem !== undefined) throw auditFailure(problem)
 }
 

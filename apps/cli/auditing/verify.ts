@@ -4,16 +4,66 @@ import { hasPaperBallots, recordFigures, type Urn } from '../../../client/index.
 import { isoTime, toHex } from '../../../core/base/index.ts'
 import type { AuditReport } from '../../../core/election/audit/index.ts'
 import { compareArchives } from '../../../core/election/index.ts'
-import { type ElectionRecord, madeChanges, provisionsOf } from '../../../core/ledger/index.ts'
+import {
+  type ElectionRecord,
+  isRoster,
+  isSeriesId,
+  madeChanges,
+  provisionsOf,
+} from '../../../core/ledger/index.ts'
 import { withFile } from '../../office/audit/file-source.ts'
 import { auditText } from '../../office/audit/timed-audit.ts'
 import { auditFailure, type VerifyOptions, verifyElection } from '../../office/audit/verify.ts'
 import { changedLines, courseFields } from '../../office/changes/course.ts'
 import { OfficeError, orFail } from '../../office/error.ts'
 import { localTime } from '../../office/local-time.ts'
+import { withNetwork } from '../../office/network.ts'
+import { type WholeSeries, wholeSeries } from '../../office/records/series.ts'
+import { oneLine } from '../../office/text.ts'
 import type { Context } from '../context.ts'
 
-export async function runVerify(uuid: string, options: VerifyOptions, context: Context): Promise<void> {
+/** The JSON of a verification, and the first problem that it found. */
+interface Verified {
+  readonly json: object
+  readonly problem: string | undefined
+}
+
+export async function runVerify(id: string, options: VerifyOptions, context: Context): Promise<void> {
+  const series =
+    isSeriesId(id) && (await withNetwork(options, context, ({ client }) => wholeSeries(client, id)))
+  const { json, problem } = await (series
+    ? verifyAll(series, options, context)
+    : verifyOne(id, options, context))
+  context.end(json)
+  if (problem !== undefined) throw auditFailure(problem)
+}
+
+async function verifyAll(
+  { id, name, records, missing }: WholeSeries,
+  options: VerifyOptions,
+  context: Context,
+): Promise<Verified> {
+  const all: Verified[] = []
+  const unopened = [...missing]
+  for (const { draft, board } of records.filter((record) => !isRoster(record))) {
+    if (board === undefined) unopened.push(draft.name)
+    else {
+      const { json, problem } = await verifyOne(draft.uuid, options, context)
+      all.push({ json, problem: problem && `${draft.uuid}: ${problem}` })
+      context.say('\n')
+    }
+  }
+  if (all.length === 0) throw new OfficeError('not-open', `no part of ${id} has opened yet`)
+  const problems = all.flatMap(({ problem }) => problem ?? [])
+  context.say(
+    `${oneLine(name)}: ${all.length - problems.length} of ${all.length + unopened.length} parts are verified.`,
+    ...unopened.map((part) => `Not opened, and so without ballots: ${oneLine(part)}`),
+  )
+  const members = all.map(({ json }) => json)
+  return { json: { ok: problems.length === 0, series: id, name, members, unopened }, problem: problems[0] }
+}
+
+async function verifyOne(uuid: string, options: VerifyOptions, context: Context): Promise<Verified> {
   const { certified, genesis, urn, audit, problem } = await verifyElection(uuid, options, context)
   const { height, time, record } = certified
   const { phase, board } = record
@@ -41,7 +91,7 @@ export async function runVerify(uuid: string, options: VerifyOptions, context: C
   if (problem === undefined && urn !== undefined) context.say(urnText(urn))
   if (problem === undefined)
     for (const line of [...changedLines(record, time), ...checkedLines(record)]) context.say(line)
-  context.end({
+  const json = {
     ...audit.summary,
     ...(hasPaper && { lacksPaperBallots: true }),
     ok: problem === undefined,
@@ -51,8 +101,8 @@ export async function runVerify(uuid: string, options: VerifyOptions, context: C
     time: isoTime(time),
     ...(urn && { urn }),
     ...(board && { board: { height: board.height, hash: toHex(board.hash) } }),
-  })
-  if (problem !== undefined) throw auditFailure(problem)
+  }
+  return { json, problem }
 }
 
 function urnText({ ballots, leftOut, revoked = 0, struck }: Urn): string {

@@ -85,7 +85,7 @@ async function readMeOf(
  * The content security policy that a report is served with. The report also embeds its own, stricter policy,
  * which allows only the report's stylesheet, identified by its hash.
  */
-const REPORT_POLICY =
+export const REPORT_POLICY =
   "default-src 'none'; style-src 'unsafe-inline'; form-action 'none'; frame-ancestors 'none'"
 
 async function* piecesOf(content: KeptFile['content']): AsyncGenerator<Uint8Array> {

@@ -159,6 +159,7 @@ async function moreLinks(visit: Visit, meeting: Proceedings): Promise<Content> {
         ? link(linkIn(meeting, 'put-away'), texts.elections.tasks['put-away'])
         : link(linkIn(meeting, 'spares'), t.changes),
       rolls && link(linkIn(meeting, 'meeting', { file: 'yes' }), t.saveFile),
+      link(linkIn(meeting, 'series-report'), texts.afterwards.result.wholeReport),
       link(linkIn(meeting, 'meeting'), texts.lookAgain),
     ]),
     Object.keys(keys).length > 0 &&

@@ -30,6 +30,7 @@ async function show(visit: Visit, { uuid, papers, journal }: ElectionVisit): Pro
     body: [
       results.map(({ content }, i) => [heading(foreign(records[i]!.draft.name)), content]),
       records.some(({ result }) => result !== undefined) && [
+        paragraph(link(linkTo('series-report', { election: uuid }), t.wholeReport)),
         heading(t.announce),
         readyText(texts, 'notice', t.notice, results.map(({ notice }) => notice).join('\n\n')),
         textLanguageForm(texts, own, { page: 'papers-result', id: 'notice', query: { election: uuid } }),

@@ -4,12 +4,14 @@ import { stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { type ArchiveSink, type CertifiedExport, type Client, proofsFileOf } from '../../../client/index.ts'
 import { compareArchives } from '../../../core/election/index.ts'
-import type { ElectionRecord } from '../../../core/ledger/index.ts'
+import { type ElectionRecord, isRoster } from '../../../core/ledger/index.ts'
+import { phaseText } from '../changes/course.ts'
 import { OfficeError, orFail } from '../error.ts'
 import { fileName, makePrivateDirectory, replaceFileBy } from '../files.ts'
 import { type NetworkOptions, withNetwork } from '../network.ts'
 import { type Prompter, slowProgress } from '../prompter.ts'
 import { pollOf } from '../records/poll-text.ts'
+import { wholeSeries } from '../records/series.ts'
 import { oneLine } from '../text.ts'
 import { writeCompanion } from './companion.ts'
 import { withFile } from './file-source.ts'
@@ -37,28 +39,44 @@ export interface Exported {
 }
 
 /**
- * Writes the archive of an election into a file, or the archives of a poll's electorates into a directory.
+ * Writes the archive of an election into a file, or the archives of a poll or series into a directory.
  */
 export function exportArchives(
   id: string,
   options: ExportOptions,
   prompter: Prompter,
-): Promise<{ readonly isPoll: boolean; readonly archives: readonly Exported[] }> {
+): Promise<{ readonly of: 'election' | 'poll' | 'series'; readonly archives: readonly Exported[] }> {
   const { out } = options
   return withNetwork(options, prompter, async ({ client }) => {
     const poll = await pollOf(client, id)
-    if (poll === undefined) return { isPoll: false, archives: [await exportTo(client, id, out, prompter)] }
+    const series = await wholeSeries(client, id)
+    const parts =
+      poll?.electorates.map(({ name, read }) => ({ name, record: read.record })) ??
+      series?.records
+        .filter((record) => !isRoster(record))
+        .map((record) => ({ name: record.draft.name, record }))
+    if (parts === undefined) return { of: 'election', archives: [await exportTo(client, id, out, prompter)] }
     await makePrivateDirectory(out)
+    for (const name of series?.missing ?? [])
+      prompter.warn(`${oneLine(name)} has no archive: it is not drafted`)
     const archives: Exported[] = []
-    const digits = String(poll.electorates.length).length
-    for (const [i, { name, read }] of poll.electorates.entries()) {
-      const { draft, board, phase } = read.record
-      const path = join(out, `${String(i + 1).padStart(digits, '0')}-${fileName(name)}.bel`)
-      if (board === undefined) prompter.warn(`${oneLine(name)} has no archive: it is ${phase}`)
-      else archives.push({ electorate: name, ...(await exportTo(client, draft.uuid, path, prompter)) })
+    const digits = String(parts.length).length
+    for (const [i, { name, record }] of parts.entries()) {
+      const { uuid } = record.draft
+      // A series can grow, so its files are named by uuids and not by places.
+      const prefix = poll === undefined ? uuid : String(i + 1).padStart(digits, '0')
+      const path = join(out, `${prefix}-${fileName(name)}.bel`)
+      if (record.board === undefined)
+        prompter.warn(`${oneLine(name)} has no archive: it is ${phaseText(record)}`)
+      else
+        archives.push({
+          ...(poll && { electorate: name }),
+          ...(await exportTo(client, uuid, path, prompter)),
+        })
     }
-    if (archives.length > 0) return { isPoll: true, archives }
-    throw new OfficeError('not-open', `no electorate of ${oneLine(poll.name)} has opened yet`)
+    if (archives.length > 0) return { of: poll === undefined ? 'series' : 'poll', archives }
+    const part = poll === undefined ? `part of ${id}` : `electorate of ${oneLine(poll.name)}`
+    throw new OfficeError('not-open', `no ${part} has opened yet`)
   })
 }
 

@@ -15,7 +15,7 @@ import {
 } from '../../../client/index.ts'
 import { type DecisionField, decide, decisionField } from '../../../client/verdict/index.ts'
 import { isoTime, toBase64 } from '../../../core/base/index.ts'
-import type { ElectionRecord } from '../../../core/ledger/index.ts'
+import { type ElectionRecord, isRoster } from '../../../core/ledger/index.ts'
 import { changedFields, changedLines, phaseText } from '../changes/course.ts'
 import { clockTime, localTime, machineTimeZone } from '../local-time.ts'
 import { oneLine, pairs } from '../text.ts'
@@ -83,7 +83,7 @@ export function recordsText({ read, genesis, acts, blocks, days }: ElectionRecor
   const paper = record.paper && paperText(record)
   const people = new Map(acts.flatMap(({ by }) => (by ? [[by.publicKey, `${by.name} (${by.office})`]] : [])))
   return [
-    `${oneLine(record.draft.name)} (${record.draft.uuid}): ${phaseText(record)}`,
+    `${oneLine(record.draft.name)} (${record.draft.uuid}): ${isRoster(record) ? 'roster' : phaseText(record)}`,
     ...[...originLines(record, ENGLISH_CHANGES), ...provisionLines(record, ENGLISH_CHANGES)].map(oneLine),
     ...changedLines(record, time),
     ...(paper === undefined ? [] : [paper]),

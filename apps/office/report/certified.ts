@@ -26,10 +26,12 @@ import { OfficeError, orFail } from '../error.ts'
 import { replaceFile, replaceFileBy, requireFree, writeNewFile } from '../files.ts'
 import type { Connection } from '../network.ts'
 import { type Prompter, partOf } from '../prompter.ts'
+import type { WholeSeries } from '../records/series.ts'
 import { archiveFacts } from './archive.ts'
 import type { ReportContent } from './figures.ts'
 import { reportPage } from './page.ts'
 import { pollPage } from './poll-page.ts'
+import { seriesPage } from './series-page.ts'
 import { loadWords } from './words.ts'
 
 interface CertifiedContent extends ReportContent {
@@ -103,6 +105,37 @@ export async function reportPoll(
   return { sum: addFigures(contents.map(({ chain }) => recordFigures(chain.records.read.record))), problem }
 }
 
+/** Audits each member of a series. Returns the text of their report, and the first problem found. */
+export async function seriesReport(
+  series: WholeSeries,
+  network: Network,
+  prompter: Prompter,
+  language?: Language,
+): Promise<{ readonly page: string; readonly problem: string | undefined }> {
+  const { records } = series
+  const contents: CertifiedContent[] = []
+  for (const [i, { draft }] of records.entries())
+    contents.push(
+      await contentOf(draft.uuid, network, partOf(prompter, i / records.length, (i + 1) / records.length)),
+    )
+  const [problem] = contents.flatMap((content, i) =>
+    content.problem === undefined ? [] : `${records[i]!.draft.uuid}: ${content.problem}`,
+  )
+  return { page: seriesPage(series, contents, await loadWords(language)), problem }
+}
+
+/** Verifies the changes of plans and the ballots that were left out, as `psephos verify` does. */
+async function problemOfChanges(
+  client: Client,
+  { record }: CertifiedExport,
+  archive: ByteSource,
+): Promise<string | undefined> {
+  const urn = await client.urn({ record, archive })
+  if (!urn.ok && urn.error.code === 'urn-wrong') return urn.error.detail
+  orFail(urn)
+  return undefined
+}
+
 /**
  * Reads and audits an election. The archive is downloaded to a temporary file and passed to `keep` before
  * that file is deleted.
@@ -124,8 +157,8 @@ function contentOf(
       companion: companionFileOf(certified.record),
       record: certified.record,
     })
-    const problem = problemOf(certified, audit)
     const source = sourceOfShared(archive.shared())
+    const problem = problemOf(certified, audit) ?? (await problemOfChanges(client, certified, source))
     const facts = archiveFacts(source)
     await keep?.(source)
     const board = { facts, audit: audit.report }
@@ -135,7 +168,7 @@ function contentOf(
 
 /**
  * Maximum number of attempts to read an election's acts and its archive so that both show the same state. An
- * attempt fails only if the phase changes or a decryption arrives between the two reads.
+ * attempt fails only if the phase or the plans change, or a decryption arrives, between the two reads.
  */
 const TRIES_MAX = 5
 
@@ -157,6 +190,7 @@ async function readAtOnce(
     const certified = await fetchArchive(client, uuid, archive, prompter)
     const { phase, decryptions } = certified.record
     if (phase !== record.phase || decryptions.length !== record.decryptions.length) continue
+    if (certified.record.changes?.made.length !== record.changes?.made.length) continue
     // More ballots may have arrived between the two reads, so use the record that was certified with the
     // archive.
     const { height, time } = certified

@@ -8,7 +8,8 @@ import {
 } from '../../../client/index.ts'
 import { assert } from '../../../core/base/index.ts'
 import type { AuditReport } from '../../../core/election/audit/index.ts'
-import type { Companion } from '../../../core/election/rules/index.ts'
+import type { Companion, Provisions } from '../../../core/election/rules/index.ts'
+import { madeChanges, provisionsOf } from '../../../core/ledger/index.ts'
 import { type Html, html } from '../html.ts'
 import type { ArchiveFacts } from './archive.ts'
 import type { Words } from './words.ts'
@@ -43,6 +44,28 @@ function claimedFigures({ chain, board, companion }: ReportContent): Figures {
   if (chain !== undefined) return recordFigures(chain.records.read.record)
   assert(board !== undefined, 'a report is made from the chain or from an archive')
   return auditFigures(board.audit, companion)
+}
+
+export function provisionsIn({ chain, companion }: ReportContent): Provisions {
+  return chain === undefined ? (companion?.provisions ?? {}) : provisionsOf(chain.records.read.record)
+}
+
+/** The exceptions to the rule that the last of a voter's ballots counts. */
+export interface Exceptions {
+  readonly isOneBallot?: boolean
+  readonly isCancelled?: boolean
+  /** Whether a code was revoked after it had cast a ballot. */
+  readonly hasRevoked?: boolean
+}
+
+/** Returns the exceptions in one election, or in any electorate of a sum. */
+export function exceptionsIn(...contents: readonly ReportContent[]): Exceptions {
+  const records = contents.map(({ chain }) => chain?.records.read.record)
+  return {
+    isOneBallot: contents.some((content) => provisionsIn(content).oneBallot),
+    isCancelled: records.every((record) => record?.course?.cancelledAt !== undefined),
+    hasRevoked: records.some((record) => record && madeChanges(record).some(({ hadBallot }) => hadBallot)),
+  }
 }
 
 export function pair(name: string, value: Html | string | readonly Html[]): Html {

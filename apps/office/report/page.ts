@@ -14,7 +14,7 @@ import { archiveFacts } from './archive.ts'
 import { checksSection, outcomeText, problemHtml } from './checks.ts'
 import { courseSection, trusteesSection } from './course.ts'
 import { evidenceSection } from './evidence.ts'
-import { figuresOf, type ReportContent } from './figures.ts'
+import { exceptionsIn, figuresOf, type ReportContent } from './figures.ts'
 import { resultSections } from './result.ts'
 import { placeAndTime, rulesSection, standingHtml } from './rules.ts'
 import { styleOf } from './style.ts'
@@ -24,7 +24,8 @@ export function reportPage(content: ReportContent, words: Words = ENGLISH): stri
   const { texts } = words
   const { chain, board } = content
   const figures = figuresOf(content, words)
-  const { questions, turnout } = resultSections(figures, words, chain === undefined ? 'archive' : 'network')
+  const source = chain === undefined ? 'archive' : 'network'
+  const { questions, turnout } = resultSections(figures, words, source, exceptionsIn(content))
   const isReadable = figures.uuid !== ''
   const sections: readonly (readonly [string, Html | undefined])[] = [
     [texts.result[questionTitle(figures)], isReadable ? questions : undefined],

@@ -6,9 +6,10 @@
 import { addFigures, custodyOf, type Figures, lacksPaperTotals } from '../../../client/index.ts'
 import { assert } from '../../../core/base/index.ts'
 import { foreign, type Html, html } from '../html.ts'
+import { changesHtml } from './changes.ts'
 import { outcomeText, problemHtml } from './checks.ts'
 import { custodyHtml, lineHtml } from './custody.ts'
-import { figuresOf, pair, type ReportContent } from './figures.ts'
+import { exceptionsIn, figuresOf, pair, type ReportContent } from './figures.ts'
 import { reportFile } from './page.ts'
 import { resultSections } from './result.ts'
 import { standingHtml } from './rules.ts'
@@ -50,7 +51,7 @@ export function pollPage(
     const own = all[i] ?? first
     const description = isVaried ? html`<p>${foreign(own.description)}</p>` : undefined
     return html`<section><h2>${foreign(names[i] ?? '')}</h2>
-${description}${electorateSection(content, own, words)}</section>`
+${description}${partSection(content, own, words)}</section>`
   })
   const without = missing.length > 0 && sum ? html` ${naming(t.without, missing)}` : undefined
   const unsound = problems.length > 0 ? html` <strong>${naming(t.notSound, problems)}</strong>` : undefined
@@ -66,7 +67,7 @@ ${description}${electorateSection(content, own, words)}</section>`
         : undefined,
       sum === undefined
         ? html`<section><h2>${texts.result.questions}</h2>${resultSections(first, words).questions}</section>`
-        : html`<section><h2>${heading}</h2>${lacking}${figuresHtml(sum, words)}</section>`,
+        : html`<section><h2>${heading}</h2>${lacking}${figuresHtml(sum, contents, words)}</section>`,
       ...electorates,
       html`<section><h2>${texts.evidence.how}</h2>
 <p>${t.story}</p>
@@ -79,8 +80,8 @@ psephos records IDENTIFIER --html report.html --genesis genesis.json --peer ADDR
 }
 
 /** Renders the result, if there is one, and the turnout. */
-function figuresHtml(figures: Figures, words: Words): Html {
-  const { questions, turnout } = resultSections(figures, words)
+function figuresHtml(figures: Figures, contents: readonly ReportContent[], words: Words): Html {
+  const { questions, turnout } = resultSections(figures, words, 'network', exceptionsIn(...contents))
   return html`${figures.result && questions}${turnout}`
 }
 
@@ -89,13 +90,16 @@ function standing(counted: number, electorates: number, { texts }: Words): strin
   return counted === electorates ? texts.poll.complete : texts.poll.partial({ counted, all: electorates })
 }
 
-function electorateSection({ chain, board, problem }: ReportContent, figures: Figures, words: Words): Html {
+/** Renders one electorate of a poll, or one member of a series. */
+export function partSection(content: ReportContent, figures: Figures, words: Words): Html {
+  const { chain, board, problem } = content
   const hash = board?.facts.hash
   const outcome =
     problem === undefined ? board && outcomeText(board.audit, words) : problemHtml(problem, words)
   return html`<p><strong>${chain && standingHtml(chain.records.read.record, words)}</strong> ${outcome}</p>
-    ${figuresHtml(figures, words)}
+    ${figuresHtml(figures, [content], words)}
     ${chain && custodyHtml(custodyOf(chain.records.read, chain.records.genesis), words.custody)}
     <table class="pairs hashes"><tbody>${pair(words.texts.rules.identifier, html`<code>${figures.uuid}</code>`)}
-    ${hash && pair(words.texts.evidence.record, html`<code>${hash}</code>`)}</tbody></table>`
+    ${hash && pair(words.texts.evidence.record, html`<code>${hash}</code>`)}</tbody></table>
+    ${chain && changesHtml(chain.records, words)}`
 }

@@ -17,7 +17,7 @@ import { rangeValues } from '../../locales/index.ts'
 import { ruleText } from '../drafts/preview.ts'
 import { foreign, type Html, html } from '../html.ts'
 import { drawingHtml } from './drawing.ts'
-import { pair } from './figures.ts'
+import { type Exceptions, pair } from './figures.ts'
 import { ENGLISH, type Words } from './words.ts'
 
 /** Renders the questions and the turnout. Until there is a result, a question shows its rule and answers. */
@@ -25,6 +25,7 @@ export function resultSections(
   figures: Figures,
   words: Words = ENGLISH,
   source: 'network' | 'archive' = 'network',
+  exceptions: Exceptions = {},
 ): { readonly questions: Html; readonly turnout: Html } {
   const decision = decide(figures, source)
   const view = resultView(decision, words.verdicts)
@@ -35,7 +36,12 @@ export function resultSections(
   })
   const note = figures.paper?.totals && html`<p class="note">${words.results.paperUnchecked}</p>`
   const lines = figures.roll === undefined ? quorumLines(figures.rules, words.verdicts) : view.turnout
-  const numbers = turnoutTable(decision.turnout, source === 'archive' ? 'unknown' : figures.paper, words)
+  const numbers = turnoutTable(
+    decision.turnout,
+    source === 'archive' ? 'unknown' : figures.paper,
+    exceptions,
+    words,
+  )
   return { questions: html`${questions}${note}`, turnout: html`${drawingHtml(paragraphs(lines))}${numbers}` }
 }
 
@@ -84,6 +90,7 @@ function labelHtml(row: ResultRow, blank: string): Html {
 function turnoutTable(
   turnout: ResultTurnout,
   paper: PaperFigures | 'unknown' | undefined,
+  { isOneBallot, isCancelled, hasRevoked }: Exceptions,
   words: Words,
 ): Html {
   const { roll, voters, cast, replaced, weights } = turnout
@@ -93,13 +100,18 @@ function turnoutTable(
   if (roll !== undefined) rows.push(pair(t.roll, number(roll)))
   if (paper !== 'unknown') rows.push(pair(t.voted, number(voters.sum)))
   if (paper !== undefined) rows.push(pair(t.electronically, number(voters.electronic)))
-  rows.push(pair(t.cast, number(cast)), pair(t.replaced, number(replaced)))
+  rows.push(
+    pair(t.cast, number(cast)),
+    pair(hasRevoked ? words.texts.changes.replaced : t.replaced, number(replaced)),
+  )
   const hasPaper = typeof paper === 'object'
   if (hasPaper) rows.push(...paperRows(paper, words))
   if (weights !== undefined)
     rows.push(pair(t.weightOfAll, number(weights.roll)), pair(t.weightOfVoted, number(weights.voted)))
+  const rule = isOneBallot ? words.changes.changes.provisions.oneBallot : t.note({ hasPaper })
+  const note = isCancelled ? words.results.recount.cancelled : rule
   return html`<table class="pairs"><tbody>${rows}</tbody></table>
-    <p class="note">${t.note({ hasPaper })}</p>`
+    <p class="note">${note}</p>`
 }
 
 function paperRows({ struck, undecided, leftOut, totals }: PaperFigures, words: Words): readonly Html[] {

@@ -3,6 +3,7 @@
  * state the election is in.
  */
 
+import { courseLines, originLines } from '../../../client/changes/index.ts'
 import { holderText } from '../../../client/custody/index.ts'
 import {
   type ElectionRecords,
@@ -13,30 +14,41 @@ import {
   thresholdText,
 } from '../../../client/index.ts'
 import type { TrusteeKind } from '../../../core/election/index.ts'
-import type { ElectionRecord, Office } from '../../../core/ledger/index.ts'
+import {
+  closingOf,
+  type ElectionRecord,
+  isRoster,
+  madeChanges,
+  type Office,
+  openingOf,
+} from '../../../core/ledger/index.ts'
 import { foreign, type Html, html, listed, type Part } from '../html.ts'
 import { namesOf } from '../names.ts'
+import { changesHtml } from './changes.ts'
 import { lineHtml } from './custody.ts'
-import { pair, type ReportContent } from './figures.ts'
+import { pair, provisionsIn, type ReportContent } from './figures.ts'
 import { ENGLISH, inEnglish, isolated, timeText, type Words } from './words.ts'
 
-export function rulesSection({ chain, board }: ReportContent, { uuid }: Figures, words: Words): Html {
+export function rulesSection(content: ReportContent, { uuid }: Figures, words: Words): Html {
+  const { chain, board } = content
+  const hasProvisions = Object.keys(provisionsIn(content)).length > 0
   const t = words.texts.rules
   const rows = chain === undefined ? archiveRows(board?.facts ?? {}, words) : chainRows(chain, words)
-  return html`<p>${t.story}</p>
+  return html`<p>${hasProvisions ? words.texts.changes.story : t.story}</p>
     <table class="pairs"><tbody>${pair(t.identifier, html`<code>${uuid}</code>`)}${rows}</tbody></table>
-    ${chain && signersTable(chain.records, words)}`
+    ${chain && changesHtml(chain.records, words)}${chain && signersTable(chain.records, words)}`
 }
 
 function chainRows({ records, trust }: NonNullable<ReportContent['chain']>, words: Words): readonly Part[] {
   const t = words.texts.rules
   const { read, genesis } = records
   const { draft, administrator, roll } = read.record
+  const period = periodOf(read.record, words)
   const named = (office: Office, keys: readonly Uint8Array[]): Html => listed(namesOf(genesis, office, keys))
   return [
     pair(t.network, foreign(trust.genesis.network)),
     pair(t.draftedBy, named('administrator', [administrator])),
-    pair(t.voting, t.period({ from: timeText(words, draft.opensAt), to: timeText(words, draft.closesAt) })),
+    pair(t.voting, period === undefined ? words.texts.changes.notOpened : t.period(period)),
     pair(t.registrars, named('registrar', draft.registrars)),
     pair(t.mustSign, t.someOf({ needed: draft.registrarThreshold, all: draft.registrars.length })),
     roll && pair(t.signed, named('registrar', roll.signers)),
@@ -94,19 +106,35 @@ function kindText(trustee: TrusteeKind, { texts }: Words): string {
 }
 
 /** States when and on which network the election takes place, for the report's first page. */
-export function placeAndTime({ records, trust }: NonNullable<ReportContent['chain']>, words: Words): Html {
-  const { opensAt, closesAt } = records.read.record.draft
-  const [from, to] = [timeText(words, opensAt), timeText(words, closesAt)]
+export function placeAndTime(
+  { records, trust }: NonNullable<ReportContent['chain']>,
+  words: Words,
+): Html | undefined {
+  const period = periodOf(records.read.record, words)
   const network = isolated(trust.genesis.network)
-  return html`<p>${lineHtml(words.texts.placeAndTime({ from, to, network }))}</p>`
+  return period && html`<p>${lineHtml(words.texts.placeAndTime({ ...period, network }))}</p>`
 }
 
-/** Describes the state of an election in one sentence. */
+/** Returns the times of the voting after all changes; undefined if it has no opening time. */
+function periodOf(record: ElectionRecord, words: Words): Readonly<Record<'from' | 'to', string>> | undefined {
+  const { awaitsOpening, cancelledAt = Number.POSITIVE_INFINITY } = record.course ?? {}
+  if (awaitsOpening || cancelledAt < openingOf(record)) return undefined
+  const end = Math.min(closingOf(record), cancelledAt)
+  return { from: timeText(words, openingOf(record)), to: timeText(words, end) }
+}
+
+/** Describes the state of an election. */
 export function standingHtml(record: ElectionRecord, words: Words): Part {
   const t = words.texts.standing
-  const { phase, reason, draft } = record
+  const { phase, reason, draft, course = {} } = record
+  const isStopped = course.cancelledAt !== undefined || course.heldUntil !== undefined
+  if (!isStopped && isRoster(record)) return lineHtml(originLines(record, words.changes).join(' '))
+  if (isStopped || (phase === 'frozen' && course.awaitsOpening))
+    return courseLines(record, words.changes).map((line) => html`${lineHtml(line)}<br>`)
+  if (phase === 'sorting' && madeChanges(record).some(({ hadBallot }) => hadBallot))
+    return words.texts.changes.sorting
   if (phase === 'frozen') return t.frozen({ time: timeText(words, draft.opensAt) })
-  if (phase === 'open') return t.open({ time: timeText(words, draft.closesAt) })
+  if (phase === 'open') return t.open({ time: timeText(words, closingOf(record)) })
   if (phase === 'abandoned')
     return html`${t.abandoned} ${reason === undefined ? t.noReason : inEnglish(words, reason)}.`
   const figures = recordFigures(record)

@@ -1,8 +1,10 @@
 /** Provides the texts and formats that a report needs in one language. */
 
+import { type ChangeWords, ENGLISH_CHANGES } from '../../../client/changes/index.ts'
 import { type CustodyWords, ENGLISH_CUSTODY } from '../../../client/custody/index.ts'
 import { createFormat, type Format } from '../../../client/format/index.ts'
 import { ENGLISH_VERDICTS, type VerdictWords } from '../../../client/verdict/index.ts'
+import { loadTexts as loadChanges } from '../../locales/compiled/changes.ts'
 import { loadTexts as loadCustody } from '../../locales/compiled/custody.ts'
 import { loadTexts, TEXTS, type Texts } from '../../locales/compiled/report.ts'
 import { loadTexts as loadResults, TEXTS as RESULTS } from '../../locales/compiled/results.ts'
@@ -18,6 +20,7 @@ export interface Words {
   readonly format: Format
   readonly verdicts: VerdictWords
   readonly custody: CustodyWords
+  readonly changes: ChangeWords
 }
 
 const format = createFormat('en')
@@ -28,6 +31,7 @@ export const ENGLISH: Words = {
   format,
   verdicts: { ...ENGLISH_VERDICTS, format, name: isolated },
   custody: ENGLISH_CUSTODY,
+  changes: { ...ENGLISH_CHANGES, name: isolated },
 }
 
 export async function loadWords(language: Language = 'en'): Promise<Words> {
@@ -38,6 +42,7 @@ export async function loadWords(language: Language = 'en'): Promise<Words> {
     results: await loadResults(language),
     format,
     verdicts: { ...(await loadVerdictTexts(language)), format, name: isolated },
+    changes: { changes: await loadChanges(language), format, name: isolated },
     custody: { texts: await loadCustody(language), number: String, name: isolated, all: format.names },
   }
 }

@@ -123,6 +123,11 @@ describe('several ballot papers at the desk', () => {
         (await readdir(folder, { recursive: true })).filter((name) => /\.(?!json)/.test(name)),
         [],
       )
+      assert.match(words(await browser.send('series-report', { election })), /The report was written/)
+      assert.match(
+        words(await browser.open(`series-report?election=${election}&open=yes`)),
+        /Votes with a result: 3 of 3.*Mayor.*North&gt;.*South/,
+      )
     }))
 
   it('are compared from one file by a second registrar, who can then strike voters off @long', () =>

@@ -1,0 +1,61 @@
+/** The page that recounts all ballot papers or motions of a series, and offers their one report. */
+import { createReadStream } from 'node:fs'
+import { stat } from 'node:fs/promises'
+import { join } from 'node:path'
+import { seriesIdIn } from '../../../core/ledger/index.ts'
+import { auditFailure } from '../../office/audit/verify.ts'
+import { makePrivateDirectory, replaceFile } from '../../office/files.ts'
+import { withNetwork } from '../../office/network.ts'
+import { wholeSeries } from '../../office/records/series.ts'
+import { seriesReport } from '../../office/report/certified.ts'
+import { REPORT_POLICY } from '../afterwards/put-away.ts'
+import { electionPage } from '../elections/election-page.ts'
+import type { ElectionVisit } from '../elections/situation.ts'
+import { formatOf } from '../format.ts'
+import { actions, linkButton, NEW_TAB, paragraph } from '../frame/components.ts'
+import { button, electionForm } from '../frame/fields.ts'
+import { workReport } from '../frame/working.ts'
+import { type Answer, linkTo, type Page, type Visit } from '../page.ts'
+
+const PATH = 'series-report'
+const FILE = 'series-report.html'
+
+export const seriesReportPage: Page = electionPage({ path: PATH, show, take })
+
+async function show(visit: Visit, { uuid, folder }: ElectionVisit): Promise<Answer> {
+  const { texts, query } = visit
+  const t = texts.afterwards.result
+  const file = join(folder.path, FILE)
+  const written = await stat(file).catch(() => undefined)
+  if (written !== undefined && query.open !== undefined)
+    return { content: createReadStream(file), type: 'text/html; charset=utf-8', policy: REPORT_POLICY }
+  return {
+    title: t.wholeReport,
+    body: [
+      workReport(visit, linkTo(PATH, { election: uuid })),
+      paragraph(t.recountStory),
+      electionForm(PATH, uuid, actions(button(t.inThisLanguage, 'recount'))),
+      written && [
+        paragraph(t.reportWritten({ time: formatOf(texts).time(written.mtimeMs) })),
+        paragraph(
+          linkButton(linkTo(PATH, { election: uuid, open: 'yes' }), t.openReport, 'secondary', NEW_TAB),
+        ),
+      ],
+    ],
+  }
+}
+
+async function take({ network, work, texts }: Visit, { uuid, folder }: ElectionVisit): Promise<Answer> {
+  const goTo = linkTo(PATH, { election: uuid })
+  await work.begin(goTo, (prompter) =>
+    withNetwork(network!.options, prompter, async (connection) => {
+      const series = await wholeSeries(connection.client, seriesIdIn(uuid) ?? uuid)
+      if (series === undefined) return
+      const { page, problem } = await seriesReport(series, connection, prompter, texts.tag)
+      await makePrivateDirectory(folder.path)
+      await replaceFile(join(folder.path, FILE), page)
+      if (problem !== undefined) throw auditFailure(problem)
+    }),
+  )
+  return { goTo }
+}

@@ -1,0 +1,30 @@
+/** Finds the elections that the records, archives and report of a series cover. */
+import { type Client, readSeries } from '../../../client/index.ts'
+import type { Series } from '../../../core/election/rules/index.ts'
+import { type ElectionRecord, isSeriesId } from '../../../core/ledger/index.ts'
+import { orFail } from '../error.ts'
+
+export interface WholeSeries {
+  readonly id: string
+  readonly kind: Series['kind']
+  readonly name: string
+  /** All members in order. A cancelled member comes before its corrected copy. */
+  readonly records: readonly ElectionRecord[]
+  /** The names of the ballot papers that are not drafted. */
+  readonly missing: readonly string[]
+}
+
+/** Reads the series with this id; undefined if the id is that of a poll or an election. */
+export async function wholeSeries(client: Client, id: string): Promise<WholeSeries | undefined> {
+  // Before protocol version 4, an election could have a uuid of this form.
+  if (!isSeriesId(id) || (await client.election(id)).ok) return undefined
+  const { series, members } = await readSeries(async (uuid) => orFail(await client.election(uuid)), id)
+  const papers = series.kind === 'papers' ? series.papers : []
+  return {
+    id,
+    kind: series.kind,
+    name: series.name,
+    records: members.flatMap(({ corrected, read }) => [...corrected, read].map(({ record }) => record)),
+    missing: papers.filter((_, i) => !members.some(({ number }) => number === i)),
+  }
+}

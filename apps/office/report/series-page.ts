@@ -1,0 +1,56 @@
+/** Renders the one report of several ballot papers, or of a meeting's motions, with a section for each. */
+import { isRoster } from '../../../core/ledger/index.ts'
+import { foreign, type Html, html } from '../html.ts'
+import type { WholeSeries } from '../records/series.ts'
+import { changesHtml } from './changes.ts'
+import { lineHtml } from './custody.ts'
+import { figuresOf, type ReportContent } from './figures.ts'
+import { reportFile } from './page.ts'
+import { partSection } from './poll-page.ts'
+import { placeAndTime } from './rules.ts'
+import { isolated, type Words } from './words.ts'
+
+type Member = ReportContent & Required<Pick<ReportContent, 'chain'>>
+
+export function seriesPage(
+  { id, kind, name, missing }: WholeSeries,
+  members: readonly Member[],
+  words: Words,
+): string {
+  const { texts, format } = words
+  const t = texts.series
+  const naming = (message: typeof texts.poll.without, names: readonly string[]): Html | undefined =>
+    names.length === 0 ? undefined : lineHtml(message({ names: format.names(names.map(isolated)) }))
+  const records = members.map(({ chain }) => chain.records.read.record)
+  const votes = records.filter((record) => !isRoster(record) && record.course?.successor === undefined)
+  const open = [...votes.flatMap(({ result, draft }) => (result === undefined ? draft.name : [])), ...missing]
+  const unsound = records.flatMap(({ draft }, i) => (members[i]!.problem === undefined ? [] : draft.name))
+  const all = votes.length + missing.length
+  const standing = naming(texts.poll.notSound, unsound) ?? t.standing({ counted: all - open.length, all })
+  const verdict = html`<strong>${standing}</strong> ${naming(texts.poll.without, open)}`
+  // The roster comes last, so that sections and motions have the same numbers.
+  const ordered = kind === 'meeting' ? [...members.slice(1), ...members.slice(0, 1)] : members
+  const figures = { name, description: '' }
+  return reportFile(
+    { kind: t[kind], title: texts.title({ name }), id, figures, chain: undefined, verdict },
+    [
+      ...ordered.map((member) => memberSection(member, words)),
+      html`<section><h2>${texts.evidence.how}</h2>
+<p>${t.story}</p>
+<pre><code>psephos verify ${id} --genesis genesis.json --peer ADDRESS
+psephos export ${id} --out archives --genesis genesis.json --peer ADDRESS
+psephos records IDENTIFIER --html report.html --genesis genesis.json --peer ADDRESS</code></pre></section>`,
+    ],
+    words,
+  )
+}
+
+function memberSection(member: Member, words: Words): Html {
+  const { chain } = member
+  const figures = figuresOf(member, words)
+  const description = figures.description === '' ? undefined : html`<p>${foreign(figures.description)}</p>`
+  const content = isRoster(chain.records.read.record)
+    ? changesHtml(chain.records, words)
+    : html`${placeAndTime(chain, words)}${partSection(member, figures, words)}`
+  return html`<section><h2>${foreign(figures.name)}</h2>${description}${content}</section>`
+}

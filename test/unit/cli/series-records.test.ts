@@ -1,0 +1,83 @@
+/** The one report, export and verification of several ballot papers and of a meeting. */
+import { strict as assert } from 'node:assert'
+import { readFileSync } from 'node:fs'
+import { memberUuid } from '../../../core/ledger/index.ts'
+import { withChainCommands } from '../../support/client/chain-commands.ts'
+import {
+  ADA,
+  aMeetingWithCodes,
+  aVotingDay,
+  COPY,
+  change,
+  correct,
+  replaceCode,
+} from '../../support/client/voters-with-codes.ts'
+import { htmlFaults } from '../../support/desk/html.ts'
+import { agreed, atSecond } from '../../support/ledger/changes.ts'
+import { extend } from '../../support/ledger/ledger-builders.ts'
+import { aNewestChain } from '../../support/ledger/newest-chain.ts'
+
+async function textOf(file: string): Promise<string> {
+  const page = readFileSync(file, 'utf8')
+  assert.deepEqual(await htmlFaults(page), [])
+  return page.replace(/<[^>]*>/g, '')
+}
+
+describe('the records of a series', () => {
+  it('cover all ballot papers, with a cancelled one and its copy', () => {
+    const chain = aNewestChain()
+    const id = aVotingDay(chain)
+    replaceCode(chain, memberUuid(id, 0), ADA)
+    change(chain, memberUuid(id, 1), { kind: 'cancel' })
+    correct(chain, memberUuid(id, 1), [ADA])
+    extend(chain, [], atSecond(200))
+    return withChainCommands(chain, async ({ run, path }) => {
+      const uuids = [0, 1, 2, 3].map((number) => memberUuid(id, number)).toSpliced(2, 0, COPY)
+      for (const command of [['verify'], ['records'], ['export', '--out', path('all')]]) {
+        const { ok, series, members } = JSON.parse((await run(...command, id, '--json')).stdout)
+        assert.deepEqual([ok, series], [true, id])
+        assert.deepEqual(
+          members.map(({ election }: { election: string }) => election),
+          uuids,
+        )
+      }
+      await run('records', id, '--html', path('papers.html'))
+      const text = await textOf(path('papers.html'))
+      assert.match(text, /Votes with a result: \d of 4/)
+      assert.match(text, /Replacement of a voter’s code.*Signed by: registrar 1.*stood still/s)
+      assert.match(text, new RegExp(`registrars cancelled.*copy is the election ${COPY}.*Corrected`, 's'))
+      await run('records', uuids[1]!, '--html', path('one.html'), '--language', 'de')
+      assert.match(await textOf(path('one.html')), /abgesagt.*Unterschrieben von.*Antrag auf eine Änderung/s)
+    })
+  })
+
+  it("do not take a meeting's roster for a vote", () => {
+    const chain = aNewestChain()
+    const { id, word } = aMeetingWithCodes(chain)
+    change(chain, word(1), { kind: 'open' })
+    change(chain, word(2), { kind: 'cancel' })
+    extend(chain, [], atSecond(400))
+    return withChainCommands(chain, async ({ run, path }) => {
+      assert.match((await run('verify', id)).stdout, /1 of 2 parts are verified.\nNot opened.*Motion 2/)
+      const { stdout } = await run('records', id)
+      assert.match(stdout, /The time for the meeting ended/)
+      await run('records', id, '--html', path('meeting.html'))
+      const text = await textOf(path('meeting.html'))
+      assert.match(text, /Report of a meeting.*\d of 2\..*list of voters of the meeting/s)
+      assert.doesNotMatch(stdout + text, /abandoned/)
+    })
+  })
+
+  it('are not sound if a change in one paper lacks valid signatures', () => {
+    const chain = aNewestChain()
+    const id = aVotingDay(chain)
+    const requests = agreed(chain, memberUuid(id, 2), { kind: 'cancel' })
+    const forged = requests.map((one) => ({ ...one, signature: new Uint8Array(64) }))
+    extend(chain, forged, chain.state.head.time + 1, () => true)
+    return withChainCommands(chain, async ({ run, path }) => {
+      assert.equal((await run('verify', id)).exitCode, 1)
+      assert.equal((await run('records', id, '--html', path('forged.html'))).exitCode, 1)
+      assert.match(await textOf(path('forged.html')), /NOT SOUND in: South\./)
+    })
+  })
+})

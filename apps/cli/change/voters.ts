@@ -44,7 +44,7 @@ const changing =
       const doubts = new Set<string>()
       const typed = kind === 'add' ? newVoter(voter, options) : undefined
       const book = await withRegistersOf(client, id, options, async (registers) => {
-        for (const { read, register } of registers.papers) {
+        for (const { read, register } of [...registers.papers, ...(registers.cancelled ?? [])]) {
           const own = { key: options.key, register: [register] }
           for (const doubt of await checkRegisters(
             connection,

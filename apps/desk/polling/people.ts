@@ -86,7 +86,8 @@ async function peopleIn(
     return undefined
   }
   const paths = [...registers.values()]
-  const changes = recordsOf(election)
+  const cancelled = election.papers?.cancelled.map(({ record }) => record) ?? []
+  const changes = [...cancelled, ...recordsOf(election)]
     .flatMap(madeChanges)
     .filter(({ request }) => isVoterChange(request.change))
   const notes = join(paths[0]!, '..', ADDED_FILE)

@@ -20,19 +20,22 @@ export async function papersRegisters(visit: Visit, election: ElectionVisit): Pr
   const all = await requireRegister(election)
   const isOwn = (await registerOf(election)) !== undefined
   const papers: RegisteredPaper[] = []
-  for (const read of election.papers!.papers) {
-    const { draft, roll, phase } = read.record
-    if (phase === 'abandoned' || roll === undefined) continue
+  const cancelled: RegisteredPaper[] = []
+  const live = election.papers!.papers.filter(({ record }) => record.phase !== 'abandoned')
+  for (const read of [...live, ...election.papers!.cancelled]) {
+    const { draft, roll } = read.record
+    if (roll === undefined) continue
     const ofMember = isOwn
       ? join(folder.credentials, draft.uuid, 'register.csv')
       : keptPath(folder, roll.hash)
     const isCopy = seriesIdIn(draft.uuid) === undefined
-    papers.push({
+    const group = live.includes(read) ? papers : cancelled
+    group.push({
       read,
       register: isCopy ? await requireRegister((await visitElection(visit, draft.uuid))!) : ofMember,
     })
   }
-  return { all, papers }
+  return { all, papers, cancelled }
 }
 
 async function requireRegister(election: ElectionVisit): Promise<string> {

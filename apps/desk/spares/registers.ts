@@ -6,7 +6,7 @@ import { exists } from '../../../node/home/home.ts'
 import { OfficeError } from '../../office/error.ts'
 import { readText } from '../../office/files.ts'
 import { ROLL_BYTES_MAX } from '../../office/limits.ts'
-import type { Registers } from '../../office/spares/added.ts'
+import type { Paper, Registers } from '../../office/spares/added.ts'
 import type { CopyOptions } from '../../office/spares/copy.ts'
 import { isRollOf } from '../../office/voters/roll-forms.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
@@ -37,11 +37,13 @@ export function recordsOf({ papers, situation: { election } }: ElectionVisit): r
 
 /** Pairs each of these records with its register. `all` is the register of all voters. */
 export async function knownRegisters(election: ElectionVisit, all: string): Promise<Registers> {
-  const papers = recordsOf(election).map(async (record) => {
+  const paired = async (record: ElectionRecord): Promise<readonly Paper[]> => {
     const register = election.papers === undefined ? all : await registerFor(election, record)
     return register === undefined ? [] : [{ read: { record }, register }]
-  })
-  return { all, papers: (await Promise.all(papers)).flat() }
+  }
+  const papers = await Promise.all(recordsOf(election).map(paired))
+  const cancelled = await Promise.all((election.papers?.cancelled ?? []).map(({ record }) => paired(record)))
+  return { all, papers: papers.flat(), cancelled: cancelled.flat() }
 }
 
 /** Returns this desk's files of the election that the visited one corrects. */

@@ -14,6 +14,7 @@ import {
   companionOf,
   eligibleOf,
   isSeriesId,
+  madeChanges,
   memberUuid,
   openingOf,
   provisionsOf,
@@ -33,6 +34,8 @@ export interface PapersPlan {
 export interface CertifiedPapers extends PapersPlan {
   /** The election of each paper. For a corrected paper, it is the copy. */
   readonly papers: readonly CertifiedElection[]
+  /** The cancelled papers and copies that gave out spares. */
+  readonly cancelled: readonly CertifiedElection[]
 }
 
 /** Returns the papers of a series; undefined for a meeting, or if a paper is not drafted yet. */
@@ -40,7 +43,11 @@ export function papersIn({ id, series, members }: CertifiedSeries): CertifiedPap
   if (series.kind !== 'papers' || members.length < series.papers.length) return undefined
   const papers = members.map(({ read }) => read)
   const spares = Math.min(...papers.map(({ record }) => provisionsOf(record).spares ?? 0))
-  return { id, series, spares, papers }
+  const cancelled = members
+    .flatMap(({ corrected, read }) => [...corrected, read])
+    .filter(({ record }) => record.phase === 'abandoned')
+    .filter(({ record }) => madeChanges(record).some(({ request }) => 'spare' in request.change))
+  return { id, series, spares, papers, cancelled }
 }
 
 export async function fetchPapers(client: Client, id: string): Promise<CertifiedPapers> {

@@ -10,7 +10,7 @@ import { readRegister, readRegisterFile } from '../voters/register.ts'
 import { fetchPapers } from './papers.ts'
 import { REGISTERS_FILE, withRegisters } from './registers.ts'
 
-/** A paper that is not abandoned, with the path of its register. */
+/** A paper, with the path of its register. */
 export interface RegisteredPaper {
   readonly read: CertifiedElection
   readonly register: string
@@ -20,6 +20,7 @@ export interface PapersRegisters extends Registers {
   /** The path of the register of all voters. Its credentials only identify people, and are on no roll. */
   readonly all: string
   readonly papers: readonly RegisteredPaper[]
+  readonly cancelled?: readonly RegisteredPaper[]
 }
 
 /** Runs `use` with the registers in these files: a `registers.zip`, then those of corrected papers. */
@@ -36,15 +37,16 @@ export async function withPapersRegisters<T>(
   for (const file of loose) ofCopies.set((await readRegisterFile('', file)).proven()?.uuid, file)
   return withRegisters(packed, certified, (files) => {
     const live = certified.papers.filter(({ record }) => record.phase !== 'abandoned')
-    const papers = live.map((read) => {
+    const registered = (read: CertifiedElection): RegisteredPaper => {
       const { uuid, name } = read.record.draft
       const register = files.get(uuid)?.register ?? ofCopies.get(uuid)
       if (register !== undefined) return { read, register }
       throw usageError(
         `"${oneLine(name)}" was corrected; after ${packed}, also give the register of its copy ${uuid}`,
       )
-    })
-    return use({ all: files.get(id)!.register, origin: packed, papers })
+    }
+    const [papers, cancelled] = [live.map(registered), certified.cancelled.map(registered)]
+    return use({ all: files.get(id)!.register, origin: packed, papers, cancelled })
   })
 }
 
@@ -55,7 +57,7 @@ export interface PaperPeople extends RegisteredPaper {
 
 /** Matches the register of each paper with the register of all voters. */
 export async function peopleOnPapers(registers: PapersRegisters): Promise<readonly PaperPeople[]> {
-  const { all, origin = all, papers } = registers
+  const { all, papers } = registers
   const known = new Map<string, string>()
   for (const person of [...(await readRegister('', all)), ...(await addedVoters(registers))]) {
     if (known.has(personKey(person)))
@@ -65,10 +67,15 @@ export async function peopleOnPapers(registers: PapersRegisters): Promise<readon
       )
     known.set(personKey(person), toHex(person.credentialOf()))
   }
+  if (new Set(known.values()).size < known.size)
+    throw new OfficeError(
+      'register-unfit',
+      'the register has a credential twice; use the one that you signed with',
+    )
   const found: PaperPeople[] = []
   for (const paper of papers) {
     const credentials = new Map<string, Uint8Array>()
-    const added = await addedVoters({ all: paper.register, origin, papers: [paper] })
+    const added = await addedVoters(registers, paper)
     for (const person of [...(await readRegister(paper.read.record.draft.uuid, paper.register)), ...added]) {
       const key = known.get(personKey(person))
       if (key !== undefined) credentials.set(key, person.credentialOf())

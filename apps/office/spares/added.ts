@@ -24,10 +24,14 @@ export interface Registers {
   readonly all: string
   /** The file beside which added voters are noted, if `all` is only a temporary copy. */
   readonly origin?: string
-  readonly papers: readonly {
-    readonly read: { readonly record: ElectionRecord }
-    readonly register: string
-  }[]
+  readonly papers: readonly Paper[]
+  /** Cancelled papers that gave out spares. Their voters still have those letters. */
+  readonly cancelled?: readonly Paper[]
+}
+
+export interface Paper {
+  readonly read: { readonly record: ElectionRecord }
+  readonly register: string
 }
 
 export function singleRegister(record: ElectionRecord, register: string): Registers {
@@ -83,9 +87,13 @@ export function hasAdditions(record: ElectionRecord): boolean {
   return madeChanges(record).some(({ request }) => request.change.kind === 'add')
 }
 
-/** Returns the added voters, including those who were removed later. */
-export async function addedVoters(registers: Registers): Promise<readonly Added[]> {
-  const papers = registers.papers.filter(({ read }) => hasAdditions(read.record))
+/**
+ * Returns the added voters, including those who were removed later. With `only`, returns those of one paper,
+ * with their credentials there.
+ */
+export async function addedVoters(registers: Registers, only?: Paper): Promise<readonly Added[]> {
+  const asked = only ? [only] : [...(registers.cancelled ?? []), ...registers.papers]
+  const papers = asked.filter(({ read }) => hasAdditions(read.record))
   if (papers.length === 0) return []
   const { spares } = await readRegisterFile('', registers.all)
   const noted = await notedPeople(registers, spares)
@@ -95,7 +103,8 @@ export async function addedVoters(registers: Registers): Promise<readonly Added[
       const change = issueOf(read.record, credentialOf())?.request.change
       if (change?.kind === 'add') people.set(number, noted.get(toHex(change.person)))
     }
-  return spares
+  const lines = only ? (await readRegisterFile('', only.register)).spares : spares
+  return lines
     .filter(({ number }) => people.has(number))
     .map(({ number, weight, credentialOf }) => {
       const person = people.get(number)

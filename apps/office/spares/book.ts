@@ -7,6 +7,7 @@ import {
   issueOf,
   isVoterChange,
   madeChanges,
+  revocationOf,
   type VoterChange,
 } from '../../../core/ledger/index.ts'
 import { waitingRequests } from '../changes/standing.ts'
@@ -24,6 +25,8 @@ export interface Sheet {
   readonly firsts: ReadonlyMap<string, Uint8Array>
   /** The voters, by their first credentials in hexadecimal. */
   readonly owners: ReadonlyMap<string, Person>
+  /** Whether it is a corrected paper with new codes, and so with other spare letters than its series. */
+  readonly hasOwnLetters: boolean
 }
 
 export interface Book {
@@ -33,6 +36,8 @@ export interface Book {
   readonly added: readonly Added[]
   readonly noted: ReadonlyMap<string, Person>
   readonly spares: readonly SpareLine[]
+  /** The numbers of the spares that cancelled papers gave out. */
+  readonly spent: ReadonlySet<number>
   readonly sheets: readonly Sheet[]
 }
 
@@ -41,26 +46,29 @@ export async function loadBook(registers: Registers): Promise<Book> {
   if (all.people.some(({ isSecret }) => isSecret))
     throw usageError(`${registers.all} has the voters' secret codes; give register.csv instead`)
   const noted = await notedPeople(registers, all.spares)
+  const spent = new Set<number>()
+  for (const { read, register } of registers.cancelled ?? [])
+    for (const { number, credentialOf } of (await readRegisterFile('', register)).spares)
+      if (issueOf(read.record, credentialOf())) spent.add(number)
   const sheets: Sheet[] = []
   for (const { read, register } of registers.papers) {
     const own = register === registers.all ? all : await readRegisterFile('', register)
-    const people = [
-      ...own.people,
-      ...(await addedVoters({
-        origin: registers.origin ?? registers.all,
-        all: register,
-        papers: [{ read, register }],
-      })),
-    ]
+    const people = [...own.people, ...(await addedVoters(registers, { read, register }))]
+    const hasOwnLetters = own.spares.some(({ secret }) => secret !== all.spares[0]?.secret)
+    // New letters repeat the spent numbers, so the changes before the copy would look half made.
+    const spares = own.spares.filter(
+      (one) => !(hasOwnLetters && spent.has(one.number)) || issueOf(read.record, one.credentialOf()),
+    )
     sheets.push({
       record: read.record,
-      spares: new Map(own.spares.map(({ number, credentialOf }) => [number, credentialOf()])),
+      hasOwnLetters,
+      spares: new Map(spares.map(({ number, credentialOf }) => [number, credentialOf()])),
       firsts: new Map(people.map((one) => [personKey(one), one.credentialOf()])),
       owners: new Map(people.map((one) => [toHex(one.credentialOf()), one])),
     })
   }
   const added = await addedVoters(registers)
-  return { registers, people: [...all.people, ...added], added, noted, spares: all.spares, sheets }
+  return { registers, people: [...all.people, ...added], added, noted, spares: all.spares, spent, sheets }
 }
 
 /** Returns a person's valid credential in an election, if the person has one. */
@@ -79,9 +87,10 @@ export function isUnusedOn({ record, spares }: Sheet, number: number): boolean {
 }
 
 /** Returns the spares that no election has given out. */
-export function unusedSpares({ spares, sheets }: Book): readonly SpareLine[] {
-  return spares.filter(({ number }) =>
-    sheets.every((sheet) => !sheet.spares.has(number) || isUnusedOn(sheet, number)),
+export function unusedSpares({ spares, spent, sheets }: Book): readonly SpareLine[] {
+  return spares.filter(
+    ({ number }) =>
+      !spent.has(number) && sheets.every((sheet) => !sheet.spares.has(number) || isUnusedOn(sheet, number)),
   )
 }
 
@@ -109,6 +118,15 @@ export function isLive({ record }: Sheet): boolean {
   return ['draft', 'frozen', 'open'].includes(record.phase)
 }
 
+/** Whether an election lacks a person's change, or lets the person's new letter vote for another. */
+function lagsOn(sheet: Sheet, person: Person, number: number | undefined): boolean {
+  const own = credentialOn(sheet, person)
+  if (number === undefined || isUnusedOn(sheet, number)) return own !== undefined
+  const spare = sheet.spares.get(number)
+  if (spare === undefined) return false
+  return own === undefined ? revocationOf(sheet.record, spare) === undefined : !equalBytes(own, spare)
+}
+
 /** Lists the changes of voters that are made or requested. */
 export function entriesIn(book: Book): readonly Entry[] {
   const entries = new Map<string, Entry>()
@@ -121,10 +139,7 @@ export function entriesIn(book: Book): readonly Entry[] {
         const spare = 'spare' in change ? numberOn(sheet, change.spare) : undefined
         const isVoid =
           'spare' in change && numberOn(sheet, currentCredential(sheet.record, change.spare)) !== spare
-        const lags = (other: Sheet): boolean =>
-          person !== undefined &&
-          credentialOn(other, person) !== undefined &&
-          (spare === undefined || isUnusedOn(other, spare))
+        const lags = (other: Sheet): boolean => person !== undefined && lagsOn(other, person, spare)
         const isWhole = isMade && !book.sheets.filter(isLive).some(lags)
         const state = isVoid ? 'void' : isWhole ? 'made' : 'waiting'
         entries.set([change.kind, spare, person && personKey(person)].join(), {

@@ -4,12 +4,19 @@
  */
 import type { Client } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
-import { isSameChange, provisionsOf, type VoterChange } from '../../../core/ledger/index.ts'
+import {
+  companionOf,
+  isSameChange,
+  membershipOf,
+  provisionsOf,
+  type VoterChange,
+} from '../../../core/ledger/index.ts'
 import { registrarIndex, type Wish } from '../changes/requests.ts'
 import { waitingRequests } from '../changes/standing.ts'
 import { OfficeError, orFail } from '../error.ts'
 import { type Message, textOf } from '../message.ts'
 import type { SigningKey } from '../offices.ts'
+import { oneLine } from '../text.ts'
 import { labelOf } from '../voters/compare.ts'
 import { type Person, personKey } from '../voters/directory.ts'
 import { nameKey } from '../voters/names.ts'
@@ -42,6 +49,8 @@ export interface Plan {
   readonly hasBallot: boolean
   /** The number of the spare letter that the person has now. */
   readonly held: number | undefined
+  /** The names of the papers for which the person needs a further spare letter. */
+  readonly ownLetters?: readonly string[]
 }
 
 /** Thrown if a person's change is impossible. The desk shows `words` in the clerk's language. */
@@ -57,7 +66,7 @@ type Signer = Pick<SigningKey, 'publicKey'>
 
 /** Plans a change. A new voter must be noted (`notePerson`) before the book is loaded. */
 export async function planChange(
-  client: Pick<Client, 'voter'>,
+  client: Pick<Client, 'voter' | 'election'>,
   book: Book,
   decision: Decision,
   signer: Signer,
@@ -70,6 +79,7 @@ export async function planChange(
     return { wishes: [], spare: undefined, hasBallot: false, held: undefined }
   if (!live.some(({ record }) => record.roll && provisionsOf(record).spares && !record.course?.heldUntil))
     throw new Impossible((t) => t.spares.fixed)
+  await requireAllPapers(client, book)
   const own = live.filter((sheet) => credentialOn(sheet, person))
   if (kind === 'add') requireNew(book, person, own.length > 0)
   else if (own.length === 0) throw new Impossible((t) => t.spares.noCode({ name }))
@@ -112,7 +122,20 @@ export async function planChange(
     if (!entry?.isOnRoll || entry.weight !== weight)
       throw new Impossible((t) => t.spares.usedUp({ weight: `${weight}` }))
   }
-  return { wishes: wishesWith(spare), spare, hasBallot, held }
+  const ownLetters = sheets.filter((one) => one.hasOwnLetters).map(({ record }) => oneLine(record.draft.name))
+  return { wishes: wishesWith(spare), spare, hasBallot, held, ownLetters }
+}
+
+/** Fails for one ballot paper alone, also for its copy. It cannot see which spares the others gave out. */
+async function requireAllPapers(client: Pick<Client, 'election'>, { registers }: Book): Promise<void> {
+  let record = registers.papers.find(({ register }) => register === registers.all)?.read.record
+  while (record !== undefined) {
+    const member = membershipOf(record)
+    if (member?.series.kind === 'papers')
+      throw new Impossible((t) => t.spares.ofSeries({ name: oneLine(member.series.name), id: member.id }))
+    const { corrects } = companionOf(record)
+    record = corrects === undefined ? undefined : orFail(await client.election(corrects)).record
+  }
 }
 
 function changeOn(book: Book, sheet: Sheet, { kind, person }: Decision, number: number): VoterChange {
@@ -121,7 +144,10 @@ function changeOn(book: Book, sheet: Sheet, { kind, person }: Decision, number: 
   return kind === 'remove' ? { kind, credential } : { kind, credential, spare }
 }
 
-/** Prefers a spare that is requested for this person, then a free one. Never signs one for two people. */
+/**
+ * Prefers a spare that is requested for this person, then a free one. Never signs one for two people. With
+ * several papers, any request for another person bars a spare, because it could still be made on its paper.
+ */
 function bestSpare(
   book: Book,
   numbers: readonly number[],
@@ -137,13 +163,13 @@ function bestSpare(
         {
           number: numberOn(sheet, change.spare),
           isSame,
-          isSigned: signers.includes(registrarIndex(sheet.record, signer)),
+          bars: book.sheets.length > 1 || signers.includes(registrarIndex(sheet.record, signer)),
         },
       ]
     }),
   )
   const on = (number: number): typeof claims => claims.filter((claim) => claim.number === number)
-  const allowed = numbers.filter((number) => on(number).every(({ isSame, isSigned }) => isSame || !isSigned))
+  const allowed = numbers.filter((number) => on(number).every(({ isSame, bars }) => isSame || !bars))
   return (
     allowed.find((number) => on(number).some(({ isSame }) => isSame)) ??
     allowed.find((number) => on(number).length === 0) ??
@@ -174,7 +200,7 @@ export function waitingReason(wishes: readonly Wish[]): string | undefined {
 /** Returns what a registrar must know before signing a plan. */
 export function planNotes(
   { kind, person, weight = 1n }: Decision,
-  { hasBallot, held }: Plan,
+  { hasBallot, held, ownLetters = [] }: Plan,
 ): readonly Message[] {
   const notes: (Message | false)[] = [
     (t) => t.spares.acts[kind]({ name: labelOf(person) }),
@@ -182,5 +208,6 @@ export function planNotes(
     hasBallot && ((t) => t.spares.hasBallot),
     held !== undefined && ((t) => t.spares.held({ number: held })),
   ]
+  for (const paper of ownLetters) notes.push((t) => t.spares.ownLetters({ paper }))
   return notes.filter((note) => note !== false)
 }

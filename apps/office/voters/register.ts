@@ -46,6 +46,11 @@ export interface RegisterFile {
   proven(): Partial<SealedFor> | undefined
 }
 
+/** Returns all lines of a register: its people and its spares. */
+export function linesIn({ people, spares }: RegisterFile): readonly Registered[] {
+  return [...people, ...spares]
+}
+
 /** The size of a public credential in bytes. */
 export const CREDENTIAL_BYTES = 32
 

@@ -25,9 +25,10 @@ import {
   quotedNames,
 } from './compare.ts'
 import { canBeExchanged, fingerprintOf, fixRegisters, heldExchanges } from './fixed-registers.ts'
-import { type Registered, type RegisterFile, readRegisterFile } from './register.ts'
+import { linesIn, type Registered, type RegisterFile, readRegisterFile } from './register.ts'
 import { type RollFile, withoutSpares } from './roll.ts'
 import type { SealedFor } from './seal.ts'
+import { checkRegisters } from './strike.ts'
 import type { VoterList, VoterOptions } from './voter-list.ts'
 import { votersIn } from './voters-in.ts'
 
@@ -59,7 +60,7 @@ export interface Comparison {
   readonly people: readonly ComparedVoter[]
   /** The lines of the spares in the registers. */
   readonly spares?: readonly ComparedVoter[]
-  /** The content of each register. */
+  /** The lines of each register, with its spares. */
   readonly registers: readonly (readonly Registered[])[]
 }
 
@@ -158,13 +159,14 @@ export async function compareWithList(
       prompter,
     )
   if (isOpen) await judgeParts(own, signer !== undefined, prompter)
+  const whole = read.filter((one) => registers.includes(one.people)).map(linesIn)
   if (signer !== undefined && record !== undefined) {
     if (record.roll === undefined) await requireConsent(found, prompter)
-    const fingerprints = registers.map((register) => fingerprintOf(register, signer.signingKey))
+    const fingerprints = whole.map((register) => fingerprintOf(register, signer.signingKey))
     await fixRegisters(signer.key, record, hash, fingerprints, prompter)
     if (holders !== undefined) await noteHolders(signer, holders, comparedRolls)
   }
-  return { compared: 'people', people, spares, registers }
+  return { compared: 'people', people, spares, registers: whole }
 }
 
 /** Returns the registrar's list; for a corrected copy, after the changes of the cancelled election. */
@@ -177,11 +179,17 @@ async function expectedVoters(
   if (oldRegister === undefined) return listed
   if (place === undefined || listed === undefined)
     throw usageError('--old-register needs the election and your list of voters (--voters)')
-  return correctedList(
-    listed,
-    await originalBook(place.client, place.record, { ...options, oldRegister }),
-    prompter,
-  )
+  const { client, record, signer } = place
+  const book = await originalBook(client, record, { oldRegister })
+  if (signer !== undefined) {
+    // The old register says who was removed, so a later one could take any voter off the list.
+    const original = orFail(await client.election(book.sheets[0]!.record.draft.uuid))
+    const files = { key: signer.key, register: [oldRegister] }
+    const advice = 'so nothing was signed. Give that one'
+    for (const doubt of await checkRegisters(place, original, signer.signingKey, files, advice))
+      prompter.warn(`${oldRegister}: ${doubt}`)
+  }
+  return correctedList(listed, book, prompter)
 }
 
 /**

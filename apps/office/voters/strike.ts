@@ -28,7 +28,7 @@ import { oneLine } from '../text.ts'
 import { DoubtfulRefusal } from '../transact.ts'
 import { canBeExchanged, fingerprintOf, fixedRegisters, heldExchanges } from './fixed-registers.ts'
 import { listed, type PaperVoter, readPaperVoters, warnOfRepeated } from './paper-voters.ts'
-import { readRegister } from './register.ts'
+import { linesIn, readRegisterFile } from './register.ts'
 import { type List, sendKnown } from './strike-lists.ts'
 import { waitForLists } from './strike-wait.ts'
 import { withoutUnusedRegisters } from './unused-registers.ts'
@@ -167,7 +167,7 @@ export async function checkRegisters(
         'With a newer one, its maker chooses whose ballots are taken out.',
     ]
   for (const file of files)
-    if (!fixed.has(fingerprintOf(await readRegister(record.draft.uuid, file), registrar)))
+    if (!fixed.has(fingerprintOf(linesIn(await readRegisterFile(record.draft.uuid, file)), registrar)))
       throw new OfficeError(
         'register-differs',
         `${file} is not the register that you compared when you signed the roll, ${advice}`,

@@ -4,7 +4,7 @@ import { toHex } from '../../../core/base/index.ts'
 import { OfficeError, usageError } from '../error.ts'
 import { addedVoters, type Registers } from '../spares/added.ts'
 import { oneLine } from '../text.ts'
-import { labelOf } from '../voters/compare.ts'
+import { finderOf, labelOf } from '../voters/compare.ts'
 import { personKey } from '../voters/directory.ts'
 import { readRegister, readRegisterFile } from '../voters/register.ts'
 import { fetchPapers } from './papers.ts'
@@ -53,13 +53,16 @@ export async function withPapersRegisters<T>(
 export interface PaperPeople extends RegisteredPaper {
   /** The credentials on this paper, by the hexadecimal credentials in the register of all voters. */
   readonly credentials: ReadonlyMap<string, Uint8Array>
+  /** The people on a corrected paper whom the register of all voters lacks. */
+  readonly unmatched: readonly string[]
 }
 
 /** Matches the register of each paper with the register of all voters. */
 export async function peopleOnPapers(registers: PapersRegisters): Promise<readonly PaperPeople[]> {
   const { all, papers } = registers
   const known = new Map<string, string>()
-  for (const person of [...(await readRegister('', all)), ...(await addedVoters(registers))]) {
+  const everybody = [...(await readRegister('', all)), ...(await addedVoters(registers))]
+  for (const person of everybody) {
     if (known.has(personKey(person)))
       throw new OfficeError(
         'register-unfit',
@@ -72,15 +75,19 @@ export async function peopleOnPapers(registers: PapersRegisters): Promise<readon
       'register-unfit',
       'the register has a credential twice; use the one that you signed with',
     )
+  // The register of a corrected paper can write a voter differently, for example without the number.
+  const find = finderOf(everybody)
   const found: PaperPeople[] = []
   for (const paper of papers) {
     const credentials = new Map<string, Uint8Array>()
+    const unmatched: string[] = []
     const added = await addedVoters(registers, paper)
     for (const person of [...(await readRegister(paper.read.record.draft.uuid, paper.register)), ...added]) {
-      const key = known.get(personKey(person))
-      if (key !== undefined) credentials.set(key, person.credentialOf())
+      const key = known.get(personKey(find(person) ?? person))
+      if (key === undefined || credentials.has(key)) unmatched.push(labelOf(person))
+      else credentials.set(key, person.credentialOf())
     }
-    found.push({ ...paper, credentials })
+    found.push({ ...paper, credentials, unmatched })
   }
   return found
 }

@@ -37,6 +37,10 @@ export async function strikeOffPapers(
   const notes: string[] = []
   for (const { read, register } of all)
     notes.push(...(await checkRegisters(connection, read, registrar, { ...options, register: [register] })))
+  for (const { read, unmatched } of all.filter((one) => one.unmatched.length > 0)) {
+    const paper = oneLine(read.record.draft.name)
+    warn(prompter, (t) => t.papers.unmatched({ paper, names: unmatched.join(', ') }))
+  }
   const strangers = voters.filter((voter) => all.every((paper) => onPaper(paper, [voter]).length === 0))
   if (strangers.length > 0)
     throw new OfficeError(

@@ -12,6 +12,7 @@ import {
 } from '../../../core/ledger/index.ts'
 import { waitingRequests } from '../changes/standing.ts'
 import { usageError } from '../error.ts'
+import { finderOf } from '../voters/compare.ts'
 import { type Person, personKey } from '../voters/directory.ts'
 import { type Registered, readRegisterFile, type SpareLine } from '../voters/register.ts'
 import { type Added, addedVoters, notedPeople, type Registers } from './added.ts'
@@ -50,6 +51,9 @@ export async function loadBook(registers: Registers): Promise<Book> {
   for (const { read, register } of registers.cancelled ?? [])
     for (const { number, credentialOf } of (await readRegisterFile('', register)).spares)
       if (issueOf(read.record, credentialOf())) spent.add(number)
+  const added = await addedVoters(registers)
+  const everybody = [...all.people, ...added]
+  const find = finderOf(everybody)
   const sheets: Sheet[] = []
   for (const { read, register } of registers.papers) {
     const own = register === registers.all ? all : await readRegisterFile('', register)
@@ -63,12 +67,11 @@ export async function loadBook(registers: Registers): Promise<Book> {
       record: read.record,
       hasOwnLetters,
       spares: new Map(spares.map(({ number, credentialOf }) => [number, credentialOf()])),
-      firsts: new Map(people.map((one) => [personKey(one), one.credentialOf()])),
-      owners: new Map(people.map((one) => [toHex(one.credentialOf()), one])),
+      firsts: new Map(people.map((one) => [personKey(find(one) ?? one), one.credentialOf()])),
+      owners: new Map(people.map((one) => [toHex(one.credentialOf()), find(one) ?? one])),
     })
   }
-  const added = await addedVoters(registers)
-  return { registers, people: [...all.people, ...added], added, noted, spares: all.spares, spent, sheets }
+  return { registers, people: everybody, added, noted, spares: all.spares, spent, sheets }
 }
 
 /** Returns a person's valid credential in an election, if the person has one. */

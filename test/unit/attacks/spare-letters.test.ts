@@ -35,7 +35,8 @@ function inTown(use: (town: Town) => Promise<void>): Promise<void> {
     const path: Town['path'] = (...names) => join(codes, ...names)
     const both: Town['both'] = async (...args) => {
       succeeded(await scene.as('registrar 1', ...args, '--yes'))
-      return succeeded(await scene.as('registrar 2', ...args, '--yes'))
+      const second = await scene.as('registrar 2', ...args, '--yes')
+      return succeeded(second) + second.stderr
     }
     const files = [path('registers.zip'), '--voters', path('../voters.csv')]
     succeeded(await scene.as('registrar 1', 'roll', 'publish', scene.id, ...files))
@@ -111,7 +112,7 @@ describe('a spare letter @long', () => {
       const { id, path, as, both, chain } = town
       await both('change', 'replace', id, 'Cy', '--reason', 'Lost', ...town.zip)
       const copy = await correct(town, town.records()[2]!.draft.uuid)
-      const list = await town.save('south.csv', 'Name,Number\nAda,12\nCy,14\nDora,15\n')
+      const list = await town.save('south.csv', 'Name,Number\nAda,12\nCy,14\nDora,\nFay,16\n')
       const made = ['--voters', list, '--election', copy, '--spares', '4', '--out', path('copy')]
       succeeded(await runCommand(['credentials', 'generate', ...made]))
       succeeded(await as('registrar 1', 'roll', 'publish', copy, path('copy/roll.json')))
@@ -121,8 +122,10 @@ describe('a spare letter @long', () => {
       const files = [...town.zip, path('copy/register.csv')]
       const told = await both('change', 'replace', id, 'Cy', '--reason', 'Stolen', ...files)
       await both('change', 'add', id, 'Eve', '--paper', 'Mayor', 'South', '--reason', 'New', ...files)
-      await both('roll', 'strike', id, await town.save('paper.csv', 'Name\nEve\n'), ...files)
-      assert.deepEqual([town.records()[0]!.changes?.made.length, recordOf(chain, copy).paper?.struck], [3, 1])
+      const paper = await town.save('paper.csv', 'Name\nEve\nDora\n')
+      const struck = await both('roll', 'strike', id, paper, ...files)
+      assert.deepEqual([town.records()[0]!.changes?.made.length, recordOf(chain, copy).paper?.struck], [3, 2])
+      assert.match(struck, /"South" has people.*Fay \(16\)/s)
       assert.match(told, /"South" has its own spare letters.*letter no\. 2/s)
     }))
 

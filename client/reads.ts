@@ -35,7 +35,7 @@ import type { ReadAt } from './api.ts'
 import { errorOf, PsephosError } from './error.ts'
 import type { SignedHead } from './light/block.ts'
 import { forkError, type LightClient } from './light/client.ts'
-import { ANSWER_BYTES_MAX, READ_PEERS } from './limits.ts'
+import { ANSWER_BYTES_MAX, POLL_INTERVAL_MS, READ_PEERS, RECORD_READS_MAX } from './limits.ts'
 import { type Answers, type Peers, type Question, unanswered } from './peers.ts'
 import type { CertifiedElection, ElectionWithCeremony, Trust } from './types.ts'
 
@@ -191,6 +191,21 @@ export function electionCheck(uuid: string): ProofCheck<ElectionProof, ElectionW
 export async function readElection(reader: Reader, uuid: string): Promise<CertifiedElection> {
   requireUuid(uuid)
   return existing(uuid, await askProved(reader, 'election', encodeUuid(uuid), electionCheck(uuid)))
+}
+
+/** Reads an election at `height` or later. It can take a moment, because web servers cache elections. */
+export async function electionSince(
+  reader: Reader,
+  uuid: string,
+  height: number,
+): Promise<CertifiedElection> {
+  for (let reads = 0; reads < RECORD_READS_MAX; reads++) {
+    const read = await readElection(reader, uuid)
+    if (read.height >= height) return read
+    await reader.sleep(POLL_INTERVAL_MS)
+  }
+  const text = `no peer shows election ${uuid} at height ${height}; try again, or name other peers`
+  throw new PsephosError('untrusted-answer', text)
 }
 
 /**

@@ -43,17 +43,23 @@ export interface Urn {
   readonly struck: number
 }
 
+/** An archive, its certified record, and the height of that record. */
+interface Exported extends Pick<CertifiedExport, 'record'>, Partial<Pick<CertifiedExport, 'height'>> {
+  readonly archive: Uint8Array | ByteSource
+}
+
 /**
  * Verifies the changes of plans and the ballots that are missing from the archive, and counts those ballots.
  * Returns undefined if no ballot was left out of a tally.
  */
 export async function readUrn(
   reader: Reader,
-  { archive, record }: Pick<CertifiedExport, 'record'> & { readonly archive: Uint8Array | ByteSource },
+  { archive, record, height }: Exported,
 ): Promise<Urn | undefined> {
   if (!needsUrn(record)) return undefined
   const source = archive instanceof Uint8Array ? sourceOf(archive) : archive
-  const records = await readActs(reader, record.draft.uuid)
+  // Older acts would lack signatures, so that one peer could make an honest record look forged.
+  const records = await readActs(reader, record.draft.uuid, height)
   await verifyChanges(reader, record, records.acts)
   const spares = await sparesOf(reader, record, records.acts, source)
   const isFinal = hasFinalTally(record)

@@ -4,9 +4,7 @@
  */
 import { isUnusedSpare, provisionsOf, revocationOf } from '../../core/ledger/index.ts'
 import type { WhyInvalid } from '../api.ts'
-import { PsephosError } from '../error.ts'
-import { POLL_INTERVAL_MS, RECORD_READS_MAX } from '../limits.ts'
-import { type Reader, readElection } from '../reads.ts'
+import { electionSince, type Reader, readElection } from '../reads.ts'
 import type { CertifiedElection } from '../types.ts'
 
 /** A credential on an election's roll, as proved at one height. */
@@ -31,17 +29,6 @@ export async function whyInvalidOf(
   const change = revocationOf(read.record, credential)?.request.change
   if (change !== undefined && 'credential' in change) return change.kind
   return isUnusedSpare(read.record, place) ? 'spare' : undefined
-}
-
-/** Reads an election at `height` or later. It can take a moment, because web servers cache elections. */
-async function electionSince(reader: Reader, uuid: string, height: number): Promise<CertifiedElection> {
-  for (let reads = 0; reads < RECORD_READS_MAX; reads++) {
-    const read = await readElection(reader, uuid)
-    if (read.height >= height) return read
-    await reader.sleep(POLL_INTERVAL_MS)
-  }
-  const text = `no peer shows election ${uuid} at height ${height}; try again, or name other peers`
-  throw new PsephosError('untrusted-answer', text)
 }
 
 const REVOCATIONS = {

@@ -28,7 +28,7 @@ import { errorOf } from '../error.ts'
 import { ANSWER_BYTES_MAX, LIGHT_PEERS_MAX, READ_PEERS } from '../limits.ts'
 import { type Question, unanswered } from '../peers.ts'
 import { readGenesis, readValidators } from '../questions/offices.ts'
-import { oneChunk, type Reader, readElection } from '../reads.ts'
+import { electionSince, oneChunk, type Reader } from '../reads.ts'
 import type { CertifiedElection } from '../types.ts'
 import { actOf, type Registers } from './acts.ts'
 import { readDays } from './days.ts'
@@ -51,13 +51,15 @@ export async function readRecords(reader: Reader, uuid: string): Promise<Electio
 
 /**
  * Reads only the acts that are transactions, without derived events such as the opening. Checks against the
- * election's record that no act is missing, and fails like {@link readRecords}.
+ * election's record that no act is missing, and fails like {@link readRecords}. The acts reach at least up to
+ * `height`.
  */
 export async function readActs(
   reader: Reader,
   uuid: string,
+  height = 0,
 ): Promise<Pick<ElectionRecords, 'read' | 'acts'>> {
-  const { read, collection } = await findActs(reader, uuid)
+  const { read, collection } = await findActs(reader, uuid, height)
   return { read, acts: collection.acts() }
 }
 
@@ -66,8 +68,8 @@ interface FoundActs extends Pick<ElectionRecords, 'read' | 'genesis'> {
   readonly convictions: readonly Conviction[]
 }
 
-async function findActs(reader: Reader, uuid: string): Promise<FoundActs> {
-  const read = await readElection(reader, uuid)
+async function findActs(reader: Reader, uuid: string, since = 0): Promise<FoundActs> {
+  const read = await electionSince(reader, uuid, since)
   const validators = await readValidators(reader)
   const convictions = validators.convictions.filter(({ height }) => height <= read.height)
   const genesis = await readGenesis(reader)

@@ -47,7 +47,7 @@ export function verifyElection(
     const { certified, genesis, urn } = await withNetwork(options, prompter, async ({ client }) => {
       prompter.progress('fetching the record of the election, and the head that certifies it')
       const certified = await fetchArchive(client, uuid, file, prompter)
-      const urn = await client.urn({ record: certified.record, archive: sourceOfShared(file.shared()) })
+      const urn = await client.urn({ ...certified, archive: sourceOfShared(file.shared()) })
       if (!urn.ok && urn.error.code === 'urn-wrong') throw auditFailure(urn.error.detail)
       return { certified, genesis: orFail(await client.genesis()), urn: orFail(urn) }
     })

@@ -127,10 +127,10 @@ export async function seriesReport(
 /** Verifies the changes of plans and the ballots that were left out, as `psephos verify` does. */
 async function problemOfChanges(
   client: Client,
-  { record }: CertifiedExport,
+  { record, height }: CertifiedExport,
   archive: ByteSource,
 ): Promise<string | undefined> {
-  const urn = await client.urn({ record, archive })
+  const urn = await client.urn({ record, height, archive })
   if (!urn.ok && urn.error.code === 'urn-wrong') return urn.error.detail
   orFail(urn)
   return undefined

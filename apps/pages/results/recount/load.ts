@@ -83,10 +83,10 @@ export async function loadArchive(
 export async function checkMissing(
   client: Client,
   archive: Blob,
-  { record }: CertifiedExport,
+  { record, height }: CertifiedExport,
 ): Promise<boolean> {
   if (!needsUrn(record)) return true
   if (archive.size > SEARCHED_BYTES_MAX) return false
-  await answered(client.urn({ archive: new Uint8Array(await archive.arrayBuffer()), record }))
+  await answered(client.urn({ archive: new Uint8Array(await archive.arrayBuffer()), record, height }))
   return true
 }

@@ -191,6 +191,15 @@ describe('the verification of changes', () => {
     }
   })
 
+  it('blames the peers and not the validators if the acts are older than the archive', async () => {
+    const scene = aTheft()
+    const behind = await aClient(scene)
+    make(scene, replacing(1, 6))
+    const exported = unwrap(await (await aClient(scene)).export(scene.uuid))
+    const urn = await behind.urn(exported)
+    assert.match(urn.ok ? 'accepted' : `${urn.error.code}: ${urn.error.detail}`, /^untrusted-answer: no peer/)
+  })
+
   it("refuses a tally that keeps the thief's ballot", async () => {
     const scene = aTheft()
     const client = await aClient(scene)

@@ -58,7 +58,8 @@ async function findPaper(
   }
   const { election, status } = paper
   if (wasListed || status.isOnRoll || status.whyInvalid !== undefined) return paper
-  return election.phase === 'draft' && election.voters === 0 ? 'unready' : 'other'
+  // A paper that ended without a roll may still get a corrected copy for this voter.
+  return election.voters === 0 ? 'unready' : 'other'
 }
 
 /** Reads an election, and the status of a voting code in it. */

@@ -81,11 +81,11 @@ export function verifyReceipt(
     return refuse('wrong-network', `the receipt is of network ${toHex(network)}, the genesis file of another`)
   const verified = verifyCertifiedPart(file.value, { uuid, ballotId, credential }, trust, 'receipt-malformed')
   if (!verified.ok) return verified
-  const { onBoard, counting } = verified.value.standing
+  const { election, onBoard, counting } = verified.value.standing
   if (onBoard === undefined || counting === undefined)
     return refuse('bad-proof', 'it does not prove that the ballot is on the board')
   const { height, time } = verified.value.header
   const { weight } = counting.entry
-  const counts = equalBytes(counting.ballotId, ballotId)
+  const counts = election.phase !== 'abandoned' && equalBytes(counting.ballotId, ballotId)
   return ok({ election: uuid, tracker: tracker(ballotId), credential, weight, height, time, counts })
 }

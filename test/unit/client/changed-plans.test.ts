@@ -3,7 +3,8 @@ import { strict as assert } from 'node:assert'
 import { setImmediate } from 'node:timers/promises'
 import type { OwnPaper, Voter } from '../../../client/api.ts'
 import { MEETING_PAUSE_MS, RECORD_READS_MAX } from '../../../client/limits.ts'
-import { memberUuid } from '../../../core/ledger/index.ts'
+import type { Series } from '../../../core/election/rules/index.ts'
+import { memberUuid, seriesId } from '../../../core/ledger/index.ts'
 import type { ElectionAnswer, Lies } from '../../support/client/certified-peers.ts'
 import {
   ADA,
@@ -20,9 +21,9 @@ import {
   replaceCode,
   SPARE,
 } from '../../support/client/voters-with-codes.ts'
-import { atSecond, RANGE } from '../../support/ledger/changes.ts'
-import { RULED_QUESTIONS } from '../../support/ledger/companions.ts'
-import { extend, type TestChain } from '../../support/ledger/ledger-builders.ts'
+import { atSecond, published, RANGE } from '../../support/ledger/changes.ts'
+import { aDraftWith, RULED_QUESTIONS } from '../../support/ledger/companions.ts'
+import { aDraft, extend, keyOf, type TestChain } from '../../support/ledger/ledger-builders.ts'
 import { aNewestChain } from '../../support/ledger/newest-chain.ts'
 
 const answers = [[1, 0]]
@@ -54,6 +55,15 @@ describe('a voter whose election changes', () => {
       assert.deepEqual([cancelled?.reason, successor], [reason, COPY])
       assert.deepEqual((await voter.election(COPY)).correction, { reason })
       await assert.rejects(voter.cast({ ...vote, election: COPY }), /wait for a new letter/)
+    }))
+
+  it('gets no receipt that says "counts" by resending a ballot after the cancellation', () =>
+    withVoter(async (chain, voter) => {
+      const election = openWithCodes(chain, { timeZone: 'UTC' })
+      const ballot = await voter.prepare({ election, credential: ADA, answers })
+      assert.equal(voter.verify((await ballot.cast()).receipt).counts, true)
+      change(chain, election, { kind: 'cancel' })
+      assert.equal(voter.verify((await ballot.cast()).receipt).counts, false)
     }))
 
   it('is never told "voted on paper" for a revoked code, and can use a spare once it is given out', () =>
@@ -171,6 +181,21 @@ describe('a voter in a series', () => {
         ['Mayor,Corrected,Referendum', 'Corrected?,Referendum'],
       )
       assert.equal((await voter.elections()).at(-1)?.seriesId, series)
+    }))
+
+  it('is told to come back while a paper that ended without a roll has no corrected copy', () =>
+    withVoter(async (chain, voter) => {
+      const series: Series = { kind: 'papers', name: 'Voting day', nonce: COPY, papers: ['Mayor', 'North'] }
+      const id = seriesId(chain.networkId, keyOf('administrator 1'), aDraft(), series)
+      const found = async (): Promise<readonly number[]> => {
+        const { papers, unready } = await voter.papers({ series: id, credential: ADA })
+        return [papers.length, unready]
+      }
+      published(chain, aDraftWith({ series }, { uuid: memberUuid(id, 1), name: 'North' }))
+      openWithCodes(chain, { series }, { uuid: memberUuid(id, 0), name: 'Mayor' })
+      assert.deepEqual(await found(), [1, 1])
+      correct(chain, memberUuid(id, 1), [ADA])
+      assert.deepEqual(await found(), [2, 0])
     }))
 
   it('learns of an opened motion after one pause, also finds one that opens out of turn, and stops at the end', async () => {

@@ -5,13 +5,14 @@
  */
 import { join } from 'node:path'
 import * as z from 'zod'
-import { ok, type Refusal, type Result, toHex } from '../../../core/base/index.ts'
+import { ok, type Refusal, type Result, toHex, utf8 } from '../../../core/base/index.ts'
 import { type AccompaniedDraft, isSeriesId } from '../../../core/ledger/index.ts'
 import { type DraftSurroundings, readDraft } from '../../office/drafts/draft-file.ts'
 import { withoutExchange } from '../../office/drafts/exchange-field.ts'
 import { identifiedDrafts, readPollDraft } from '../../office/drafts/poll-file.ts'
 import { orFail } from '../../office/error.ts'
 import { replaceFile } from '../../office/files.ts'
+import { readStructured } from '../../office/reading/structured.ts'
 import { type Origin, planPapers } from '../../office/series/papers-file.ts'
 import { membersOf } from '../elections/members.ts'
 import { ElectionFolder } from '../folder/election.ts'
@@ -112,9 +113,11 @@ export async function preparePapers(
   surroundings: DraftSurroundings,
 ): Promise<ReadyPoll> {
   const draft = await folder.draft.read()
-  const content = papersFile(draft)
+  const text = `${JSON.stringify(papersFile(draft), null, 2)}\n`
   const file = join(folder.path, 'papers.json')
-  await replaceFile(file, `${JSON.stringify(content, null, 2)}\n`, 0o600)
+  await replaceFile(file, text, 0o600)
+  // The id is a hash of the content as it is read from the file, which turns most numbers into strings.
+  const content = orFail(readStructured(utf8(text)))
   const { id, drafts } = orFail(planPapers(content, origin, surroundings))
   const keep = async (): Promise<void> => {
     await new ElectionFolder(desk, id).draft.change(() => ({ ...draft, uuid: id }))

@@ -58,6 +58,8 @@ describe('several ballot papers at the desk', () => {
           ...formFields(wrong.text),
           ...heads,
           'values-2': '1',
+          'has-spares': 'yes',
+          'has-oneBallot': 'yes',
           does: 'remove-question-2',
         })
         const election = first.election!

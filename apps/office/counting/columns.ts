@@ -186,6 +186,16 @@ function unnamedAnswers(used: readonly Column[], table: Table, options: RankingO
       `it has no heading, and ${used.length} columns for ${answers.length} answers; name the other ` +
         `columns, as in ${columnsOption('--leave-out', ...used.slice(0, -answers.length))}`,
     )
+  // An answer without votes has an empty column, which shifts the names of the others.
+  const ids = used.find(numbersRows)
+  if (ids !== undefined)
+    fault(
+      `it has no heading, and ${columnText(ids)} can number the ballots; write a row with the answers' names`,
+    )
+  if (answers !== undefined && used.length < answers.length)
+    fault(
+      `it has votes in ${used.length} columns, for ${answers.length} answers; write a row with their names`,
+    )
   return { used, answers: numbered(used.length) }
 }
 

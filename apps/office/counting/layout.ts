@@ -89,6 +89,7 @@ function headingIndex(rows: readonly Row[], number: Table['number'], options: Ra
   const answers = [...names].filter((name) => !isEmptyPlace(name)).slice(0, COLUMNS_MAX)
   return fault(
     `${rowText(first)} can be a title or a ballot; delete a title. ` +
+      `If it heads the only column, give ${optionText('--places', [text])}. ` +
       `If it is a ballot, give ${optionText('--answers', answers)}`,
   )
 }

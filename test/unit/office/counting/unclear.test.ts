@@ -249,6 +249,13 @@ describe('a list whose cells name answers', () => {
     refuses('Choice 1,Choice 2 / x, / x,x', /--answers "Choice 1, Choice 2"/, APPROVAL)
   })
 
+  it('does not shift the names over an empty column, and offers --places for a lone heading', () => {
+    const options = { ...SCORE, answers: ['Ann', 'Bob', 'Cy'] }
+    refuses('1,5,3, / 2,4,2, / 3,5,1, / 4,4,2, / 5,5,2,', /column 1 can number the ballots/, options)
+    refuses('5,,3 / 4,,2', /votes in 2 columns, for 3 answers/, options)
+    refuses('Chair / Ann / Bob / Ann', /--places "?Chair/)
+  })
+
   it('has marks, not places, if it comes from check boxes', () => {
     for (const cell of ['Ann;Bob', '"Ann, Bob"']) {
       const text = `Time,Whom? / 9:10,${cell} / 9:11,Bob / 9:12,Cy`

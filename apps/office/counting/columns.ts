@@ -48,6 +48,15 @@ export function chooseColumns(table: Table, options: RankingOptions): Choice {
     (one) => !known.includes(one) && !isLabel(one.heading) && namesAny(one, answers),
   )
   if (known.length > 0 && naming.length === 0) return knownAnswers(known, table, options)
+  if (
+    headed.length === 0 &&
+    known.some(({ heading, texts }) => !isLabel(heading) && texts.some(table.number))
+  )
+    refuseStrays(
+      naming,
+      'names answers, but other answers have columns of their own',
+      'To count write-ins, give each a column.',
+    )
   // Among columns of numbers, a single heading such as "Second Place" is the name of an answer.
   const counts = columns.filter(isCounts)
   const isAnswer = headed.length === 1 && counts.length > 1 && counts.includes(headed[0]!)
@@ -262,7 +271,9 @@ function headedPlaces(headed: readonly Column[], table: Table, options: RankingO
     fault(`its headings are places, not answers with grades. ${asAnswers(headed)}`)
   const used = inOrder(headed, placeIn)
   const others = table.columns.filter((one) => !used.includes(one) && !isLabel(one.heading))
-  const strays = others.filter((one) => hasNames(one, table) && sharesName(one, used))
+  const strays = others.filter(
+    (one) => hasNames(one, table) && (sharesName(one, used) || namesAny(one, options.answers)),
+  )
   refuseStrays(strays, 'names answers, but no place', asPlaces([...used, ...strays]))
   if (!isSettled(options)) refuseStrays(others.filter(isCounts), 'has numbers')
   return used

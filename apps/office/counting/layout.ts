@@ -3,7 +3,7 @@ import { COLUMNS_MAX } from '../limits.ts'
 import type { Row } from '../reading/table.ts'
 import { optionText } from './advice.ts'
 import { isAmong, isEmptyPlace, isStamp, numberIn, placeIn, remembering, wordKey } from './cells.ts'
-import { isBallotHeading } from './headings.ts'
+import { isBallotHeading, isLabel } from './headings.ts'
 import { fault, lineText, quote, type RankingOptions, someOf } from './rankings.ts'
 import { OWN_HEADING } from './write.ts'
 
@@ -82,6 +82,8 @@ function headingIndex(rows: readonly Row[], number: Table['number'], options: Ra
   const text = filled(first.cells)[0]!
   if (isAmong(text, options.places) || placeIn(text) !== undefined) return 0
   if (number(text) !== undefined || text.includes('>') || namesAgain(first, below)) return -1
+  const isVote = remembering((cell: string) => isEmptyPlace(cell) || isAmong(cell, options.answers))
+  if (rows.every(({ cells }) => filled(cells).every(isVote))) return -1
   if (below.every(({ cells }) => cells.every((cell) => number(cell) !== undefined))) return 0
   if (isAmong(text, options.answers)) return -1
   if (isBallotHeading(text)) return 0
@@ -107,13 +109,22 @@ function isHeading(
   const isNumber = (cell: string): boolean => number(cell) !== undefined
   // Below the name of an answer stand its numbers. If other names stand there, the row is a ballot.
   const isAnswer = remembering(
-    (cell: string) => !isNumber(cell) && cell.split(/[>=;]/).every((name) => isAmong(name, options.answers)),
+    (cell: string) =>
+      (!isNumber(cell) || /\p{L}{2}/u.test(cell)) &&
+      cell.split(/[>=;]/).every((name) => isAmong(name, options.answers)),
   )
   const isAboveAnswers = (cell: string, at: number): boolean => {
     const under = below.map((one) => one.cells[at] ?? '')
-    return under.some((one) => one !== cell && isAnswer(one)) && !under.some((one) => number(one))
+    return (
+      under.some((one) => one !== cell && isAnswer(one)) &&
+      !under.some((one) => number(one) && !isAnswer(one))
+    )
   }
   if (row.cells.some((cell, at) => isAnswer(cell) && isAboveAnswers(cell, at))) return false
+  const [corner = '', ...names] = row.cells
+  const hasCorner =
+    corner === '' ? below.every(({ cells }) => cells[0] !== '') : isLabel(corner) && !/\d/.test(corner)
+  if (hasCorner && names.join() === options.answers?.join()) return true
   if (isBallotOfNames(row, below, number)) return false
   const formOf = remembering((cell: string) => {
     if (isStamp(cell) || /^\P{L}*\p{Nd}\P{L}*$/u.test(cell.slice(0, 20))) return 'digits'

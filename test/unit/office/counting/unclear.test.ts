@@ -256,6 +256,18 @@ describe('a list whose cells name answers', () => {
     refuses('Chair / Ann / Bob / Ann', /--places "?Chair/)
   })
 
+  it('takes no first abstention for a heading, and no heading of numbered answers for a ballot', () => {
+    reads('Abstain / Yes / No / No', 'Yes|No|Abstain: 001 100 010 010', {
+      ...APPROVAL,
+      answers: ['Yes', 'No', 'Abstain'],
+    })
+    reads('Voter,1,2,3 / Joe,1,2,3 / Sue,2,1,3', '1|2|3: 123 213', { answers: ['1', '2', '3'] })
+    refuses('Ann,Bob,Write-in / x,, / ,,Cy / ,x,', /write-ins/, {
+      ...APPROVAL,
+      answers: ['Ann', 'Bob', 'Cy'],
+    })
+  })
+
   it('has marks, not places, if it comes from check boxes', () => {
     for (const cell of ['Ann;Bob', '"Ann, Bob"']) {
       const text = `Time,Whom? / 9:10,${cell} / 9:11,Bob / 9:12,Cy`

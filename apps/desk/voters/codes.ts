@@ -16,6 +16,7 @@ import { workReport } from '../frame/working.ts'
 import { isPassphrase, signingOptions } from '../keys/offices.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
 import { publishPapers } from '../series/rolls.ts'
+import { oldFilesOf } from '../spares/registers.ts'
 import { mayMakeCodes, type Situation, tasksOf } from '../tasks/index.ts'
 import { filesHtml } from './files.ts'
 import { replaceRoll, writeCodes } from './replace.ts'
@@ -69,7 +70,7 @@ function areOutdated({ journal, situation }: ElectionVisit): boolean {
   return list !== undefined && versionOf(list) !== versionOf(journal.voters)
 }
 
-function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistakes = {}): Screen {
+async function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistakes = {}): Promise<Screen> {
   const { texts } = visit
   const { uuid, situation, journal } = election
   const t = texts.codes
@@ -89,19 +90,19 @@ function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistakes = {}
     }
   }
   const count = journal.voters?.voters ?? 0
+  const keepsCodes = (await oldFilesOf(visit, election))?.oldCodes !== undefined
+  const [story, begin] = keepsCodes ? [t.keptStory, t.keep] : [t.story({ count }), t.make({ count })]
   return {
     title: t.title,
     mistakes,
     body: [
       report,
-      paragraph(t.story({ count })),
+      paragraph(story),
       paragraph(t.secret),
       election.custody,
       electionForm('codes', uuid, [
         passphraseField(texts, 'registrar', mistakes),
-        actions(
-          button(situation.files.roll === undefined || areOutdated(election) ? t.make({ count }) : t.goOn),
-        ),
+        actions(button(situation.files.roll === undefined || areOutdated(election) ? begin : t.goOn)),
       ]),
     ],
   }

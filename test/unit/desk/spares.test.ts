@@ -83,6 +83,7 @@ describe('spare codes at the desk', () => {
       const copy = await scene.correct()
       browser = await scene.restart()
       await bring(browser, copy)
+      assert.match(words(await browser.open(`codes?election=${copy}`)), /keep their codes.*Keep the codes/)
       assert.match(
         words(await browser.send('codes', { election: copy, passphrase })),
         /old letters stay valid/,

@@ -67,8 +67,10 @@ async function answer(visit: Visit, election: ElectionVisit, sent?: Form): Promi
   const wishes = wishesIn(asking, sent)
   const wrong = mistakesIn(asking, wishes, reason)
   if (Object.keys(wrong).length > 0) return writing(wrong)
-  const [fault] = wishes.flatMap(({ record, change }) => faultOfChange(record, change, now) ?? [])
-  if (fault !== undefined) return writing({ '': `${t.refused} (${fault})` })
+  for (const { record, change } of wishes) {
+    const fault = faultOfChange(record, change, now)
+    if (fault !== undefined) return writing({ '': `${t.refused} (${record.draft.name}: ${fault})` })
+  }
 
   const office = act === 'draft' ? 'administrator' : 'registrar'
   const seen = versionOf([reason, wishes.map(({ record, change }) => [record.draft.uuid, change])])

@@ -65,13 +65,17 @@ export async function proposalHtml(
   const names = wishes.map(({ record, change }) =>
     act === 'draft' ? words.changes.kinds.draftWithdrawal : changeText(change, record.draft, words),
   )
+  // A sum would count a voter once for each ballot paper.
+  const turnouts = records.map(({ draft, voted }) =>
+    records.length > 1 ? `${draft.name}: ${words.format.number(voted)}` : words.format.number(voted),
+  )
   return stack([
     [...new Set(names)].map((name) => lead(lineHtml(name))),
     act && paragraph(t.acts[act].story),
     facts([
       [t.reason, foreign(reason)],
       [t.appliesTo, listed(records.map(({ draft }) => draft.name))],
-      act !== 'draft' && [t.voted, words.format.number(records.reduce((sum, { voted }) => sum + voted, 0))],
+      act !== 'draft' && [t.voted, listed(turnouts)],
       act !== 'draft' && [t.needed, Math.max(...records.map(({ draft }) => draft.registrarThreshold))],
     ]),
     records.length < all.filter((one) => isChangeable(one, now)).length && panel(t.someParts),

@@ -9,7 +9,7 @@ import {
   requestId,
   waitingRequests,
 } from '../../office/changes/standing.ts'
-import { type Html, html } from '../../office/html.ts'
+import { type Html, html, listed } from '../../office/html.ts'
 import { lineHtml } from '../../office/report/custody.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
@@ -88,6 +88,7 @@ export function requestHtml(
   return largePanel([
     subheading(lineHtml(changeText(request.change, record.draft, words))),
     paragraph(lineHtml(words.changes.reason({ reason: words.name(request.reason) }))),
+    paragraph(html`${t.appliesTo}: ${listed(outcomes.map((one) => one.record.draft.name))}`),
     paragraph(html`${t.signedBy}: ${namesOf(signers)}`),
     remark(awaited.length < missing ? t.refused : awaits({ ...waiting, hasUntil: true })),
     openTo('sign', outcomes, situation).length > 0 && paragraph(linkButton(signing, t.check)),

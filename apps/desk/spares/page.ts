@@ -88,6 +88,7 @@ function additionForm(
     typed('person'),
     typed('number'),
     sheets.some(({ record }) => record.roll?.isWeighted) && typed('weight'),
+    papers && paragraph(texts.spares.noPaper),
     papers &&
       sheets.map(({ record: { draft } }) =>
         checkbox(draft.uuid, draft.name, sent?.text(draft.uuid) === 'yes'),

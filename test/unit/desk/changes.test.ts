@@ -62,6 +62,14 @@ function cosign(chain: TestChain, uuid: string): void {
 }
 
 describe('changes of plans at the desk', () => {
+  it('name each ballot paper in the turnout and in a waiting request @long', () =>
+    withPapers(async ({ browser, id: election }) => {
+      const words = ({ text }: Reply): string => text.replace(/<[^>]+>|\n/g, '')
+      const preview = await browser.send('change', { election, act: 'cancel', reason: 'A storm' })
+      assert.match(words(preview), /Voted online so far\s*Mayor: 0.*South: 0/)
+      assert.match(words(await confirm(browser, preview)), /Applies to: Mayor.*South/)
+    }))
+
   it('mark the wrong options of a draft', () => {
     const wrong = (more: object): string => Object.keys(mistakesOf({ ...DRAFT, ...more }, 0, TEXTS)).join()
     assert.equal(wrong({ spares: 2000, leastVoters: 3, earliestClosing: '2027-05-04 08:00' }), '')

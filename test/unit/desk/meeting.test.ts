@@ -58,6 +58,7 @@ describe('a meeting at the desk', () => {
         const { text } = await browser.send('new-meeting', fields)
         assert.match(text, /Next: Import the list of voters.*Hold the meeting/s)
         assert.equal(elections(chain.state).length, 1)
+        assert.match((await browser.open('elections')).text, /only when the registrars open it/)
       },
       { protocolVersion: 4 },
     ))

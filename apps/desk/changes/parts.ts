@@ -33,8 +33,10 @@ export async function provisionsHtml(texts: Texts, election: WithCompanion): Pro
   const t = texts.provisions
   const words = await changeWords(texts, election)
   const { closing, spares, withdrawals } = provisionsOf(election)
+  // The first ballot paper stands for all of them here, so its number would mislead.
+  const origin = companionOf(election).series?.kind === 'papers' ? [] : originLines(election, words)
   return stack([
-    originLines(election, words).map((line) => paragraph(lineHtml(line))),
+    origin.map((line) => paragraph(lineHtml(line))),
     heading(t.title),
     list([
       t.cancel,

@@ -126,11 +126,15 @@ export async function textOf(visit: Visit, mails: MailVisit, mailing: Mailing): 
   const texts = await votersTexts(visit, election.journal.letters)
   const time = (ms = 0): string => formatOf(texts).timeInZone(ms, timeZone)
   const [safePage, safeContact] = [withoutFields(page), withoutFields(contact)]
+  const provisions = record && provisionsOf(record)
   const closes = time(record && announcedEnd(closingOf(record), timeZone))
   const facts = {
     election: quotedName(election.name),
     opens: time(record && openingOf(record)),
-    closes: record && provisionsOf(record).closing ? phrasesIn(texts.tag).movable({ time: closes }) : closes,
+    closes:
+      provisions?.closing && !provisions.opensByHand
+        ? phrasesIn(texts.tag).movable({ time: closes })
+        : closes,
     page: safePage,
     hasPage: safePage !== '',
     contact: safeContact,

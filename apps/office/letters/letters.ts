@@ -328,7 +328,9 @@ async function readElection(path: string): Promise<
     opensAt: timeOf('opensAt'),
     closesAt: timeOf('closesAt'),
     isOneBallot: String(file.provisions?.oneBallot ?? file.oneBallot) === 'true',
-    canMove: (file.provisions?.closing ?? file.latestClosing ?? file.earliestClosing) !== undefined,
+    canMove:
+      !file.provisions?.opensByHand &&
+      (file.provisions?.closing ?? file.latestClosing ?? file.earliestClosing) !== undefined,
     isExchange: exchangeIn((file.questions ?? []) as unknown as readonly AnyQuestion[]) !== undefined,
     ...(file.timeZone !== undefined && { timeZone: file.timeZone }),
     ...(file.roll && { acceptedRoll: file.roll.hash }),

@@ -92,6 +92,7 @@ export async function planChange(
   const sheets = all.filter((sheet) => begun === undefined || isUnusedOn(sheet, begun))
   const [held] = numbers
   if (sheets.length === 0) return { wishes: [], spare: held, hasBallot: false, held }
+  if (kind === 'add') requireSamePapers(book, sheets, person, signer)
   let { weight = 1n } = decision
   let hasBallot = false
   for (const sheet of kind === 'add' ? [] : sheets) {
@@ -136,6 +137,26 @@ async function requireAllPapers(client: Pick<Client, 'election'>, { registers }:
     const { corrects } = companionOf(record)
     record = corrects === undefined ? undefined : orFail(await client.election(corrects)).record
   }
+}
+
+/**
+ * Fails if requests wait to add the person to other papers than the chosen ones: only the papers that both
+ * have in common would get the voter. A registrar may complete its own interrupted attempt.
+ */
+function requireSamePapers(book: Book, chosen: readonly Sheet[], person: Person, signer: Signer): void {
+  const tag = toHex(tagOf(book.spares, person))
+  const requests = book.sheets
+    .filter((sheet) => !sheet.firsts.has(personKey(person)))
+    .flatMap((sheet) =>
+      waitingRequests([sheet.record])
+        .filter(({ request: { change } }) => change.kind === 'add' && toHex(change.person) === tag)
+        .map(({ signers }) => ({ sheet, isOwn: signers.includes(registrarIndex(sheet.record, signer)) })),
+    )
+  const asked = [...new Set(requests.map(({ sheet }) => sheet))]
+  const coversAll = asked.every((sheet) => chosen.includes(sheet))
+  if (coversAll && (asked.length === chosen.length || requests.every(({ isOwn }) => isOwn))) return
+  const papers = asked.map(({ record }) => oneLine(record.draft.name)).join(', ')
+  throw new Impossible((t) => t.spares.otherPapers({ name: labelOf(person), papers }))
 }
 
 function changeOn(book: Book, sheet: Sheet, { kind, person }: Decision, number: number): VoterChange {

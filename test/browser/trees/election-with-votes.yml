@@ -26,8 +26,8 @@
       - row "Voters who voted on paper 2":
         - rowheader "Voters who voted on paper"
         - cell "2"
-      - row "Electronic ballots, including those that voters replaced later 2":
-        - rowheader "Electronic ballots, including those that voters replaced later"
+      - row "Electronic ballots, including those that no longer count 2":
+        - rowheader "Electronic ballots, including those that no longer count"
         - cell "2"
   - heading "Questions" [level=2]
   - heading "Shall it be built?" [level=3]

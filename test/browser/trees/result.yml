@@ -52,8 +52,8 @@
       - row "Paper ballots 2":
         - rowheader "Paper ballots"
         - cell "2"
-      - row "Electronic ballots, including those that voters replaced later 2":
-        - rowheader "Electronic ballots, including those that voters replaced later"
+      - row "Electronic ballots, including those that no longer count 2":
+        - rowheader "Electronic ballots, including those that no longer count"
         - cell "2"
   - heading "Dates" [level=2]
   - term: Voting begins

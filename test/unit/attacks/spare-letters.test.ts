@@ -97,6 +97,16 @@ describe('a spare letter @long', () => {
       assert.match(await both('change', 'replace', id, 'Eve', '--reason', 'Lost', ...files), /letter no\. 3/)
     }))
 
+  it('is not signed for other papers than those that wait for the new voter', () =>
+    inTown(async ({ id, as, zip }) => {
+      const add = ['change', 'add', id, 'Eve', '--reason', 'New', '--yes', ...zip, '--paper']
+      succeeded(await as('registrar 1', ...add, 'Mayor'))
+      succeeded(await as('registrar 1', ...add, 'Mayor', 'South'))
+      for (const papers of [['Mayor'], ['Mayor', '<North>'], ['Mayor', '<North>', 'South']])
+        assert.match((await as('registrar 2', ...add, ...papers)).stderr, /papers: Mayor, South\./)
+      assert.match(succeeded(await as('registrar 2', ...add, 'Mayor', 'South')), /letter no\. 1/)
+    }))
+
   it('is not given out on the copy of a paper alone', () =>
     inTown(async (town) => {
       const south = town.records()[2]!.draft.uuid

@@ -14,6 +14,7 @@ import {
 } from '../../support/ledger/ledger-builders.ts'
 import { aNewestChain } from '../../support/ledger/newest-chain.ts'
 import { inAMeeting, SPARE, type TestMeeting } from '../../support/office/meeting.ts'
+import { runCommand } from './command-line.ts'
 
 function meeting(use: (meeting: TestMeeting, chain: TestChain) => Promise<void>): () => Promise<void> {
   return () => {
@@ -23,6 +24,16 @@ function meeting(use: (meeting: TestMeeting, chain: TestChain) => Promise<void>)
 }
 
 describe('psephos meeting', () => {
+  it(
+    'has letters that do not say that its end may be moved',
+    meeting(async ({ roster, run, write, path }) => {
+      const shown = write('show.json', (await run('election', 'show', roster, '--json')).stdout)
+      const options = ['--draft', shown, '--where', 'Hall', '--out', path('letters.html')]
+      await runCommand(['credentials', 'letters', path('letters'), ...options])
+      assert.doesNotMatch(readFileSync(path('letters.html'), 'utf8'), /may be moved/)
+    }),
+  )
+
   it(
     'takes a motion from its wording to its verdict, with both registrars at each step',
     meeting(async ({ id, run, word, act, vote, count, record }) => {

@@ -7,7 +7,9 @@
  * - Another electorate of its poll, or another ballot paper of its series, can still get ballots. Without the
  *   hold, those voters would know a part of the result.
  */
+
 import { equalBytes, toHex } from '../../base/index.ts'
+import { companionOf } from '../elections/companion.ts'
 import { electorateUuid, pollIdIn } from '../elections/poll.ts'
 import { membershipOf, memberUuids, seriesIdIn } from '../elections/series.ts'
 import { MAX_ELECTORATES } from '../limits.ts'
@@ -56,7 +58,8 @@ function endOf(record: ElectionRecord): number {
 /** Finds siblings in one state. Each poll or series is looked up once, however many members ask. */
 export function siblingsIn(find: Find): Siblings {
   const known = new Map<string, readonly ElectionRecord[]>()
-  return (record) => {
+  return (asking) => {
+    const record = originalOf(asking, find)
     const { draft, administrator } = record
     const key = `${seriesIdIn(draft.uuid) ?? pollIdIn(draft.uuid)}/${toHex(administrator)}`
     if (!known.has(key)) {
@@ -67,6 +70,15 @@ export function siblingsIn(find: Find): Siblings {
       )
     }
     return known.get(key)!
+  }
+}
+
+/** Returns the first election in a chain of corrected copies. A copy waits for that election's siblings. */
+function originalOf(record: ElectionRecord, find: Find): ElectionRecord {
+  for (let original = record; ; ) {
+    const { corrects } = companionOf(original)
+    if (corrects === undefined) return original
+    original = find(corrects)!.record
   }
 }
 

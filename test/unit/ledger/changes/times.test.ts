@@ -201,6 +201,17 @@ describe('elections that belong together', () => {
       assert.equal(recordOf(chain, second!).phase, 'decrypting')
     })
 
+  it('T48 include a corrected paper, which waits for the others', () => {
+    const chain = aNewestChain()
+    const [first, second] = [0, 1].map((number) => frozenWith(chain, aMember(chain, PAPERS, number)))
+    extend(chain, [...agreed(chain, first!, { kind: 'cancel' }), ...agreed(chain, second!, moving(20, 30))])
+    const copy = frozenWith(chain, aDraftWith({ corrects: first!, provisions: { closing: RANGE } }))
+    assert.deepEqual(
+      [10, 20, 30].map((time) => phaseAt(chain, copy, time)),
+      ['open', 'held', 'decrypting'],
+    )
+  })
+
   it('T49 cannot be joined by a draft with other officers, or one that the series does not list', () => {
     const chain = aNewestChain({ administrators: 2 })
     const paper = aMember(chain, PAPERS, 1)

@@ -40,7 +40,7 @@ export function isSettled({ answers, places, isInherited }: RankingOptions): boo
 export function chooseColumns(table: Table, options: RankingOptions): Choice {
   const { columns } = table
   const { places, answers } = options
-  if (places !== undefined) return { used: places.map((name) => columnNamed(table, name)) }
+  if (places !== undefined) return { used: namedPlaces(places, table) }
   const known = columns.filter((column) => isAmong(answerOf(column, answers), answers))
   if (known.length >= (answers?.length ?? 1)) return knownAnswers(known, table, options)
   const headed = columns.filter((one) => !known.includes(one) && placeIn(one.heading) !== undefined)
@@ -84,9 +84,11 @@ export function chooseColumns(table: Table, options: RankingOptions): Choice {
   }
   refuseTurned(words, table, options)
   const open = words.filter((one) => columns.length === 1 || hasRankings(one) || !isLabel(one.heading))
+  // An empty column can be an answer without votes, but not beside a column that has whole ballots.
+  const rivals = open.some(hasBallots) ? numbers.filter(({ texts }) => texts.length > 0) : numbers
   if (
     open.length > 0 &&
-    ((naming.length > 0 && table.hasHeading) || numbers.length < Math.max(2, open.length))
+    ((naming.length > 0 && table.hasHeading) || rivals.length < Math.max(2, open.length))
   )
     return { used: unheadedPlaces(open, numbers, table, options) }
   if (possible.length === 0)
@@ -99,6 +101,14 @@ export function chooseColumns(table: Table, options: RankingOptions): Choice {
     table,
     options,
   )
+}
+
+/** Finds the named columns. A sheet's only heading stands for the whole ballot, which goes on to its right. */
+function namedPlaces(places: readonly string[], table: Table): readonly Column[] {
+  const [first, ...others] = table.columns
+  const isWhole =
+    places.length === 1 && isAmong(first!.heading, places) && others.every((one) => !one.heading)
+  return isWhole ? table.columns : places.map((name) => columnNamed(table, name))
 }
 
 const ONLY_THESE = 'Delete from the option what does not belong there'
@@ -269,12 +279,13 @@ function refuseQuestions(columns: readonly Column[]): void {
 function headedPlaces(headed: readonly Column[], table: Table, options: RankingOptions): readonly Column[] {
   if (options.grades !== undefined)
     fault(`its headings are places, not answers with grades. ${asAnswers(headed)}`)
-  const used = inOrder(headed, placeIn)
-  const others = table.columns.filter((one) => !used.includes(one) && !isLabel(one.heading))
+  const others = table.columns.filter((one) => !headed.includes(one) && !isLabel(one.heading))
   const strays = others.filter(
-    (one) => hasNames(one, table) && (sharesName(one, used) || namesAny(one, options.answers)),
+    (one) => hasNames(one, table) && (sharesName(one, headed) || namesAny(one, options.answers)),
   )
-  refuseStrays(strays, 'names answers, but no place', asPlaces([...used, ...strays]))
+  const all = table.columns.filter((one) => headed.includes(one) || strays.includes(one))
+  refuseStrays(strays, 'names answers, but no place', asPlaces(all))
+  const used = inOrder(headed, placeIn)
   if (!isSettled(options)) refuseStrays(others.filter(isCounts), 'has numbers')
   return used
 }
@@ -306,7 +317,7 @@ function unheadedPlaces(
   }
   const lists = open.filter(hasRankings)
   if (open.length === 1) return open
-  if (lists.length === 1 && table.hasHeading && isMostlyFilled(lists[0]!)) return lists
+  if (lists.length === 1 && table.hasHeading && hasMostlyRankings(lists[0]!)) return lists
   // Places have answers in common. Districts, or the candidates for another office, have none.
   const apart = open.filter((one) => !sharesName(one, open) && !namesAny(one, answers))
   refuseStrays(apart, 'has no name in common with the other columns', asPlaces(open))
@@ -335,8 +346,13 @@ function inOrder(columns: readonly Column[], read: typeof placeIn): readonly Col
   return sorted.map(({ column }) => column)
 }
 
-function isMostlyFilled({ cells }: Column): boolean {
-  return 2 * cells.filter(Boolean).length > cells.length
+function hasMostlyRankings({ cells }: Column): boolean {
+  return 2 * cells.filter((cell) => cell.includes('>')).length >= cells.length
+}
+
+/** Whether a column repeats a text or has lists of names, as ballots do and voters' names do not. */
+function hasBallots({ cells, texts }: Column): boolean {
+  return texts.length < cells.filter(Boolean).length || texts.some((text) => /[>;]/.test(text))
 }
 
 function hasRankings({ texts }: Column): boolean {

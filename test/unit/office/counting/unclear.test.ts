@@ -268,6 +268,12 @@ describe('a list whose cells name answers', () => {
     })
   })
 
+  it('is not displaced by empty columns, and loses no place by the advice', () => {
+    reads('Rank them,Any questions?,Ideas / Ann > Bob,, / Bob > Ann,,', 'Ann|Bob: 12 21')
+    reads('Chair / Ann;Bob / Bob;Ann', 'Ann|Bob: 12 21', { places: ['Chair'] })
+    refuses('Top choice,Second choice / Ann,Bob / Bob,Ann', /--places "Top choice, Second choice"/)
+  })
+
   it('has marks, not places, if it comes from check boxes', () => {
     for (const cell of ['Ann;Bob', '"Ann, Bob"']) {
       const text = `Time,Whom? / 9:10,${cell} / 9:11,Bob / 9:12,Cy`

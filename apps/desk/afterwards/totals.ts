@@ -3,6 +3,8 @@
  * registrar signs them. All registrars must state the same totals.
  */
 
+import { companionOf } from '../../../core/ledger/index.ts'
+import { foreign } from '../../office/html.ts'
 import { statePaperTotals } from '../../office/records/paper-count.ts'
 import { sheetOf } from '../../office/records/paper-figures.ts'
 import { readPaperRankings } from '../../office/records/paper-files.ts'
@@ -12,7 +14,7 @@ import { type ElectionVisit, whyNoRecord } from '../elections/situation.ts'
 import { awaitedHtml } from '../elections/tasks-page.ts'
 import { versionOf } from '../folder/json-file.ts'
 import type { Form } from '../forms.ts'
-import { panel } from '../frame/components.ts'
+import { lead, panel } from '../frame/components.ts'
 import { button, electionForm } from '../frame/fields.ts'
 import { workReport } from '../frame/working.ts'
 import { isPassphrase, signingOptions } from '../keys/offices.ts'
@@ -79,7 +81,8 @@ async function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistake
       body: [panel(why), task && awaitedHtml(visit, election, task)],
     }
   }
-  const { step, typed } = counting
+  const { step, typed, record } = counting
+  const { series, corrects } = companionOf(record)
   const isBegun =
     step !== 'first' || Object.keys({ ...typed.settled, ...typed.piles, ...typed.compared }).length > 0
   const parts = { first: typing, second: typing, sign: signing, stated: standing }
@@ -87,6 +90,8 @@ async function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistake
     title: step === 'second' ? t.secondTitle : t.title,
     mistakes,
     body: [
+      // Wards can have the same question and answers. A corrected copy can be a ward's paper, too.
+      (series ?? corrects) !== undefined && lead(foreign(record.draft.name)),
       workReport(visit, linkTo('totals', { election: uuid })),
       parts[step](visit, election, counting, mistakes),
       isBegun && electionForm('totals', uuid, button(t.restart, 'restart', 'plain')),

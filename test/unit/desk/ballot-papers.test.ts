@@ -155,5 +155,11 @@ describe('several ballot papers at the desk', () => {
         records().map(({ paper }) => paper?.named ?? 0),
         [1, 0, 1],
       )
+      const list = await scene.save('paper.csv', 'Name\nCy\n')
+      succeeded(await scene.as('registrar 2', 'roll', 'strike', election, list, '--register', file, '--yes'))
+      countPapers(scene)
+      browser = await scene.restart()
+      const totals = await browser.open(`totals?election=${memberUuid(election, 2)}`)
+      assert.match(words(totals), /South Two people/)
     }))
 })

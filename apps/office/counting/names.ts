@@ -19,6 +19,9 @@ const NOTATION = /^[#`]|^\/\/|[>;＞；→]|\s-$|(?!\n)\p{Cc}|[*^] ?\d|^\d+ ?[:*
 const BLANK =
   /^(?:leer|(?:vote )?blanc|(?:en )?blanco|пусто|白票|فارغة?|empty|no (?:preference|choice|vote))$/i
 
+/** Matches signs for an empty place that can also be a surname or an answer's number. */
+const NAME_OR_EMPTY = /^\s*(?:Blank|Null|0)\s*$/
+
 /** Matches words that are answers in some elections, and no answers in others. */
 const NOBODY = /^(?:none|abstain|abstention|abstención|enthaltung|棄権|write[ -]?ins?)$/i
 
@@ -44,6 +47,7 @@ export function namedBallots(entries: readonly NamedEntry[], known?: readonly st
       }
   const guessed = known === undefined ? [...found.values()] : []
   if (known === undefined) {
+    refuseBars(entries)
     refuseUnclear(guessed, entries.length)
     refuseRankedBlanks(entries, guessed)
   }
@@ -54,13 +58,17 @@ export function namedBallots(entries: readonly NamedEntry[], known?: readonly st
     return names === 'overvote' ? names : names.map((name) => numbers.get(key(name))!)
   })
   const rankings = entries.map(({ line, count, cells }) => ({ line, count, places: cells.map(placeOf) }))
+  const blanks = known === undefined ? firstBlanks(entries) : []
   return {
     ...ballotsOf(rankings, answers),
     account: [`${count(answers.length, 'different answer')}: ${listText(answers)}`],
-    warnings: guessed.flatMap(({ name, line, times }) => {
-      if (NOBODY.test(name)) return `${quote(name)} counts as an answer. If it is none, give --withdraw`
-      return times === 1 ? `only line ${line} names ${quote(name)}, which counts as an answer` : []
-    }),
+    warnings: [
+      ...blanks,
+      ...guessed.flatMap(({ name, line, times }) => {
+        if (NOBODY.test(name)) return `${quote(name)} counts as an answer. If it is none, give --withdraw`
+        return times === 1 ? `only line ${line} names ${quote(name)}, which counts as an answer` : []
+      }),
+    ],
     // A misspelled name would count as a separate answer.
     isDoubtful: known === undefined,
   }
@@ -115,6 +123,23 @@ function remedy(found: readonly Pick<Found, 'name'>[]): string {
   return `correct it. If all of these are answers, give ${optionText('--answers', names)}`
 }
 
+/** Refuses a cell such as "Ann | Green". A bar divides names only if one of them also stands alone. */
+function refuseBars(entries: readonly NamedEntry[]): void {
+  const texts = [...new Set(entries.flatMap(({ cells }) => cells))].filter((text) => !isNoName(text))
+  const alone = new Set(texts.map(wordKey))
+  const barred = texts.find((text) => !text.split('|').some((part) => alone.has(wordKey(part))))
+  if (barred !== undefined)
+    fault(`${quote(barred)} can be one name or several; ${remedy(texts.map((name) => ({ name })))}`)
+}
+
+/** Warns of each word or number that makes ballots blank, because it can be an answer. */
+function firstBlanks(entries: readonly NamedEntry[]): readonly string[] {
+  const firsts = new Set(entries.map(({ cells }) => cells[0]?.trim() ?? ''))
+  return [...firsts]
+    .filter((text) => NAME_OR_EMPTY.test(text))
+    .map((text) => `${quote(text)} counts as an empty place. If it is an answer, name it in --answers`)
+}
+
 function isNoName(text: string): boolean {
   return isEmptyPlace(text) || text.trim() === '0'
 }
@@ -122,7 +147,7 @@ function isNoName(text: string): boolean {
 /** Refuses a sign for an empty place that can be a surname or an answer's number, if an answer follows it. */
 function refuseRankedBlanks(entries: readonly NamedEntry[], found: readonly Found[]): void {
   for (const { line, cells } of entries) {
-    const at = cells.findIndex((cell) => /^\s*(?:Blank|Null|0)\s*$/.test(cell))
+    const at = cells.findIndex((cell) => NAME_OR_EMPTY.test(cell))
     if (at !== -1 && !cells.slice(at).every(isNoName))
       fault(
         `line ${line}: ${quote(cells[at]!.trim())} can be a name or an empty place; ` +

@@ -152,7 +152,11 @@ function partsOf(table: Table, options: RankingOptions): Parts {
   const rest = table.columns.filter((one) => one !== named && !headed.includes(one))
   if (rest.length === 0)
     fault('no column is left for the votes; leave out fewer, or give --answers or --places')
-  const { used, answers } = chooseColumns({ ...table, columns: rest }, options)
+  const orVotes = headed.map(
+    (one) => `If ${columnText(one)} has the votes, give ${columnsOption('--places', one)}`,
+  )
+  const choice = refusing(() => chooseColumns({ ...table, columns: rest }, options))
+  const { used, answers } = choice.ok ? choice.value : fault([choice.error.detail, ...orVotes].join('. '))
   const isAnswer = (one: Column): boolean =>
     answers !== undefined &&
     !options.answers &&
@@ -168,7 +172,10 @@ function partsOf(table: Table, options: RankingOptions): Parts {
   const unclear = piles.find((one) => headed.includes(one) || AMOUNT.test(one.heading))
   if (unclear !== undefined && !isSettled(options)) {
     const all = table.columns.filter((one) => one === unclear || used.includes(one)).map((one) => one.heading)
-    const asAnswer = answers === undefined ? '' : `If it is an answer, give ${optionText('--answers', all)}. `
+    const asAnswer =
+      answers === undefined
+        ? `If it has the votes, give ${columnsOption('--places', unclear)}. `
+        : `If it is an answer, give ${optionText('--answers', all)}. `
     fault(
       `${columnText(unclear)} has numbers. To count without it, give ` +
         `${columnsOption('--leave-out', unclear)}. ${asAnswer}${asCopies(unclear)}`,

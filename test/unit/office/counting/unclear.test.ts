@@ -274,6 +274,14 @@ describe('a list whose cells name answers', () => {
     refuses('Top choice,Second choice / Ann,Bob / Bob,Ann', /--places "Top choice, Second choice"/)
   })
 
+  it('neither divides nor drops an answer in silence for a sign or number in it', () => {
+    const places = { ...APPROVAL, places: ['When'] }
+    refuses('When / "Sun | 2pm" / "Sat | 2pm"', /one name or several/, places)
+    refuses('When / 50 EUR / >50 EUR', /--answers/, places)
+    assert.match(reading('When / 0 / 5 / 5', places), /"0" counts as an empty place/)
+    refuses('Ballot,Vote / 1,2 / 2,1 / 3,2', /--places "Vote"/, APPROVAL)
+  })
+
   it('has marks, not places, if it comes from check boxes', () => {
     for (const cell of ['Ann;Bob', '"Ann, Bob"']) {
       const text = `Time,Whom? / 9:10,${cell} / 9:11,Bob / 9:12,Cy`

@@ -2,7 +2,13 @@
 import { ENGLISH_CHANGES, madeText } from '../../../client/changes/index.ts'
 import type { CertifiedGenesis } from '../../../client/index.ts'
 import { isoTime } from '../../../core/base/index.ts'
-import { type ElectionRecord, isSameChange, isVoterChange, madeChanges } from '../../../core/ledger/index.ts'
+import {
+  type ElectionRecord,
+  isSameChange,
+  isVoterChange,
+  madeChanges,
+  membershipOf,
+} from '../../../core/ledger/index.ts'
 import { electionsOf } from '../../office/changes/elections.ts'
 import { electionName, registrarIndex, retractRequests } from '../../office/changes/requests.ts'
 import {
@@ -62,6 +68,11 @@ export function runSign(id: string, named: string, options: OfficeOptions, conte
     if (isVoterChange(change))
       throw usageError(
         `this request is about a voter. Sign it with psephos change ${change.kind}, which finds the person in your own register`,
+      )
+    const member = membershipOf(found[0]!.record)
+    if (change.kind === 'open' && member?.series.kind === 'meeting')
+      throw usageError(
+        `this request opens a motion. Sign it with psephos meeting open ${member.id} ${member.number}, which checks that its codes are still valid`,
       )
     const open = found.filter(({ state }) => state === 'waiting')
     if (open.length === 0) {

@@ -26,6 +26,7 @@ import {
 } from '../frame/components.ts'
 import { button, electionForm, hidden, passphraseField, readyText } from '../frame/fields.ts'
 import { isPassphrase } from '../keys/offices.ts'
+import { toMeeting } from '../meeting/entries.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Visit } from '../page.ts'
 import type { Situation } from '../tasks/index.ts'
 import { actOf, type Scope } from './acts.ts'
@@ -113,6 +114,9 @@ async function answer(visit: Visit, election: ElectionVisit, sent?: Form): Promi
   const { change, reason } = request
   if (does === 'sign' && isVoterChange(change))
     return { goTo: linkTo('spares', { election: record.draft.uuid }) }
+  // Only the meeting's page checks that a motion's codes are still valid.
+  const meeting = does === 'sign' && change.kind === 'open' && toMeeting(record)
+  if (meeting) return meeting
   const act = actOf(record, change.kind)
   // The same request may reach further elections after the preview. The clerk has not agreed to those.
   const seen = versionOf([id, act, signings.map((one) => one.record.draft.uuid)])

@@ -1,5 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
+import { requestId } from '../../../apps/office/changes/standing.ts'
 import { accompanied } from '../../../apps/office/drafts/translations.ts'
 import { MOTION_CREDENTIALS_MAX, MOTION_REQUEST_MS } from '../../../apps/office/meeting/limits.ts'
 import { requireRoom } from '../../../apps/office/meeting/rolls.ts'
@@ -68,6 +69,21 @@ describe('psephos meeting', () => {
       for (const registrar of [1, 2] as const) await act(registrar, 'cancel', 1, '--reason', 'A stolen code')
       for (const registrar of [1, 2, 1] as const) await act(registrar, 'open', 2)
       assert.deepEqual([vote(2, 0), vote(2, SPARE)], [false, true])
+    }),
+  )
+
+  it(
+    'cannot be opened with change sign, which does not check the codes',
+    meeting(async ({ word, act, run, path, record, replaceCode }) => {
+      const second = path('registrar 2.key')
+      await word('Raise the dues?')
+      await act(2, 'sign', 1)
+      await act(1, 'open', 1)
+      replaceCode()
+      const request = requestId(record(1).changes!.pending[0]!.request)
+      const { stderr } = await run('change', 'sign', record(1).draft.uuid, request, '--key', second, '--yes')
+      assert.equal(record(1).phase, 'frozen')
+      assert.match(stderr, /psephos meeting open/)
     }),
   )
 

@@ -1,5 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
+import { requestId } from '../../../apps/office/changes/standing.ts'
 import { elections } from '../../../core/ledger/state/state.ts'
 import { until } from '../../e2e/processes.ts'
 import { atADesk, type Browser, PASSPHRASE, type Reply } from '../../support/desk/desk.ts'
@@ -89,6 +90,20 @@ describe('a meeting at the desk', () => {
       await sees(/being counted/)
       count(1)
       await sees(/The motion is carried/)
+    }),
+  )
+
+  it(
+    'opens a motion only on its own page, which checks the codes @long',
+    atAMeeting(async ({ browser, roster, word, act, record, replaceCode }) => {
+      await word('Treasurer')
+      await act(2, 'sign', 1)
+      await act(1, 'open', 1)
+      replaceCode()
+      const { draft, changes } = record(1)
+      const request = requestId(changes!.pending[0]!.request)
+      const { page } = await browser.send('request', { election: draft.uuid, request, does: 'sign' })
+      assert.equal(page, `meeting?election=${roster}`)
     }),
   )
 

@@ -74,12 +74,12 @@ const changing =
           ? { ok: true, made: true, requests: [] }
           : await confirmAndSign({ connection, key, genesis }, signings, notes, options, context)
       const entries = entriesIn(await withRegistersOf(client, id, options, loadBook))
-      say(
-        entries.filter((one) => one.person && personKey(one.person) === personKey(person)),
-        context,
-      )
+      const own = entries.filter((one) => one.person && personKey(one.person) === personKey(person))
+      say(own, context)
+      const hasLetter =
+        reported.made && own.every(({ spare, state }) => spare !== plan.spare || state === 'made')
       if (!reported.made) context.say(`psephos change voters ${id} shows when the change is made.`)
-      context.end({ ...reported, voter: labelOf(person), ...(reported.made && { letter: plan.spare }) })
+      context.end({ ...reported, voter: labelOf(person), ...(hasLetter && { letter: plan.spare }) })
     })
 
 export const runReplace: Run = changing('replace')

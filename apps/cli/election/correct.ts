@@ -10,7 +10,7 @@ import {
   requireWithdrawable,
   withdrawDrafts,
 } from '../../office/changes/requests.ts'
-import { copyOf, pollCopyOf, whyUncorrectable } from '../../office/drafts/copy.ts'
+import { copyOf, originalOf, pollCopyOf, whyUncorrectable } from '../../office/drafts/copy.ts'
 import { OfficeError, orFail, usageError } from '../../office/error.ts'
 import { requireFree, writeNewFile } from '../../office/files.ts'
 import { type NetworkOptions, withNetwork } from '../../office/network.ts'
@@ -81,7 +81,11 @@ export async function runCopy(
       ...(poll === undefined && !hasExchange ? SAME_CODES : NEW_CODES),
       '4. Tell the voters. Those who have voted must vote again.',
     )
-    context.end({ ok: true, file: out, ...(poll === undefined ? { corrects: id } : { poll: id }) })
+    context.end({
+      ok: true,
+      file: out,
+      ...(poll === undefined ? { corrects: originalOf(reads[0]!.record) } : { poll: id }),
+    })
   })
 }
 

@@ -1,8 +1,10 @@
 /** Offers a corrected copy of a cancelled election, or a new beginning. */
+import { withdrawnName } from '../../../client/changes/index.ts'
 import { equalBytes } from '../../../core/base/index.ts'
-import type { ElectionRecord } from '../../../core/ledger/index.ts'
-import { copyOf, whyUncorrectable } from '../../office/drafts/copy.ts'
+import { type ElectionRecord, withdrawalsOf } from '../../../core/ledger/index.ts'
+import { copyOf, originalOf, whyUncorrectable } from '../../office/drafts/copy.ts'
 import type { Html } from '../../office/html.ts'
+import { lineHtml } from '../../office/report/custody.ts'
 import { type DraftContent, draftContent } from '../draft/content.ts'
 import { sentGroups } from '../draft/groups.ts'
 import { surroundingsOf } from '../draft/surroundings.ts'
@@ -11,11 +13,11 @@ import { newId } from '../elections/new.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
 import { inheritVoters } from '../folder/copy-voters.ts'
 import { ElectionFolder, electionsIn } from '../folder/election.ts'
-import { actions, linkButton, paragraph, stack } from '../frame/components.ts'
+import { actions, linkButton, panel, paragraph, stack } from '../frame/components.ts'
 import { button, electionForm, form, hidden } from '../frame/fields.ts'
 import { fieldTime } from '../frame/time-fields.ts'
 import { linkTo, type Page, type Visit } from '../page.ts'
-import { zoneOf } from './parts.ts'
+import { changeWords, zoneOf } from './parts.ts'
 import { scopeOf } from './scope.ts'
 
 export const copyPage: Page = electionPage({
@@ -47,7 +49,7 @@ async function correctedDraft(visit: Visit, election: ElectionVisit): Promise<Dr
   const copy = copyOf(record, (await surroundingsOf(visit)).genesis)
   // The desk's own draft also says how voters get access, but leaves the officers to the network's defaults.
   const officers = Object.fromEntries(OFFICERS.map((key) => [key, copy[key]]))
-  if (files.hasDraft) return { ...(await folder.draft.read()), ...officers, corrects: uuid }
+  if (files.hasDraft) return { ...(await folder.draft.read()), ...officers, corrects: originalOf(record) }
   const timeZone = zoneOf(record)
   const times = TIMES.filter((key) => key in copy).map((key) => [
     key,
@@ -66,7 +68,11 @@ export async function copyHtml(visit: Visit, election: ElectionVisit, record: El
   const mayCopy = (await correctedDraft(visit, election)) !== undefined
   const hasCodes = mayCopy && !situation.files.logsIn
   const from = (record.course?.cancelledAt && (await pollDraftOf(visit, uuid))) || uuid
+  const words = await changeWords(visit.texts, record)
+  const withdrawn = withdrawalsOf(record).map((one) => words.name(withdrawnName(one, record.draft)))
   return stack([
+    (mayCopy || situation.files.hasDraft) &&
+      withdrawn.map((name) => panel(lineHtml(t.copyWithdrawn({ name })))),
     hasCodes && paragraph(t.copyStory),
     mayCopy && electionForm('copy', uuid, [newId('copy'), actions(button(t.copy))]),
     situation.files.hasDraft && [

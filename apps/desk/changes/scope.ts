@@ -16,8 +16,12 @@ import type { Scope } from './acts.ts'
 export async function scopeOf({ network }: Visit, { uuid, papers, reading }: ElectionVisit): Promise<Scope> {
   const own = (papers?.papers ?? (reading.value ? [reading.value] : [])).map(({ record }) => record)
   const series = seriesOfPaper(reading.value?.record)
-  const siblings = series === undefined ? undefined : (await papersAt(network!, series)).value?.papers
-  if (siblings !== undefined) return { own, all: siblings.map(({ record }) => record), isPoll: false }
+  const siblings = series === undefined ? {} : await papersAt(network!, series)
+  if (siblings.value !== undefined)
+    return { own, all: siblings.value.papers.map(({ record }) => record), isPoll: false }
+  // If nothing went wrong, some papers are not drafted. The others can then still be withdrawn one by one.
+  if (siblings.problem !== undefined)
+    throw new OfficeError('no-peer', `no peer shows all ballot papers of ${series}; try again`)
   const poll = pollIdIn(uuid)
   const members = poll === undefined ? undefined : await membersOf(network!, poll)
   if (!members?.includes(uuid)) return { own, all: own, isPoll: false }

@@ -6,6 +6,7 @@ import { toHex } from '../../../core/base/index.ts'
 import { provisionsOf } from '../../../core/ledger/index.ts'
 import { foreign, type Html } from '../../office/html.ts'
 import { textOf } from '../../office/message.ts'
+import { paperOf } from '../../office/series/papers.ts'
 import { type Book, type Entry, entriesIn, unseenAdditions, unusedSpares } from '../../office/spares/book.ts'
 import { entryText } from '../../office/spares/words.ts'
 import { personKey } from '../../office/voters/directory.ts'
@@ -24,7 +25,12 @@ import { bookOf, type Cause, takeDecision } from './sign.ts'
 
 export const sparesPage: Page = electionPage({
   path: 'spares',
-  show: screenOf,
+  show: async (visit, election) => {
+    // The copy of a ballot paper shares its spares with the other papers.
+    const record = election.papers === undefined ? election.reading.value?.record : undefined
+    const paper = await paperOf(record, async (uuid) => (await visit.network!.election(uuid)).value)
+    return paper ? { goTo: linkTo('spares', { election: paper.id }) } : screenOf(visit, election)
+  },
   actions: { find },
   take: (visit, election, sent) =>
     takeDecision(visit, election, sent, (mistakes) => screenOf(visit, election, mistakes, sent)),

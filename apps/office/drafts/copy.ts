@@ -23,9 +23,15 @@ import { BASE_WORDS, COMPARISON_WORDS, QUORUM_WORDS } from './shares.ts'
 type Fields = Readonly<Record<string, unknown>>
 type Parties = Pick<Genesis, 'registrars' | 'trustees'>
 
+/** Returns the uuid that a copy of `record` must correct. A copy without a roll never replaced its original. */
+export function originalOf(record: ElectionRecord): string {
+  const { corrects } = companionOf(record)
+  return corrects !== undefined && record.roll === undefined ? corrects : record.draft.uuid
+}
+
 /** Returns the JSON of a draft file that corrects an election. Its opening may have passed. */
 export function copyOf(record: ElectionRecord, genesis: Parties): Fields {
-  return { corrects: record.draft.uuid, ...contentFields(record), ...officerFields(record.draft, genesis) }
+  return { corrects: originalOf(record), ...contentFields(record), ...officerFields(record.draft, genesis) }
 }
 
 /** Returns the JSON of a poll's draft file. It has no `corrects`, which can only name one election. */
@@ -51,8 +57,10 @@ export async function requireCorrection(
   if (corrects === undefined) return
   const { record } = orFail(await client.election(corrects))
   const isSame = officersText(administrator, draft) === officersText(record.administrator, record.draft)
+  const original = originalOf(record)
   const fault =
     whyUncorrectable(record) ??
+    (original === corrects ? undefined : `is a copy without a roll; name its original, ${original}`) ??
     (isSame ? undefined : 'has another administrator, other registrars or other trustees; a copy keeps them')
   if (fault !== undefined) throw new OfficeError('draft-invalid', `"corrects": election ${corrects} ${fault}`)
 }

@@ -31,6 +31,19 @@ export function audienceText(audience: Audience | undefined): string {
     : oneLine(`${audience.column} = ${audience.values.join(' | ')}`)
 }
 
+/** Returns those of `papers` that are limited by one column, but share no value in it. */
+export function exclusivePapers(series: PaperSeries, papers: readonly number[]): readonly string[] {
+  const audiences = papers.flatMap((paper) => audienceOf(series, paper) ?? [])
+  const isMet = ({ column, values }: Audience): boolean => {
+    const rivals = audiences.filter((one) => nameKey(one.column) === nameKey(column))
+    return values.some((value) => rivals.every((one) => one.values.map(valueKey).includes(valueKey(value))))
+  }
+  return series.papers.filter((_, paper) => {
+    const audience = audienceOf(series, paper)
+    return papers.includes(paper) && audience !== undefined && !isMet(audience)
+  })
+}
+
 /** Gives each voter the papers that name the voter's value. Ignores case, spaces and leading zeros. */
 export function allot(series: PaperSeries, { voters, otherColumns }: List): Allotment {
   const audiences = series.papers.map((_, i) => audienceOf(series, i))

@@ -12,9 +12,12 @@ import { MAX_SPARES, type PaperSeries, seriesIn } from '../../../core/election/r
 import {
   closingOf,
   companionOf,
+  type ElectionRecord,
   eligibleOf,
   isSeriesId,
+  type Membership,
   madeChanges,
+  membershipOf,
   memberUuid,
   openingOf,
   provisionsOf,
@@ -61,6 +64,17 @@ export async function fetchPapers(client: Client, id: string): Promise<Certified
       : `only ${read.members.length} ballot papers of ${id} are drafted; ` +
           'the administrator must repeat psephos election draft with the same file',
   )
+}
+
+/** Returns the place of a ballot paper in its series. A corrected copy has the place of its original. */
+export async function paperOf(
+  record: ElectionRecord | undefined,
+  read: (uuid: string) => Promise<CertifiedElection | undefined>,
+): Promise<(Membership & { readonly series: PaperSeries }) | undefined> {
+  const member = record && membershipOf(record)
+  if (member?.series.kind === 'papers') return { ...member, series: member.series }
+  const corrects = record && companionOf(record).corrects
+  return corrects === undefined ? undefined : paperOf((await read(corrects))?.record, read)
 }
 
 /** Returns the output of `election show --json`. Its times are those at which all papers are open. */

@@ -4,18 +4,14 @@
  */
 import type { Client } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
-import {
-  companionOf,
-  isSameChange,
-  membershipOf,
-  provisionsOf,
-  type VoterChange,
-} from '../../../core/ledger/index.ts'
+import { isSameChange, madeChanges, provisionsOf, type VoterChange } from '../../../core/ledger/index.ts'
 import { registrarIndex, type Wish } from '../changes/requests.ts'
 import { waitingRequests } from '../changes/standing.ts'
 import { OfficeError, orFail } from '../error.ts'
 import { type Message, textOf } from '../message.ts'
 import type { SigningKey } from '../offices.ts'
+import { exclusivePapers } from '../series/allot.ts'
+import { paperOf } from '../series/papers.ts'
 import { oneLine } from '../text.ts'
 import { labelOf } from '../voters/compare.ts'
 import { type Person, personKey } from '../voters/directory.ts'
@@ -92,7 +88,10 @@ export async function planChange(
   const sheets = all.filter((sheet) => begun === undefined || isUnusedOn(sheet, begun))
   const [held] = numbers
   if (sheets.length === 0) return { wishes: [], spare: held, hasBallot: false, held }
-  if (kind === 'add') requireSamePapers(book, sheets, person, signer)
+  if (kind === 'add') {
+    requireSamePapers(book, sheets, person, signer)
+    await requireCompatible(client, book, sheets, person)
+  }
   let { weight = 1n } = decision
   let hasBallot = false
   for (const sheet of kind === 'add' ? [] : sheets) {
@@ -129,14 +128,34 @@ export async function planChange(
 
 /** Fails for one ballot paper alone, also for its copy. It cannot see which spares the others gave out. */
 async function requireAllPapers(client: Pick<Client, 'election'>, { registers }: Book): Promise<void> {
-  let record = registers.papers.find(({ register }) => register === registers.all)?.read.record
-  while (record !== undefined) {
-    const member = membershipOf(record)
-    if (member?.series.kind === 'papers')
-      throw new Impossible((t) => t.spares.ofSeries({ name: oneLine(member.series.name), id: member.id }))
-    const { corrects } = companionOf(record)
-    record = corrects === undefined ? undefined : orFail(await client.election(corrects)).record
-  }
+  const record = registers.papers.find(({ register }) => register === registers.all)?.read.record
+  const paper = await paperOf(record, (uuid) => client.election(uuid).then(orFail))
+  if (paper !== undefined)
+    throw new Impossible((t) => t.spares.ofSeries({ name: oneLine(paper.series.name), id: paper.id }))
+}
+
+/** Fails if a new voter's papers, held or chosen, exclude each other, like those of two wards. */
+async function requireCompatible(
+  client: Pick<Client, 'election'>,
+  { registers, spares }: Book,
+  chosen: readonly Sheet[],
+  person: Person,
+): Promise<void> {
+  const tag = toHex(tagOf(spares, person))
+  // A cancelled paper counts, because its copy takes over its voters.
+  const held = [...registers.papers, ...(registers.cancelled ?? [])]
+    .map(({ read }) => read)
+    .filter(({ record }) =>
+      madeChanges(record).some(
+        ({ request: { change } }) => change.kind === 'add' && toHex(change.person) === tag,
+      ),
+    )
+  const places = await Promise.all(
+    [...held, ...chosen].map(({ record }) => paperOf(record, (uuid) => client.election(uuid).then(orFail))),
+  )
+  const numbers = places.flatMap((place) => place?.number ?? [])
+  const names = places[0] ? exclusivePapers(places[0].series, numbers) : []
+  if (names.length > 0) throw new Impossible((t) => t.spares.exclusive({ papers: oneLine(names.join(', ')) }))
 }
 
 /**

@@ -107,6 +107,30 @@ describe('a spare letter @long', () => {
       assert.match(succeeded(await as('registrar 2', ...add, 'Mayor', 'South')), /letter no\. 1/)
     }))
 
+  it('does not vote in two wards', () =>
+    inTown(async (town) => {
+      const { id, as, both, zip, path } = town
+      const files = [...zip]
+      const add = (...rest: string[]): string[] => ['change', 'add', id, ...rest, '--reason', 'New', ...files]
+      const refuses = async (...papers: string[]): Promise<void> => {
+        const { stderr } = await as('registrar 1', ...add('Eve', '--yes', '--paper', ...papers))
+        assert.match(stderr, /No voter can have all.*<North>, South/s)
+      }
+      await refuses('<North>', 'South')
+      for (const one of [1, 2]) {
+        succeeded(await as(`registrar ${one}`, ...add('Eve', '--yes', '--paper', 'Mayor', 'South')))
+      }
+      await refuses('Mayor', '<North>')
+      const south = town.records()[2]!.draft.uuid
+      const copy = await correct(town, south)
+      await refuses('<North>')
+      await acceptCopy(town, south, copy)
+      files.push(path('copy/register.csv'))
+      await refuses('<North>')
+      await both('change', 'remove', id, 'Eve', '--reason', 'Mistake', ...files)
+      assert.match(await both(...add('Eve (2)', '--paper', 'Mayor', '<North>')), /letter no\. 2/)
+    }))
+
   it('is not given out on the copy of a paper alone', () =>
     inTown(async (town) => {
       const south = town.records()[2]!.draft.uuid
@@ -115,6 +139,7 @@ describe('a spare letter @long', () => {
       const options = ['--reason', 'Lost', '--yes', '--register', town.path('copy/register.csv')]
       const { stderr } = await town.as('registrar 1', 'change', 'replace', copy, 'Cy', ...options)
       assert.match(stderr, new RegExp(`one of several ballot papers.*${town.id}`, 's'))
+      assert.equal((await town.browser.open(`spares?election=${copy}`)).page, `spares?election=${town.id}`)
     }))
 
   it('reaches all papers, and so do strikes, if the copy of a paper has new codes', () =>
@@ -146,6 +171,29 @@ describe('a spare letter @long', () => {
       const replace = ['change', 'replace', town.id, 'Ben', '--reason', 'Lost', '--yes', ...town.zip]
       succeeded(await town.as('registrar 2', ...replace))
       assert.equal(town.records()[1]!.changes?.made.length, 0)
+    }))
+
+  it('is not named in the JSON while it votes for two people', () =>
+    inTown(async (town) => {
+      await giveFirstSpare(town, 1, 'Ben', [1, 2])
+      await giveFirstSpare(town, 2, 'Cy', [1, 2])
+      const replace = ['change', 'replace', town.id, 'Ben', '--reason', 'Lost', '--json', ...town.zip]
+      const told = await town.both(...replace)
+      assert.match(told, /"made": ?true/)
+      assert.doesNotMatch(told, /"letter"/)
+    }))
+
+  it('is not copied from a copy that had no roll', () =>
+    inTown(async (town) => {
+      const { as, path, save } = town
+      const south = town.records()[2]!.draft.uuid
+      const copy = await correct(town, south)
+      await town.both('change', 'cancel', copy, '--reason', 'Typo')
+      succeeded(await as('', 'election', 'copy', copy, '--out', path('again.yaml')))
+      const text = readFileSync(path('again.yaml'), 'utf8')
+      assert.match(text, new RegExp(`corrects: "${south}"`))
+      const wrong = await save('wrong.yaml', text.replaceAll(south, copy))
+      assert.match((await as('administrator 1', 'election', 'draft', wrong)).stderr, /without a roll/)
     }))
 
   it('is not handed out while it votes for two people', () =>

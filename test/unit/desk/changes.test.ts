@@ -1,5 +1,6 @@
 /** Changes of plans at the desk: the options of a draft, requests, and corrected copies. */
 import { strict as assert } from 'node:assert'
+import { scopeOf } from '../../../apps/desk/changes/scope.ts'
 import { mistakesOf } from '../../../apps/desk/draft/mistakes.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { requestId } from '../../../apps/office/changes/standing.ts'
@@ -70,6 +71,18 @@ describe('changes of plans at the desk', () => {
       assert.match(words(await confirm(browser, preview)), /Applies to: Mayor.*South/)
     }))
 
+  it('stop if a ballot paper cannot be read, but not if it was never drafted @long', () =>
+    withPapers(async ({ records }) => {
+      const record = records()[0]!
+      const [{ uuid }, reading] = [record.draft, { value: { record } }]
+      const scopeWith = (others: object): ReturnType<typeof scopeOf> => {
+        const network = { election: async (one: string) => (one === uuid ? reading : others) }
+        return scopeOf({ network } as never, { uuid, reading } as never)
+      }
+      await assert.rejects(scopeWith({ problem: { code: 'no-peer' } }), /all ballot papers/)
+      assert.deepEqual((await scopeWith({})).all, [record])
+    }))
+
   it('mark the wrong options of a draft', () => {
     const wrong = (more: object): string => Object.keys(mistakesOf({ ...DRAFT, ...more }, 0, TEXTS)).join()
     assert.equal(wrong({ spares: 2000, leastVoters: 3, earliestClosing: '2027-05-04 08:00' }), '')
@@ -94,6 +107,23 @@ describe('changes of plans at the desk', () => {
       await publish(browser, copy)
       assert.equal(companionOf(recordOf(chain, copy)).corrects, election)
       assert.match((await browser.open('elections')).text, /Cancelled/)
+    }))
+
+  it('warn of a withdrawn candidate in a copy, and skip a copy that had no roll @long', () =>
+    withPublished({ 'has-withdrawals': 'yes' }, async ({ browser, chain }, election) => {
+      const change = { kind: 'withdraw', question: 0, answer: 1 } as const
+      const request = aRequest(change, { expiresAt: Date.now() + 3_600_000 })
+      for (const one of [1, 2] as const) extend(chain, [aSignature(chain, election, one, request)])
+      let latest = election
+      for (const isFirst of [true, false]) {
+        const { text } = await ask(browser, { election: latest, act: 'draft' })
+        if (isFirst) assert.match(text, /has withdrawn, but the copy/)
+        const { copy = '' } = formFields(text)
+        await browser.send('copy', { election: latest, copy })
+        await publish(browser, copy)
+        assert.equal(companionOf(recordOf(chain, copy)).corrects, election)
+        latest = copy
+      }
     }))
 
   it('sign nothing that is wrong or unseen, and can be retracted @long', () =>

@@ -17,7 +17,8 @@ export function byPlace(
   options: RankingOptions,
 ): Rankings {
   const first = used[0]!
-  const isHeaded = options.places === undefined && placeIn(first.heading) !== undefined
+  const place = options.places === undefined ? placeIn(first.heading) : undefined
+  const isHeaded = place !== undefined && (used.length > 1 || place.rest === '')
   const separator = used.length === 1 && !isHeaded ? separatorIn(first, options) : undefined
   const divided = remembering((cell: string) =>
     separator === undefined ? [cell] : namesIn(cell, separator, options.answers),

@@ -7,6 +7,7 @@
  *
  * Every other sheet is refused, with the options for each way to read it.
  */
+
 import { columnsOption, optionText } from './advice.ts'
 import {
   canBePlace,
@@ -18,6 +19,7 @@ import {
   remembering,
   wordKey,
 } from './cells.ts'
+import { asAnswers, asPlaces, ONLY_THESE, refuseStrays } from './column-advice.ts'
 import { listText } from './figures.ts'
 import { isLabel, subjectOf } from './headings.ts'
 import { isStrictRanking, KINDS } from './kinds.ts'
@@ -43,7 +45,7 @@ export function chooseColumns(table: Table, options: RankingOptions): Choice {
   if (places !== undefined) return { used: namedPlaces(places, table) }
   const known = columns.filter((column) => isAmong(answerOf(column, answers), answers))
   if (known.length >= (answers?.length ?? 1)) return knownAnswers(known, table, options)
-  const headed = columns.filter((one) => !known.includes(one) && placeIn(one.heading) !== undefined)
+  const headed = headedAsPlaces(columns.filter((one) => !known.includes(one)))
   const naming = columns.filter(
     (one) => !known.includes(one) && !isLabel(one.heading) && namesAny(one, answers),
   )
@@ -57,14 +59,11 @@ export function chooseColumns(table: Table, options: RankingOptions): Choice {
       'names answers, but other answers have columns of their own',
       'To count write-ins, give each a column.',
     )
-  // Among columns of numbers, a single heading such as "Second Place" is the name of an answer.
-  const counts = columns.filter(isCounts)
-  const isAnswer = headed.length === 1 && counts.length > 1 && counts.includes(headed[0]!)
   const hasVotes =
     neededKind(options) !== 'places' && answers === undefined && !headed.some((one) => hasNames(one, table))
   if (headed.length > 1 && hasVotes)
     fault(`its headings can be places or answers. ${asAnswers(headed)} ${asPlaces(headed)}`)
-  if (headed.length > 0 && !isAnswer) return { used: headedPlaces(headed, table, options) }
+  if (headed.length > 0) return { used: headedPlaces(headed, table, options) }
   const roles = rolesOf(table, options)
   const possible = columns.filter((_, i) => roles[i] !== 'other')
   const words = columns.filter((column) => naming.includes(column) || hasNames(column, table))
@@ -103,42 +102,24 @@ export function chooseColumns(table: Table, options: RankingOptions): Choice {
   )
 }
 
+/**
+ * Returns the columns whose headings are places. A single place is not enough if it stands in a longer text,
+ * such as "Why is that your first choice?", or among columns of numbers, where it can be an answer's name.
+ */
+function headedAsPlaces(columns: readonly Column[]): readonly Column[] {
+  const headed = columns.filter(({ heading }) => placeIn(heading) !== undefined)
+  const places = headed.map(({ heading }) => placeIn(heading)!)
+  if (new Set(places.map(({ place }) => place)).size > 1) return headed
+  const isAnswer = headed.every(isCounts) && columns.filter(isCounts).length > 1
+  return isAnswer || places.some(({ rest }) => rest !== '') ? [] : headed
+}
+
 /** Finds the named columns. A sheet's only heading stands for the whole ballot, which goes on to its right. */
 function namedPlaces(places: readonly string[], table: Table): readonly Column[] {
   const [first, ...others] = table.columns
   const isWhole =
     places.length === 1 && isAmong(first!.heading, places) && others.every((one) => !one.heading)
   return isWhole ? table.columns : places.map((name) => columnNamed(table, name))
-}
-
-const ONLY_THESE = 'Delete from the option what does not belong there'
-
-function asAnswers(columns: readonly Column[]): string {
-  const headings = columns.map(({ heading }) => heading).filter(Boolean)
-  const answers = headings.length > 0 ? headings : numbered(columns.length)
-  return `If all of these are answers, give ${optionText('--answers', answers)}.`
-}
-
-function asPlaces(columns: readonly Column[]): string {
-  return `If the cells name answers, give ${columnsOption('--places', ...columns)}, with the best place first.`
-}
-
-/** Refuses to leave out columns unasked. `otherwise` says how to count them. */
-function refuseStrays(strays: readonly Column[], reason: string, otherwise?: string): void {
-  if (strays.length === 0) return
-  const listed = strays.slice(0, LISTED_MAX)
-  const ways = listed.map(
-    (one) => `To count without ${columnText(one)}, give ${columnsOption('--leave-out', one)}.`,
-  )
-  const counts = listed.filter(({ cells }) => cells.every((cell) => /^0*[1-9]\d*$/.test(cell)))
-  const copies = counts.slice(0, 1).map(asCopies)
-  fault([`${columnText(strays[0]!)} ${reason}.`, ...ways, otherwise ?? [], ...copies].flat().join(' '))
-}
-
-/** Says how to count each row as often as a column says. */
-export function asCopies(column: Column): string {
-  const option = columnsOption('--copies', column)
-  return `If ${columnText(column)} counts equal ballots, head it "ballots" or give ${option}`
 }
 
 /** Uses the columns that known answers head. If an answer has none, another column can be a misspelling. */

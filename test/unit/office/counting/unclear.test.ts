@@ -282,6 +282,12 @@ describe('a list whose cells name answers', () => {
     refuses('Ballot,Vote / 1,2 / 2,1 / 3,2', /--places "Vote"/, APPROVAL)
   })
 
+  it('does not take a question that mentions a place for that place', () => {
+    reads('Id,1. Rank the candidates / 1,Ann;Bob / 2,Bob;Ann', 'Ann|Bob: 12 21')
+    reads('Rank [Ann],Rank [Bob],Why is that your first choice? / 1,2,Kind / 2,1,Wise', 'Ann|Bob: 12 21')
+    reads('Q1_Rank_1,Q1_Rank_2 / Ann,Bob / Bob,Ann', 'Ann|Bob: 12 21')
+  })
+
   it('has marks, not places, if it comes from check boxes', () => {
     for (const cell of ['Ann;Bob', '"Ann, Bob"']) {
       const text = `Time,Whom? / 9:10,${cell} / 9:11,Bob / 9:12,Cy`

@@ -21,7 +21,7 @@ import type { CredentialsOptions } from '../../office/voters/credentials.ts'
 import { readPaperVoters, warnOfRepeated } from '../../office/voters/paper-voters.ts'
 import type { RollCheckOptions } from '../../office/voters/roll-signing.ts'
 import { standingOf } from '../../office/voters/roll-transactions.ts'
-import type { StrikeOptions } from '../../office/voters/strike.ts'
+import { requireAllStruck, type StrikeOptions } from '../../office/voters/strike.ts'
 import type { Context } from '../context.ts'
 
 export async function runGeneratePapers(
@@ -123,12 +123,13 @@ export async function runStrikePapers(
       const added = await addedVoters(registers)
       const voters = await readPaperVoters(id, file, [registers.all], { ...options, added }, context)
       warnOfRepeated(file, voters, context)
-      const records = await strikeOffPapers(connection, registrar, { registers, voters }, options, context)
-      if (records === undefined) {
+      const struck = await strikeOffPapers(connection, registrar, { registers, voters }, options, context)
+      if (struck === undefined) {
         context.say('\nNobody was struck off. To strike them off, repeat the command with --yes')
         return context.end({ ok: true, done: false, voters: voters.length })
       }
-      const papers = records.map((record) => ({
+      requireAllStruck(struck)
+      const papers = struck.records.map((record) => ({
         election: record.draft.uuid,
         name: record.draft.name,
         struck: record.paper?.struck ?? 0,

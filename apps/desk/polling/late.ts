@@ -4,9 +4,9 @@
  */
 
 import { fromHex } from '../../../core/base/index.ts'
-import { type ElectionRecord, undecidedStrikes } from '../../../core/ledger/index.ts'
+import type { ElectionRecord } from '../../../core/ledger/index.ts'
 import { OfficeError } from '../../office/error.ts'
-import type { Html } from '../../office/html.ts'
+import { type Html, html, listed } from '../../office/html.ts'
 import { withNetwork } from '../../office/network.ts'
 import { type StruckKeys, struckKeys, votedTwice } from '../../office/voters/double-votes.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
@@ -15,8 +15,9 @@ import { button, electionForm } from '../frame/fields.ts'
 import { workReport } from '../frame/working.ts'
 import { linkTo, type Visit } from '../page.ts'
 import { boxesOf } from '../series/people.ts'
+import { mayLackStrikes } from '../tasks/during.ts'
 import { nameHtml, uncheckedAmong } from './checked.ts'
-import { type PaperFile, paperFileOf, waitingIn } from './paper-file.ts'
+import { type DoubleVoter, type PaperFile, paperFileOf, waitingIn } from './paper-file.ts'
 import { paperPeopleOf } from './people.ts'
 import type { KnownVoter } from './search.ts'
 
@@ -31,7 +32,7 @@ async function lateIn(
   record: ElectionRecord,
 ): Promise<readonly KnownVoter[]> {
   const waiting = waitingIn(file)
-  const doubtful = undecidedStrikes(record) > 0 ? [...waiting, ...file.sent] : waiting
+  const doubtful = mayLackStrikes(election.situation) ? [...waiting, ...file.sent] : waiting
   if (doubtful.length === 0 || (record.paper ?? record.tickets) === undefined) return doubtful
   const boxes = await boxesOf(visit, election)
   const struck = await withNetwork(visit.network!.options, visit.work.prompter, ({ client }) =>
@@ -92,7 +93,12 @@ export async function lateHtml(
   return stack([
     top,
     panel(t.twice({ count: twice.length })),
-    list(twice.map((voter) => nameHtml(visit.texts, voter, unchecked.has(voter)))),
+    list(
+      twice.map((voter) => [
+        nameHtml(visit.texts, voter, unchecked.has(voter)),
+        voter.papers && html`: ${listed(voter.papers)}`,
+      ]),
+    ),
     list(t.twiceSteps, 'numbers'),
   ])
 }
@@ -107,7 +113,7 @@ export async function lookForTwice(
   const paper = paperFileOf(folder)
   await visit.work.begin(linkTo('paper', { election: uuid }), async (prompter) => {
     const late = await lateIn(visit, election, await paper.read(), record)
-    const twice = new Set<KnownVoter>()
+    const twice = new Map<KnownVoter, DoubleVoter>()
     for (const box of await boxesOf(visit, election)) {
       const own = late.filter(({ credential }) => box.credentialOf(credential) !== undefined)
       const voters = own.map(({ name, credential, isTicket }) => ({
@@ -116,8 +122,11 @@ export async function lookForTwice(
         isTicket,
       }))
       const found = new Set(await votedTwice(box.uuid, voters, visit.network!.options, prompter))
-      for (const [i, voter] of own.entries()) if (found.has(voters[i]!)) twice.add(voter)
+      for (const voter of own.filter((_, i) => found.has(voters[i]!))) {
+        const { papers = [] } = twice.get(voter) ?? {}
+        twice.set(voter, box.paper === undefined ? voter : { ...voter, papers: [...papers, box.paper] })
+      }
     }
-    await paper.change((before) => ({ ...before, twice: [...twice] }))
+    await paper.change((before) => ({ ...before, twice: [...twice.values()] }))
   })
 }

@@ -30,7 +30,12 @@ export interface PaperFile {
    * The voters who were not struck off in time and have also voted electronically. Undefined until the clerk
    * runs this check after voting has closed.
    */
-  readonly twice?: readonly KnownVoter[] | undefined
+  readonly twice?: readonly DoubleVoter[] | undefined
+}
+
+export interface DoubleVoter extends KnownVoter {
+  /** If there are several ballot papers, the names of those on which an electronic ballot counts. */
+  readonly papers?: readonly string[]
 }
 
 const VOTERS = z.array(
@@ -50,7 +55,7 @@ const SCHEMA = z.looseObject({
   sent: VOTERS.default([]),
   unclear: z.array(z.string()).default([]),
   offered: z.object({ file: z.string(), options: LIST_OPTIONS }).optional(),
-  twice: VOTERS.optional(),
+  twice: z.array(VOTERS.element.extend({ papers: z.array(z.string()).optional() })).optional(),
 }) as z.ZodType<PaperFile>
 
 export function paperFileOf({ path }: Pick<ElectionFolder, 'path'>): JsonFile<PaperFile> {

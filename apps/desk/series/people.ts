@@ -6,7 +6,7 @@ import { OfficeError } from '../../office/error.ts'
 import { withOffice } from '../../office/offices.ts'
 import type { Prompter } from '../../office/prompter.ts'
 import { type PapersRegisters, peopleOnPapers, type RegisteredPaper } from '../../office/series/people.ts'
-import { strikeOffPapers } from '../../office/series/strike.ts'
+import { type StruckPapers, strikeOffPapers } from '../../office/series/strike.ts'
 import type { PaperVoter } from '../../office/voters/paper-voters.ts'
 import { type ElectionVisit, visitElection } from '../elections/situation.ts'
 import { signingOptions } from '../keys/offices.ts'
@@ -76,11 +76,11 @@ export async function strikeAtDesk(
   election: ElectionVisit,
   voters: readonly PaperVoter[],
   prompter: Prompter,
-): Promise<undefined> {
+): Promise<StruckPapers | undefined> {
   const registers = await papersRegisters(visit, election)
   // The desk uses only registers that it has made or kept, and a kept one has another fingerprint.
   const options = { ...signingOptions(visit, 'registrar'), despiteRegister: true }
-  await withOffice('registrar', options, prompter, (connection, registrar) =>
+  return withOffice('registrar', options, prompter, (connection, registrar) =>
     strikeOffPapers(connection, registrar, { registers, voters }, options, prompter),
   )
 }

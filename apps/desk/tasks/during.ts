@@ -1,6 +1,6 @@
 /** The tasks while people vote. */
-import { closingOf, undecidedStrikes } from '../../../core/ledger/index.ts'
-import { blocked, CLOSED, done, isRegistrar, type Rule, todo } from './task.ts'
+import { closingOf, companionOf, undecidedStrikes } from '../../../core/ledger/index.ts'
+import { blocked, CLOSED, done, isRegistrar, type Rule, type Situation, todo } from './task.ts'
 
 const voting: Rule = ({ election, now }) => {
   if (election === undefined) return blocked('voting', 'not-published')
@@ -11,6 +11,19 @@ const voting: Rule = ({ election, now }) => {
   if (course?.awaitsOpening) return { id: 'voting', state: 'awaited' }
   const until = phase === 'frozen' && now < draft.opensAt ? draft.opensAt : closingOf(election.record)
   return { id: 'voting', state: 'awaited', awaited: { names: [], needed: 0, until } }
+}
+
+/**
+ * Whether a voter whom this registrar has struck off may still have a ballot that counts. A strike needs other
+ * registrars, and it misses a ballot paper that has closed or is corrected later.
+ */
+export function mayLackStrikes({ election, papers = [] }: Situation): boolean {
+  const live = papers.map(({ record }) => record).filter(({ phase }) => phase !== 'abandoned')
+  return (
+    undecidedStrikes(election!.record) > 0 ||
+    new Set(live.map(closingOf)).size > 1 ||
+    live.some((record) => companionOf(record).corrects !== undefined)
+  )
 }
 
 /**
@@ -27,7 +40,7 @@ const paper: Rule = (situation) => {
   const undecided = undecidedStrikes(record)
   if (CLOSED.includes(record.phase)) {
     if (waiting + sent === 0) return undefined
-    return isChecked || (waiting === 0 && undecided === 0) ? done('paper') : todo('paper')
+    return isChecked || (waiting === 0 && !mayLackStrikes(situation)) ? done('paper') : todo('paper')
   }
   const isAwaited = undecided > 0 && sent < named
   return { ...todo('paper'), isOptional: waiting === 0 && !isAwaited }

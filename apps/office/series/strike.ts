@@ -1,4 +1,5 @@
 /** Strikes voters who voted on paper off all their ballot papers. An interrupted run can be repeated. */
+import { equalBytes } from '../../../core/base/index.ts'
 import type { ElectionRecord } from '../../../core/ledger/index.ts'
 import { OfficeError } from '../error.ts'
 import { warn } from '../message.ts'
@@ -11,8 +12,8 @@ import { quotedNames } from '../voters/compare.ts'
 import type { PaperVoter } from '../voters/paper-voters.ts'
 import {
   checkRegisters,
+  type LeftOut,
   namesText,
-  requireAllStruck,
   requireOpen,
   type StrikeOptions,
   strikeOff,
@@ -25,14 +26,20 @@ export interface PapersStrike {
   readonly voters: readonly PaperVoter[]
 }
 
-/** Strikes off the voters, and returns the records of their papers; undefined if the user declines. */
+export interface StruckPapers {
+  readonly records: readonly ElectionRecord[]
+  /** Those of the given voters whom one of their papers lacks, such as removed voters. */
+  readonly leftOut: readonly LeftOut[]
+}
+
+/** Strikes off the voters. Returns undefined if the user declines. */
 export async function strikeOffPapers(
   connection: Connection,
   registrar: SigningKey,
   { registers, voters }: PapersStrike,
   options: StrikeOptions,
   prompter: Prompter,
-): Promise<readonly ElectionRecord[] | undefined> {
+): Promise<StruckPapers | undefined> {
   const all = await peopleOnPapers(registers)
   const notes: string[] = []
   for (const { read, register } of all)
@@ -49,7 +56,7 @@ export async function strikeOffPapers(
         'so nobody was struck off; take them off the list',
     )
   const theirs = all
-    .map((paper) => ({ record: paper.read.record, credentials: onPaper(paper, voters) }))
+    .map((paper) => ({ paper, record: paper.read.record, credentials: onPaper(paper, voters) }))
     .filter(({ credentials }) => credentials.length > 0)
   const over = theirs.filter(({ record }) => !['draft', 'frozen', 'open'].includes(record.phase))
   const papers = theirs.filter((paper) => !over.includes(paper))
@@ -66,11 +73,15 @@ export async function strikeOffPapers(
     'After that, no electronic ballot from them counts on these papers. This cannot be undone.',
   ]
   if (!(await prompter.agrees(what.join('\n')))) return undefined
-  const outcomes: Awaited<ReturnType<typeof strikeOff>>[] = []
-  for (const { record, credentials } of papers) {
+  const records: ElectionRecord[] = []
+  const missed = new Set<PaperVoter>()
+  for (const { paper, record, credentials } of papers) {
     const named = { credentials, tickets: [], held: [] }
-    outcomes.push(await strikeOff(connection, record, named, registrar, options.timeout, prompter))
+    const struck = await strikeOff(connection, record, named, registrar, options.timeout, prompter)
+    records.push(struck.record)
+    const isLeftOut = ({ credential }: PaperVoter): boolean =>
+      struck.leftOut.some((one) => equalBytes(one.credential, credential))
+    for (const voter of voters) if (onPaper(paper, [voter]).some(isLeftOut)) missed.add(voter)
   }
-  for (const struck of outcomes) requireAllStruck(struck)
-  return outcomes.map(({ record }) => record)
+  return { records, leftOut: [...missed].map((voter) => ({ ...voter, code: 'unknown-credential' })) }
 }

@@ -5,7 +5,7 @@
 
 import type { Client } from '../../../client/index.ts'
 import { fromHex, toHex } from '../../../core/base/index.ts'
-import { currentCredential } from '../../../core/ledger/index.ts'
+import { currentCredential, firstCredential } from '../../../core/ledger/index.ts'
 import { interrupted, OfficeError, orFail } from '../error.ts'
 import { type NetworkOptions, withNetwork } from '../network.ts'
 import type { Prompter } from '../prompter.ts'
@@ -22,7 +22,11 @@ export interface StruckKeys {
 /** Returns the credentials and tickets that enough registrars have asked to strike off, in hexadecimal. */
 export async function struckKeys(client: Client, uuid: string): Promise<StruckKeys> {
   const struck = { credentials: new Set(orFail(await client.struckOff(uuid))), tickets: new Set<string>() }
-  if (orFail(await client.election(uuid)).record.tickets === undefined) return struck
+  const { record } = orFail(await client.election(uuid))
+  // A register has the first credential of a voter whose code was replaced.
+  for (const key of [...struck.credentials])
+    struck.credentials.add(toHex(firstCredential(record, fromHex(key)!)))
+  if (record.tickets === undefined) return struck
   const { read, acts } = orFail(await client.records(uuid))
   const strikers = new Map<string, Set<string>>()
   for (const { kind, transaction: id = '', height } of acts) {

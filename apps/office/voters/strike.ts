@@ -56,7 +56,7 @@ interface Struck {
   readonly leftOut: readonly LeftOut[]
 }
 
-interface LeftOut extends PaperVoter {
+export interface LeftOut extends PaperVoter {
   readonly code: 'unknown-credential' | 'unknown-ticket'
 }
 
@@ -89,7 +89,7 @@ export async function strikeVoters(
 }
 
 /** Fails if any voter could not be struck off. The error names the voters. */
-export function requireAllStruck(struck: Struck | undefined): void {
+export function requireAllStruck(struck: Pick<Struck, 'leftOut'> | undefined): void {
   const [first] = struck?.leftOut ?? []
   if (first === undefined) return
   const faults = struck!.leftOut.map(({ name, credential, code }) =>

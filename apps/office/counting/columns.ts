@@ -45,7 +45,10 @@ export function chooseColumns(table: Table, options: RankingOptions): Choice {
   if (places !== undefined) return { used: namedPlaces(places, table) }
   const known = columns.filter((column) => isAmong(answerOf(column, answers), answers))
   if (known.length >= (answers?.length ?? 1)) return knownAnswers(known, table, options)
-  const headed = headedAsPlaces(columns.filter((one) => !known.includes(one)))
+  const headed = headedAsPlaces(
+    columns.filter((one) => !known.includes(one)),
+    table,
+  )
   const naming = columns.filter(
     (one) => !known.includes(one) && !isLabel(one.heading) && namesAny(one, answers),
   )
@@ -104,14 +107,14 @@ export function chooseColumns(table: Table, options: RankingOptions): Choice {
 
 /**
  * Returns the columns whose headings are places. A single place is not enough if it stands in a longer text,
- * such as "Why is that your first choice?", or among columns of numbers, where it can be an answer's name.
+ * such as "Why is that your first choice?", or if several columns have numbers, marks or grades.
  */
-function headedAsPlaces(columns: readonly Column[]): readonly Column[] {
+function headedAsPlaces(columns: readonly Column[], { number }: Table): readonly Column[] {
   const headed = columns.filter(({ heading }) => placeIn(heading) !== undefined)
   const places = headed.map(({ heading }) => placeIn(heading)!)
   if (new Set(places.map(({ place }) => place)).size > 1) return headed
-  const isAnswer = headed.every(isCounts) && columns.filter(isCounts).length > 1
-  return isAnswer || places.some(({ rest }) => rest !== '') ? [] : headed
+  const votes = columns.filter(({ heading, texts }) => !isLabel(heading) && texts.some(number))
+  return votes.length > 1 || places.some(({ rest }) => rest !== '') ? [] : headed
 }
 
 /** Finds the named columns. A sheet's only heading stands for the whole ballot, which goes on to its right. */
@@ -176,7 +179,10 @@ function inferredAnswers(
 function unnamedAnswers(used: readonly Column[], table: Table, options: RankingOptions): Choice {
   const { answers } = options
   const top = used.map(({ cells }) => cells[0]!).filter(Boolean)
-  if (answers === undefined && (needsHeading(table, options) || rolesOf(table, options).includes('unclear')))
+  if (
+    answers === undefined &&
+    (used.length === 1 || needsHeading(table, options) || rolesOf(table, options).includes('unclear'))
+  )
     fault(
       `it has no heading, so its numbers can be votes or the numbers of answers. ${asAnswers(used)} ` +
         `${asPlaces(used)} If the first row has the answers, give ${optionText('--answers', top)}`,

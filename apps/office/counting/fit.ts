@@ -56,7 +56,8 @@ export function fitted(read: Rankings, options: FitOptions): Rankings {
 /** Turns grades into marks. Of two grades such as "Yes" and "No", the first is the mark by default. */
 function approved(read: Rankings, options: FitOptions): Rankings {
   const { grades = [] } = read
-  const { marks = grades.length <= 2 ? grades.filter(isMark) : [] } = options
+  const evident = grades.filter((grade) => grades.length === 1 || (grades.length === 2 && isMark(grade)))
+  const { marks = evident } = options
   if (marks.length === 0 || marks.some((mark) => !isAmong(mark, grades)))
     fault(`it has the grades ${listText(grades)}; name those that count as a mark with --marks`)
   return {

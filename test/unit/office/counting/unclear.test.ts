@@ -285,6 +285,8 @@ describe('a list whose cells name answers', () => {
   it('does not take a question that mentions a place for that place', () => {
     reads('Id,1. Rank the candidates / 1,Ann;Bob / 2,Bob;Ann', 'Ann|Bob: 12 21')
     reads('Rank [Ann],Rank [Bob],Why is that your first choice? / 1,2,Kind / 2,1,Wise', 'Ann|Bob: 12 21')
+    reads('Rank [Ann],Rank [Bob],First choice / 1st,2nd,Ann / 2nd,1st,Bob', 'Ann|Bob: 12 21')
+    reads('Name,Mon,Tue / Al,OK, / Bo,OK,OK', 'Mon|Tue: 10 11', { ...APPROVAL, grades: ['OK'] })
     reads('Q1_Rank_1,Q1_Rank_2 / Ann,Bob / Bob,Ann', 'Ann|Bob: 12 21')
   })
 

@@ -97,12 +97,20 @@ export async function addedVoters(registers: Registers, only?: Paper): Promise<r
   if (papers.length === 0) return []
   const { spares } = await readRegisterFile('', registers.all)
   const noted = await notedPeople(registers, spares)
-  const people = new Map<number, Person | undefined>()
+  const additions: { number: number; time: number; person: Person | undefined }[] = []
   for (const { read, register } of papers)
     for (const { number, credentialOf } of (await readRegisterFile('', register)).spares) {
-      const change = issueOf(read.record, credentialOf())?.request.change
-      if (change?.kind === 'add') people.set(number, noted.get(toHex(change.person)))
+      const made = issueOf(read.record, credentialOf())
+      if (made?.request.change.kind === 'add')
+        additions.push({ number, time: made.time, person: noted.get(toHex(made.request.change.person)) })
     }
+  // A further paper can add a person with another spare. The first one keeps identifying the person.
+  const people = new Map<number, Person | undefined>()
+  const known = new Set<Person | undefined>()
+  for (const { number, person } of additions.sort((a, b) => a.time - b.time)) {
+    if (person === undefined || !known.has(person)) people.set(number, person)
+    known.add(person)
+  }
   const lines = only ? (await readRegisterFile('', only.register)).spares : spares
   return lines
     .filter(({ number }) => people.has(number))

@@ -17,6 +17,7 @@ import {
   writeCodeSet,
 } from '../voters/credentials.ts'
 import { allCodesIn } from '../voters/credentials-file.ts'
+import { type Person, personKey } from '../voters/directory.ts'
 import { POINT_BYTES, pointsFor } from '../voters/issue.ts'
 import type { Voter } from '../voters/voter-list.ts'
 import { votersIn } from '../voters/voters-in.ts'
@@ -48,21 +49,35 @@ export async function originalBook(
   )
 }
 
+/** Finds who each voter of a list was before. Among namesakes, an equal line wins, and then a valid code. */
+function formerPeople(list: readonly Voter[], { people, sheets }: Book): ReadonlyMap<Voter, Person> {
+  const find = finderOf(list)
+  const former = new Map<Voter, Person>()
+  for (const person of people) {
+    const voter = find(person)
+    if (voter === undefined) continue
+    const rank = (one: Person): number =>
+      personKey(one) === personKey(voter) ? 2 : Number(credentialOn(sheets[0]!, one) !== undefined)
+    if (!former.has(voter) || rank(person) > rank(former.get(voter)!)) former.set(voter, person)
+  }
+  return former
+}
+
 /** Returns a list without the removed voters, and with the added ones. */
 export function correctedList(list: readonly Voter[], book: Book, prompter: Prompter): readonly Voter[] {
   const sheet = book.sheets[0]!
   // The list may have voters of other ballot papers, or voters who were removed before an earlier copy.
   const isClosed =
     membershipOf(sheet.record) !== undefined || companionOf(sheet.record).corrects !== undefined
-  const find = finderOf(list)
-  const before = new Map(book.people.map((person) => [find(person), person]))
+  const before = formerPeople(list, book)
+  const listed = new Set(before.values())
   const kept = list.filter((voter) =>
     before.has(voter) ? credentialOn(sheet, before.get(voter)!) : !isClosed,
   )
-  const added = book.added.filter((person) => credentialOn(sheet, person) && find(person) === undefined)
+  const added = book.added.filter((person) => credentialOn(sheet, person) && !listed.has(person))
   const lost = book.people
     .slice(0, book.people.length - book.added.length)
-    .filter((one) => credentialOn(sheet, one) && !find(one))
+    .filter((one) => credentialOn(sheet, one) && !listed.has(one))
   if (lost.length > 0)
     warn(prompter, (t) => t.omitted({ count: lost.length, names: lost.map(labelOf).join(', ') }))
   const count = added.filter(({ isSeen }) => !isSeen).length
@@ -105,9 +120,10 @@ export async function copyCodes(
   const { spares: most = 0 } = provisionsOf(record)
   const keepsSpares = oldCodes !== undefined && book.spares.length > 0
   const unused = keepsSpares ? unusedSpares(book).slice(0, most) : []
-  const find = finderOf(voters)
-  const current = new Map<Voter | undefined, Uint8Array | undefined>([
-    ...book.people.map((person) => [find(person), credentialOn(sheet, person)] as const),
+  const current = new Map<Voter, Uint8Array | undefined>([
+    ...[...formerPeople(voters, book)].map(
+      ([voter, person]) => [voter, credentialOn(sheet, person)] as const,
+    ),
     ...unused.map((spare) => [spare, spare.credentialOf()] as const),
   ])
   const codeOf = (line: Voter): string | undefined => codes.get(toHex(current.get(line) ?? new Uint8Array()))

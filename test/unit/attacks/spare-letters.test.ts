@@ -8,7 +8,7 @@ import { readRegisterFile } from '../../../apps/office/voters/register.ts'
 import { publicKeyOf } from '../../../core/crypto/index.ts'
 import { signTransaction } from '../../../core/ledger/index.ts'
 import { generated, type PapersScene, succeeded, withPapers } from '../../support/desk/ballot-papers.ts'
-import { withSpares } from '../../support/desk/spares.ts'
+import { codesIn, withSpares } from '../../support/desk/spares.ts'
 import {
   aPreparation,
   aRoll,
@@ -131,6 +131,19 @@ describe('a spare letter @long', () => {
       assert.match(await both(...add('Eve (2)', '--paper', 'Mayor', '<North>')), /letter no\. 2/)
     }))
 
+  it('does not make two people of a new voter who gets a further paper after a new code', () =>
+    inTown(async ({ id, both, zip, chain, records, save }) => {
+      await both('change', 'add', id, 'Eve', '--paper', 'Mayor', '--reason', 'New', ...zip)
+      await both('change', 'replace', id, 'Eve', '--reason', 'Lost', ...zip)
+      await both('change', 'add', id, 'Eve', '--paper', 'South', '--reason', 'New', ...zip)
+      for (const { draft } of records()) extend(chain, aPreparation(chain.networkId, draft, aRoll(1)).keys)
+      await both('roll', 'strike', id, await save('ben.csv', 'Name\nBen\n'), ...zip)
+      assert.match(await both('change', 'replace', id, 'Eve', '--reason', 'Stolen', ...zip), /letter no\. 3/)
+      await both('roll', 'strike', id, await save('eve.csv', 'Name\nEve\n'), ...zip)
+      const struck = records().map(({ paper }) => paper?.struck)
+      assert.deepEqual(struck, [2, 1, 1])
+    }))
+
   it('is not given out on the copy of a paper alone', () =>
     inTown(async (town) => {
       const south = town.records()[2]!.draft.uuid
@@ -211,6 +224,26 @@ describe('a spare letter @long', () => {
       assert.equal(await states(), 'Ben 1 waiting,Cy 1 waiting')
       await town.both('change', 'replace', town.id, 'Cy', '--reason', 'Lost', ...town.zip)
       assert.equal(await states(), 'Ben 1 made,Cy 2 made,Cy 1 void')
+    }))
+})
+
+describe('a corrected copy @long', () => {
+  it("keeps the code of a removed voter's namesake", () =>
+    withSpares(async ({ publish, save, path, cosign, as, uuid, correct }) => {
+      const staying = 'Name,Number,Email\nAda,11,ada@example.org\nBen,12,\n'
+      await save('list.csv', `${staying}Ben,,ben@example.org\n`)
+      await save('tidied.csv', staying)
+      await publish('registrar 1')
+      const register = await save('register.csv', readFileSync(path('codes/register.csv')))
+      succeeded(await cosign(path('codes/roll.json')))
+      const remove = ['change', 'remove', uuid, 'ben@example.org', '--reason', 'Listed twice', '--yes']
+      for (const one of [1, 2]) succeeded(await as(`registrar ${one}`, ...remove, '--register', register))
+      const copy = ['credentials', 'copy', path('codes'), '--election', await correct()]
+      const codes = codesIn(path('codes/credentials.csv')).slice(0, 2)
+      for (const list of ['list', 'tidied']) {
+        succeeded(await as('', ...copy, '--voters', path(`${list}.csv`), '--out', path(list)))
+        assert.deepEqual(codesIn(path(`${list}/credentials.csv`)), codes)
+      }
     }))
 })
 

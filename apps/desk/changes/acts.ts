@@ -5,6 +5,7 @@ import {
   closingOf,
   type ElectionRecord,
   faultOfChange,
+  isRoster,
   type PlanChange,
   provisionsOf,
   type Withdrawal,
@@ -13,7 +14,7 @@ import { registrarIndex, type Wish } from '../../office/changes/requests.ts'
 import type { Situation } from '../tasks/index.ts'
 
 export interface Scope {
-  /** The visited election, or each of the ballot papers for which it stands. */
+  /** The visited election, or the ballot papers for which it stands. A roster brings its motions. */
   readonly own: readonly ElectionRecord[]
   /** All groups of its poll or all papers of its series. They share their closing. */
   readonly all: readonly ElectionRecord[]
@@ -42,6 +43,8 @@ export function subjectsOf(
   { now, administrator, registrar }: Situation,
 ): readonly ElectionRecord[] {
   const isOfPaper = !isPoll && ['draft', 'cancel', 'withdraw'].includes(act)
+  // A meeting's end cannot move, and its motions are closed on the meeting's page.
+  if (!isOfPaper && own.some(isRoster)) return []
   const live = (isOfPaper ? own : all).filter((record) => isChangeable(record, now))
   if (act === 'draft')
     return live.every((one) => !one.roll && administrator && equalBytes(one.administrator, administrator))

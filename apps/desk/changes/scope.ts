@@ -1,6 +1,7 @@
 /** Finds the elections that change together, and signs changes of them in the background. */
 
-import { type ElectionRecord, pollIdIn } from '../../../core/ledger/index.ts'
+import { type ElectionRecord, isRoster, pollIdIn, seriesIdIn } from '../../../core/ledger/index.ts'
+import { electionsOf } from '../../office/changes/elections.ts'
 import { OfficeError } from '../../office/error.ts'
 import type { Connection } from '../../office/network.ts'
 import { type SigningKey, withOffice } from '../../office/offices.ts'
@@ -10,11 +11,19 @@ import { type DeskOffice, signingOptions } from '../keys/offices.ts'
 import { linkTo, type Onward, type Visit } from '../page.ts'
 import { papersAt } from '../series/combined.ts'
 import { seriesOfPaper } from '../series/parts.ts'
-import type { Scope } from './acts.ts'
+import { isChangeable, type Scope } from './acts.ts'
 
 /** Reads the scope of a published election. Throws if a part is unknown, so that no change leaves it out. */
-export async function scopeOf({ network }: Visit, { uuid, papers, reading }: ElectionVisit): Promise<Scope> {
+export async function scopeOf(
+  { network, now }: Visit,
+  { uuid, papers, reading }: ElectionVisit,
+): Promise<Scope> {
   const own = (papers?.papers ?? (reading.value ? [reading.value] : [])).map(({ record }) => record)
+  if (own.some(isRoster)) {
+    const members = await electionsOf((await network!.connection()).client, seriesIdIn(uuid)!)
+    const meeting = [...own, ...members.slice(1).filter((motion) => isChangeable(motion, now))]
+    return { own: meeting, all: meeting, isPoll: false }
+  }
   const series = seriesOfPaper(reading.value?.record)
   const siblings = series === undefined ? {} : await papersAt(network!, series)
   if (siblings.value !== undefined)

@@ -8,7 +8,13 @@
 import { dirname, join } from 'node:path'
 import { archivedBallots, type Client } from '../../../client/index.ts'
 import { fromHex, toHex } from '../../../core/base/index.ts'
-import { currentCredential, firstCredential, isSeriesId, madeChanges } from '../../../core/ledger/index.ts'
+import {
+  currentCredential,
+  firstCredential,
+  isRoster,
+  isSeriesId,
+  madeChanges,
+} from '../../../core/ledger/index.ts'
 import { fetchArchive } from '../audit/export.ts'
 import { sourceOfShared } from '../audit/file-source.ts'
 import { withTemporaryFile } from '../audit/temporary-file.ts'
@@ -74,6 +80,11 @@ async function votersOf(client: Client, uuid: string, register: string, prompter
   // is listed as a paper voter.
   const paper = orFail(await client.struckOff(uuid))
   const { record } = orFail(await client.election(uuid))
+  if (isRoster(record))
+    throw new OfficeError(
+      'refused',
+      "a meeting's roster does not show who has voted; psephos meeting show --json has each motion's turnout",
+    )
   const changes = madeChanges(record).map(({ request }) => request.change)
   const revoked = new Set(
     changes.flatMap((change) => ('credential' in change ? [toHex(change.credential)] : [])),

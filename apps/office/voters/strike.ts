@@ -12,6 +12,7 @@ import { equalBytes, toHex } from '../../../core/base/index.ts'
 import {
   currentCredential,
   type ElectionRecord,
+  isRoster,
   MIN_BATCH_TICKETS,
   provisionsOf,
   signTransaction,
@@ -287,7 +288,14 @@ function ticketsText(tickets: number): readonly string[] {
 }
 
 /** Fails unless voters can be struck off now. */
-export function requireOpen({ phase, draft }: ElectionRecord): void {
+export function requireOpen(record: ElectionRecord): void {
+  const { phase, draft } = record
+  if (isRoster(record))
+    throw new OfficeError(
+      'refused',
+      'a meeting has no votes on paper: a member who is struck off its roster could still vote on every ' +
+        "motion. To revoke a member's code, use psephos change remove",
+    )
   if (phase === 'frozen' || phase === 'open') return
   throw new OfficeError(
     'wrong-phase',

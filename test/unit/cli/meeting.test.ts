@@ -73,6 +73,19 @@ describe('psephos meeting', () => {
   )
 
   it(
+    'neither strikes members off the roster nor lists its voters, because ballots are cast on motions',
+    meeting(async ({ roster, run, write, path, record }) => {
+      const register = ['--register', path('letters/register.csv')]
+      const strike = ['roll', 'strike', roster, write('paper.csv', 'name\nMember 0\n'), ...register]
+      const struck = await run(...strike, '--key', path('registrar 1.key'), '--yes')
+      assert.match(struck.stderr, /a meeting has no votes on paper/)
+      assert.equal(record(0).paper, undefined)
+      const listed = await run('roll', 'voted', roster, ...register, '--out', path('voted.csv'))
+      assert.match(listed.stderr, /roster does not show who has voted/)
+    }),
+  )
+
+  it(
     'cannot be opened with change sign, which does not check the codes',
     meeting(async ({ word, act, run, path, record, replaceCode }) => {
       const second = path('registrar 2.key')

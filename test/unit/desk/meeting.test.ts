@@ -65,6 +65,21 @@ describe('a meeting at the desk', () => {
     ))
 
   it(
+    'is cancelled together with its open motion',
+    atAMeeting(async ({ id, roster, browser, word, act, run, path, record, vote }) => {
+      await word('Raise the dues?')
+      for (const registrar of [1, 2, 1] as const) await act(registrar, 'open', 1)
+      assert.equal(vote(1, 0), true)
+      await run('change', 'cancel', id, '--reason', 'Fire', '--key', path('registrar 1.key'), '--yes')
+      const preview = await browser.send('change', { election: roster, act: 'cancel', reason: 'Fire' })
+      await browser.send('change', { ...formFields(preview.text), does: 'sign', passphrase: PASSPHRASE })
+      await until('the meeting is cancelled', async () => record(0).course?.cancelledAt)
+      assert.match(preview.text, /Raise the dues\?: 1/)
+      await until('the motion is cancelled', async () => record(1).course?.cancelledAt)
+    }),
+  )
+
+  it(
     'shows the wording, and signs only with the right file and an unlocked key',
     atAMeeting(async (scene) => {
       const { press, sees, word, act, record, vote, count } = scene

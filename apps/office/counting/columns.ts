@@ -62,8 +62,11 @@ export function chooseColumns(table: Table, options: RankingOptions): Choice {
       'names answers, but other answers have columns of their own',
       'To count write-ins, give each a column.',
     )
-  const hasVotes =
-    neededKind(options) !== 'places' && answers === undefined && !headed.some((one) => hasNames(one, table))
+  // "Choice 2" can be the name of an answer, but in a ranking "2nd choice" cannot.
+  const canBeAnswers =
+    neededKind(options) !== 'places' ||
+    headed.every(({ heading }) => /\p{L}[ _#]?\d+(?![.\p{L}])/u.test(heading))
+  const hasVotes = canBeAnswers && answers === undefined && !headed.some((one) => hasNames(one, table))
   if (headed.length > 1 && hasVotes)
     fault(`its headings can be places or answers. ${asAnswers(headed)} ${asPlaces(headed)}`)
   if (headed.length > 0) return { used: headedPlaces(headed, table, options) }
@@ -267,8 +270,11 @@ function headedPlaces(headed: readonly Column[], table: Table, options: RankingO
   if (options.grades !== undefined)
     fault(`its headings are places, not answers with grades. ${asAnswers(headed)}`)
   const others = table.columns.filter((one) => !headed.includes(one) && !isLabel(one.heading))
+  const isNext = (one: Column): boolean =>
+    !isSettled(options) && one.at === headed.at(-1)!.at + 1 && hasBallots(one)
   const strays = others.filter(
-    (one) => hasNames(one, table) && (sharesName(one, headed) || namesAny(one, options.answers)),
+    (one) =>
+      hasNames(one, table) && (isNext(one) || sharesName(one, headed) || namesAny(one, options.answers)),
   )
   const all = table.columns.filter((one) => headed.includes(one) || strays.includes(one))
   refuseStrays(strays, 'names answers, but no place', asPlaces(all))

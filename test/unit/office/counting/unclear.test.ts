@@ -287,6 +287,8 @@ describe('a list whose cells name answers', () => {
     reads('Rank [Ann],Rank [Bob],Why is that your first choice? / 1,2,Kind / 2,1,Wise', 'Ann|Bob: 12 21')
     reads('Rank [Ann],Rank [Bob],First choice / 1st,2nd,Ann / 2nd,1st,Bob', 'Ann|Bob: 12 21')
     reads('Name,Mon,Tue / Al,OK, / Bo,OK,OK', 'Mon|Tue: 10 11', { ...APPROVAL, grades: ['OK'] })
+    refuses('Choice 1 (Pool),Choice 2 (Park) / 2,1 / 1,2', /can be places or answers/)
+    refuses('First choice,Backup / Ann,Cy / Bob,Cy', /--places "First choice, Backup"/)
     reads('Q1_Rank_1,Q1_Rank_2 / Ann,Bob / Bob,Ann', 'Ann|Bob: 12 21')
   })
 

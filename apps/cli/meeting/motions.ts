@@ -17,6 +17,7 @@ import {
   motionOnFloor,
   putMotion,
   requestOnMotion,
+  requestsFor,
   type Seat,
   signMotion,
   startMotion,
@@ -67,8 +68,13 @@ export function runSign(id: string, number: string, options: RollOptions, contex
 }
 
 export function runOpen(id: string, number: string, options: RollOptions, context: Context): Promise<void> {
-  return onMotion('open', id, number, options, context, async (seat, motion) =>
-    startMotion(seat, await loadMotionRolls(options.motions, seat.meeting), motion, 'In the meeting'),
+  return onMotion('open', id, number, options, context, async (seat, motion, shown) =>
+    startMotion(
+      seat,
+      await loadMotionRolls(options.motions, seat.meeting),
+      motion,
+      reasonIn(shown, 'open', seat),
+    ),
   )
 }
 
@@ -78,8 +84,8 @@ export function runClose(
   options: OfficeOptions,
   context: Context,
 ): Promise<void> {
-  return onMotion('close', id, number, options, context, async (seat, { record }) => {
-    const { state } = await requestOnMotion(seat, record, 'close', 'In the meeting')
+  return onMotion('close', id, number, options, context, async (seat, { record }, shown) => {
+    const { state } = await requestOnMotion(seat, record, 'close', reasonIn(shown, 'close', seat))
     if (state !== 'made') return
     context.progress('the closing is signed; waiting for the verdict')
     const { client } = seat.connection
@@ -107,13 +113,19 @@ export async function runShow(id: string, options: NetworkOptions, context: Cont
   report(orFail(await withNetwork(options, context, ({ client }) => followMeeting(client, id))), context)
 }
 
+/** Returns the reason of a request that the registrar was shown, or else the usual one. */
+function reasonIn({ record, time }: Motion, kind: 'open' | 'close', { key }: Seat): string {
+  const { signed, unsigned } = requestsFor(record, kind, key.publicKey, time)
+  return [...unsigned, ...signed][0]?.reason ?? 'In the meeting'
+}
+
 function onMotion(
   verb: string,
   id: string,
   number: string,
   options: OfficeOptions,
   context: Context,
-  act: (seat: Seat, motion: Motion) => Promise<unknown>,
+  act: (seat: Seat, motion: Motion, shown: Motion) => Promise<unknown>,
 ): Promise<void> {
   return seated('registrar', id, options, context, async (seat) => {
     const motion = motionOnFloor(seat.meeting, Number(number))
@@ -124,7 +136,7 @@ function onMotion(
     ])
     // The question may have stayed on the screen for a long time.
     const meeting = orFail(await followMeeting(seat.connection.client, id, seat.meeting))
-    await act({ ...seat, meeting }, motionOnFloor(meeting, motion.number))
+    await act({ ...seat, meeting }, motionOnFloor(meeting, motion.number), motion)
   })
 }
 

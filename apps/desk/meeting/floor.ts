@@ -131,7 +131,7 @@ function nextStep(floor: Floor): Content {
     const { signed, unsigned } = requestsFor(record, kind, registrar, time)
     return signed.length > 0 && unsigned.length === 0
       ? waiting
-      : formOf(floor, actions(button(t[kind], kind)))
+      : formOf(floor, [unsigned[0] && hidden('reason', unsigned[0].reason), actions(button(t[kind], kind))])
   }
   const roll = motionRoll(rolls, meeting.roster.record, number)
   const standing = standingOf(record, roll)

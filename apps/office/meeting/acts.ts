@@ -128,7 +128,7 @@ export function requestsFor(
   }
 }
 
-/** Joins another registrar's request, or else makes one. Only a cancellation must have the same reason. */
+/** Joins a request with this reason, or else makes one. The signer may not have seen any other reason. */
 export async function requestOnMotion(
   { connection, meeting, key, timeout }: Seat,
   record: ElectionRecord,
@@ -139,7 +139,7 @@ export async function requestOnMotion(
   const fault = faultOfChange(record, { kind }, time)
   if (fault !== undefined) throw new OfficeError('change-invalid', fault)
   const { signed, unsigned } = requestsFor(record, kind, key.publicKey, time)
-  const known = [...unsigned, ...signed].find((one) => kind !== 'cancel' || one.reason === reason)
+  const known = [...unsigned, ...signed].find((one) => one.reason === reason)
   // The expiry is a full minute, so that registrars who press at the same moment make the same request.
   const expiresAt = time - (time % 60_000) + MOTION_REQUEST_MS
   const request = known ?? { change: { kind }, reason: checkedReason(reason), expiresAt }

@@ -5,6 +5,7 @@ import { elections } from '../../../core/ledger/state/state.ts'
 import { until } from '../../e2e/processes.ts'
 import { atADesk, type Browser, PASSPHRASE, type Reply } from '../../support/desk/desk.ts'
 import { formFields } from '../../support/desk/desk-drafts.ts'
+import { aRequest, aSignature } from '../../support/ledger/changes.ts'
 import { extend, type TestChain } from '../../support/ledger/ledger-builders.ts'
 import { inAMeeting, type TestMeeting } from '../../support/office/meeting.ts'
 
@@ -105,6 +106,37 @@ describe('a meeting at the desk', () => {
       await sees(/being counted/)
       count(1)
       await sees(/The motion is carried/)
+    }),
+  )
+
+  it(
+    "signs another registrar's reason only after showing it",
+    atAMeeting(async (scene) => {
+      const { chain, press, sees, word, act, record, vote } = scene
+      const ask = (kind: 'open' | 'close'): void => {
+        const request = aRequest(
+          { kind },
+          { reason: 'No debate', expiresAt: chain.state.head.time + 120_000 },
+        )
+        extend(chain, [aSignature(chain, record(1).draft.uuid, 1, request)])
+      }
+      await word('Raise the dues?')
+      for (const registrar of [1, 2] as const) await act(registrar, 'sign', 1)
+      await takeSeat(scene)
+      const earlier = formFields((await sees(/value="open"/)).split('value="open"')[0]!)
+      ask('open')
+      await press('open', earlier)
+      await until('the desk has signed', async () => record(1).changes?.acts[1] || undefined)
+      assert.equal(record(1).phase, 'frozen')
+      await press('open', formFields((await sees(/No debate.*value="open"/s)).split('value="open"')[0]!))
+      await sees(/0 of 4 have voted/)
+      for (const member of [0, 1, 2]) vote(1, member)
+      ask('close')
+      assert.match((await act(2, 'close', 1, '--timeout', '1')).stderr, /Its reason: No debate/)
+      assert.deepEqual(
+        record(1).changes?.made.map(({ request }) => request.reason),
+        ['No debate', 'No debate'],
+      )
     }),
   )
 

@@ -324,7 +324,11 @@ function unheadedPlaces(
       `${columnText(first)} seems to give points, so the highest number can be best. ` +
         asPlaces([...inOrder(open, numberedHeading)].reverse()),
     )
-  return inOrder(open, numberedHeading)
+  const sorted = inOrder(open, numberedHeading)
+  const namesPlace = canBePlace(first.heading) && !/vot|stimme/i.test(first.heading)
+  if (sorted[0] !== first && !namesPlace)
+    fault(`the numbers in its headings can be places or points. ${asPlaces(open)}`)
+  return sorted
 }
 
 function inOrder(columns: readonly Column[], read: typeof placeIn): readonly Column[] {

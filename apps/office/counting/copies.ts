@@ -9,7 +9,7 @@ import { fault, quote, type RankingOptions } from './rankings.ts'
 
 /** Whether a column has numbers under a heading such as "Count". */
 export function isHeadedAsCopies({ heading, texts }: Column, { answers }: RankingOptions): boolean {
-  const isAmount = (text: string): boolean => /^\p{Nd}\P{L}*$/u.test(text)
+  const isAmount = (text: string): boolean => /^\p{Nd}(?:\P{L}|e[+-]?\d)*$/iu.test(text)
   return isCopiesHeading(heading) && !isAmong(heading, answers) && texts.some(isAmount)
 }
 

@@ -199,10 +199,11 @@ describe('a list whose cells name answers', () => {
       'Zweitwunsch,Erstwunsch',
       '2e choix,1er choix',
       '第2希望,第1希望',
-      'Valinta 2,Valinta 1',
-      '2,1',
     ])
       reads(`Precinct,${places} / Hill,Bob,Ann / Hill,Ann,Cy`, 'Ann|Bob|Cy: 120 201')
+    reads('Precinct,Valinta 1,Valinta 2 / Hill,Ann,Bob / Hill,Cy,Ann', 'Ann|Bob|Cy: 120 201')
+    for (const places of ['Valinta 2,Valinta 1', '2,1', 'Votes [2],Votes [1]'])
+      refuses(`Precinct,${places} / Hill,Bob,Ann / Hill,Ann,Cy`, /places or points/)
     reads('1st,2nd / 3,1.0 / 1,0', '1|3: 21 10')
   })
 
@@ -289,6 +290,8 @@ describe('a list whose cells name answers', () => {
     reads('Name,Mon,Tue / Al,OK, / Bo,OK,OK', 'Mon|Tue: 10 11', { ...APPROVAL, grades: ['OK'] })
     refuses('Choice 1 (Pool),Choice 2 (Park) / 2,1 / 1,2', /can be places or answers/)
     refuses('First choice,Backup / Ann,Cy / Bob,Cy', /--places "First choice, Backup"/)
+    refuses('2pts,1pts / Ann,Bob / Bob,Ann', /places or points/)
+    refuses('Count,1st,2nd / 1E+01,Ann,Bob / 2E+00,Bob,Ann', /is no number of ballots/)
     reads('Q1_Rank_1,Q1_Rank_2 / Ann,Bob / Bob,Ann', 'Ann|Bob: 12 21')
   })
 

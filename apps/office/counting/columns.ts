@@ -162,7 +162,9 @@ function inferredAnswers(
     'If it is an answer, write one.',
   )
   const isLone = used.length === 1 && !options.grades && !first.texts.every((text) => /^[x0-]$/i.test(text))
-  const isNumbered = neededKind(options) === 'places' && used.every(({ heading }) => canBePlace(heading))
+  const hasOrder = new Set(used.map(({ heading }) => numberedHeading(heading)?.place)).size > 1
+  const isNumbered =
+    hasOrder && neededKind(options) === 'places' && used.every(({ heading }) => canBePlace(heading))
   const isRepeated = used.some(({ heading, texts }) => texts.includes(heading) && number(heading) !== 1)
   if (isLone || isNumbered || isRepeated)
     fault(`${columnText(first)} can be a place or an answer. ${asAnswers(used)} ${asPlaces(used)}`)
@@ -195,6 +197,10 @@ function unnamedAnswers(used: readonly Column[], table: Table, options: RankingO
       `it has no heading, and ${used.length} columns for ${answers.length} answers; name the other ` +
         `columns, as in ${columnsOption('--leave-out', ...used.slice(0, -answers.length))}`,
     )
+  const isNumbering =
+    top.length === used.length && top.every((cell, i) => cell === (answers?.[i] ?? `${i + 1}`))
+  if (isNumbering && /\p{L}/u.test(table.rows[0]!.cells[0] ?? ''))
+    fault('its first row can be a heading or a ballot; write a heading with words, such as "Photo 1"')
   // An answer without votes has an empty column, which shifts the names of the others.
   const ids = used.find(numbersRows)
   if (ids !== undefined)

@@ -292,6 +292,11 @@ describe('a list whose cells name answers', () => {
     refuses('First choice,Backup / Ann,Cy / Bob,Cy', /--places "First choice, Backup"/)
     refuses('2pts,1pts / Ann,Bob / Bob,Ann', /places or points/)
     refuses('Count,1st,2nd / 1E+01,Ann,Bob / 2E+00,Bob,Ann', /is no number of ballots/)
+    reads('Ann (rank 1-2),Bob (rank 1-2) / 1,2 / 2,1', 'Ann (rank 1-2)|Bob (rank 1-2): 12 21')
+    refuses('Judge,1,2,3 / Tom,5,3,4 / Sue,4,4,4', /a heading or a ballot/, {
+      ...SCORE,
+      answers: ['1', '2', '3'],
+    })
     reads('Q1_Rank_1,Q1_Rank_2 / Ann,Bob / Bob,Ann', 'Ann|Bob: 12 21')
   })
 

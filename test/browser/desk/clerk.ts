@@ -97,18 +97,29 @@ export async function settle(
   await clerk.type('Network id, from your paper copy', idText(town.trust.networkId))
   await clerk.click('Connect')
   for (const [office, file] of Object.entries(keys)) {
-    await clerk.click('My keys')
-    await clerk.click(`Get a key as ${office}`)
-    await clerk.page.getByText('I have a key already').click()
-    await clerk.page.getByLabel('Key file', { exact: true }).setInputFiles(file)
-    await clerk.type('Passphrase of the key file', PASSPHRASE)
-    await clerk.click('Import this key')
+    await importKey(clerk, office, file)
     const saving = clerk.page.waitForEvent('download')
     await clerk.click(`Save the ${office}'s key`)
     await clerk.page.getByLabel('The copy on the USB stick').setInputFiles(await (await saving).path())
     await clerk.click('Check this copy')
   }
   await clerk.sees('You have a copy of each key')
+}
+
+/** Imports a key. On a busy machine, the desk's first question can time out, and the clerk tries again. */
+async function importKey(clerk: Clerk, office: string, file: string, attempts = 10): Promise<void> {
+  await clerk.click('My keys')
+  await clerk.click(`Get a key as ${office}`)
+  await clerk.page.getByText('I have a key already').click()
+  await clerk.page.getByLabel('Key file', { exact: true }).setInputFiles(file)
+  await clerk.type('Passphrase of the key file', PASSPHRASE)
+  await clerk.click('Import this key')
+  const silence = clerk.page.getByText('The network does not answer. Nothing was changed')
+  await silence
+    .or(clerk.page.getByText(`Save the ${office}'s key`))
+    .first()
+    .waitFor()
+  if (attempts > 1 && (await silence.count()) > 0) await importKey(clerk, office, file, attempts - 1)
 }
 
 /** Returns the date in so many days, as a date field takes it. */

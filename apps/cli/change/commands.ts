@@ -60,7 +60,7 @@ export function defineChange(program: Command): void {
 const CHANGE_HELP = `
 A change needs the signatures of as many registrars as must sign the roll. The first registrar asks for it
 with a reason. The others give the same command, or \`change sign\`. Until then nothing changes, and the
-command says whom the request waits for. Each change stays public with its reason and its signers.
+command names the missing registrars. Each change stays public with its reason and its signers.
 
 Registrars can cancel any election that was drafted under protocol version 4. The draft must allow all other
 changes (\`psephos election draft --help\`). Without a terminal, a command signs only with --yes.

@@ -72,7 +72,8 @@ export function runSign(id: string, named: string, options: OfficeOptions, conte
     const member = membershipOf(found[0]!.record)
     if (change.kind === 'open' && member?.series.kind === 'meeting')
       throw usageError(
-        `this request opens a motion. Sign it with psephos meeting open ${member.id} ${member.number}, which checks that its codes are still valid`,
+        `this request opens a motion. Sign it with psephos meeting open ${member.id} ${member.number}, ` +
+          'which checks that its codes are still valid',
       )
     const open = found.filter(({ state }) => state === 'waiting')
     if (open.length === 0) {

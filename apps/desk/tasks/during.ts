@@ -14,7 +14,7 @@ const voting: Rule = ({ election, now }) => {
 }
 
 /**
- * Whether a voter whom this registrar has struck off may still have a ballot that counts. A strike needs other
+ * Whether a ballot may still count although this registrar has struck off its voter. A strike needs other
  * registrars, and it misses a ballot paper that has closed or is corrected later.
  */
 export function mayLackStrikes({ election, papers = [] }: Situation): boolean {

@@ -19,7 +19,7 @@ export interface Allotment {
   readonly doubts: readonly Message[]
 }
 
-/** Returns the voters for whom a paper is meant; undefined if it is for all. */
+/** Returns the voters who get a paper; undefined if all voters get it. */
 export function audienceOf({ audiences }: PaperSeries, paper: number): Audience | undefined {
   return audiences?.[paper] ?? undefined
 }

@@ -53,7 +53,7 @@ export async function withPapersRegisters<T>(
 export interface PaperPeople extends RegisteredPaper {
   /** The credentials on this paper, by the hexadecimal credentials in the register of all voters. */
   readonly credentials: ReadonlyMap<string, Uint8Array>
-  /** The people on a corrected paper whom the register of all voters lacks. */
+  /** The people who are on a corrected paper, but not in the register of all voters. */
   readonly unmatched: readonly string[]
 }
 

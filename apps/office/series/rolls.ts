@@ -204,7 +204,7 @@ async function requirePublished(
   )
 }
 
-/** Shows each paper as the network has it, with the voters for whom it is meant. */
+/** Shows each paper as the network has it, with the voters who get it. */
 export function showPapers({ series, papers }: CertifiedPapers, prompter: Prompter): void {
   for (const [i, { record }] of papers.entries()) {
     prompter.progress(`BALLOT PAPER ${i + 1} of ${papers.length}, for ${audienceText(audienceOf(series, i))}`)

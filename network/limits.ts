@@ -160,6 +160,10 @@ export const MAX_ADDRESSES_PER_PEER = 8
  */
 export const PING_TIMEOUT_MS = 20_000
 export const PING_INTERVAL_MS = 10_000
+/** How often a host checks which peers are silent. It divides `PING_INTERVAL_MS` and `PING_TIMEOUT_MS`. */
+export const SILENCE_CHECK_MS = 5_000
+/** How often yamux sends pings of its own. Only the first is needed, which measures the round trip at once. */
+export const MUXER_PING_INTERVAL_MS = 3_600_000
 /**
  * Maximum number of concurrent pings on one connection. Several are allowed because older releases send the
  * next ping before the previous one is answered.

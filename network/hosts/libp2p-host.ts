@@ -8,7 +8,12 @@ import { assert } from '../../core/base/index.ts'
 import { sleep } from '../deadline.ts'
 import type { startError } from '../errors.ts'
 import type { createGossip, Gossip, gossipService } from '../gossip/gossip.ts'
-import { BROKEN_FRAME_POINTS, GOSSIP_CHECK_MS, REJECTED_MESSAGE_POINTS } from '../limits.ts'
+import {
+  BROKEN_FRAME_POINTS,
+  CONNECTION_CHECK_MS,
+  GOSSIP_CHECK_MS,
+  REJECTED_MESSAGE_POINTS,
+} from '../limits.ts'
 import { protocolId } from '../names.ts'
 import { type AddressBook, createAddressBook } from '../peers/address-book.ts'
 import { parseAddress } from '../peers/addresses.ts'
@@ -92,6 +97,7 @@ class Libp2pHost implements Libp2pTransport {
   readonly #gossip: Gossip | undefined
   readonly #stopping = new AbortController()
   readonly #tasks = new Set<Promise<void>>()
+  #check: Promise<void> | undefined
   #endPings: () => void = () => undefined
   #state: 'new' | 'started' | 'stopped' = 'new'
 
@@ -193,10 +199,19 @@ class Libp2pHost implements Libp2pTransport {
       isConnected: () => this.#members.has(peer) || this.#scores.isDenied(peer),
       dial: (cancel: AbortSignal): Promise<Connection> => this.#members.connect(peer, cancel),
       sleep,
+      nextCheck: () => this.#nextCheck(),
       onFailure: (error: unknown) =>
         this.#log('peer unreachable, dialling on', { peer, reason: String(error) }, 'info'),
     }
     return keepConnected(kept, AbortSignal.any([letGo, this.#stopping.signal]))
+  }
+
+  /** Waits for one timer that all kept peers share, because each timer wakes a resting process. */
+  #nextCheck(): Promise<void> {
+    this.#check ??= sleep(CONNECTION_CHECK_MS, this.#stopping.signal).then(() => {
+      this.#check = undefined
+    })
+    return this.#check
   }
 
   async stop(): Promise<void> {

@@ -84,6 +84,7 @@ export async function createNode(options: NodeOptions): Promise<Node> {
     connectionEncrypters: [strictNoise()],
     streamMuxers: [
       muxer({
+        keepAliveInterval: limits.MUXER_PING_INTERVAL_MS,
         maxInboundStreams: limits.MAX_STREAMS_PER_CONNECTION,
         maxOutboundStreams: limits.MAX_STREAMS_PER_CONNECTION,
         streamOptions: {

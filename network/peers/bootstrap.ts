@@ -2,13 +2,15 @@
  * Keeps a connection open to a peer that is listed in the settings or the genesis file. If the connection is
  * lost, redials indefinitely with exponential backoff.
  */
-import { CONNECTION_CHECK_MS, REDIAL_CAP_MS, REDIAL_FIRST_MS } from '../limits.ts'
+import { REDIAL_CAP_MS, REDIAL_FIRST_MS } from '../limits.ts'
 
 export interface Kept {
   readonly isConnected: () => boolean
   readonly dial: (signal: AbortSignal) => Promise<unknown>
   /** Waits for `ms` milliseconds. May resolve or reject early if the signal is aborted. */
   readonly sleep: (ms: number, signal: AbortSignal) => Promise<void>
+  /** Waits until the host checks its connections again. May reject if the host stops. */
+  readonly nextCheck: () => Promise<void>
   /** Called when a dial fails, but only once for each outage. */
   readonly onFailure: (error: unknown) => void
 }
@@ -22,7 +24,7 @@ export async function keepConnected(kept: Kept, signal: AbortSignal): Promise<vo
       if (!kept.isConnected()) await kept.dial(signal)
       wait = REDIAL_FIRST_MS
       isReported = false
-      await kept.sleep(CONNECTION_CHECK_MS, signal)
+      await kept.nextCheck()
     } catch (error) {
       if (signal.aborted) return
       if (!isReported) kept.onFailure(error)

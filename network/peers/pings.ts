@@ -9,7 +9,7 @@
  * does not think that its peers were silent.
  */
 import type { Connection, Libp2p } from '@libp2p/interface'
-import { CONNECTION_CHECK_MS, PING_INTERVAL_MS, PING_TIMEOUT_MS } from '../limits.ts'
+import { PING_INTERVAL_MS, PING_TIMEOUT_MS, SILENCE_CHECK_MS } from '../limits.ts'
 import { muxerOf } from '../patches/muxer.ts'
 import { isOpen } from './room.ts'
 
@@ -21,10 +21,10 @@ export interface Pinging<C extends object> {
   readonly onSilent: (connection: C) => void
 }
 
-const LOOKS_BEFORE_PING: number = PING_INTERVAL_MS / CONNECTION_CHECK_MS
-const LOOKS_BEFORE_END: number = LOOKS_BEFORE_PING + PING_TIMEOUT_MS / CONNECTION_CHECK_MS
+const LOOKS_BEFORE_PING: number = PING_INTERVAL_MS / SILENCE_CHECK_MS
+const LOOKS_BEFORE_END: number = LOOKS_BEFORE_PING + PING_TIMEOUT_MS / SILENCE_CHECK_MS
 
-/** Checks all connections every CONNECTION_CHECK_MS. Returns a function that stops the checks. */
+/** Checks all connections every SILENCE_CHECK_MS. Returns a function that stops the checks. */
 export function watchSilence<C extends object>({ connections, ping, onSilent }: Pinging<C>): () => void {
   const silences = new WeakMap<C, number>()
   const pinged = new WeakSet<C>()
@@ -39,7 +39,7 @@ export function watchSilence<C extends object>({ connections, ping, onSilent }: 
       if (isAlive) silences.set(connection, 0)
     })
   }
-  const timer = setInterval(() => connections().forEach(look), CONNECTION_CHECK_MS)
+  const timer = setInterval(() => connections().forEach(look), SILENCE_CHECK_MS)
   return () => clearInterval(timer)
 }
 

@@ -10,16 +10,18 @@ async function run(waits: number, dials: readonly boolean[], isConnected: () => 
   const slept: number[] = []
   let failures = 0
   let dialled = 0
+  const sleep = async (ms: number): Promise<void> => {
+    slept.push(ms)
+    if (slept.length === waits) controller.abort()
+  }
   await keepConnected(
     {
       isConnected,
       dial: async () => {
         if (!dials[Math.min(dialled++, dials.length - 1)]) throw new Error('nobody there')
       },
-      sleep: async (ms) => {
-        slept.push(ms)
-        if (slept.length === waits) controller.abort()
-      },
+      sleep,
+      nextCheck: () => sleep(CONNECTION_CHECK_MS),
       onFailure: () => {
         failures++
       },

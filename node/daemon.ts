@@ -97,8 +97,12 @@ export async function startDaemon(options: {
     }
     const address = settings.httpListen === undefined ? undefined : parseHttpListen(settings.httpListen)
     const metrics = address && createMetrics()
-    const peers = { addresses: () => addresses, validators: () => validatorsForGossip(genesis.validators) }
-    ports = await openPorts(home, peers, logger, fail, metrics)
+    const current: Current = {
+      addresses: () => addresses,
+      validators: () => validatorsForGossip(genesis.validators),
+      isResting: () => node?.isResting() === true,
+    }
+    ports = await openPorts(home, current, logger, fail, metrics)
     const machine = withCertificate(ports.machine!, () => web?.certificateFailures())
     node = await startNode({ ...home, ...settings }, { ...ports, machine }, fail)
     if (early !== undefined) throw early.error
@@ -150,6 +154,13 @@ export async function startDaemon(options: {
   }
 }
 
+/** Reads the values that change while the ports are open. */
+interface Current {
+  addresses(): readonly string[]
+  validators(): Validators
+  isResting(): boolean
+}
+
 /**
  * Opens the node's I/O dependencies (the "ports"): the database, the transport and so on. If one of them
  * fails to open, closes those that are already open. Without a validator key, the journal and the last-signed
@@ -160,7 +171,7 @@ export async function startDaemon(options: {
  */
 async function openPorts(
   home: Home,
-  { addresses, validators }: { addresses(): readonly string[]; validators(): Validators },
+  { addresses, validators, isResting }: Current,
   logger: RootLogger,
   onFailure: (error: unknown) => void,
   metrics: Metrics | undefined,
@@ -201,7 +212,7 @@ async function openPorts(
     const { verifierThreads: threads } = inForce(home.settings)
     const meter = metrics?.meter ?? NO_METER
     const verifier = createVerifierPool({ threads, logger, onFailure, meter })
-    const machine = await watchMachine(home.directory, systemClock)
+    const machine = await watchMachine(home.directory, systemClock, isResting)
     const decryptions = openDecryptions(home.directory, files)
     const system = { clock: systemClock, random: systemRandom, decryptions }
     const guards = { journal, lastSigned, ...(locked && { locked }) }

@@ -18,7 +18,7 @@ import { Recheck } from './chain/recheck.ts'
 import { Reviewer } from './chain/reviewer.ts'
 import type { Clock } from './clock.ts'
 import { type Diagnostics, diagnose } from './diagnostics.ts'
-import { checksOf, watchReadiness } from './health/checks.ts'
+import { watchReadiness } from './health/checks.ts'
 import { watchHeights } from './health/heights.ts'
 import type { Machine } from './health/machine.ts'
 import { type Vitals, vitalsOf } from './health/vitals.ts'
@@ -83,6 +83,8 @@ export interface RunningNode {
   diagnostics(): Diagnostics
   /** Returns the current values for the health checks. It is cheap to call. */
   vitals(): Vitals
+  /** Whether the node expects no block for now, even if it hears no quorum. */
+  isResting(): boolean
   readonly chain: Chain
   readonly pool: Pool
   queues(): readonly QueueFill[]
@@ -136,11 +138,12 @@ async function assemble(
   const diagnostics = (): Diagnostics => diagnose({ ...parts, ...presentOf(parts), isTrustee })
   answerRequests({ ...parts, diagnostics })
   await start(parts)
-  const stopWatching = watchReadiness({ clock, logger }, () => checksOf(vitals()))
+  const stopWatching = watchReadiness({ clock, logger }, vitals)
   let stopping: Promise<void> | undefined
   return {
     diagnostics,
     vitals,
+    isResting: () => parts.rest.isResting,
     chain,
     pool,
     queues: () => queuesOf(parts),

@@ -15,6 +15,7 @@ import {
   MAX_BLOCKS_BEHIND,
   MAX_LAG_MS,
   MIN_DISK_BYTES,
+  RESTING_HEALTH_INTERVAL_MS,
 } from './limits.ts'
 import type { Vitals } from './vitals.ts'
 
@@ -198,13 +199,14 @@ export function timeText(ms: number): string {
  */
 export function watchReadiness(
   { clock, logger }: { readonly clock: Clock; readonly logger: Logger },
-  checks: () => readonly Check[],
+  vitals: () => Vitals,
 ): () => void {
   let wasReady: boolean | undefined
   let since = clock.monotonic()
   let timer: Timer
   const look = (): void => {
-    const now = checks()
+    const measured = vitals()
+    const now = checksOf(measured)
     if (isReady(now) !== wasReady) {
       const failing = now.filter(({ ok }) => !ok)
       const afterMs = clock.monotonic() - since
@@ -217,7 +219,7 @@ export function watchReadiness(
           advice: failing.map(({ advice }) => advice),
         })
     }
-    timer = clock.setTimer(HEALTH_INTERVAL_MS, look)
+    timer = clock.setTimer(measured.isResting ? RESTING_HEALTH_INTERVAL_MS : HEALTH_INTERVAL_MS, look)
   }
   timer = clock.setTimer(HEALTH_INTERVAL_MS, look)
   return () => timer.cancel()

@@ -58,8 +58,13 @@ export const MAX_LAG_MS = 1500
  * current or the previous interval.
  */
 export const MACHINE_INTERVAL_MS = 5000
+/** How often the event loop is sampled. A measured delay can be too short by this much. */
+export const LAG_SAMPLE_MS = 100
+export const RESTING_LAG_SAMPLE_MS = 1000
 /** How often a daemon checks its own health, so that it can log changes. */
 export const HEALTH_INTERVAL_MS = 1000
+/** The same during a rest. Each measured delay of the event loop is reported for at least this long. */
+export const RESTING_HEALTH_INTERVAL_MS: number = MACHINE_INTERVAL_MS
 
 assert(MIN_DISK_BYTES < LOW_DISK_BYTES && MIN_DISK_BYTES > MAX_POOL_BYTES, 'a full disk is announced')
 assert(HIGH_CLOCK_OFFSET_MS < MAX_CLOCK_LEAD_MS && HIGH_LAG_MS < MAX_LAG_MS, 'a warning comes first')

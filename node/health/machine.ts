@@ -3,9 +3,8 @@
  * the background, so that callers can read the values without waiting.
  */
 import { statfs } from 'node:fs/promises'
-import { monitorEventLoopDelay } from 'node:perf_hooks'
 import type { Clock, Timer } from '../clock.ts'
-import { MACHINE_INTERVAL_MS } from './limits.ts'
+import { LAG_SAMPLE_MS, MACHINE_INTERVAL_MS, RESTING_LAG_SAMPLE_MS } from './limits.ts'
 
 /** The last measurements. A value that cannot be measured is absent. */
 export interface MachineReadings {
@@ -22,35 +21,43 @@ export interface Machine {
   stop(): void
 }
 
-/** Interval at which the event loop is sampled. Each sample wakes the process, also during a rest. */
-const RESOLUTION_MS = 100
-
-export async function watchMachine(directory: string, clock: Clock): Promise<Machine> {
-  const delays = monitorEventLoopDelay({ resolution: RESOLUTION_MS })
-  delays.enable()
+/** Starts to measure. Each sample of the event loop wakes the process, so a resting node takes fewer. */
+export async function watchMachine(
+  directory: string,
+  clock: Clock,
+  isResting: () => boolean,
+): Promise<Machine> {
   let disk = await diskOf(directory)
-  let lastLagMs = 0
+  // The longest delays in the current interval and in the one before it.
+  let [lagMs, lastLagMs] = [0, 0]
   let isStopped = false
-  let timer: Timer | undefined
-  // The histogram records the whole time between two samples, so subtract the sampling interval to get the
-  // delay.
-  const lagMs = (): number => Math.max(0, Math.round(delays.max / 1e6) - RESOLUTION_MS)
+  let sampling: Timer | undefined
+  let measuring: Timer | undefined
+  const sample = (): void => {
+    const afterMs = isResting() ? RESTING_LAG_SAMPLE_MS : LAG_SAMPLE_MS
+    const dueAt = clock.monotonic() + afterMs
+    sampling = clock.setTimer(afterMs, () => {
+      lagMs = Math.max(lagMs, clock.monotonic() - dueAt)
+      sample()
+    })
+  }
   const measure = async (): Promise<void> => {
-    lastLagMs = lagMs()
-    delays.reset()
+    lastLagMs = lagMs
+    lagMs = 0
     disk = await diskOf(directory)
     next()
   }
   const next = (): void => {
-    if (!isStopped) timer = clock.setTimer(MACHINE_INTERVAL_MS, () => void measure())
+    if (!isStopped) measuring = clock.setTimer(MACHINE_INTERVAL_MS, () => void measure())
   }
+  sample()
   next()
   return {
-    readings: () => ({ ...disk, eventLoopLagMs: Math.max(lastLagMs, lagMs()) }),
+    readings: () => ({ ...disk, eventLoopLagMs: Math.max(lastLagMs, lagMs) }),
     stop: () => {
       isStopped = true
-      timer?.cancel()
-      delays.disable()
+      sampling?.cancel()
+      measuring?.cancel()
     },
   }
 }

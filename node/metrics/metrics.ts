@@ -8,6 +8,7 @@ import { collectDefaultMetrics, Registry } from 'prom-client'
 import { MAX_HEIGHT } from '../../consensus/index.ts'
 import { elections } from '../../core/ledger/index.ts'
 import type { Libp2pOptions } from '../../network/index.ts'
+import { LAG_SAMPLE_MS } from '../health/limits.ts'
 import type { Endpoint } from '../http/server.ts'
 import type { Meter } from '../meter.ts'
 import type { NodePorts, RunningNode } from '../node.ts'
@@ -27,7 +28,8 @@ export interface Metrics {
 export function createMetrics(): Metrics {
   const instruments = new Instruments()
   const { registry } = instruments
-  collectDefaultMetrics({ register: registry })
+  // By default, prom-client would wake the process 100 times a second to sample the event loop.
+  collectDefaultMetrics({ register: registry, eventLoopMonitoringPrecision: LAG_SAMPLE_MS })
   const hostRegistry = new Registry()
   const dropped = instruments.counter(
     'gossip_dropped_total',

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
-import { checksOf, watchReadiness } from '../../../../node/health/checks.ts'
-import { HEALTH_INTERVAL_MS } from '../../../../node/health/limits.ts'
+import { watchReadiness } from '../../../../node/health/checks.ts'
+import { HEALTH_INTERVAL_MS, RESTING_HEALTH_INTERVAL_MS } from '../../../../node/health/limits.ts'
 import { createManualClock } from '../../../support/basics/manual-clock.ts'
 import { aCollectedLog } from '../../../support/node/collected-log.ts'
 import { type Ailments, someVitals } from '../../../support/node/vitals.ts'
@@ -10,7 +10,7 @@ describe('the watch over readiness', () => {
     const clock = createManualClock(0)
     const { logger, lines } = aCollectedLog()
     let ailments: Ailments = {}
-    const stop = watchReadiness({ clock, logger }, () => checksOf(someVitals(ailments)))
+    const stop = watchReadiness({ clock, logger }, () => someVitals(ailments))
     await clock.advance(5 * HEALTH_INTERVAL_MS)
     ailments = { progressAgeMs: 60_000, silent: [2, 3] }
     await clock.advance(5 * HEALTH_INTERVAL_MS)
@@ -25,5 +25,14 @@ describe('the watch over readiness', () => {
     assert.equal(written[2].afterMs, 5 * HEALTH_INTERVAL_MS)
     stop()
     assert.equal(clock.nextTimer(), undefined)
+  })
+
+  it('looks less often during a rest', async () => {
+    const clock = createManualClock(0)
+    const { logger } = aCollectedLog()
+    const stop = watchReadiness({ clock, logger }, () => ({ ...someVitals({}), isResting: true }))
+    await clock.advance(HEALTH_INTERVAL_MS)
+    assert.equal(clock.nextTimer(), clock.now() + RESTING_HEALTH_INTERVAL_MS)
+    stop()
   })
 })

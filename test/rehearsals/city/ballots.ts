@@ -31,10 +31,24 @@ const BATCH = 200
 const WAVE = { least: 400, most: 1600, ms: 3000 }
 
 /** Makes a ballot for each of `ranks`. The secret of the credential at index N must be N + 1. */
-export async function rankedBallots(
-  { publicKey, fingerprint, uuid, hash: electionHash }: AnyElection,
+export function rankedBallots(
+  election: AnyElection,
   credentials: readonly Uint8Array[],
   ranks: readonly (readonly number[])[],
+): Promise<readonly OfferedTransaction[]> {
+  const plaintexts = new Map<string, Point>()
+  return ballotsWithPoints(election, credentials.slice(0, ranks.length), (index) => {
+    const key = ranks[index]!.join()
+    if (!plaintexts.has(key)) plaintexts.set(key, encodeNumbers(ranks[index]!))
+    return plaintexts.get(key)!
+  })
+}
+
+/** Like {@link rankedBallots}, but encrypts any point for each credential. Calls `pointOf` in their order. */
+export async function ballotsWithPoints(
+  { publicKey, fingerprint, uuid, hash: electionHash }: AnyElection,
+  credentials: readonly Uint8Array[],
+  pointOf: (index: number) => Point,
 ): Promise<readonly OfferedTransaction[]> {
   const [start, nonce] = [randomScalar(systemRandom), randomScalar(systemRandom)]
   const commitment = pointToHex(multiplySecret(GENERATOR, nonce))
@@ -42,19 +56,16 @@ export async function rankedBallots(
     const challenge = hashToScalar(text + commitment)
     return { challenge, response: modOrder(nonce - secret * challenge) }
   }
-  const plaintexts = new Map<string, Point>()
   let [alpha, mask] = [multiplySecret(GENERATOR, start), multiplySecret(publicKey, start)]
-  const encryptNext = (numbers: readonly number[]): readonly Point[] => {
-    const key = numbers.join()
-    if (!plaintexts.has(key)) plaintexts.set(key, encodeNumbers(numbers))
+  const encryptNext = (plaintext: Point): readonly Point[] => {
     alpha = alpha.add(GENERATOR)
     mask = mask.add(publicKey)
-    return [alpha, mask.add(plaintexts.get(key)!)]
+    return [alpha, mask.add(plaintext)]
   }
   const ballots: OfferedTransaction[] = []
-  while (ballots.length < ranks.length) {
-    const batch = ranks.slice(ballots.length, ballots.length + BATCH)
-    const points = encodePoints(batch.flatMap(encryptNext))
+  while (ballots.length < credentials.length) {
+    const batch = credentials.slice(ballots.length, ballots.length + BATCH)
+    const points = encodePoints(batch.flatMap((_, i) => encryptNext(pointOf(ballots.length + i))))
     const pointAt = (i: number): Uint8Array => points.subarray(i * POINT_BYTES, (i + 1) * POINT_BYTES)
     for (const i of batch.keys()) {
       const [credential, secret] = [credentials[ballots.length]!, BigInt(ballots.length + 1)]

@@ -6,7 +6,7 @@ import { saveOfficeKey } from '../../../apps/office/keys.ts'
 import { send, sendAndWait } from '../../../apps/office/transact.ts'
 import { type AnyQuestion, publicCredentialsJson } from '../../../core/election/index.ts'
 import { MIN_EARLY_VOTERS } from '../../../core/election/rules/limits.ts'
-import { draftBody, type ElectionRecord } from '../../../core/ledger/index.ts'
+import { type AccompaniedDraft, draftBody, type ElectionRecord } from '../../../core/ledger/index.ts'
 import { type Daemons, draftFor } from '../../bench/daemons.ts'
 import { type Measured, measured } from '../../bench/measured.ts'
 import { keyOf, privateKeyOf, signed } from '../../support/basics/parties.ts'
@@ -24,7 +24,6 @@ export async function openElection(
   questions: readonly AnyQuestion[],
   credentialsOf: (uuid: string) => readonly Uint8Array[],
 ): Promise<{ readonly record: ElectionRecord; readonly roll: Measured }> {
-  const { network, trust } = daemons
   const now = Date.now()
   const times = { opensAt: now + DAY_MS, closesAt: now + 2 * DAY_MS }
   const closing = { earliest: now, latest: times.closesAt, reopenMs: 0, leastVoters: MIN_EARLY_VOTERS }
@@ -33,16 +32,34 @@ export async function openElection(
     { ...draftFor(daemons, times), questions },
   )
   const { uuid } = draft
-  const drafted = signed(trust.networkId, draftBody(draft, keyOf('administrator 1')), 'administrator 1')
-  await sendAndWait(daemons, uuid, [drafted], () => true, TIMEOUT_S)
-  const [list, key] = [join(network.directory, `${uuid}.json`), join(network.directory, `${uuid}.key`)]
-  const entries = credentialsOf(uuid).map((credential) => ({ credential, weight: 1n }))
-  await writeFile(list, publicCredentialsJson(entries, false))
-  await saveOfficeKey(key, privateKeyOf(REGISTRAR), { office: 'registrar', name: REGISTRAR })
-  const roll = await measured(['roll', 'publish', uuid, list, '--key', key, ...networkOptions(daemons)])
+  await sendDraft(daemons, draft)
+  const roll = await publishRoll(daemons, uuid, credentialsOf(uuid))
   await reached(daemons, uuid, 'frozen')
   await request(daemons, uuid, 'open')
   return { record: await reached(daemons, uuid, 'open'), roll }
+}
+
+export async function sendDraft(daemons: Daemons, draft: AccompaniedDraft): Promise<void> {
+  const drafted = signed(
+    daemons.trust.networkId,
+    draftBody(draft, keyOf('administrator 1')),
+    'administrator 1',
+  )
+  await sendAndWait(daemons, draft.uuid, [drafted], () => true, TIMEOUT_S)
+}
+
+/** Publishes and signs a roll with the command. */
+export async function publishRoll(
+  daemons: Daemons,
+  uuid: string,
+  credentials: readonly Uint8Array[],
+): Promise<Measured> {
+  const { directory } = daemons.network
+  const [list, key] = [join(directory, `${uuid}.json`), join(directory, `${uuid}.key`)]
+  const entries = credentials.map((credential) => ({ credential, weight: 1n }))
+  await writeFile(list, publicCredentialsJson(entries, false))
+  await saveOfficeKey(key, privateKeyOf(REGISTRAR), { office: 'registrar', name: REGISTRAR })
+  return measured(['roll', 'publish', uuid, list, '--key', key, ...networkOptions(daemons)])
 }
 
 export function request(daemons: Daemons, uuid: string, kind: 'open' | 'close'): Promise<void> {

@@ -136,8 +136,13 @@ export const FILE_NOTES_MAX = 10
 export const KEY_NOTES_MAX = 100
 /** Maximum length of any text that a report quotes from an evidence file. */
 export const QUOTE_LENGTH_MAX = 200
-/** Maximum number of an exchange's ballots that are submitted together. */
+/**
+ * Maximum number of an exchange's ballots that are submitted or looked up at the same time. With 200 ms for a
+ * request, 250,000 ballots are submitted in a quarter of an hour.
+ */
 export const BALLOTS_AT_ONCE = 64
+/** Maximum number of ballots that the client puts into one request. It sends further requests in turn. */
+export const BALLOTS_IN_REQUEST = 8
 /** How long to wait between two checks of the exchanges. An exchange is open for about an hour. */
 export const CAST_PAUSE_MS = 10_000
 /**

@@ -63,7 +63,11 @@ export function* countsOf(
 
 /** Returns the entries found in `files`, as if there were no other evidence files. */
 export function heldIn(valid: readonly Found[], files: readonly number[]): readonly Found[] {
-  return valid
-    .map((entry) => ({ ...entry, files: new Set(files.filter((file) => entry.files.has(file))) }))
-    .filter((entry) => entry.files.size > 0)
+  // Entries in the same files share one set, because a set takes more memory than the rest of the copy.
+  const sets = new Map<string, Set<number>>()
+  return valid.flatMap((entry) => {
+    const own = files.filter((file) => entry.files.has(file))
+    if (!sets.has(own.join())) sets.set(own.join(), new Set(own))
+    return own.length === 0 ? [] : { ...entry, files: sets.get(own.join())! }
+  })
 }

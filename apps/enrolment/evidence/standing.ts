@@ -191,7 +191,9 @@ function joined(copies: readonly Found[], servers: number): Held {
     if (2 * files.size > servers) reached ??= copy
   }
   const isCommon = reached !== undefined
-  return { ...(reached ?? latestFirst[0]!), files, issuedAt, client, isProven, isCommon }
+  const entry = reached ?? latestFirst[0]!
+  // Most entries have one copy. Sharing its set of files saves memory.
+  return { ...entry, files: copies.length === 1 ? entry.files : files, issuedAt, client, isProven, isCommon }
 }
 
 /** Chooses which of one person's entries counts, and reports any conflict. */

@@ -17,7 +17,7 @@ import { orFail } from '../../office/error.ts'
 import { readInput, replaceFile } from '../../office/files.ts'
 import type { Book } from '../entries/book.ts'
 import { readLoneBallots } from '../evidence/lone-ballots.ts'
-import { BALLOTS_AT_ONCE, CAST_PAUSE_MS, FACTS_BYTES_MAX } from '../limits.ts'
+import { BALLOTS_AT_ONCE, BALLOTS_IN_REQUEST, CAST_PAUSE_MS, FACTS_BYTES_MAX } from '../limits.ts'
 
 /** The progress of submitting the ballots of one exchange. */
 export interface CastState {
@@ -148,23 +148,28 @@ export class BallotSubmitter {
     isOpen: boolean,
   ): Promise<void> {
     const { sent, onBoard, notOnRoll } = this.#progress.get(uuid)!
-    const missing: HandedTicket[] = []
-    for (const ticket of tickets) {
-      const { credential } = ticket
-      if (sent.has(credential) || !isOpen) {
-        const voter = orFail(await client.voter(uuid, fromHex(credential, 32)!))
-        if (!voter.isOnRoll) notOnRoll.add(credential)
-        else if (voter.tracker !== undefined) onBoard.add(credential)
-      }
-      if (!onBoard.has(credential) && !notOnRoll.has(credential)) missing.push(ticket)
+    const lookUp = async ({ credential }: HandedTicket): Promise<void> => {
+      const voter = orFail(await client.voter(uuid, fromHex(credential, 32)!))
+      if (!voter.isOnRoll) notOnRoll.add(credential)
+      else if (voter.tracker !== undefined) onBoard.add(credential)
     }
-    if (!isOpen || missing.length === 0) return
+    await Promise.all(tickets.filter(({ credential }) => sent.has(credential) || !isOpen).map(lookUp))
+    if (!isOpen) return
+    const missing = tickets.filter(({ credential }) => !onBoard.has(credential) && !notOnRoll.has(credential))
+    const requests: Promise<void>[] = []
+    while (missing.length > 0)
+      requests.push(this.#submit(client, uuid, missing.splice(0, BALLOTS_IN_REQUEST)))
+    await Promise.all(requests)
+  }
+
+  async #submit(client: Client, uuid: string, tickets: readonly HandedTicket[]): Promise<void> {
+    const { sent } = this.#progress.get(uuid)!
     const submissions = orFail(
       await client.submit(
-        missing.map(({ ballot }) => ({ kind: 'ballot', ballot: unwrap(parseAnyBallot(ballot!)) })),
+        tickets.map(({ ballot }) => ({ kind: 'ballot', ballot: unwrap(parseAnyBallot(ballot!)) })),
       ),
     )
-    for (const [i, { credential }] of missing.entries()) {
+    for (const [i, { credential }] of tickets.entries()) {
       const { takenBy, refusals } = fateOf(submissions, i)
       // If all peers were busy, the next attempt just resends the ballot. After any other answer, mark the
       // ballot as sent, so that the next attempt checks the board first.

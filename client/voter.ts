@@ -9,7 +9,7 @@ import {
   isNumbers,
   isUuid,
 } from '../core/election/index.ts'
-import { checkedExchangesAmong } from '../core/election/internal.ts'
+import { checkedExchangesAmong, exchangeIn } from '../core/election/internal.ts'
 import {
   type ElectionRecord,
   isSeriesId,
@@ -35,7 +35,7 @@ import {
   shownElection,
   votesOf,
 } from './questions/shown-election.ts'
-import { electionWithoutVotes, readElection } from './reads.ts'
+import { electionWithoutVotes, readElection, withVotes } from './reads.ts'
 import type { CertifiedElection, ReceiptContent, Trust } from './types.ts'
 import { validatorAddresses } from './validator-addresses.ts'
 import { resumeBallot } from './voting/cast.ts'
@@ -107,7 +107,9 @@ export async function openVoter(options: OpenOptions, platform: Platform): Promi
       return listedElections(list.elections, exchanges)
     },
     election: async (uuid) => {
-      const read = await readElection(reader(), isSeriesId(uuid) ? memberUuid(uuid, 0) : uuid)
+      const bare = await electionWithoutVotes(reader(), isSeriesId(uuid) ? memberUuid(uuid, 0) : uuid)
+      // The votes of an exchange mean nothing. A device finds its credential on the election's roll.
+      const read = exchangeIn(bare.record.draft.questions) ? bare : await withVotes(reader(), bare)
       known = read
       // Load the WebAssembly kernels now, because a voter who views an election usually types a credential
       // next.

@@ -3,10 +3,12 @@
 /** Maximum size of a draft file. A much larger draft would not fit into a transaction. */
 export const DRAFT_BYTES_MAX: number = 1 << 20
 /**
- * Maximum number of voters that a plan puts into one exchange. A trustee shuffles that many ballots in
- * seconds. The ledger allows 16,384 before protocol version 4.
+ * Maximum number of voters that a plan puts into one exchange before protocol version 4. The ledger then
+ * allows 16,384, but voters choose their groups at random.
  */
-export const EXCHANGE_VOTERS_MAX = 10_000
+export const GROUP_VOTERS_MAX = 10_000
+/** The number of voters for which an exchange's times are planned if the draft states no number. */
+export const ASSUMED_VOTERS = 10_000
 /** Minimum number of voters who must have the same weight. Among fewer, an exchange cannot hide who voted. */
 export const EXCHANGE_VOTERS_MIN = 20
 /**

@@ -208,9 +208,9 @@ ties: "cheaper-first".
 
 With an exchange, voters log in before the election, and hand in a credential that only they know, encrypted.
 The trustees shuffle and decrypt all credentials, and these are the roll (\`psephos roll exchange\`). The
-command drafts the election and its exchanges together: one for each weight of the voters, or several for
-more than 10,000, and the same in reserve, in case that one is abandoned. It shows first what happens when.
-They need protocol version 2. Instead of true:
+command drafts the election and its exchanges together: one for each weight of the voters, and the same in
+reserve, in case that one is abandoned. It shows first what happens when. They need protocol version 2.
+Before version 4, more than 10,000 voters of a weight are split into groups. Instead of true:
   {opensAt, closesAt, voters: 240, weights: {1: 200, 5: 40}, reserve: {opensAt, closesAt}}     all optional
 weights says how many voters have which weight, and voters is for equal ones; --voters LIST has both. The
 first exchange opens three days before the election, or less if that is soon. reserve: false drafts none.

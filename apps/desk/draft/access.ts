@@ -46,7 +46,7 @@ export function exchangeFrom(form: Form, { exchange }: DraftContent): DraftConte
 export function planOf(
   content: DraftContent,
   draft: ElectionDraft,
-  surroundings: Pick<ExchangeSurroundings, 'now' | 'parameters' | 'listed'>,
+  surroundings: Pick<ExchangeSurroundings, 'now' | 'parameters' | 'listed' | 'isLarge'>,
 ): Result<ExchangePlan | undefined, Refusal> {
   const read = withoutExchange(content)
   if (!read.ok) return read

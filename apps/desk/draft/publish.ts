@@ -4,7 +4,7 @@
  */
 
 import { ok, type Refusal, type Result } from '../../../core/base/index.ts'
-import type { AccompaniedDraft } from '../../../core/ledger/index.ts'
+import { type AccompaniedDraft, NEWEST_VERSION, RELEASE, rulesOf } from '../../../core/ledger/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
 import type { DraftSurroundings } from '../../office/drafts/draft-file.ts'
 import { checkEligible } from '../../office/drafts/eligible.ts'
@@ -198,8 +198,9 @@ function planned(
   if (!read.ok) return read
   const eligible = checkEligible(rulesIn(read.value), [], listed)
   if (!eligible.ok) return eligible
-  const { now, genesis } = surroundings
-  const plan = planOf(content, read.value, { now, parameters: genesis.parameters, listed })
+  const { now, genesis, version = NEWEST_VERSION } = surroundings
+  const isLarge = rulesOf(RELEASE, version)?.hasSafeguards === true
+  const plan = planOf(content, read.value, { now, parameters: genesis.parameters, listed, isLarge })
   return plan.ok ? ok({ draft: read.value, plan: plan.value }) : plan
 }
 

@@ -1,12 +1,14 @@
 /**
- * Keeps each group of an exchange within the size that every protocol version accepts. Version 4 accepts
- * more, but evidence names no version, and the same evidence must always give the same roll.
+ * Keeps each group of an exchange within the size that the ledger accepts. A large exchange has room for
+ * every list of voters. Other exchanges keep their limit after an upgrade to protocol version 4, because the
+ * same evidence must always give the same roll.
  *
  * The voter's device chooses the group, so a cheating enrolment server can overfill a group in two ways. It
  * can use stolen log-ins. Or it can refuse entries for all other groups, which works because older releases
  * of the voters' page choose a new group on each attempt.
  */
-import { MAX_MIXED } from '../../../core/ledger/index.ts'
+import type { Exchange } from '../../../core/election/internal.ts'
+import { MAX_MIXED, MAX_VOTERS } from '../../../core/ledger/index.ts'
 import { exchangesOf, type Terms } from '../entries/terms.ts'
 import type { Found } from './standing.ts'
 
@@ -18,21 +20,28 @@ export interface Capped {
   readonly dropped: readonly Found[]
 }
 
+/** Returns the maximum number of tickets on the roll of an exchange. */
+export function maxTickets({ isLarge }: Exchange): number {
+  return isLarge ? MAX_VOTERS : MAX_MIXED
+}
+
 /**
  * Drops entries until each group is within the limit. An entry is dropped from both the exchange and its
  * reserve exchange, so that the person can be sent a letter instead. Entries are never dropped to make room
  * for tickets sent by letter, because the registrar who makes the letters knows the codes in them.
  */
 export function capGroups(entries: readonly Found[], terms: Pick<Terms, 'exchanges'>): Capped {
+  const exchanges = exchangesOf(terms)
   const groups = new Map<string, string[]>()
-  for (const [uuid, { weight, group }] of exchangesOf(terms)) {
+  for (const [uuid, { weight, group }] of exchanges) {
     const name = `${weight}/${group}`
     groups.set(name, [...(groups.get(name) ?? []), uuid])
   }
   const dropped = new Set<Found>()
   for (const uuids of groups.values()) {
     const own = entries.filter(({ tickets }) => tickets.some(({ election }) => uuids.includes(election)))
-    if (own.length > MAX_MIXED) for (const entry of byTurns(own).slice(MAX_MIXED)) dropped.add(entry)
+    const most = Math.min(...uuids.map((uuid) => maxTickets(exchanges.get(uuid)!)))
+    if (own.length > most) for (const entry of byTurns(own).slice(most)) dropped.add(entry)
   }
   return {
     kept: entries.filter((entry) => !dropped.has(entry)),

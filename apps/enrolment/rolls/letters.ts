@@ -7,7 +7,6 @@ import { join } from 'node:path'
 import { listText, toHex } from '../../../core/base/index.ts'
 import { isUuid, type RollEntry } from '../../../core/election/index.ts'
 import { type Exchange, isReserveOf } from '../../../core/election/internal.ts'
-import { MAX_MIXED } from '../../../core/ledger/index.ts'
 import { exists } from '../../../node/home/home.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { registerIn } from '../../office/mail/recipients.ts'
@@ -19,6 +18,7 @@ import { readRegisterFile } from '../../office/voters/register.ts'
 import { readRoll } from '../../office/voters/roll.ts'
 import type { Listed, People } from '../entries/people.ts'
 import type { Enrollee } from '../evidence/merge.ts'
+import { maxTickets } from '../evidence/overfull.ts'
 
 /** The voters of one roll who get their credential or ticket by letter. */
 export interface LetterRoll {
@@ -106,7 +106,7 @@ export async function readLetters(
       reserveRegisters.push({ reserve, file, holders, owners: await holdersIn(reserve, file) })
   }
   requireNamedReserves(letters, exchanges)
-  if (exchanges.size > 0) requireRoom(letters, rolls)
+  requireRoom(letters, rolls, exchanges)
   requireNewKeys(letters, rolls)
   return reserveRegisters.reduce(withOwners, letters)
 }
@@ -175,15 +175,20 @@ function requireNewKeys(
 }
 
 /** Throws if the letters would push a group over its maximum size (`evidence/overfull.ts`). */
-function requireRoom(letters: readonly LetterRoll[], rolls: ReadonlyMap<string, readonly Enrollee[]>): void {
-  for (const [uuid, { length: enrolled }] of rolls) {
+function requireRoom(
+  letters: readonly LetterRoll[],
+  rolls: ReadonlyMap<string, readonly Enrollee[]>,
+  exchanges: ReadonlyMap<string, Exchange>,
+): void {
+  for (const [uuid, exchange] of exchanges) {
+    const room = maxTickets(exchange) - rolls.get(uuid)!.length
     const count = letters
       .filter(({ election }) => election === uuid)
       .reduce((sum, { people, unnamed }) => sum + people.length + unnamed.length, 0)
-    if (enrolled + count > MAX_MIXED)
+    if (count > room)
       throw new OfficeError(
         'letters-invalid',
-        `exchange ${uuid} has room for ${MAX_MIXED - enrolled} letters, but there are ${count}; ` +
+        `exchange ${uuid} has room for ${room} letters, but there are ${count}; ` +
           `make the letters again with --skip ${uuid}`,
       )
   }

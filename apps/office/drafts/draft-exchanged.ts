@@ -7,7 +7,13 @@
 import { equalBytes, type Refusal, type Result } from '../../../core/base/index.ts'
 import { anyQuestionsJson } from '../../../core/election/index.ts'
 import { exchangeIn, exchangeUuid } from '../../../core/election/internal.ts'
-import { type ElectionDraft, exchangeFault, RELEASE, rulesOf } from '../../../core/ledger/index.ts'
+import {
+  type ElectionDraft,
+  exchangeFault,
+  RELEASE,
+  rulesOf,
+  type VersionRules,
+} from '../../../core/ledger/index.ts'
 import { sendFiles } from '../appearance/send.ts'
 import { OfficeError, orFail } from '../error.ts'
 import type { Connection } from '../network.ts'
@@ -75,40 +81,43 @@ export async function planAll(
   surroundings: Omit<ExchangeSurroundings, 'drafted'>,
   ofFile: OfFile,
 ): Promise<readonly ExchangedDraft[]> {
-  await requireMixnet(connection)
+  const { hasSafeguards = false } = await rulesWithMixnet(connection)
   const { election: first } = elections[0]!
-  const drafted = await draftedTimes(connection, first, 0, signingKey)
+  const drafted = await draftedExchange(connection, first, 0, signingKey)
+  // A run that began before an upgrade goes on with its groups.
+  const isLarge = drafted === undefined ? hasSafeguards : exchangeIn(drafted.questions)?.isLarge === true
   const planned = (draftedReserve?: ExchangeTimes): readonly ExchangePlan[] =>
-    ofFile(planExchanges(elections, { ...surroundings, drafted, draftedReserve }))
+    ofFile(planExchanges(elections, { ...surroundings, isLarge, drafted, draftedReserve }))
   const firstReserve = planned()[0]!.sizes.reduce((sum, { groups }) => sum + groups, 0)
-  const plans = planned(drafted && (await draftedTimes(connection, first, firstReserve, signingKey)))
+  const plans = planned(drafted && (await draftedExchange(connection, first, firstReserve, signingKey)))
   return plans.map((plan, i) => {
     const { election } = elections[i]!
     return { election, plan, exchanges: exchangeDrafts(election, plan) }
   })
 }
 
-/** Fails if the network's protocol version cannot shuffle ballots, which every exchange needs. */
-async function requireMixnet({ client }: Connection): Promise<void> {
+/** Returns the network's rules. Fails if they cannot shuffle ballots, which every exchange needs. */
+async function rulesWithMixnet({ client }: Connection): Promise<VersionRules> {
   const version = versionIn(orFail(await client.governance()))
-  if (rulesOf(RELEASE, version)?.hasAllQuestions !== true)
-    throw new OfficeError(
-      'wrong-version',
-      `this network has protocol version ${version}, and an exchange needs version 2; its validators ` +
-        'decide on that (psephos governance --help). Without "exchange", registrars can see who voted',
-    )
+  const rules = rulesOf(RELEASE, version)
+  if (rules?.hasAllQuestions === true) return rules
+  throw new OfficeError(
+    'wrong-version',
+    `this network has protocol version ${version}, and an exchange needs version 2; its validators ` +
+      'decide on that (psephos governance --help). Without "exchange", registrars can see who voted',
+  )
 }
 
 /**
- * Returns the times of the exchange with this `number`, if an earlier, interrupted run of the command has
+ * Returns the draft of the exchange with this `number`, if an earlier, interrupted run of the command has
  * already drafted it. The remaining exchanges must use the same times.
  */
-async function draftedTimes(
+async function draftedExchange(
   { client }: Connection,
   { uuid }: ElectionDraft,
   number: number,
   signingKey: SigningKey,
-): Promise<ExchangeTimes | undefined> {
+): Promise<ElectionDraft | undefined> {
   const read = await client.election(exchangeUuid(uuid, number))
   if (!read.ok && read.error.code === 'unknown-election') return undefined
   const { record } = orFail(read)

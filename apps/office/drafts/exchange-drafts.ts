@@ -5,7 +5,7 @@ import { anyQuestionsJson, base58Digits } from '../../../core/election/index.ts'
 import { type Exchange, exchangeQuestion, exchangeUuid } from '../../../core/election/internal.ts'
 import type { AccompaniedDraft, ElectionDraft } from '../../../core/ledger/index.ts'
 import { keyGapWarnings } from '../key-gap.ts'
-import { EXCHANGE_VOTERS_MIN } from '../limits.ts'
+import { ASSUMED_VOTERS, EXCHANGE_VOTERS_MIN } from '../limits.ts'
 import { localTimeText } from '../local-time.ts'
 import { count } from '../text.ts'
 import type { ExchangeFields } from './exchange-field.ts'
@@ -53,8 +53,8 @@ export function exchangeDrafts(
 ): readonly ElectionDraft[] {
   const rounds = [{ ...first, isReserve: false }, ...(reserve ? [{ ...reserve, isReserve: true }] : [])]
   const all = rounds.flatMap((round) =>
-    sizes.flatMap(({ weight, groups }) =>
-      Array.from({ length: groups }, (_, group) => ({ ...round, weight, group, groups })),
+    sizes.flatMap(({ voters: _voters, ...size }) =>
+      Array.from({ length: size.groups }, (_, group) => ({ ...round, ...size, group })),
     ),
   )
   return all.map(({ opensAt, closesAt, ...facts }, number) => {
@@ -133,6 +133,7 @@ function sizeText({ weight, voters, groups }: ExchangeSize, isWeighted: boolean)
 export function exchangeWarnings(plan: ExchangePlan, { opensAt }: ElectionDraft): readonly string[] {
   const { sizes, safeOpensAt, safeExchangeAt, signingMs } = plan
   const few = sizes.filter(({ voters }) => voters !== undefined && voters < EXCHANGE_VOTERS_MIN)
+  const unsized = sizes.find(({ voters }) => voters === undefined)
   return [
     ...few.map(({ weight, voters = 0 }) => {
       const verb = voters === 1 ? 'has' : 'have'
@@ -143,12 +144,7 @@ export function exchangeWarnings(plan: ExchangePlan, { opensAt }: ElectionDraft)
         : `only ${count(voters, 'voter')} ${verb} weight ${weight}: ${risk}. ` +
             'Rounded weights make larger groups'
     }),
-    ...(sizes.some(({ voters }) => voters === undefined)
-      ? [
-          'the draft does not say how many voters there are, so all of one weight are shuffled together; ' +
-            'this works for up to 16,384 of them. Say how many with "exchange": {"voters": 240}',
-        ]
-      : []),
+    ...(unsized === undefined ? [] : [unsizedText(unsized)]),
     ...keyGapWarnings(plan.first.opensAt, opensAt),
     ...(safeOpensAt === undefined ? [] : [tightText(safeOpensAt, safeExchangeAt)]),
     ...(signingMs !== undefined
@@ -159,6 +155,14 @@ export function exchangeWarnings(plan: ExchangePlan, { opensAt }: ElectionDraft)
         ]
       : []),
   ]
+}
+
+function unsizedText({ isLarge }: ExchangeSize): string {
+  const risk = isLarge
+    ? `the times may be too short to shuffle more than ${ASSUMED_VOTERS.toLocaleString('en')} of them`
+    : 'all of one weight are shuffled together; this works for up to 16,384 of them'
+  const remedy = 'Say how many with "exchange": {"voters": 240}'
+  return `the draft does not say how many voters there are, so ${risk}. ${remedy}`
 }
 
 function tightText(safeOpensAt: number, safeExchangeAt: number | undefined): string {

@@ -1,7 +1,7 @@
 /**
  * Plans the exchanges of an election from the settings in its draft file (see `exchange-field.ts`). Voters
- * are split by weight, and then into groups of limited size. Each group gets one exchange, and by default
- * also a reserve exchange. See `core/election/exchange/exchange.ts`.
+ * are split by weight, and before protocol version 4 also into groups of limited size. Each group gets one
+ * exchange, and by default also a reserve exchange. See `core/election/exchange/exchange.ts`.
  */
 
 import { EXCHANGES_MAX } from '../../../client/index.ts'
@@ -16,7 +16,7 @@ import {
   type Parameters,
   reserveFault,
 } from '../../../core/ledger/index.ts'
-import { EXCHANGE_SIGNING_MS, EXCHANGE_VOTERS_MAX, HAND_SIGNING_MS } from '../limits.ts'
+import { ASSUMED_VOTERS, EXCHANGE_SIGNING_MS, GROUP_VOTERS_MAX, HAND_SIGNING_MS } from '../limits.ts'
 import { readTime } from './draft-file.ts'
 import type { ExchangeFields, WrittenTimes } from './exchange-field.ts'
 
@@ -35,6 +35,8 @@ export interface ExchangeSize {
   /** The number of voters; undefined if the file does not specify it. */
   readonly voters?: number
   readonly groups: number
+  /** Set if one exchange holds any number of voters. */
+  readonly isLarge?: true
 }
 
 export interface ExchangePlan {
@@ -81,6 +83,8 @@ export interface ExchangeSurroundings {
   readonly now: number
   readonly timeZone?: string | undefined
   readonly parameters: Parameters
+  /** Whether one exchange holds any number of voters, as it does from protocol version 4 on. */
+  readonly isLarge?: boolean
   /** The weight of each voter, if a list of voters was given. */
   readonly listed?: readonly bigint[] | undefined
   /** The times of an exchange that an earlier, interrupted run of the command has already drafted. */
@@ -111,7 +115,7 @@ export function planExchanges(
   const sized: (readonly ExchangeSize[])[] = []
   let safeMs = 0
   for (const { election, exchange } of elections) {
-    const sizes = checkedSizes(exchange, surroundings.listed)
+    const sizes = checkedSizes(exchange, surroundings)
     if (!sizes.ok) return sizes
     sized.push(sizes.value)
     safeMs = Math.max(safeMs, safeRoomMs(election, sizes.value, surroundings.parameters))
@@ -128,9 +132,9 @@ export function planExchanges(
 
 function checkedSizes(
   fields: ExchangeFields,
-  listed: readonly bigint[] | undefined,
+  surroundings: ExchangeSurroundings,
 ): Result<readonly ExchangeSize[], PlanRefusal> {
-  const sizes = sizesOf(fields, listed)
+  const sizes = sizesOf(fields, surroundings)
   if (!sizes.ok) return sizes
   const rounds = roundsOf(fields)
   const weightsMax = MAX_TICKETS / rounds
@@ -306,7 +310,7 @@ const isList = (weights: ExchangeFields['weights']): weights is readonly number[
 
 function sizesOf(
   { voters, weights }: ExchangeFields,
-  listed: readonly bigint[] | undefined,
+  { listed, isLarge }: ExchangeSurroundings,
 ): Result<readonly ExchangeSize[], PlanRefusal> {
   if (listed !== undefined && (voters ?? weights) !== undefined)
     return refuse(
@@ -331,7 +335,7 @@ function sizesOf(
       .map(([weight, of]) => ({
         weight,
         ...(of !== undefined && { voters: of }),
-        groups: Math.ceil((of ?? 1) / EXCHANGE_VOTERS_MAX),
+        ...(isLarge ? { groups: 1, isLarge } : { groups: Math.ceil((of ?? 1) / GROUP_VOTERS_MAX) }),
       })),
   )
 }
@@ -362,11 +366,8 @@ export function mixingTimes(
 function safeRoomMs(election: ElectionDraft, sizes: readonly ExchangeSize[], parameters: Parameters): number {
   const missed = election.trustees.length - election.trusteeThreshold
   if (missed <= 0) return 0
-  // A trustee's turn to shuffle takes longer with more ballots. If the file gives no number of voters, assume
-  // a full group.
-  const largest = Math.max(
-    ...sizes.map(({ voters = EXCHANGE_VOTERS_MAX, groups }) => Math.ceil(voters / groups)),
-  )
+  // A trustee's turn to shuffle takes longer with more ballots.
+  const largest = Math.max(...sizes.map(({ voters = ASSUMED_VOTERS, groups }) => Math.ceil(voters / groups)))
   const turnMs = mixingTurnMs(1, largest, parameters)
   // Allow for the missed turns, and for one more turn to decrypt.
   const ms = mixingTimes(election, sizes, parameters).mostMs + (missed + 1) * turnMs + EXCHANGE_SIGNING_MS

@@ -5,7 +5,7 @@
  */
 
 import type { CertifiedExchange } from '../../../client/index.ts'
-import { toHex } from '../../../core/base/index.ts'
+import { equalBytes } from '../../../core/base/index.ts'
 import {
   compareCredentials,
   payloadHash,
@@ -64,7 +64,7 @@ export async function exchangedRoll(
   prompter: Prompter,
 ): Promise<ExchangedRoll> {
   const held: HeldExchange[] = []
-  const claims = new Map<string, RollEntry & { readonly closesAt: number }>()
+  const claims: Claim[] = []
   for (const message of uncountedMessages(all, options.listed)) warn(prompter, message)
   const wanted = heldAmong(uuid, all, options)
   for (const message of abandonedMessages(all, options.listed))
@@ -84,23 +84,33 @@ export async function exchangedRoll(
       ballots: certified.record.voted,
       credentials: exchanged.length,
     })
-    // The same public credential can come out of two exchanges, because a voter in a reserve exchange can
-    // copy one from an earlier exchange. In that case, keep the weight from the exchange that closes first.
-    // If the credential got the copying voter's weight, the result could reveal the true owner's vote.
-    const { closesAt } = draft
-    for (const credential of exchanged) {
-      const key = toHex(credential)
-      const known = claims.get(key)
-      if (known === undefined || (known.closesAt - closesAt || Number(exchange.weight - known.weight)) > 0)
-        claims.set(key, { credential, weight: exchange.weight, closesAt })
-    }
+    claims.push({ credentials: exchanged, weight: exchange.weight, closesAt: draft.closesAt })
   }
-  const credentials = [...claims.values()].map(({ credential, weight }) => ({ credential, weight }))
+  const entries = entriesOf(claims)
   // Skip this check if no exchange produced a credential. Its error suggests --without-abandoned, which would
   // not help then.
-  if (credentials.length > 0) requireBallots(held, options, prompter)
-  const entries = credentials.sort((a, b) => compareCredentials(a.credential, b.credential))
+  if (entries.length > 0) requireBallots(held, options, prompter)
   return { entries, isWeighted: all.some(({ weight }) => weight !== 1n), exchanges: held }
+}
+
+/** The credentials that came out of one exchange. */
+interface Claim {
+  readonly credentials: readonly Uint8Array[]
+  readonly weight: bigint
+  readonly closesAt: number
+}
+
+/**
+ * Joins the credentials of all exchanges into a sorted roll. A voter in a reserve exchange can copy a
+ * credential from an earlier exchange, so a credential keeps the weight from the exchange that closes first.
+ * If it got the copying voter's weight, the result could reveal the true owner's vote.
+ */
+function entriesOf(claims: readonly Claim[]): readonly RollEntry[] {
+  return claims
+    .toSorted((a, b) => a.closesAt - b.closesAt || Number(b.weight - a.weight))
+    .flatMap(({ credentials, weight }) => credentials.map((credential) => ({ credential, weight })))
+    .sort((a, b) => compareCredentials(a.credential, b.credential))
+    .filter(({ credential }, i, all) => i === 0 || !equalBytes(credential, all[i - 1]!.credential))
 }
 
 /** Fails if an exchange has tickets but no ballots, because none of its voters would get onto the roll. */

@@ -9,10 +9,10 @@
  * tools can still verify the archive, because they decode any point to a list of numbers. These numbers mean
  * nothing.
  *
- * All voters in one exchange get the same weight. A large roll is split over several exchanges, and a voter's
- * ticket determines which one the voter takes part in. A reserve exchange is a backup for a regular exchange,
- * with the same voters. It counts only if the regular exchange is abandoned. Once its roll is signed, a
- * reserve exchange takes place even if it is not needed.
+ * All voters in one exchange get the same weight. Before protocol version 4, a large roll is split over
+ * several exchanges, and a voter's ticket determines which one the voter takes part in. A reserve exchange is
+ * a backup for a regular exchange, with the same voters. It counts only if the regular exchange is abandoned.
+ * Once its roll is signed, a reserve exchange takes place even if it is not needed.
  */
 import { bigEndian, equalBytes } from '../../base/index.ts'
 import { encodePoint, encodePoints, IDENTITY, POINT_BYTES, type Point, sha256 } from '../../crypto/index.ts'
@@ -40,6 +40,11 @@ export interface Exchange {
    * group is abandoned.
    */
   readonly isReserve: boolean
+  /**
+   * Set if the exchange was drafted for protocol version 4, where it holds the largest roll. The question
+   * states this, so that registrars get the same roll from the same evidence, without asking the network.
+   */
+  readonly isLarge?: true
 }
 
 /** Whether the first exchange is the reserve for the second. Both must have the same weight and group. */
@@ -61,8 +66,9 @@ const TEXT = 'Your public credential for the election'
 const ANSWER = 'credential'
 
 /** Builds the only question of an exchange. {@link exchangeIn} reads it. */
-export function exchangeQuestion({ election, weight, group, groups, isReserve }: Exchange): NumbersQuestion {
-  const stated = { type: TYPE, election, weight: Number(weight), group, groups, reserve: isReserve }
+export function exchangeQuestion(exchange: Exchange): NumbersQuestion {
+  const { election, weight, group, groups, isReserve: reserve, isLarge: large } = exchange
+  const stated = { type: TYPE, election, weight: Number(weight), group, groups, reserve, large }
   return { type: 'NonHomomorphic', question: TEXT, answers: [ANSWER], extra: JSON.stringify(stated) }
 }
 
@@ -73,7 +79,7 @@ export function exchangeIn(questions: readonly AnyQuestion[]): Exchange | undefi
   const { answers, extra } = question
   const json = extra === undefined ? undefined : parseJson(extra, MAX_EXTRA_LENGTH)
   if (answers.length !== 1 || typeof json !== 'object' || json === null) return undefined
-  const { type, election, weight, group, groups, reserve } = json as Readonly<Record<string, unknown>>
+  const { type, election, weight, group, groups, reserve, large } = json as Readonly<Record<string, unknown>>
   const isKnown =
     type === TYPE &&
     typeof election === 'string' &&
@@ -82,7 +88,10 @@ export function exchangeIn(questions: readonly AnyQuestion[]): Exchange | undefi
     isWithin(groups, 1, MAX_EXCHANGE_GROUPS) &&
     isWithin(group, 0, groups - 1) &&
     typeof reserve === 'boolean'
-  return isKnown ? { election, weight: BigInt(weight), group, groups, isReserve: reserve } : undefined
+  if (!isKnown) return undefined
+  // No value of `large` makes the question invalid, because blocks of earlier versions ignored the field.
+  const size = large === true && { isLarge: large }
+  return { election, weight: BigInt(weight), group, groups, isReserve: reserve, ...size }
 }
 
 function isWithin(value: unknown, from: number, to: number): value is number {

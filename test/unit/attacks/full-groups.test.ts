@@ -34,6 +34,20 @@ describe('a group of an exchange that a desk has filled', () => {
     assert.deepEqual(capGroups(all.toReversed(), town.terms).dropped, stolen.slice(-6000).reverse())
   })
 
+  it('loses no entry if the exchange and its reserve are large', () => {
+    const tickets = [{ election: town.uuids[0] }, { election: town.uuids[2] }]
+    const entries = Array.from({ length: MAX_MIXED + 1 }, (_, place): Found => {
+      return { client: 'c', tickets, issuedAt: place, person: { place } } as never
+    })
+    const droppedWith = (large: readonly number[]): number => {
+      const exchanges = town.terms.exchanges.map((json, i) =>
+        large.includes(i) ? json.replace(/"reserve":\w+/, '$&,"large":true') : json,
+      )
+      return capGroups(entries, { exchanges }).dropped.length
+    }
+    assert.deepEqual([[], [0], [0, 2]].map(droppedWith), [1, 1, 0])
+  })
+
   it('keeps the people who logged in when a registrar fills it with letters, also for them @long', () =>
     inTemporaryDirectory(async (directory) => {
       const entries = [await town.entry('v0', [town.ticket(0), town.ticket(2)])]

@@ -124,7 +124,10 @@ interface Clerk extends ReturnType<typeof desksOf> {
   correct(list: string): Promise<void>
 }
 
-/** With the long list, the clerk's functions take the number of a group in place of a weight. */
+/**
+ * With the long list, the network has protocol version 3, which splits it into groups. The clerk's functions
+ * then take the number of a group in place of a weight.
+ */
 function withClerk(use: (clerk: Clerk) => Promise<void>, list = LIST): Promise<void> {
   return atADesk(
     async ({ browser, chain, folder }) => {
@@ -200,7 +203,7 @@ function withClerk(use: (clerk: Clerk) => Promise<void>, list = LIST): Promise<v
         },
       })
     },
-    { protocolVersion: 4, registrars: 3 },
+    { protocolVersion: list === LIST ? 4 : 3, registrars: 3 },
   )
 }
 

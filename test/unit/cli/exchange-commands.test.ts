@@ -86,6 +86,22 @@ describe('psephos election draft with an exchange', () => {
     })
   })
 
+  it('drafts one exchange and its reserve for 250,000 voters on a network with protocol version 4', async () => {
+    const chain = aTown(4)
+    await withChainCommands(chain, async (commands) => {
+      const drafted = await draft(commands, aFile({ voters: 250_000 }))
+      assert.match(drafted.stderr, /250000 voters: shuffled together/)
+      const stated = elections(chain.state).flatMap(({ draft }) => exchangeIn(draft.questions) ?? [])
+      assert.deepEqual(
+        stated.map(({ groups, isLarge }) => [groups, isLarge]),
+        [
+          [1, true],
+          [1, true],
+        ],
+      )
+    })
+  })
+
   it('continues after an interruption without doubles', async () => {
     const chain = aTown()
     const file = aFile(true)

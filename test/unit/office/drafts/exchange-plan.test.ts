@@ -10,7 +10,9 @@ import {
 import { toHex, unwrap } from '../../../../core/base/index.ts'
 import { sha256 } from '../../../../core/crypto/index.ts'
 import { exchangeIn, exchangeUuid } from '../../../../core/election/internal.ts'
-import { checkDraft, encodeTransaction } from '../../../../core/ledger/index.ts'
+import { newSafeguards } from '../../../../core/ledger/elections/safeguards.ts'
+import { checkDraft, encodeTransaction, MAX_VOTERS, maxMixedVoters } from '../../../../core/ledger/index.ts'
+import { MAX_TRUSTEES } from '../../../../core/ledger/limits.ts'
 import { aDraft, aGenesis, aTrustee, keyOf, signed } from '../../../support/ledger/ledger-builders.ts'
 
 const DAY = 86_400_000
@@ -64,6 +66,22 @@ describe('the exchange of a draft file', () => {
       assert.equal(draft.uuid, exchangeUuid(ELECTION.uuid, number))
       assert.deepEqual(draft.trustees, ELECTION.trustees)
     }
+  })
+
+  it('has groups from 10,001 voters on, but never from protocol version 4 on', () => {
+    const stated = (voters: number, isLarge: boolean) =>
+      exchangeDrafts(ELECTION, unwrap(plan({ voters, reserve: false }, { isLarge }))).map(
+        ({ questions }) => exchangeIn(questions)!.isLarge === true,
+      )
+    assert.deepEqual([stated(10_000, false), stated(10_001, false)], [[false], [false, false]])
+    assert.deepEqual([stated(10_001, true), stated(MAX_VOTERS, true)], [[true], [true]])
+    assert.match(faultOf(plan({ voters: MAX_VOTERS + 1 }, { isLarge: true })), /"exchange" is true/)
+  })
+
+  it('fits the largest roll into a large exchange, also with the most trustees', () => {
+    const trustees = Array.from({ length: MAX_TRUSTEES }, () => ELECTION.trustees[0]!)
+    const [draft] = exchangeDrafts({ ...ELECTION, trustees }, unwrap(plan(true, { isLarge: true })))
+    assert.equal(maxMixedVoters({ draft: draft!, safeguards: newSafeguards(draft!, NOW) }), MAX_VOTERS)
   })
 
   it('takes the sizes from the list of voters', () => {

@@ -2,8 +2,8 @@
  * Holds the exchange of an election on four daemons on this machine: their trustees make the key, voters hand
  * in a credential each, the trustees shuffle and decrypt, and `psephos roll exchange` computes the roll.
  *
- * An exchange cannot be closed by hand, so it is open long enough for `--rate` ballots a second. Lower the
- * rate on a slow machine.
+ * An exchange cannot be opened or closed by hand, so its times are planned for `--rate` ballots a second.
+ * Lower the rate on a slow or busy machine.
  *
  * Reference of the last step: the time that the trustees and validators need for the exchange.
  */
@@ -26,8 +26,8 @@ import { measured } from './measured.ts'
 import { type Options, progress, type Report } from './report.ts'
 
 const VALIDATORS = 4
-/** Time for the key and the roll before the exchange opens: some seconds, and more for each voter. */
-const PREPARE_MS = { base: 30_000, voter: 0.6 }
+/** How long the key and each ticket may take before the opening, as a multiple of the time for a ballot. */
+const PREPARE = { key: 12_000, ticket: 0.3 }
 /** How long the exchange is open, besides the time for its ballots. */
 const OPEN_MS = 10_000
 const DAY_MS = 86_400_000
@@ -76,8 +76,9 @@ async function draft(
   daemons: Daemons,
   { voters, rate }: Options,
 ): Promise<{ readonly election: ElectionDraft; readonly exchange: ElectionDraft }> {
-  const opensAt = Date.now() + PREPARE_MS.base + Math.ceil(voters * PREPARE_MS.voter)
-  const closesAt = opensAt + OPEN_MS + Math.ceil((1000 * voters) / rate)
+  const msFor = (ballots: number): number => Math.ceil((1000 * ballots) / rate)
+  const opensAt = Date.now() + msFor(PREPARE.key + voters * PREPARE.ticket)
+  const closesAt = opensAt + OPEN_MS + msFor(voters)
   const election = draftFor(daemons, { opensAt: closesAt + DAY_MS, closesAt: closesAt + 2 * DAY_MS })
   const sizes = [{ weight: 1n, groups: 1, voters, isLarge: true }] as const
   const exchange = exchangeDrafts(election, { sizes, first: { opensAt, closesAt } })[0]!

@@ -335,7 +335,9 @@ function sizesOf(
       .map(([weight, of]) => ({
         weight,
         ...(of !== undefined && { voters: of }),
-        ...(isLarge ? { groups: 1, isLarge } : { groups: Math.ceil((of ?? 1) / GROUP_VOTERS_MAX) }),
+        ...(isLarge
+          ? ({ groups: 1, isLarge: true } as const)
+          : { groups: Math.ceil((of ?? 1) / GROUP_VOTERS_MAX) }),
       })),
   )
 }

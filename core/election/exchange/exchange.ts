@@ -90,7 +90,7 @@ export function exchangeIn(questions: readonly AnyQuestion[]): Exchange | undefi
     typeof reserve === 'boolean'
   if (!isKnown) return undefined
   // No value of `large` makes the question invalid, because blocks of earlier versions ignored the field.
-  const size = large === true && { isLarge: large }
+  const size = large === true && ({ isLarge: true } as const)
   return { election, weight: BigInt(weight), group, groups, isReserve: reserve, ...size }
 }
 

@@ -27,7 +27,7 @@ import type { Timer } from '../../node/index.ts'
 import { VirtualClock } from '../simulator/world/clock.ts'
 import { block, messageOf, someValidators } from '../support/consensus/builders.ts'
 import { median, type Options, type Report } from './report.ts'
-import { FEW, measure } from './validators.ts'
+import { FEW, measureBesideFew } from './validators.ts'
 
 const SIZES = [31, 100, 200]
 /** Assumed one-way delays between Europe, North America, South America, East Asia and Australia. */
@@ -53,9 +53,10 @@ type Case = keyof typeof CASES
 /** What a validator uses once for each block, and for each vote of another validator. */
 type Costs = Readonly<Record<'cpu' | 'bytes', { readonly block: number; readonly vote: number }>>
 
-export async function run(report: Report, { validators, seconds }: Options): Promise<void> {
+export async function run(report: Report, options: Options): Promise<void> {
+  const { validators } = options
   if (validators <= FEW) throw new Error(`--validators must be more than ${FEW}`)
-  const [few, many] = [await measure(FEW, seconds), await measure(validators, seconds)]
+  const { few, many } = await measureBesideFew(report, options)
   if (Math.max(few.rounds, many.rounds) > MAX_ROUNDS)
     throw new Error(
       'rounds timed out, so the costs are wrong: stop other programs, or give fewer --validators',

@@ -1,10 +1,10 @@
 /**
- * Measures what a block costs each validator, in a network of real daemons on this machine. One ballot a
- * second is cast, so that nearly all work is agreement. The daemons' own metrics give blocks, messages and
- * bytes.
+ * Measures what a block costs each validator, in a network of real daemons on this machine. Each block has
+ * one ballot, so that nearly all work is agreement. The daemons' own metrics give blocks, messages and bytes.
  *
  * The daemons share the machine's cores. So with many of them, the time to finality is mostly a wait for a
- * core.
+ * core. Ballots, heartbeat and rounds are slowed down to match, because otherwise every round would time out.
+ * A block's cost includes the daemon's timers until the next block.
  */
 import { setTimeout as wait } from 'node:timers/promises'
 import { freePorts } from '../../apps/cli/ports.ts'
@@ -15,7 +15,9 @@ import { type Options, progress, type Report } from './report.ts'
 
 /** The number of validators in the reference network. */
 export const FEW = 4
-const WARM_UP_S = 5
+const WARM_UP_BALLOTS = 5
+/** How many daemons the machine can carry with a block each second. */
+const DAEMONS_AT_FULL_PACE = 6
 /** How long the daemons may take to connect to each other. */
 const CONNECT_MS = 120_000
 /** The newest protocol that release 0.5 knows. */
@@ -32,16 +34,38 @@ const FIGURES = {
 
 type Figures = Readonly<Record<keyof typeof FIGURES, number>>
 
-export async function run(report: Report, { validators, seconds }: Options): Promise<void> {
-  const few = await measure(FEW, seconds)
-  tell(report, validators, await measure(validators, seconds), [`${FEW} validators`, few])
+export async function run(report: Report, options: Options): Promise<void> {
+  await measureBesideFew(report, options)
 }
 
-export async function runBesideRelease(report: Report, { validators, seconds }: Options): Promise<void> {
+/** Measures and reports a network of `validators` beside one of four. Returns the figures of both. */
+export async function measureBesideFew(
+  report: Report,
+  options: Options,
+): Promise<Readonly<Record<'few' | 'many', Figures>>> {
+  const few = await measure(FEW, paceOf(options))
+  const many = await measure(options.validators, paceOf(options))
+  tell(report, options.validators, many, [`${FEW} validators`, few])
+  return { few, many }
+}
+
+export async function runBesideRelease(report: Report, options: Options): Promise<void> {
+  const [{ validators }, pace] = [options, paceOf(options)]
   const program = releasedProgram('30508cf')
   if (program === undefined) throw new Error('this measurement needs a git history with the commit 30508cf')
-  const released = await measure(validators, seconds, [process.execPath, program])
-  tell(report, validators, await measure(validators, seconds), ['release 0.5', released])
+  const released = await measure(validators, pace, [process.execPath, program])
+  tell(report, validators, await measure(validators, pace), ['release 0.5', released])
+}
+
+interface Pace {
+  /** Seconds from one ballot to the next. */
+  readonly pauseS: number
+  readonly ballots: number
+}
+
+function paceOf({ validators, seconds }: Options): Pace {
+  const pauseS = Math.ceil(validators / DAEMONS_AT_FULL_PACE)
+  return { pauseS, ballots: Math.ceil(seconds / pauseS) }
 }
 
 function tell(report: Report, n: number, figures: Figures, [name, reference]: [string, Figures]): void {
@@ -52,9 +76,9 @@ function tell(report: Report, n: number, figures: Figures, [name, reference]: [s
 }
 
 /** Runs a network of daemons, and measures it for some seconds after all of them are connected. */
-export async function measure(
+async function measure(
   validators: number,
-  seconds: number,
+  { pauseS, ballots }: Pace,
   program: readonly string[] = PSEPHOS,
 ): Promise<Figures> {
   progress(`${validators} daemons start`)
@@ -64,23 +88,26 @@ export async function measure(
     const address = `/ip4/127.0.0.1/tcp/${ports[node - 1]}`
     return { address, settings: { listen: [address], httpListen: hosts[node - 1]! } }
   }
-  const plan = { validators, placeOf, spare: WARM_UP_S + seconds, protocolVersion: PROTOCOL_VERSION }
+  const roundTimeoutMs = 5000 * pauseS
+  const parameters = { heartbeatMs: 2000 * pauseS, roundTimeoutMs, roundTimeoutCapMs: 2 * roundTimeoutMs }
+  const spare = WARM_UP_BALLOTS + ballots
+  const plan = { validators, placeOf, parameters, spare, protocolVersion: PROTOCOL_VERSION }
   const figures = await withNetwork(plan, (network) =>
-    withDaemons(network, (daemons) => observe(daemons, hosts), program),
+    withDaemons(network, (daemons) => observe(daemons, hosts, pauseS), program),
   )
   progress(JSON.stringify({ validators, ...figures }))
   return figures
 }
 
-async function observe(daemons: Daemons, hosts: readonly string[]): Promise<Figures> {
+async function observe(daemons: Daemons, hosts: readonly string[], pauseS: number): Promise<Figures> {
   const { pids, network } = daemons
-  const castEachSecond = (ballots: typeof network.spare) =>
-    cast(daemons, { ballots, rate: 1, warmUp: 0, seconds: ballots.length })
+  const castSlowly = (ballots: typeof network.spare) =>
+    cast(daemons, { ballots, rate: 1 / pauseS, warmUp: 0, seconds: ballots.length * pauseS })
   const cpuMs = async (): Promise<number> => sum(await Promise.all(pids.map(cpuMsOf)))
   await untilConnected(hosts)
-  await castEachSecond(network.spare.slice(0, WARM_UP_S))
+  await castSlowly(network.spare.slice(0, WARM_UP_BALLOTS))
   const [before, cpuMsBefore] = [await metricsOf(hosts), await cpuMs()]
-  const { window, fates } = await castEachSecond(network.spare.slice(WARM_UP_S))
+  const { window, fates } = await castSlowly(network.spare.slice(WARM_UP_BALLOTS))
   const [cpuMsAfter, after] = [await cpuMs(), await metricsOf(hosts)]
   if (fates.finalised < fates.offered)
     throw new Error(`only ${fates.finalised} of ${fates.offered} ballots are final`)

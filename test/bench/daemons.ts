@@ -175,15 +175,18 @@ async function loopbackBytes(): Promise<number> {
   return Number(/^\s*lo:\s*(\d+)/m.exec(await readFile('/proc/net/dev', 'utf8'))?.[1])
 }
 
-/** Returns the resident memory of a process in megabytes: the current value and the peak. */
-export async function residentMemory(pid: number): Promise<{ readonly now: number; readonly peak: number }> {
+/**
+ * Returns the resident memory of a process in megabytes: the current value and the peak. `own` is the current
+ * value without mapped files (Node.js itself, and the database's tables), which Linux can drop at any time.
+ */
+export async function residentMemory(pid: number): Promise<Readonly<Record<'now' | 'peak' | 'own', number>>> {
   const status = await readFile(`/proc/${pid}/status`, 'utf8')
   const read = (name: string): number => {
     const kibibytes = new RegExp(`^${name}:\\s+(\\d+) kB$`, 'm').exec(status)?.[1]
     if (kibibytes === undefined) throw new Error(`/proc/${pid}/status does not say ${name}`)
     return (Number(kibibytes) * 1024) / 1_000_000
   }
-  return { now: read('VmRSS'), peak: read('VmHWM') }
+  return { now: read('VmRSS'), peak: read('VmHWM'), own: read('RssAnon') }
 }
 
 /** The size of the files in a directory. */

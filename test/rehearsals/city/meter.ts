@@ -10,6 +10,8 @@ export interface Step {
   readonly cpuMs: number
   /** Of the largest process, in megabytes. */
   readonly peak: number
+  /** The same without mapped files. Not measured for commands. */
+  readonly own?: number
 }
 
 const SAMPLE_MS = 250
@@ -20,7 +22,7 @@ export class Meter {
   readonly #totals = new Map<number, { cpuMs: number; peak: number }>()
   // `enter` reports a process that has ended.
   readonly #timer = setInterval(() => this.#sample().catch(() => {}), SAMPLE_MS).unref()
-  #current: { name: string; began: number; cpuMs: number; peak: number } | undefined
+  #current: { name: string; began: number; cpuMs: number; peak: number; own: number } | undefined
 
   constructor(pids: readonly number[] = []) {
     this.watch(pids)
@@ -42,7 +44,7 @@ export class Meter {
   async enter(name: string): Promise<number> {
     await this.#sample()
     if (this.#current?.name !== name) this.#endStep()
-    this.#current ??= { name, began: performance.now(), cpuMs: 0, peak: 0 }
+    this.#current ??= { name, began: performance.now(), cpuMs: 0, peak: 0, own: 0 }
     const { began } = this.#current
     await this.#sample()
     return (performance.now() - began) / 1000
@@ -64,13 +66,16 @@ export class Meter {
 
   async #sample(): Promise<void> {
     for (const [pid, last] of this.#totals) {
-      const [cpuMs, { now, peak }] = await Promise.all([cpuMsOf(pid), residentMemory(pid)]).catch((cause) => {
-        throw new Error(`process ${pid} has ended; --out keeps the logs of daemons`, { cause })
-      })
+      const [cpuMs, { now, peak, own }] = await Promise.all([cpuMsOf(pid), residentMemory(pid)]).catch(
+        (cause) => {
+          throw new Error(`process ${pid} has ended; --out keeps the logs of daemons`, { cause })
+        },
+      )
       if (this.#current !== undefined) {
         this.#current.cpuMs += cpuMs - last.cpuMs
         // Linux keeps the peak of a process' whole life. It belongs to this step only if it has risen.
         this.#current.peak = Math.max(this.#current.peak, peak > last.peak ? peak : now)
+        this.#current.own = Math.max(this.#current.own, own)
       }
       Object.assign(last, { cpuMs, peak })
     }
@@ -91,13 +96,14 @@ export function together(name: string, steps: readonly Step[]): Step {
     seconds: sum('seconds'),
     cpuMs: sum('cpuMs'),
     peak: Math.max(...steps.map(({ peak }) => peak)),
+    own: Math.max(...steps.map(({ own = 0 }) => own)),
   }
 }
 
 export function stepsText(steps: readonly Step[]): string {
-  return table([['step', 'seconds', 'of a core', 'peak MB'], ...steps.map(cellsOf)])
+  return table([['step', 'seconds', 'of a core', 'peak MB', 'without files'], ...steps.map(cellsOf)])
 }
 
-function cellsOf({ name, seconds, cpuMs, peak }: Step): readonly string[] {
-  return [name, seconds.toFixed(1), (cpuMs / 1000).toFixed(1), peak.toFixed(0)]
+function cellsOf({ name, seconds, cpuMs, peak, own }: Step): readonly string[] {
+  return [name, seconds.toFixed(1), (cpuMs / 1000).toFixed(1), peak.toFixed(0), own?.toFixed(0) ?? '']
 }

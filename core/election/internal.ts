@@ -36,18 +36,19 @@ export {
   shuffleBytes,
 } from './mixnet/bytes.ts'
 export { createShuffle, makeShuffle } from './mixnet/create-shuffle.ts'
+export { adoptGenerators, knownGenerators } from './mixnet/generators.ts'
 export { shuffledRows } from './mixnet/layout.ts'
 export { type FlatDecryption, type FlatResult, flatResult, plaintextsOf } from './mixnet/plaintexts.ts'
 export {
   compactDecryption,
   decryptionFault,
-  factorsOf,
+  factorsOfPiece,
   makeDecryption,
   provedDecryptionBytes,
 } from './mixnet/proved-decryption.ts'
 export { type FlatTally, flatRow, flatTally, sortRow } from './mixnet/rows.ts'
 export { parseShuffle, type Shuffle, type ShuffleProof, shuffleJson } from './mixnet/shuffle.ts'
-export { joined, type Stored, wholeOf } from './mixnet/stored.ts'
+export { equalParts, joined, type Stored, wholeOf } from './mixnet/stored.ts'
 export { decryptionText, resultText, shuffleText, tallyText } from './mixnet/texts.ts'
 export { shuffleFault, shuffleProblem } from './mixnet/verify-shuffle.ts'
 export { methodExtra, type StatedMethod, statedMethod } from './numbers/stated-method.ts'

@@ -71,3 +71,9 @@ export function owedDutyOf(
   const mayShuffle = turn === owner || shuffles.every((one) => one.owner !== owner)
   return mayShuffle ? { kind: 'shuffle', place, mixing } : undefined
 }
+
+/** Whether the work for this duty is final, and waits for the validators' findings. */
+export function isSentForReview({ record, ceremony }: ElectionWithCeremony, { place }: Duty): boolean {
+  const owner = ownerOf(record.draft, ceremony, place)
+  return record.review?.waiting.some((work) => work.owner === owner) === true
+}

@@ -61,3 +61,5 @@ export const MAX_SHARED_RECORD_BYTES: number = 4 * MIB
 export const MAX_DECRYPTIONS_BYTES: number = 64 * MIB
 /** How often a recount logs its progress. */
 export const RECOUNT_PROGRESS_MS = 30_000
+/** Maximum size of the young generation in a mixer's thread. With V8's default, a job takes 20 MB more. */
+export const MIXER_YOUNG_MIB = 12

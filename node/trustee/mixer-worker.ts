@@ -1,12 +1,35 @@
 /** A worker thread that runs one mixnet job, such as a shuffle, and then exits. */
 import { getPriority, setPriority } from 'node:os'
 import { parentPort, workerData } from 'node:worker_threads'
+import { adoptGenerators, knownGenerators } from '../../core/election/internal.ts'
 import { type MixJob, mix } from '../../core/ledger/index.ts'
 import { systemRandom } from '../random.ts'
 import { WORKER_NICENESS } from '../verifier/limits.ts'
 
+export interface MixerInput {
+  readonly job: MixJob
+  /** The generators of shuffle proofs that earlier threads have derived, in shared memory. */
+  readonly generators: Uint8Array
+}
+
+export interface MixerOutput {
+  readonly made: Uint8Array
+  /** Like the input's, with any further ones that this job needed. */
+  readonly generators: Uint8Array
+}
+
 /** Lowers this thread's priority, but only on Linux. Elsewhere the call would affect the whole process. */
 if (process.platform === 'linux') setPriority(Math.min(getPriority() + WORKER_NICENESS, 19))
 
-const made = mix(workerData as MixJob, systemRandom)
-parentPort?.postMessage(made, [made.buffer as ArrayBuffer])
+const { job, generators } = workerData as MixerInput
+adoptGenerators(generators)
+const made = mix(job, systemRandom)
+const output: MixerOutput = { made, generators: inSharedMemory(knownGenerators()) }
+parentPort?.postMessage(output, [made.buffer as ArrayBuffer])
+
+function inSharedMemory(bytes: Uint8Array): Uint8Array {
+  if (bytes.buffer instanceof SharedArrayBuffer) return bytes
+  const copy = new Uint8Array(new SharedArrayBuffer(bytes.length))
+  copy.set(bytes)
+  return copy
+}

@@ -6,23 +6,36 @@
 import type { CheckShuffle } from '../../client/index.ts'
 import type { MixJob } from '../../core/ledger/index.ts'
 import { startThread } from '../thread.ts'
+import { MIXER_YOUNG_MIB } from './limits.ts'
+import type { MixerInput, MixerOutput } from './mixer-worker.ts'
 
 /** Runs a job defined in `core/ledger/mixing/mix.ts`. Rejects if the job fails or is aborted. */
 export type Mixer = (job: MixJob, signal: AbortSignal) => Promise<Uint8Array>
 
+/**
+ * The generators of the longest shuffle so far: 32 bytes for each ballot. Deriving them again would add a
+ * quarter to each verification of a shuffle.
+ */
+let generators: Uint8Array = new Uint8Array()
+
 export const mixOnThread: Mixer = async (job, signal) => {
   signal.throwIfAborted()
   const owned = job.kind === 'review' ? job.inputs.map(({ buffer }) => buffer as ArrayBuffer) : []
-  const worker = startThread('mixer-worker', import.meta.url, job, owned)
+  const worker = startThread('mixer-worker', import.meta.url, { job, generators } satisfies MixerInput, {
+    transferList: owned,
+    resourceLimits: { maxYoungGenerationSizeMb: MIXER_YOUNG_MIB },
+  })
   if ('key' in job) job.key.fill(0)
   const stop = (): void => void worker.terminate()
   signal.addEventListener('abort', stop)
   try {
-    return await new Promise((resolve, reject) => {
+    const output = await new Promise<MixerOutput>((resolve, reject) => {
       worker.once('message', resolve)
       worker.once('error', reject)
       worker.once('exit', () => reject(new Error('the thread ended without a result')))
     })
+    if (output.generators.length > generators.length) generators = output.generators
+    return output.made
   } finally {
     signal.removeEventListener('abort', stop)
   }

@@ -8,7 +8,7 @@ import type { Logger } from '../log.ts'
 import { type Act, type Actor, act } from './acts.ts'
 import type { Answers } from './answers.ts'
 import type { OpenBatch, TrusteeBoard } from './board.ts'
-import { type Duty, dutyOf, owedDutyOf } from './duty.ts'
+import { type Duty, dutyOf, isSentForReview, owedDutyOf } from './duty.ts'
 import type { DecryptionGate } from './gate.ts'
 import { mixingJob, type Publications } from './publications.ts'
 import type { TicketOpener } from './tickets.ts'
@@ -67,15 +67,17 @@ export class Tasks {
   /**
    * Cancels all tally checks, shuffles and decryptions except those that these elections may still need. A
    * shuffle continues even while it is not this trustee's turn, because a shuffle that takes longer than one
-   * turn would otherwise never finish.
+   * turn would otherwise never finish. Work whose pieces are all final is forgotten, to free its memory.
    */
   #keepWork(elections: readonly ElectionWithCeremony[]): void {
     const owed = elections.flatMap((election) => {
       const duty = election.record.phase === 'decrypting' && owedDutyOf(election, this.#publicKey)
-      return duty ? [{ election, work: workView(this.#actor.networkId, duty, election) }] : []
+      return duty ? [{ election, duty }] : []
     })
     this.#gate.keepChecks(owed.map(({ election }) => election))
-    this.#publications.keep(new Set(owed.map(({ work }) => work)))
+    const unsent = owed.filter(({ election, duty }) => !isSentForReview(election, duty))
+    const { networkId } = this.#actor
+    this.#publications.keep(new Set(unsent.map(({ election, duty }) => workView(networkId, duty, election))))
   }
 
   #tasksOf(election: ElectionWithCeremony): readonly Task[] {

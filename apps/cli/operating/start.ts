@@ -12,6 +12,7 @@ import { usageError } from '../../office/error.ts'
 import type { Answers, Context } from '../context.ts'
 import { type ObserveOptions, openObserver, refuseObserveOptions } from './observe.ts'
 import { requireOwner } from './owner.ts'
+import { keepHeapSmall } from './small-heap.ts'
 
 export interface DaemonOptions extends Answers {
   readonly home: string
@@ -33,6 +34,7 @@ export async function runStart(options: StartOptions, context: Context): Promise
   const starting = startDaemon({ ...prepared, peers: options.peer ?? [] })
   context.onHangUp?.(() => void starting.then((running) => running.reload()).catch(() => undefined))
   const daemon = await starting
+  keepHeapSmall()
   const addresses = daemon.addresses()
   const { networkId, settings } = prepared.home
   const { name } = settings

@@ -38,6 +38,16 @@ export function generators(count: number): Generators {
   return { h, points: pieceIn(known.points, [0, count]) }
 }
 
+/** Returns the encodings of all h_i that this thread has derived. */
+export function knownGenerators(): Uint8Array {
+  return known?.points ?? new Uint8Array()
+}
+
+/** Takes the {@link knownGenerators} of another thread of this process, instead of deriving them again. */
+export function adoptGenerators(points: Uint8Array): void {
+  if (points.length > knownGenerators().length) known = { h: generators(0).h, points }
+}
+
 /** Whether points differ already in their first eight bytes. */
 function areDifferent(points: Uint8Array): boolean {
   const view = new DataView(points.buffer, points.byteOffset)

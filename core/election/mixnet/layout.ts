@@ -1,5 +1,5 @@
 /** Finds the fields in the compact forms of shuffles and decryptions (`bytes.ts`), without decoding them. */
-import { columnOf, type Field, type Stored, sliceOf, WORD_BYTES } from './stored.ts'
+import { columnOf, equalParts, type Field, type Stored, sliceOf, WORD_BYTES } from './stored.ts'
 
 /** Number of words at the start of a shuffle's row: five commitments, then four responses. */
 export const HEAD_WORDS = 9
@@ -30,10 +30,10 @@ export interface ShuffleRow {
 
 /** Splits a shuffle into its `count` rows, which have equal lengths. */
 export function rowsIn(shuffle: Stored, count: number): readonly ShuffleRow[] {
-  const [rowBytes, headBytes] = [shuffle.length / count, HEAD_WORDS * WORD_BYTES]
-  return Array.from({ length: count }, (_, i) => ({
-    head: shuffle.subarray(i * rowBytes, i * rowBytes + headBytes),
-    records: sliceOf(shuffle, i * rowBytes + headBytes, rowBytes - headBytes),
+  const headBytes = HEAD_WORDS * WORD_BYTES
+  return equalParts(shuffle, count).map((row) => ({
+    head: row.subarray(0, headBytes),
+    records: sliceOf(row, headBytes, row.length - headBytes),
   }))
 }
 

@@ -173,7 +173,13 @@ export function compactDecryption(election: Decrypted, key: Point, decryption: S
   })
 }
 
-export function factorsOf(decryption: Stored): Stored {
+/** Copies the factors out of a piece of a decryption. The piece must have whole records only. */
+export function factorsOfPiece(piece: Uint8Array): Uint8Array {
+  assert(piece.length % (WORDS * WORD_BYTES) === 0, 'a piece of a decryption has whole records')
+  return fieldIn(piece, FIELDS.factor)
+}
+
+function factorsOf(decryption: Stored): Stored {
   return columnOf(sliceOf(decryption, 0, decryption.length - FACTOR_PROOF_BYTES), FIELDS.factor)
 }
 

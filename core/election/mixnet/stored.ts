@@ -35,13 +35,25 @@ export function* allPiecesIn(list: Stored): Generator<Uint8Array> {
   for (const piece of piecesOf(list.length / WORD_BYTES)) yield pieceIn(list, piece)
 }
 
+/** Number of bytes that {@link wholeOf} reads at a time. */
+const COPIED_AT_ONCE: number = MAX_BULK_PAIRS * WORD_BYTES
+
+/** Reads all bytes into a new array. It reads piece by piece, so that no second copy exists meanwhile. */
 export function wholeOf(stored: Stored): Uint8Array {
-  return stored.subarray(0, stored.length)
+  const whole = new Uint8Array(stored.length)
+  for (let from = 0; from < whole.length; from += COPIED_AT_ONCE)
+    whole.set(stored.subarray(from, Math.min(from + COPIED_AT_ONCE, whole.length)), from)
+  return whole
 }
 
 export function sliceOf(stored: Stored, start: number, length: number): Stored {
   assert(length >= 0 && start + length <= stored.length, 'a slice lies within its bytes')
   return { length, subarray: (from, to) => stored.subarray(start + from, start + to) }
+}
+
+export function equalParts(stored: Stored, count: number): readonly Stored[] {
+  const length = stored.length / count
+  return Array.from({ length: count }, (_, i) => sliceOf(stored, i * length, length))
 }
 
 export function joined(parts: readonly Stored[]): Stored {

@@ -19,6 +19,7 @@ export const FREE_ATTEMPTS = 3
 
 assert(225 * MAX_REVIEWED <= MAX_WORK_PIECES * MAX_MIXING_PART_BYTES, 'every shuffle fits its pieces')
 assert(MAX_NUMBERS * MAX_REVIEWED <= MAX_VOTES_PIECES * MAX_MIXING_PART_BYTES, 'all votes fit their pieces')
+assert(MAX_MIXING_PART_BYTES % 128 === 0, 'a piece of a decryption has whole records')
 assert(32 * MAX_WORK_PIECES <= MAX_MIXING_PART_BYTES, 'one part announces all pieces')
 assert(
   (34 * (224 + 128) * MAX_REVIEWED_BY_ALL) / MAX_MIXING_PART_BYTES < MAX_RECORD_BYTES / 2,

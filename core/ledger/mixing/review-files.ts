@@ -1,11 +1,11 @@
 /** Writes the archive's files of a reviewed count (review.ts) from their pieces, without whole texts. */
-import { fromUtf8 } from '../../base/index.ts'
+import { concatAll, fromUtf8 } from '../../base/index.ts'
 import type { LongEntry } from '../../election/index.ts'
 import * as belenios from '../../election/internal.ts'
 import { verificationKeyOf } from '../elections/trustees.ts'
 import type { ElectionState } from '../state/election-state.ts'
 import type { ReviewedWork } from '../types.ts'
-import { unsortedRows } from './mixnet.ts'
+import { CIPHERTEXT_BYTES, mixedQuestions, unsortedRows } from './mixnet.ts'
 import { type LoadPiece, loadWork } from './review-job.ts'
 
 /** Yields each accepted work with its file. Loads a work only when the file before it has been read. */
@@ -15,30 +15,41 @@ export async function* reviewedFiles(
 ): AsyncGenerator<readonly [ReviewedWork, LongEntry]> {
   const { record, ceremony, election } = found
   const { questions } = record.draft
-  const rows = unsortedRows(found).map((row) => belenios.sortRow(row))
-  const tally = belenios.flatTally(questions, found.tally!, rows)
+  const rows = mixedQuestions(record.draft)
+  const tallyOf = (all: belenios.Stored): belenios.FlatTally =>
+    belenios.flatTally(questions, found.tally!, belenios.equalParts(all, rows))
   const textOf = ({ kind, owner, outcome }: ReviewedWork, whole: Uint8Array): Iterable<Uint8Array> => {
-    if (kind === 'tally') return belenios.tallyText(questions, tally)
-    if (kind === 'shuffle') return belenios.shuffleText(whole, rows.length)
+    if (kind === 'tally') return belenios.tallyText(questions, tallyOf(whole))
+    if (kind === 'shuffle') return belenios.shuffleText(whole, rows)
     if (kind === 'result') return belenios.resultText(questions, { counts: outcome!.counts, votes: whole })
     const key = verificationKeyOf(record.draft, ceremony, owner)
-    // The tally before the shuffles serves here, because only the lengths of its rows matter.
+    // Zeros serve as the tally, because only the lengths of its rows matter.
+    const tally = tallyOf(zeros(rows * record.voted * CIPHERTEXT_BYTES))
     return belenios.decryptionText(questions, tally, belenios.compactDecryption(election!, key, whole))
   }
+  const bytesOf = async (work: ReviewedWork): Promise<Uint8Array> =>
+    work.kind === 'tally' ? concatAll(unsortedRows(found).map(belenios.sortRow)) : loadWork(work, load)
   for (const work of record.review!.accepted) {
     const { hash, length } = work.outcome!
-    yield [work, { kind: 'long', hash, length, texts: asTexts(textOf(work, await shared(work, load))) }]
+    yield [work, { kind: 'long', hash, length, texts: asTexts(textOf(work, await shared(work, bytesOf))) }]
   }
+}
+
+function zeros(length: number): belenios.Stored {
+  return { length, subarray: (from, to) => new Uint8Array(to - from) }
 }
 
 /** The works that some reader still holds. All readers of an archive share them. */
 const loaded = new WeakMap<ReviewedWork, Promise<Uint8Array> | WeakRef<Uint8Array>>()
 
-async function shared(work: ReviewedWork, load: LoadPiece): Promise<Uint8Array> {
+async function shared(
+  work: ReviewedWork,
+  load: (work: ReviewedWork) => Promise<Uint8Array>,
+): Promise<Uint8Array> {
   const known = loaded.get(work)
   const held = known instanceof WeakRef ? known.deref() : known
   if (held !== undefined) return held
-  const loading = loadWork(work, load).finally(() => loaded.delete(work))
+  const loading = load(work).finally(() => loaded.delete(work))
   loaded.set(work, loading)
   const whole = await loading
   loaded.set(work, new WeakRef(whole))

@@ -43,11 +43,11 @@ export interface ReviewJob {
   readonly inputs: readonly Uint8Array[]
 }
 
-export interface Reviewed {
+export interface Reviewed<Bytes = Uint8Array> {
   /** Absent if the work is invalid. */
   readonly outcome?: WorkOutcome
   /** The rows after the tally or a shuffle, or the result's votes as the only element. */
-  readonly output: readonly Uint8Array[]
+  readonly output: readonly Bytes[]
 }
 
 /** Joins the pieces of a work in a new buffer. A decryption ends with its factor proof. */
@@ -64,8 +64,10 @@ export async function loadWork({ pieces, announced }: ReviewedWork, load: LoadPi
 }
 
 /** Loads a valid decryption without its proofs, which take three quarters of it. */
-async function loadFactors(work: ReviewedWork, load: LoadPiece): Promise<Uint8Array> {
-  return belenios.wholeOf(belenios.factorsOf(await loadWork(work, load)))
+async function loadFactors({ pieces }: ReviewedWork, load: LoadPiece): Promise<Uint8Array> {
+  const factors: Uint8Array[] = []
+  for (const id of pieces) factors.push(belenios.factorsOfPiece(await load(id)))
+  return concatAll(factors)
 }
 
 /** Creates the job that verifies a work. `rows` is the output of the tally or shuffle before it. */
@@ -98,7 +100,7 @@ export async function reviewJob(
 
 const INVALID: Reviewed = { output: [] }
 
-function reviewed(election: AnyElection, job: ReviewJob): Reviewed {
+function reviewed(election: AnyElection, job: ReviewJob): Reviewed<belenios.Stored> {
   const { record, ceremony, work, inputs } = job
   const { questions } = election
   const rows = work.kind === 'tally' ? job.rows.map((row) => belenios.sortRow(row)) : job.rows
@@ -121,7 +123,7 @@ function reviewed(election: AnyElection, job: ReviewJob): Reviewed {
     if (belenios.shuffleFault(election, rows, whole) !== undefined) return INVALID
     return {
       outcome: outcomeOf(belenios.shuffleText(whole, rows.length)),
-      output: rowsAfter(whole, rows.length),
+      output: belenios.shuffledRows(whole, rows.length),
     }
   }
   const key = verificationKeyOf(record.draft, ceremony, work.owner)
@@ -153,7 +155,8 @@ const LENGTH_BYTES = 4
 export function runReview(election: AnyElection, job: ReviewJob): Uint8Array {
   const { outcome, output } = reviewed(election, job)
   const parts = outcome === undefined ? [] : [outcomeCodec.encode(outcome), ...output]
-  return concatAll(parts.flatMap((part) => [toBigEndian(BigInt(part.length), LENGTH_BYTES), part]))
+  const withLengths = parts.flatMap((part) => [toBigEndian(BigInt(part.length), LENGTH_BYTES), part])
+  return belenios.wholeOf(belenios.joined(withLengths))
 }
 
 /** Splits the answer of {@link runReview} without copying. */

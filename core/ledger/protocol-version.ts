@@ -11,6 +11,7 @@
  */
 import { assert } from '../base/index.ts'
 import { MAX_BLOCK_MIXED } from './mixing/limits.ts'
+import { ROLL_ENTRIES_PER_POINT } from './roll/limits.ts'
 import type { TransactionKind } from './transactions/transaction.ts'
 
 /** The oldest protocol version that this release supports, and the default version of a new network. */
@@ -40,6 +41,8 @@ export interface VersionRules {
   readonly rest?: RestTimes
   /** If an election has more ciphertexts to shuffle than this, validators review its count (review.ts). */
   readonly maxBlockMixed?: number
+  /** Number of roll entries that count as one point of a block's work (block.ts). The default is 1. */
+  readonly rollEntriesPerPoint?: number
 }
 
 /** The versions that a release supports: the rules of all versions from `oldest` on, in order. */
@@ -78,6 +81,7 @@ const VERSIONS: readonly VersionRules[] = [
     hasSafeguards: true,
     rest: REST,
     maxBlockMixed: MAX_BLOCK_MIXED,
+    rollEntriesPerPoint: ROLL_ENTRIES_PER_POINT,
   },
 ]
 

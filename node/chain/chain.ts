@@ -243,7 +243,7 @@ export class Chain {
     // verifying and loading the ballots of an invalid block. The ledger repeats these checks.
     const header = checkHeader(state, block.header)
     if (!header.ok) return header
-    const arranged = checkArrangement(block.transactions)
+    const arranged = checkArrangement(state, block.transactions)
     if (!arranged.ok) return arranged
     const unverified = block.transactions.filter(
       ({ transaction, id }) => transaction.kind === 'ballot' && !this.isVerified(id),

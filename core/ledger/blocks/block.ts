@@ -102,13 +102,15 @@ export function roomAfter(state: State): BlockRoom {
 
 /**
  * Returns the room of an empty block. Without `state`, the costs that grow with the size of a key ceremony
- * are not counted.
+ * are not counted, and each roll entry counts as a point.
  */
 export function blockRoom(state?: State): BlockRoom {
   /** The number of `ceremonyKey` transactions in this block so far, by election. */
   const keys = new Map<string, number>()
+  const { rollEntriesPerPoint = 1 } = (state && nextRules(state)) ?? {}
   const costOf = (transaction: Transaction): number =>
-    pointsOf(transaction) + (state === undefined ? 0 : ceremonyPointsOf(transaction, state, keys))
+    pointsOf(transaction, rollEntriesPerPoint) +
+    (state === undefined ? 0 : ceremonyPointsOf(transaction, state, keys))
   let count = 0
   let bytes = limits.BLOCK_OVERHEAD_BYTES
   let points = 0
@@ -137,7 +139,7 @@ const FACTOR_BYTES = 96
  * Partial decryptions have a cost because executing a block always verifies them, even if they were verified
  * before. Verifying the decryption of two ciphertexts takes 1.5 to 2 ms.
  */
-function pointsOf(transaction: Transaction): number {
+function pointsOf(transaction: Transaction, rollEntriesPerPoint: number): number {
   if (transaction.kind === 'partialDecryption') {
     const factors = Math.floor(transaction.decryption.length / FACTOR_BYTES)
     return Math.min(limits.MAX_BLOCK_POINTS, 2 * factors + 8)
@@ -155,7 +157,7 @@ function pointsOf(transaction: Transaction): number {
     const struck = transaction.credentials.length * STRIKE_POINTS
     return Math.min(limits.MAX_BLOCK_POINTS, 2 * factors + 8 + struck)
   }
-  if (transaction.kind === 'rollChunk') return transaction.entries.length
+  if (transaction.kind === 'rollChunk') return Math.ceil(transaction.entries.length / rollEntriesPerPoint)
   if (transaction.kind === 'rollStrike') return transaction.credentials.length * STRIKE_POINTS
   if (transaction.kind !== 'ceremonyDealing') return 0
   return 2 * transaction.shares.length + Math.floor(transaction.polynomial.length / POINT_BYTES)
@@ -210,9 +212,10 @@ export function checkHeader(state: State, header: BlockHeader): Result<void, Blo
 
 /** Checks the limits and the order of a block's transactions: ballots come last, ascending by id (T34). */
 export function checkArrangement(
+  state: State,
   transactions: readonly Decoded[],
-  room: BlockRoom = blockRoom(),
 ): Result<void, BlockRejection> {
+  const room = roomAfter(state)
   for (const [i, next] of transactions.entries()) {
     if (!room.takes(next.transaction, next.bytes))
       return refuse('too-large', `transaction ${i} is one more than a block may hold`)

@@ -75,7 +75,7 @@ import type { Decoded } from '../transactions/decoded.ts'
 import type { Checked, Rejection, Transaction } from '../transactions/transaction.ts'
 import { dependsOnState, verifyIn } from '../transactions/verify.ts'
 import type { Block, BlockHeader, BlockRejection, Change, ExecutionInputs } from '../types.ts'
-import { blockId, checkArrangement, checkHeader, roomAfter } from './block.ts'
+import { blockId, checkArrangement, checkHeader } from './block.ts'
 import { atTime } from './clock.ts'
 import { restsUntil } from './rest.ts'
 import { type WholeBlock, withDecoded } from './whole-block.ts'
@@ -336,7 +336,7 @@ export function executeWholeBlock(
 ): Result<Execution, BlockRejection> {
   const checked = checkHeader(state, header)
   if (!checked.ok) return checked
-  const arranged = checkArrangement(transactions, roomAfter(state))
+  const arranged = checkArrangement(state, transactions)
   if (!arranged.ok) return arranged
   const workspace = openWorkspace(state, header.time, inputs)
   for (const [i, decoded] of transactions.entries()) {

@@ -101,14 +101,15 @@ describe("the keys of an administrator's ceremonies", () => {
     return { keys: run.keys, signature: prepared.signatures[0]! }
   }
 
-  for (const [version, aChain, taken] of [
-    [3, aChainOfVersion3, 6],
-    [4, aNewestChain, 2],
+  for (const [version, aChain, voters, taken] of [
+    [3, aChainOfVersion3, 1024, 6],
+    [4, aNewestChain, 4096, 8],
   ] as const)
-    it(`${taken === 2 ? 'do not fit' : 'fit'} into a block of version ${version} whose points are used up`, () => {
+    it(`${version === 4 ? 'do not fit' : 'fit'} into a block of version ${version} whose points are used up`, () => {
       const chain = aChain()
       const { keys } = beforeKeys(chain)
-      const chunks = splitRoll(draft.uuid, keyOf('registrar 1'), aRoll(1024), false)
+      const entries = Array.from({ length: voters }, (_, i) => ({ credential: sha256(`${i}`), weight: 1n }))
+      const chunks = splitRoll(draft.uuid, keyOf('registrar 1'), entries, false)
       const all = [...chunks.map((chunk) => signed(chain.networkId, chunk, 'registrar 1')), ...keys]
       const inputs = inputsOf(chain, all, () => true)
       const { header, transactions } = buildBlock(chain.state, all, chain.state.head.time + 1, inputs).block

@@ -1,13 +1,24 @@
 /** A registrar publishes large rolls that no other registrar will sign. */
 import { strict as assert } from 'node:assert'
+import { sha256, unwrap } from '../../../core/base/index.ts'
 import { createUuid } from '../../../core/election/index.ts'
-import { checkTransaction, splitRoll, type Transaction, withStep } from '../../../core/ledger/index.ts'
+import { buildBlock } from '../../../core/ledger/blocks/build.ts'
+import { executeBlock } from '../../../core/ledger/blocks/execute.ts'
+import { transactionsRoot } from '../../../core/ledger/blocks/transactions-root.ts'
+import {
+  checkTransaction,
+  encodeTransaction,
+  splitRoll,
+  type Transaction,
+  withStep,
+} from '../../../core/ledger/index.ts'
 import { CHUNK_ENTRIES, MAX_ROLL_CHUNKS } from '../../../core/ledger/limits.ts'
 import { findElection, withElection } from '../../../core/ledger/state/state.ts'
 import {
   aDraft,
   aRoll,
   extend,
+  inputsOf,
   keyOf,
   recordOf,
   seededRandom,
@@ -51,6 +62,25 @@ describe('a registrar with large rolls', () => {
     assert.match(verdictOn(chain, completing), /^wrong-step/)
     for (const chunk of chunks) extend(chain, [chunkBy(chain, CHEAT, chunk)])
     assert.equal(recordOf(chain, uuid).rolls[0]?.received, 2)
+  })
+
+  it('gets eight full chunks into a block, and not one entry more', () => {
+    const chain = aNewestChain()
+    const uuid = drafted(chain, 'one')
+    // The points are not checked, because `isVerified` says that they are good.
+    const entries = Array.from({ length: 8 * CHUNK_ENTRIES + 1 }, (_, i) => ({
+      credential: sha256(`credential ${i}`),
+      weight: 1n,
+    }))
+    const chunks = splitRoll(uuid, keyOf(CHEAT), entries, false).map((chunk) => chunkBy(chain, CHEAT, chunk))
+    const inputs = inputsOf(chain, [], () => true)
+    const { block } = buildBlock(chain.state, chunks, chain.state.head.time + 1, inputs)
+    assert.equal(block.transactions.length, 8)
+    unwrap(executeBlock(chain.state, block, inputs))
+    const transactions = chunks.map(encodeTransaction)
+    const header = { ...block.header, transactionsRoot: transactionsRoot(transactions) }
+    const refused = executeBlock(chain.state, { header, transactions }, inputs)
+    assert.equal(refused.ok || refused.error.code, 'too-large')
   })
 
   it("cannot fill the nodes' memory through many elections, and takes no room from other registrars", () => {

@@ -40,6 +40,30 @@ export function sha256Hex(input: Uint8Array | string): string {
   return hashOfOpenssl?.(input, 'hex') ?? toHex(sha256(input))
 }
 
+/** The SHA-256 of an input that grows. Immutable. */
+export interface RunningSha256 {
+  /** Returns the running hash of the input so far followed by `text`. */
+  with(text: string): RunningSha256
+  digest(): Uint8Array
+}
+
+/** Returns the running hash of an empty input. */
+export function runningSha256(): RunningSha256 {
+  return builtin === undefined
+    ? running(nobleSha256.create(), (hash) => hash.clone())
+    : running(builtin.createHash('sha256'), (hash) => hash.copy())
+}
+
+function running<H extends { update(bytes: Uint8Array): H; digest(): Uint8Array }>(
+  hash: H,
+  copy: (hash: H) => H,
+): RunningSha256 {
+  return {
+    with: (text) => running(copy(hash).update(utf8(text)), copy),
+    digest: () => new Uint8Array(copy(hash).digest()),
+  }
+}
+
 /** Like {@link sha256Hex}, for a large input that comes in pieces. */
 export function sha256HexOf(pieces: Iterable<Uint8Array>): string {
   const hash = builtin?.createHash('sha256') ?? nobleSha256.create()

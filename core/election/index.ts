@@ -143,10 +143,14 @@ export { choiceCount, choiceNames, isForSeveral, parseQuestions, questionsJson }
 export { addCounts, canCombine, computeResult, resultJson } from './result.ts'
 export {
   compareCredentials,
+  flatRoll,
+  type HashedRoll,
+  hashedRoll,
   parsePublicCredentials,
   parseRoll,
   placeOnRoll,
   publicCredentialsJson,
+  rollEntries,
 } from './roll.ts'
 export type { FlatRoll } from './roll-pieces.ts'
 export { createSeal, rollDigest, type SealedLine, type SealedRegister, verifySeal } from './seal.ts'

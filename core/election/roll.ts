@@ -11,14 +11,29 @@
  * - Weights are at least 1. The official server also accepts a weight of 0, so archives from other servers
  *   are read with `leastWeight` set to 0.
  */
-import { assert, equalBytes, ok, type Result, refuse, toHex, utf8 } from '../base/index.ts'
+import {
+  assert,
+  concatAll,
+  equalBytes,
+  ok,
+  type Result,
+  refuse,
+  runningSha256,
+  toHex,
+  utf8,
+} from '../base/index.ts'
 import { encodePoint, IDENTITY, POINT_BYTES, pointRefusals } from '../crypto/index.ts'
-import { MAX_ROLL_ENTRIES, MAX_ROLL_JSON, MAX_TOTAL_WEIGHT } from './limits.ts'
+import { MAX_ROLL_ENTRIES, MAX_TOTAL_WEIGHT } from './limits.ts'
 import { type FlatRoll, PIECE_VOTERS, type RollRefusal, rollPieces } from './roll-pieces.ts'
-import { sourceOf } from './tar.ts'
+import type { ByteSource } from './tar.ts'
 import type { RollEntry } from './types.ts'
 
 const NEUTRAL = /* @__PURE__ */ encodePoint(IDENTITY)
+
+export interface HashedRoll extends FlatRoll {
+  /** The roll's hash, computed as Belenios hashes its public credentials. */
+  readonly hash: Uint8Array
+}
 
 /**
  * Writes a roll as a sorted list. With `weighted`, every line has a weight; otherwise no line has a weight,
@@ -37,23 +52,52 @@ export function parsePublicCredentials(
   json: string,
   leastWeight: 0n | 1n = 1n,
 ): Result<{ readonly entries: readonly RollEntry[]; readonly weighted: boolean }, RollRefusal> {
-  // Encode at most one character past the limit, which is enough for `parseRoll` to refuse a text that is too
-  // long.
-  const roll = parseRoll(utf8(json.slice(0, MAX_ROLL_JSON + 1)), leastWeight)
-  if (!roll.ok) return roll
-  const { voters, isWeighted, weights } = roll.value
-  const entries = Array.from({ length: voters }, (_, place) => {
-    return { credential: credentialAt(roll.value, place).slice(), weight: BigInt(weights[place]!) }
-  })
-  return ok({ entries, weighted: isWeighted })
+  const roll = parseRoll(json, leastWeight)
+  return roll.ok ? ok({ entries: rollEntries(roll.value), weighted: roll.value.isWeighted }) : roll
+}
+
+/** Returns a roll's entries from place `from` up to `to`, with an object for each. */
+export function rollEntries(roll: FlatRoll, from = 0, to: number = roll.voters): readonly RollEntry[] {
+  const entries: RollEntry[] = []
+  for (let place = from; place < Math.min(to, roll.voters); place++)
+    entries.push({
+      credential: roll.credentials.slice(place * POINT_BYTES, (place + 1) * POINT_BYTES),
+      weight: BigInt(roll.weights[place]!),
+    })
+  return entries
+}
+
+/** Sorts entries, and packs them into a roll. */
+export function flatRoll(entries: readonly RollEntry[], isWeighted: boolean): FlatRoll {
+  const sorted = entries.toSorted((a, b) => compareCredentials(a.credential, b.credential))
+  return {
+    voters: sorted.length,
+    isWeighted,
+    totalWeight: sorted.reduce((sum, { weight }) => sum + weight, 0n),
+    credentials: concatAll(sorted.map(({ credential }) => credential)),
+    weights: Float64Array.from(sorted, ({ weight }) => Number(weight)),
+  }
+}
+
+/** Returns a roll with the hash of its JSON. Never holds the whole JSON in memory. */
+export function hashedRoll(roll: FlatRoll): HashedRoll {
+  let hash = runningSha256().with('[')
+  for (let from = 0; from < roll.voters; from += PIECE_VOTERS) {
+    const json = publicCredentialsJson(rollEntries(roll, from, from + PIECE_VOTERS), roll.isWeighted)
+    hash = hash.with(`${from === 0 ? '' : ','}${json.slice(1, -1)}`)
+  }
+  return { ...roll, hash: hash.with(']').digest() }
 }
 
 /**
- * Like {@link parsePublicCredentials}, but takes UTF-8 bytes and suits very large rolls, because it keeps no
- * string, object or bigint per voter.
+ * Like {@link parsePublicCredentials}, but suits very large rolls, because it keeps no string, object or
+ * bigint per voter.
  */
-export function parseRoll(json: Uint8Array, leastWeight: 0n | 1n = 1n): Result<FlatRoll, RollRefusal> {
-  const roll = scanRoll(json, Number(leastWeight))
+export function parseRoll(json: string, leastWeight: 0n | 1n = 1n): Result<FlatRoll, RollRefusal> {
+  // A character outside ASCII takes several bytes, but the roll is refused at the first of them.
+  const read = (at: number, length: number): Uint8Array =>
+    utf8(json.slice(at, at + length)).subarray(0, length)
+  const roll = scanRoll({ length: json.length, read }, Number(leastWeight))
   if (!roll.ok) return roll
   const { voters, credentials, totalWeight } = roll.value
   for (let from = 0; from < voters; from += PIECE_VOTERS) {
@@ -96,12 +140,12 @@ function credentialAt({ credentials }: FlatRoll, place: number): Uint8Array {
 }
 
 /** Reads a roll without checking its credentials or its total weight. */
-function scanRoll(json: Uint8Array, leastWeight: number): Result<FlatRoll, RollRefusal> {
+function scanRoll(json: ByteSource, leastWeight: number): Result<FlatRoll, RollRefusal> {
   const room = Math.min(Math.floor(json.length / (2 * POINT_BYTES + 3)), MAX_ROLL_ENTRIES)
   const credentials = new Uint8Array(room * POINT_BYTES)
   const weights = new Float64Array(room)
   let [voters, totalWeight, isWeighted] = [0, 0n, false]
-  for (const piece of rollPieces(sourceOf(json), leastWeight)) {
+  for (const piece of rollPieces(json, leastWeight)) {
     if (!piece.ok) return piece
     credentials.set(piece.value.credentials, voters * POINT_BYTES)
     weights.set(piece.value.weights, voters)

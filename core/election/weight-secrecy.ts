@@ -65,7 +65,7 @@ const MAX_COUNTED = 2 ** 18
 const FEW_VOTES = 0.5
 
 /** Groups voters by weight, lightest first. Omits weights of 0, which do not affect the totals. */
-export function weightGroups(weights: readonly bigint[]): readonly WeightGroup[] {
+export function weightGroups(weights: ArrayLike<bigint | number>): readonly WeightGroup[] {
   const sorted = Float64Array.from(weights, Number).sort()
   assert((sorted.at(-1) ?? 0) <= Number.MAX_SAFE_INTEGER, 'weights are far below 2^53')
   const groups: WeightGroup[] = []

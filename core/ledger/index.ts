@@ -186,7 +186,7 @@ export {
   rulesOf,
   type VersionRules,
 } from './protocol-version.ts'
-export { splitRoll } from './roll/pending-roll.ts'
+export { chunkCount, rollChunk, splitRoll } from './roll/pending-roll.ts'
 export { choiceElectionOf, electionOf, STRUCK_OFF } from './state/election-state.ts'
 export * from './state/load.ts'
 export { decodeRecord, encodeRecord } from './state/record.ts'
@@ -208,7 +208,7 @@ export * from './tickets/ticket-proofs.ts'
 export { awaitsTickets, splitTicketStrikes, undecidedStrikes, votersOnPaper } from './tickets/tickets.ts'
 export { checkTransaction } from './transactions/check.ts'
 export * from './transactions/decoded.ts'
-export { signTransaction, verifyAuthor } from './transactions/sign.ts'
+export { signTransaction, signTransactionBy, verifyAuthor } from './transactions/sign.ts'
 export { atStep, withStep } from './transactions/steps.ts'
 export type * from './transactions/transaction.ts'
 export {

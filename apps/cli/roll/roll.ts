@@ -30,10 +30,10 @@ export async function runCheck(file: string, options: RollCheckOptions, context:
     isExchanged = false,
   } = await checkRoll(file, options, context)
   const hash = toHex(roll.hash)
-  const totalWeight = withoutSpares(roll).reduce((sum, { weight }) => sum + weight, 0n)
+  const { voters, totalWeight } = withoutSpares(roll)
   context.say(
     `${file} is a sound roll: ` +
-      `${withoutSpares(roll).length} different credentials, total weight ${totalWeight}, hash ${hash}.`,
+      `${voters} different credentials, total weight ${totalWeight}, hash ${hash}.`,
     ...sparesText(roll),
     ...(isExchanged && compared === 'nothing' ? [] : comparedText(compared, list)),
     ...(isExchanged
@@ -42,7 +42,6 @@ export async function runCheck(file: string, options: RollCheckOptions, context:
     ...(standing === undefined ? [] : [standingText(standing, election)]),
     ...(custody === undefined ? [] : custodyText(custody)),
   )
-  const voters = withoutSpares(roll).length
   context.end({
     ok: true,
     voters,
@@ -115,7 +114,7 @@ function report(
   context: Context,
 ): void {
   const { accepted, signatures, registrarThreshold, compared, isExchanged } = signed
-  const voters = withoutSpares(roll).length
+  const { voters } = withoutSpares(roll)
   const hash = toHex(roll.hash)
   const lists = isExchanged ? '' : '--voters LIST --register REGISTER '
   const missing = registrarThreshold - signatures

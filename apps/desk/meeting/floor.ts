@@ -153,7 +153,7 @@ function nextStep(floor: Floor): Content {
   if (hasSignedRoll(record, registrar, roll.hash, [])) return waiting
   const isLast = (standing?.signers.length ?? 0) + 1 >= record.draft.registrarThreshold
   return [
-    paragraph(t.checked({ count: roll.entries.length })),
+    paragraph(t.checked({ count: roll.voters })),
     formOf(
       floor,
       actions(

@@ -5,7 +5,7 @@
  */
 import { join } from 'node:path'
 import { listText, toHex } from '../../../core/base/index.ts'
-import { isUuid, type RollEntry } from '../../../core/election/index.ts'
+import { isUuid, type RollEntry, rollEntries } from '../../../core/election/index.ts'
 import { type Exchange, isReserveOf } from '../../../core/election/internal.ts'
 import { exists } from '../../../node/home/home.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
@@ -81,7 +81,7 @@ export async function readLetters(
           `${directory} has no register, so its letters belong to no person on the list; ask for ` +
             'register.csv of these letters',
         )
-      const { entries } = await readRoll(join(directory, 'roll.json'))
+      const entries = rollEntries(await readRoll(join(directory, 'roll.json')))
       letters.push({ election, people: [], unnamed: entries })
       continue
     }

@@ -2,6 +2,7 @@
 
 import type { Client } from '../../../client/index.ts'
 import { durationText, equalBytes, toHex } from '../../../core/base/index.ts'
+import { type HashedRoll, rollEntries } from '../../../core/election/index.ts'
 import { exchangeIn, groupOf, isReserveOf } from '../../../core/election/internal.ts'
 import { type ElectionRecord, exchangeFault } from '../../../core/ledger/index.ts'
 import { OfficeError, orFail } from '../error.ts'
@@ -14,10 +15,8 @@ import { heldExchanges } from '../voters/fixed-registers.ts'
 import { type ExchangedRoll, exchangedRoll, type ListedExchangeOptions, rollHash } from './credentials.ts'
 
 /** A roll that a registrar wants to check or sign. */
-interface OtherRoll {
+interface OtherRoll extends HashedRoll {
   readonly file: string
-  readonly hash: Uint8Array
-  readonly entries: ExchangedRoll['entries']
 }
 
 /**
@@ -27,26 +26,26 @@ interface OtherRoll {
 export async function requireExchanged(
   client: Client,
   uuid: string,
-  { file, hash, entries }: OtherRoll,
+  roll: OtherRoll,
   options: ListedExchangeOptions,
   prompter: Prompter,
 ): Promise<boolean> {
   const election = orFail(await client.election(uuid))
-  await requireSoundExchange(client, election.record, { file, entries }, prompter)
+  await requireSoundExchange(client, election.record, roll, prompter)
   const all = orFail(await client.exchanges(election))
   if (all.length === 0) return false
   const right = await exchangedRoll(uuid, all, options, prompter)
   showExchanges(right, prompter)
-  if (equalBytes(rollHash(right), hash)) return true
+  if (equalBytes(rollHash(right), roll.hash)) return true
   const textOf = ({ credential, weight }: ExchangedRoll['entries'][number]): string =>
     `${toHex(credential)},${weight}`
   const known = new Set(right.entries.map(textOf))
-  const given = new Set(entries.map(textOf))
+  const given = new Set(rollEntries(roll).map(textOf))
   const added = [...given].filter((entry) => !known.has(entry)).length
   const missing = [...known].filter((entry) => !given.has(entry)).length
   throw new OfficeError(
     'roll-differs',
-    `${file} is not the roll that follows from the exchanges of election ${uuid}: ` +
+    `${roll.file} is not the roll that follows from the exchanges of election ${uuid}: ` +
       `${added} of its voters did not come out of them, and ${missing} are missing. ` +
       `Write the right one with psephos roll exchange ${uuid} --out DIR`,
   )
@@ -120,7 +119,7 @@ function showExchanges({ exchanges }: ExchangedRoll, prompter: Prompter): void {
 async function requireSoundExchange(
   client: Client,
   record: ElectionRecord,
-  { file, entries }: Omit<OtherRoll, 'hash'>,
+  roll: OtherRoll,
   prompter: Pick<Prompter, 'warn'>,
 ): Promise<void> {
   const { uuid, questions } = record.draft
@@ -138,22 +137,24 @@ async function requireSoundExchange(
         'Do not sign a roll for it; tell the other registrars',
     )
   }
-  requireOwnTickets(record, { file, entries })
-  if (stated.groups > 1 && entries.length < EXCHANGE_VOTERS_MIN)
-    warn(prompter, (t) => t.smallGroup({ exchange: uuid, tickets: entries.length, groups: stated.groups }))
+  requireOwnTickets(record, roll)
+  if (stated.groups > 1 && roll.voters < EXCHANGE_VOTERS_MIN)
+    warn(prompter, (t) => t.smallGroup({ exchange: uuid, tickets: roll.voters, groups: stated.groups }))
 }
 
 /** Fails if the roll is for an exchange and contains a ticket that belongs to another group. */
-export function requireOwnTickets(record: ElectionRecord, { file, entries }: Omit<OtherRoll, 'hash'>): void {
+export function requireOwnTickets(record: ElectionRecord, roll: OtherRoll): void {
   const { uuid, questions } = record.draft
   const stated = exchangeIn(questions)
   if (stated === undefined) return
   // If a ticket were in the wrong group, the ledger could not strike it off when its owner votes on paper.
-  const strays = entries.filter(({ credential }) => groupOf(credential, stated.groups) !== stated.group)
+  const strays = rollEntries(roll).filter(
+    ({ credential }) => groupOf(credential, stated.groups) !== stated.group,
+  )
   if (strays.length > 0)
     throw new OfficeError(
       'roll-differs',
-      `${file} has tickets of another group than that of exchange ${uuid} ` +
-        `(${strays.length} of ${entries.length}); use the roll that was made for this exchange`,
+      `${roll.file} has tickets of another group than that of exchange ${uuid} ` +
+        `(${strays.length} of ${roll.voters}); use the roll that was made for this exchange`,
     )
 }

@@ -7,7 +7,7 @@
  */
 
 import { dirname, join } from 'node:path'
-import { ok, refuse, utf8 } from '../../../core/base/index.ts'
+import { ok, refuse } from '../../../core/base/index.ts'
 import {
   credentialSecret,
   type FlatRoll,
@@ -94,7 +94,7 @@ export async function readLetters(
         `the election has accepted another roll, so none of these credentials can vote. Print the letters from the directory whose roll.json was published`,
       )
     const { json, spares } = rollParts(text)
-    const parsed = parseRoll(utf8(json))
+    const parsed = parseRoll(json)
     return parsed.ok ? ok({ ...parsed.value, spares: spares.length }) : parsed
   })
   if (options.spares) {

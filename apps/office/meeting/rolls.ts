@@ -13,9 +13,10 @@ import type { Proceedings } from '../../../client/index.ts'
 import { concatAll, equalBytes, fromBase64, fromHex, toBase64, toHex } from '../../../core/base/index.ts'
 import {
   compareCredentials,
-  payloadHash,
-  publicCredentialsJson,
+  flatRoll,
+  hashedRoll,
   type RollEntry,
+  rollEntries,
   type SealedLine,
 } from '../../../core/election/index.ts'
 import { type ElectionRecord, isUnusedSpare, revocationOf } from '../../../core/ledger/index.ts'
@@ -47,8 +48,9 @@ export async function motionsText(meeting: Proceedings, directory: string): Prom
   requireRoom(codes.length, meeting.uuids.length)
   const inRoster = pointsFor(uuid, codes).points
   const codeOf = new Map(codes.map((code, i) => [toHex(pointAt(inRoster, i)), code]))
-  const sorted = roll.entries.flatMap(({ credential }) => codeOf.get(toHex(credential)) ?? [])
-  if (!equalBytes(roll.hash, hash) || sorted.length < roll.entries.length)
+  const entries = rollEntries(roll)
+  const sorted = entries.flatMap(({ credential }) => codeOf.get(toHex(credential)) ?? [])
+  if (!equalBytes(roll.hash, hash) || sorted.length < entries.length)
     throw new OfficeError(
       'motions-unfit',
       "these are not all the voting codes of the meeting's accepted roll",
@@ -58,7 +60,7 @@ export async function motionsText(meeting: Proceedings, directory: string): Prom
     columns.push(pointsFor(motion, sorted).points)
     await pause()
   }
-  const rolls = roll.entries.map((entry, i) => ({
+  const rolls = entries.map((entry, i) => ({
     ...entry,
     inMotions: concatAll(columns.map((points) => pointAt(points, i))),
   }))
@@ -123,7 +125,7 @@ function contentOf(text: string): z.infer<typeof FILE> | undefined {
 }
 
 function rollOf(entries: readonly RollEntry[], isWeighted: boolean): RollFile {
-  return { entries, isWeighted, hash: payloadHash(publicCredentialsJson(entries, isWeighted)) }
+  return hashedRoll(flatRoll(entries, isWeighted))
 }
 
 /** A register's seal cannot pass for this one, because the owners in a register contain line breaks. */

@@ -1,5 +1,6 @@
 /** Checks the spares that a registrar signs with a roll. A voter who is signed as a spare could not vote. */
 import { toHex } from '../../../core/base/index.ts'
+import { rollEntries } from '../../../core/election/index.ts'
 import { type ElectionRecord, hasSignedRoll, provisionsOf } from '../../../core/ledger/index.ts'
 import { OfficeError } from '../error.ts'
 import { warn } from '../message.ts'
@@ -9,16 +10,15 @@ import type { SpareLine } from '../voters/register.ts'
 import type { RollFile } from '../voters/roll.ts'
 
 /** Fails unless the register's spares are exactly those of the roll file. Returns their lines. */
-export function compareSpares(
-  { entries, spares = [] }: RollFile,
-  lines: readonly SpareLine[],
-): readonly ComparedVoter[] {
+export function compareSpares(roll: RollFile, lines: readonly SpareLine[]): readonly ComparedVoter[] {
   const found = lines.map(({ name, weight, credentialOf }) => ({
     name,
     weight,
     credential: toHex(credentialOf()),
   }))
-  const marked = spares.map((place) => `${toHex(entries[place]!.credential)} ${entries[place]!.weight}`)
+  const marked = (roll.spares ?? [])
+    .flatMap((place) => rollEntries(roll, place, place + 1))
+    .map(({ credential, weight }) => `${toHex(credential)} ${weight}`)
   const listed = found.map(({ credential, weight }) => `${credential} ${weight}`)
   const isNumbered = new Set(lines.map(({ number }) => number)).size === lines.length
   const hasOneSecret = new Set(lines.map(({ secret }) => secret)).size <= 1

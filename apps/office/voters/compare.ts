@@ -7,7 +7,7 @@
  * them.
  */
 import { toHex } from '../../../core/base/index.ts'
-import type { RollEntry } from '../../../core/election/index.ts'
+import type { FlatRoll, RollEntry } from '../../../core/election/index.ts'
 import type { Exchange } from '../../../core/election/internal.ts'
 import { OfficeError } from '../error.ts'
 import { PAPER_FAULTS_MAX } from '../limits.ts'
@@ -237,15 +237,10 @@ export function labelOf({ name, id = '', email = '' }: Person): string {
  * Fails unless, for each weight, the roll and the list have the same number of voters. Without a register,
  * nothing more can be compared.
  */
-export function compareNumbers(
-  file: string,
-  entries: readonly RollEntry[],
-  path: string,
-  voters: readonly Voter[],
-): void {
+export function compareNumbers(file: string, roll: FlatRoll, path: string, voters: readonly Voter[]): void {
   const counts = new Map<bigint, number>()
   for (const { weight } of voters) counts.set(weight, (counts.get(weight) ?? 0) + 1)
-  for (const { weight } of entries) counts.set(weight, (counts.get(weight) ?? 0) - 1)
+  for (const weight of roll.weights) counts.set(BigInt(weight), (counts.get(BigInt(weight)) ?? 0) - 1)
   const odd = [...counts].find(([, difference]) => difference !== 0)
   if (odd === undefined) return
   const [weight, difference] = odd
@@ -253,8 +248,8 @@ export function compareNumbers(
   const gap = `${Math.abs(difference)} ${direction}`
   throw new OfficeError(
     'roll-differs',
-    entries.length !== voters.length
-      ? `${file} has ${entries.length} voters and ${path} has ${voters.length}`
+    roll.voters !== voters.length
+      ? `${file} has ${roll.voters} voters and ${path} has ${voters.length}`
       : `${file} has ${gap} voters of weight ${weight} than ${path}`,
   )
 }

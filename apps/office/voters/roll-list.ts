@@ -2,7 +2,7 @@
 
 import type { Client } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
-import { rollDigest } from '../../../core/election/index.ts'
+import { rollDigest, rollEntries } from '../../../core/election/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
 import type { ElectionRecord } from '../../../core/ledger/index.ts'
 import { OfficeError, orFail, usageError } from '../error.ts'
@@ -109,7 +109,6 @@ export async function compareWithList(
   prompter: Prompter,
 ): Promise<Comparison> {
   const { file, hash } = roll
-  const entries = withoutSpares(roll)
   if (place !== undefined) requireSpares(roll, place.record, prompter)
   const list = await expectedVoters(place, options, prompter)
   const { voters: path, register: files = [], despiteExchange = false } = options
@@ -120,9 +119,10 @@ export async function compareWithList(
     throw usageError('--missing omit names the voters who are left out: add --voters FILE --register FILE')
   if (path === undefined || list === undefined) return { compared: 'nothing', people: [], registers: [] }
   if (files.length === 0) {
-    compareNumbers(file, entries, path, list)
+    compareNumbers(file, withoutSpares(roll), path, list)
     return { compared: 'numbers', people: [], registers: [] }
   }
+  const entries = rollEntries(withoutSpares(roll))
   if (place !== undefined) await requireNoExchanges(place, entries.length)
   const { record, signer } = place ?? {}
   const uuid = record?.draft.uuid ?? ''
@@ -207,7 +207,7 @@ async function expectedVoters(
  * was rewritten in its other form (with or without weights of 1, see `roll-forms.ts`).
  */
 function requireOwnRoll(
-  { file, entries, isWeighted }: ComparedRoll,
+  roll: ComparedRoll,
   uuid: string,
   sealed: Partial<SealedFor> | undefined,
   lines: number,
@@ -219,11 +219,11 @@ function requireOwnRoll(
       `the register was made for election ${sealed?.uuid}, so its codes cannot vote in ${uuid}. ` +
         'Ask for new codes',
     )
-  if (!comparesForm || lines !== entries.length || sealed?.roll === undefined) return
-  if (sealed.isWeighted !== isWeighted || sealed.roll !== rollDigest(entries))
+  if (!comparesForm || lines !== roll.voters || sealed?.roll === undefined) return
+  if (sealed.isWeighted !== roll.isWeighted || sealed.roll !== rollDigest(rollEntries(roll)))
     throw new OfficeError(
       'register-unfit',
-      `${file} is a changed copy of the roll that the register was made for. ` +
+      `${roll.file} is a changed copy of the roll that the register was made for. ` +
         'Take roll.json from the registrar who made the codes',
     )
 }

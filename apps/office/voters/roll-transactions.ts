@@ -1,11 +1,14 @@
 /** Sends the transactions that publish and sign a roll, and waits until they are final. */
 
 import { equalBytes } from '../../../core/base/index.ts'
+import { createSigner } from '../../../core/crypto/index.ts'
 import {
+  chunkCount,
   type ElectionRecord,
   hasSignedRoll,
+  rollChunk,
   signTransaction,
-  splitRoll,
+  signTransactionBy,
   type Transaction,
   withStep,
 } from '../../../core/ledger/index.ts'
@@ -16,10 +19,10 @@ import { send } from '../transact.ts'
 import type { RollFile } from './roll.ts'
 
 /**
- * Maximum number of roll chunks to send before waiting for them to become final. The peers' transaction pools
- * have room for that many.
+ * Maximum number of roll chunks in a batch. At most two batches wait for a block, and the peers' transaction
+ * pools have room for that many.
  */
-const CHUNKS_AT_ONCE = 16
+const BATCH_CHUNKS = 16
 
 /** The error codes that a registrar gets if the roll it published has disappeared from the chain. */
 const LOST: readonly string[] = ['roll-unknown', 'roll-incomplete', 'not-final-in-time']
@@ -52,7 +55,10 @@ export async function despiteCopies<T>(
   }
 }
 
-/** Publishes a roll in chunks, a batch at a time, until the roll is complete on the chain. */
+/**
+ * Publishes a roll in chunks, until the roll is complete on the chain. Sends the next batch before it waits
+ * for a batch, so that validators never wait for chunks.
+ */
 export async function publishRoll(
   connection: Pick<Connection, 'client' | 'trust'>,
   uuid: string,
@@ -62,15 +68,24 @@ export async function publishRoll(
   onProgress: (line: string) => void,
 ): Promise<void> {
   const { record: before } = orFail(await connection.client.election(uuid))
-  const chunks = splitRoll(uuid, registrar.publicKey, roll.entries, roll.isWeighted).map((chunk) =>
-    signTransaction(connection.trust.networkId, withStep(before, chunk), registrar.privateKey),
-  )
-  for (let from = 0; from < chunks.length; from += CHUNKS_AT_ONCE) {
-    const upTo = Math.min(from + CHUNKS_AT_ONCE, chunks.length)
+  const count = chunkCount(roll)
+  const signer = createSigner(registrar.privateKey)
+  const signed = (index: number): Transaction => {
+    const chunk = withStep(before, rollChunk(uuid, registrar.publicKey, roll, index))
+    return signTransactionBy(connection.trust.networkId, chunk, signer)
+  }
+  for (let from = 0, sent = 0; from < count; from += BATCH_CHUNKS) {
+    const upTo = Math.min(from + BATCH_CHUNKS, count)
+    const length = Math.min(upTo + BATCH_CHUNKS, count) - sent
+    if (length > 0)
+      await sendChunks(
+        connection,
+        Array.from({ length }, (_, i) => signed(sent + i)),
+      )
+    sent += length
     const isThere = (record: ElectionRecord): boolean => receivedOf(record, roll, registrar.publicKey) >= upTo
-    await sendChunks(connection, chunks.slice(from, upTo))
     orFail(await connection.client.waitFor(uuid, isThere, timeoutS * 1000))
-    onProgress(`roll: chunk ${upTo} of ${chunks.length} is final`)
+    onProgress(`roll: chunk ${upTo} of ${count} is final`)
   }
 }
 

@@ -1,11 +1,13 @@
 /** Reads and checks a roll file: the public credentials of an election. */
 
-import { toHex } from '../../../core/base/index.ts'
+import { equalBytes } from '../../../core/base/index.ts'
+import { POINT_BYTES } from '../../../core/crypto/index.ts'
 import {
-  parsePublicCredentials,
+  type FlatRoll,
+  type HashedRoll,
+  hashedRoll,
+  parseRoll,
   payloadHash,
-  publicCredentialsJson,
-  type RollEntry,
 } from '../../../core/election/index.ts'
 import { type ElectionRecord, MAX_TOTAL_WEIGHT, MAX_VOTERS } from '../../../core/ledger/index.ts'
 import { OfficeError, ofFile } from '../error.ts'
@@ -13,15 +15,11 @@ import { readText } from '../files.ts'
 import { ROLL_BYTES_MAX } from '../limits.ts'
 import { warn } from '../message.ts'
 import type { Prompter } from '../prompter.ts'
-import { isRollOf, rollParts } from './roll-forms.ts'
+import { rollParts } from './roll-forms.ts'
 import { type WeightReport, weightReport, weightWarning } from './weight-report.ts'
 
 /** A roll file that was read and checked. */
-export interface RollFile {
-  readonly entries: readonly RollEntry[]
-  readonly isWeighted: boolean
-  /** The roll's hash, computed as Belenios hashes its public credentials. */
-  readonly hash: Uint8Array
+export interface RollFile extends HashedRoll {
   /** The places of the spare codes among the entries, ascending. */
   readonly spares?: readonly number[]
 }
@@ -29,24 +27,34 @@ export interface RollFile {
 /** Reads and checks a roll file. If an entry is invalid, the error says which one. */
 export async function readRoll(file: string): Promise<RollFile> {
   const { json, spares } = rollParts(await readText(file, ROLL_BYTES_MAX))
-  const { entries, weighted } = ofFile(file, parsePublicCredentials(json))
-  const total = entries.reduce((sum, { weight }) => sum + weight, 0n)
-  if (entries.length > MAX_VOTERS || total > MAX_TOTAL_WEIGHT)
+  const hash = payloadHash(json)
+  const roll = ofFile(file, parseRoll(json))
+  const { voters, totalWeight } = roll
+  if (voters > MAX_VOTERS || totalWeight > MAX_TOTAL_WEIGHT)
     throw new OfficeError(
       'roll-invalid',
-      `${file}: ${entries.length} ${spares.length > 0 ? 'voters and spare codes' : 'voters'} ` +
-        `with ${total} votes altogether; ` +
+      `${file}: ${voters} ${spares.length > 0 ? 'voters and spare codes' : 'voters'} ` +
+        `with ${totalWeight} votes altogether; ` +
         `an election has at most ${MAX_VOTERS} voters and ${MAX_TOTAL_WEIGHT} votes`,
     )
-  if (spares.some((place, i) => place >= entries.length || place <= (spares[i - 1] ?? -1)))
+  if (spares.some((place, i) => place >= voters || place <= (spares[i - 1] ?? -1)))
     throw new OfficeError('roll-invalid', `${file}: its list of spare codes is damaged; get the file again`)
-  return { entries, isWeighted: weighted, hash: payloadHash(json), ...(spares.length > 0 && { spares }) }
+  return { ...roll, hash, ...(spares.length > 0 && { spares }) }
 }
 
-/** Returns the entries of a roll that belong to people. */
-export function withoutSpares({ entries, spares }: RollFile): readonly RollEntry[] {
-  const places = new Set(spares)
-  return spares === undefined ? entries : entries.filter((_, place) => !places.has(place))
+/** Returns the part of a roll that belongs to people. */
+export function withoutSpares(roll: RollFile): FlatRoll {
+  if (roll.spares === undefined) return roll
+  const spares = new Set(roll.spares)
+  const weights = roll.weights.filter((_, place) => !spares.has(place))
+  const credentials = new Uint8Array(weights.length * POINT_BYTES)
+  for (let place = 0, kept = 0; place < roll.voters; place++) {
+    const at = place * POINT_BYTES
+    if (!spares.has(place))
+      credentials.set(roll.credentials.subarray(at, at + POINT_BYTES), POINT_BYTES * kept++)
+  }
+  const totalWeight = BigInt(weights.reduce((sum, weight) => sum + weight, 0))
+  return { voters: weights.length, isWeighted: roll.isWeighted, totalWeight, credentials, weights }
 }
 
 /**
@@ -55,16 +63,17 @@ export function withoutSpares({ entries, spares }: RollFile): readonly RollEntry
  */
 export function asAccepted(roll: RollFile, { roll: accepted }: ElectionRecord): RollFile {
   if (accepted === undefined || accepted.isWeighted === roll.isWeighted) return roll
-  const isSame = isRollOf(publicCredentialsJson(roll.entries, roll.isWeighted), toHex(accepted.hash))
-  return isSame ? { ...roll, isWeighted: accepted.isWeighted, hash: accepted.hash } : roll
+  if (roll.totalWeight !== BigInt(roll.voters)) return roll
+  const other = hashedRoll({ ...roll, isWeighted: accepted.isWeighted })
+  return equalBytes(other.hash, accepted.hash) ? { ...roll, ...other } : roll
 }
 
 /** Warns if the voters' weights could reveal how someone voted, and returns the `WeightReport`. */
 export function warnOfWeights(
-  voters: readonly { readonly weight: bigint }[],
+  voters: readonly { readonly weight: bigint }[] | FlatRoll,
   prompter: Pick<Prompter, 'warn'>,
 ): WeightReport {
-  const report = weightReport(voters.map(({ weight }) => weight))
+  const report = weightReport('weights' in voters ? voters.weights : voters.map(({ weight }) => weight))
   const warning = weightWarning(report)
   if (warning !== undefined) warn(prompter, warning)
   return report

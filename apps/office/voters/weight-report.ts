@@ -46,7 +46,7 @@ export interface WeightReport {
 const twoDigits = (value: number): number => Math.round(value * 100) / 100
 
 /** Creates the report on the weights of all voters. */
-export function weightReport(weights: readonly bigint[]): WeightReport {
+export function weightReport(weights: ArrayLike<bigint | number>): WeightReport {
   const groups = weightGroups(weights)
   const readable = readableVotes(groups)
   const coarser = coarserWeights(groups, readable)

@@ -7,14 +7,23 @@
  * arrives, both for the Merkle tree and for Belenios' list of credentials. The last chunk then costs only
  * slightly more than any other chunk.
  */
-import { sha256 as nobleSha256 } from '@noble/hashes/sha2.js'
-import { equalBytes, ok, type Result, refuse, toHex, utf8 } from '../../base/index.ts'
+import {
+  equalBytes,
+  ok,
+  type Result,
+  type RunningSha256,
+  refuse,
+  runningSha256,
+  toHex,
+} from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'
 import {
   compareCredentials,
-  payloadHash,
-  publicCredentialsJson,
+  flatRoll,
+  type HashedRoll,
+  hashedRoll,
   type RollEntry,
+  rollEntries,
 } from '../../election/index.ts'
 import { CHUNK_ENTRIES, MAX_ROLL_CHUNKS, MAX_TOTAL_WEIGHT, ROLL_CHUNKS_DEPTH } from '../limits.ts'
 import { type ListTree, listRoot, withValue, zeroList } from '../state/list-tree.ts'
@@ -43,7 +52,7 @@ export interface PendingRoll {
  */
 interface ListPrefix {
   readonly next: number
-  readonly hash: ReturnType<typeof nobleSha256.create>
+  readonly hash: RunningSha256
 }
 
 type Chunk = TransactionOf<'rollChunk'>
@@ -55,7 +64,7 @@ export function newPendingRoll({
   count,
 }: Pick<Chunk, 'registrar' | 'rollHash' | 'isWeighted' | 'count'>): PendingRoll {
   const hashes = zeroList(ROLL_CHUNKS_DEPTH, count)
-  const prefix = { next: 0, hash: nobleSha256.create().update(utf8('[')) }
+  const prefix = { next: 0, hash: runningSha256().with('[') }
   return { registrar, hash: rollHash, isWeighted, count, chunks: new Map(), hashes, prefix, signers: [] }
 }
 
@@ -116,11 +125,10 @@ export function withChunk(
 }
 
 function extended(prefix: ListPrefix, chunks: PendingRoll['chunks'], isWeighted: boolean): ListPrefix {
-  let { next } = prefix
-  const hash = prefix.hash.clone()
+  let { next, hash } = prefix
   for (let chunk = chunks.get(next); chunk !== undefined; chunk = chunks.get(next)) {
     const lines = linesOf(chunk.bytes, isWeighted)
-    hash.update(utf8(next === 0 ? lines : `,${lines}`))
+    hash = hash.with(next === 0 ? lines : `,${lines}`)
     next += 1
   }
   return { next, hash }
@@ -131,7 +139,7 @@ function completed(pending: PendingRoll): Result<PendingRoll, Rejection> {
   const roll = buildRoll(chunks)
   if (roll.totalWeight > MAX_TOTAL_WEIGHT)
     return refuse('roll-invalid', `total weight ${roll.totalWeight}, at most ${MAX_TOTAL_WEIGHT}`)
-  const hash = pending.prefix.hash.clone().update(utf8(']')).digest()
+  const hash = pending.prefix.hash.with(']').digest()
   if (!equalBytes(hash, pending.hash))
     return refuse('roll-invalid', `the whole roll has hash ${toHex(hash)}, not the promised one`)
   return ok({ ...pending, roll })
@@ -149,27 +157,40 @@ export function progressOf(pending: PendingRoll): RollProgress {
   }
 }
 
+/** Returns the number of chunks in which a roll is published. */
+export function chunkCount({ voters }: HashedRoll): number {
+  return Math.ceil(voters / CHUNK_ENTRIES)
+}
+
 /**
- * Splits a roll into unsigned `rollChunk` transactions. `entries` may have any order. If the roll replaces an
- * earlier roll, call `withStep` on each chunk before signing it.
+ * Returns one chunk of a roll as an unsigned transaction. If the roll replaces an earlier roll, call
+ * `withStep` on the chunk before signing it.
  */
+export function rollChunk(
+  uuid: string,
+  registrar: Uint8Array,
+  roll: HashedRoll,
+  index: number,
+): Unsigned<Chunk> {
+  return {
+    kind: 'rollChunk',
+    uuid,
+    registrar,
+    rollHash: roll.hash,
+    isWeighted: roll.isWeighted,
+    index,
+    count: chunkCount(roll),
+    entries: rollEntries(roll, index * CHUNK_ENTRIES, (index + 1) * CHUNK_ENTRIES),
+  }
+}
+
+/** Returns every {@link rollChunk} of a roll. `entries` may have any order. */
 export function splitRoll(
   uuid: string,
   registrar: Uint8Array,
   entries: readonly RollEntry[],
   isWeighted: boolean,
 ): readonly Unsigned<Chunk>[] {
-  const sorted = [...entries].sort((a, b) => compareCredentials(a.credential, b.credential))
-  const rollHash = payloadHash(publicCredentialsJson(sorted, isWeighted))
-  const count = Math.ceil(entries.length / CHUNK_ENTRIES)
-  return Array.from({ length: count }, (_, index) => ({
-    kind: 'rollChunk',
-    uuid,
-    registrar,
-    rollHash,
-    isWeighted,
-    index,
-    count,
-    entries: sorted.slice(index * CHUNK_ENTRIES, (index + 1) * CHUNK_ENTRIES),
-  }))
+  const roll = hashedRoll(flatRoll(entries, isWeighted))
+  return Array.from({ length: chunkCount(roll) }, (_, index) => rollChunk(uuid, registrar, roll, index))
 }

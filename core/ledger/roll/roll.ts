@@ -10,14 +10,8 @@
  * The roll's root is the SSZ root of List[RollEntry{credential: Bytes32, weight: uint64}, 2^20].
  */
 import { hashInto, zeroHash } from '@chainsafe/persistent-merkle-tree'
-import { assert, concat } from '../../base/index.ts'
-import {
-  type AnyBallot,
-  compareCredentials,
-  isEncoded,
-  publicCredentialsJson,
-  type RollEntry,
-} from '../../election/index.ts'
+import { assert, concat, toHex } from '../../base/index.ts'
+import { type AnyBallot, compareCredentials, isEncoded, type RollEntry } from '../../election/index.ts'
 import { CHUNK_DEPTH, CHUNK_ENTRIES, MAX_VOTERS, ROLL_DEPTH } from '../limits.ts'
 import { hashPair, isInList, lengthChunk, parents, ROOT_BYTES } from '../proofs/merkle.ts'
 
@@ -76,6 +70,17 @@ export function flatEntries(entries: readonly RollEntry[]): Uint8Array {
   return bytes
 }
 
+/** Unpacks the result of {@link flatEntries}. */
+export function entriesIn(bytes: Uint8Array): readonly RollEntry[] {
+  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
+  const entries: RollEntry[] = []
+  for (let at = 0; at < bytes.length; at += ENTRY_BYTES) {
+    const weight = view.getBigUint64(at + CREDENTIAL_BYTES, true)
+    entries.push({ credential: bytes.slice(at, at + CREDENTIAL_BYTES), weight })
+  }
+  return entries
+}
+
 export function entryAt(bytes: Uint8Array, place: number): RollEntry {
   const at = place * ENTRY_BYTES
   return { credential: bytes.slice(at, at + CREDENTIAL_BYTES), weight: weightIn(bytes, place) }
@@ -86,10 +91,16 @@ export function weightIn(bytes: Uint8Array, place: number): bigint {
   return view.getBigUint64(0, true)
 }
 
-/** Formats packed roll entries as the JSON of Belenios' list of credentials, without the outer brackets. */
+/** Formats a chunk's entries as the JSON of Belenios' list of credentials, without the outer brackets. */
 export function linesOf(bytes: Uint8Array, isWeighted: boolean): string {
-  const entries = Array.from({ length: bytes.length / ENTRY_BYTES }, (_, place) => entryAt(bytes, place))
-  return publicCredentialsJson(entries, isWeighted).slice(1, -1)
+  const digits = toHex(bytes)
+  const lines: string[] = []
+  for (let place = 0; place * ENTRY_BYTES < bytes.length; place++) {
+    const at = 2 * place * ENTRY_BYTES
+    const credential = digits.slice(at, at + 2 * CREDENTIAL_BYTES)
+    lines.push(isWeighted ? `${credential},${weightIn(bytes, place)}` : credential)
+  }
+  return `"${lines.join('","')}"`
 }
 
 /**
@@ -190,15 +201,18 @@ function sectionsOf(chunks: readonly HashedChunk[], voters: number): Uint32Array
   return sections
 }
 
+/**
+ * Reusable buffer for the whole Merkle tree of a chunk, numbered like {@link HashedChunk.nodes}. With new
+ * arrays for each chunk, loading a roll would allocate three times the roll's size and keep much of it.
+ */
+const TREE: Uint8Array = /* @__PURE__ */ new Uint8Array(4 * CHUNK_ENTRIES * ROOT_BYTES)
+
 export function hashedChunk(bytes: Uint8Array): HashedChunk {
-  let level = entryRoots(bytes, CHUNK_ENTRIES)
-  for (let depth = 0; depth < GROUP_DEPTH; depth++) level = parents(level, depth)
-  const nodes = new Uint8Array(2 * GROUPS * ROOT_BYTES)
-  for (let count = GROUPS; ; count /= 2) {
-    nodes.set(level, count * ROOT_BYTES)
-    if (count === 1) return { bytes, nodes }
-    level = parents(level, CHUNK_DEPTH)
-  }
+  const levelOf = (count: number): Uint8Array => TREE.subarray(count * ROOT_BYTES, 2 * count * ROOT_BYTES)
+  TREE.fill(0)
+  writeEntryRoots(bytes, levelOf(2 * CHUNK_ENTRIES), levelOf(CHUNK_ENTRIES))
+  for (let count = CHUNK_ENTRIES; count > 1; count /= 2) hashInto(levelOf(count), levelOf(count / 2))
+  return { bytes, nodes: TREE.slice(0, 2 * GROUPS * ROOT_BYTES) }
 }
 
 /**
@@ -226,18 +240,22 @@ function sumOfWeights(bytes: Uint8Array): bigint {
   return sum
 }
 
-/**
- * Computes the `hash_tree_root` of each entry: the hash over the credential followed by the weight, which is
- * padded to 32 bytes. Appends all-zero roots until there are `length` roots.
- */
+/** Returns the root of each entry. Appends all-zero roots until there are `length` roots. */
 function entryRoots(bytes: Uint8Array, length: number): Uint8Array {
-  const voters = bytes.length / ENTRY_BYTES
-  const chunks = new Uint8Array(voters * 2 * ROOT_BYTES)
-  for (let place = 0; place < voters; place++)
-    chunks.set(bytes.subarray(place * ENTRY_BYTES, (place + 1) * ENTRY_BYTES), place * 2 * ROOT_BYTES)
   const roots = new Uint8Array(length * ROOT_BYTES)
-  hashInto(chunks, roots.subarray(0, voters * ROOT_BYTES))
+  writeEntryRoots(bytes, new Uint8Array(2 * roots.length), roots)
   return roots
+}
+
+/**
+ * Writes the `hash_tree_root` of each entry to `roots`: the hash over the credential followed by the weight,
+ * which is padded to 32 bytes. `leaves` is working space, and must hold zeros.
+ */
+function writeEntryRoots(bytes: Uint8Array, leaves: Uint8Array, roots: Uint8Array): void {
+  const voters = bytes.length / ENTRY_BYTES
+  for (let place = 0; place < voters; place++)
+    leaves.set(bytes.subarray(place * ENTRY_BYTES, (place + 1) * ENTRY_BYTES), place * 2 * ROOT_BYTES)
+  hashInto(leaves.subarray(0, voters * 2 * ROOT_BYTES), roots.subarray(0, voters * ROOT_BYTES))
 }
 
 export function rollBranch(roll: Roll, place: number): readonly Uint8Array[] {

@@ -1,6 +1,6 @@
 /** Signs transactions, and determines and verifies their authors. */
 import { assert, equalBytes, ok, refuse } from '../../base/index.ts'
-import { publicKeyOf, sign, verifySignature } from '../../crypto/index.ts'
+import { publicKeyOf, type Signer, sign, verifySignature } from '../../crypto/index.ts'
 import type { Checked, Transaction } from './transaction.ts'
 import {
   type AuthoredTransaction,
@@ -18,8 +18,18 @@ export function signTransaction(
   body: Unsigned<Transaction>,
   privateKey: Uint8Array,
 ): Transaction {
-  assert(equalBytes(publicKeyOf(privateKey), authorOf(body)), "a transaction is signed with its author's key")
-  return { ...body, signature: sign(signingBytes(networkId, body), privateKey) }
+  const signer: Signer = { publicKey: publicKeyOf(privateKey), sign: (bytes) => sign(bytes, privateKey) }
+  return signTransactionBy(networkId, body, signer)
+}
+
+/** Like {@link signTransaction}, but faster for many transactions, because a signer imports its key once. */
+export function signTransactionBy(
+  networkId: Uint8Array,
+  body: Unsigned<Transaction>,
+  signer: Signer,
+): Transaction {
+  assert(equalBytes(signer.publicKey, authorOf(body)), "a transaction is signed with its author's key")
+  return { ...body, signature: signer.sign(signingBytes(networkId, body)) }
 }
 
 export function authorOf(body: UnsignedTransaction): Uint8Array {

@@ -24,6 +24,7 @@ import { MEASURE } from '../governance/measure.ts'
 import * as limits from '../limits.ts'
 import { OUTCOME } from '../mixing/review-ssz.ts'
 import { PAPER_DETAILS } from '../paper/details.ts'
+import { ENTRY_BYTES, entriesIn, flatEntries } from '../roll/roll.ts'
 import { COMPANION } from '../state/annex.ts'
 import { COUNTS, DRAFT, FACTOR_PROOF, PAPER_TOTALS } from '../state/record.ts'
 import type { PaperTotals } from '../types.ts'
@@ -107,16 +108,25 @@ const OFFICE = { uuid: UUID, registrar: ssz.BYTES32 }
 const BATCH = { uuid: UUID, trustee: ssz.BYTES32, batch: ssz.UINT32, step: ssz.UINT16 }
 const ACT = { uuid: UUID, trustee: ssz.BYTES32, attempt: ssz.UINT16 }
 
+/**
+ * The same bytes as `List[{credential: Bytes32, weight: uint64}, CHUNK_ENTRIES]`. The library is several times
+ * slower at encoding and decoding such a list.
+ */
+const ROLL_ENTRIES: ssz.Schema<readonly RollEntry[]> = ssz.converted(
+  ssz.bytesUpTo(limits.CHUNK_ENTRIES * ENTRY_BYTES),
+  flatEntries,
+  (bytes) => {
+    if (bytes.length % ENTRY_BYTES !== 0) throw new ssz.Unreadable('a roll entry is cut short')
+    return entriesIn(bytes)
+  },
+)
 const ROLL_CHUNK = {
   ...OFFICE,
   rollHash: ssz.BYTES32,
   isWeighted: ssz.BOOLEAN,
   index: ssz.UINT16,
   count: ssz.UINT16,
-  entries: ssz.listOf(
-    ssz.container<RollEntry>({ credential: ssz.BYTES32, weight: ssz.BIG_UINT64 }),
-    limits.CHUNK_ENTRIES,
-  ),
+  entries: ROLL_ENTRIES,
 }
 const ROLL_SIGNATURE = { ...OFFICE, rollHash: ssz.BYTES32 }
 const MOTION = { validator: ssz.BYTES32, decisions: ssz.UINT32, measure: MEASURE }

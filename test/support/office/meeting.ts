@@ -6,7 +6,12 @@ import { readFileSync } from 'node:fs'
 import { readCredentials } from '../../../apps/office/voters/credentials-file.ts'
 import { readRoll } from '../../../apps/office/voters/roll.ts'
 import { equalBytes, unwrap } from '../../../core/base/index.ts'
-import { createBallot, credentialSecret, publicCredential } from '../../../core/election/index.ts'
+import {
+  createBallot,
+  credentialSecret,
+  publicCredential,
+  rollEntries,
+} from '../../../core/election/index.ts'
 import { checkTransaction, closingOf, type ElectionRecord, memberUuid } from '../../../core/ledger/index.ts'
 import { type CommandRun, runCommand } from '../../unit/cli/command-line.ts'
 import { type ChainCommands, withChainCommands } from '../client/chain-commands.ts'
@@ -141,7 +146,8 @@ async function signedCodes(
   const codes = unwrap(readCredentials(readFileSync(path('letters/credentials.csv')))).map(
     (one) => one.credential,
   )
-  const { entries, hash } = await readRoll(path('letters/roll.json'))
+  const roll = await readRoll(path('letters/roll.json'))
+  const [entries, hash] = [rollEntries(roll), roll.hash]
   const spare = publicCredential(credentialSecret(uuid, codes[SPARE]!))
   const spares = [entries.findIndex(({ credential }) => equalBytes(credential, spare))]
   const { keys, chunks } = aPreparation(chain.networkId, recordOf(chain, uuid).draft, entries, true)

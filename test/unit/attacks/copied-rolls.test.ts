@@ -1,4 +1,5 @@
 /** A registrar sees another one's roll on its way, and publishes it first under its own key. */
+
 import { strict as assert } from 'node:assert'
 import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -8,6 +9,7 @@ import { settleCodes } from '../../../apps/desk/voters/code-sets.ts'
 import { readLetters } from '../../../apps/office/letters/letters.ts'
 import { readRoll } from '../../../apps/office/voters/roll.ts'
 import { toHex } from '../../../core/base/index.ts'
+import { rollEntries } from '../../../core/election/index.ts'
 import { splitRoll, type Transaction, withStep } from '../../../core/ledger/index.ts'
 import type { Stepped } from '../../../core/ledger/transactions/steps.ts'
 import { withChainCommands } from '../../support/client/chain-commands.ts'
@@ -183,7 +185,7 @@ describe('a registrar that has a copy with weights of 1 accepted', () => {
         assert.match((await browser.open(`election?election=${uuid}`)).text, /href="[^"]*letters\?/)
         const directory = join(folder, 'elections', uuid, 'credentials')
         const roll = join(directory, 'roll.json')
-        assert.deepEqual((await readRoll(roll)).entries, entries)
+        assert.deepEqual(rollEntries(await readRoll(roll)), entries)
         await withChainCommands(chain, async ({ run, write }) => {
           const draft = write('show.json', (await run('election', 'show', uuid, '--json')).stdout)
           await readLetters(directory, { draft, where: 'here', language: 'en' })

@@ -15,6 +15,7 @@ import {
   createUuid,
   enrolmentTexts,
   publicCredentialsJson,
+  rollEntries,
 } from '../../../core/election/index.ts'
 import { systemRandom } from '../../../node/random.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
@@ -60,7 +61,7 @@ function swapped(text: string): string {
 const unsealed = (text: string): string => text.replace(/,(seal.*)?$/gm, '')
 
 async function publishCopy(chain: Parameters<typeof b.extend>[0], roll: string): Promise<void> {
-  const prepared = b.aPreparation(chain.networkId, draft, (await readRoll(roll)).entries)
+  const prepared = b.aPreparation(chain.networkId, draft, rollEntries(await readRoll(roll)))
   b.extend(chain, [prepared.draft])
   b.extend(chain, [...prepared.chunks, prepared.signatures[0]!])
 }
@@ -95,7 +96,7 @@ describe('a registrar without the codes', () => {
       const files = await made(folder)
       const chain = aNewestChain()
       const other = { ...draft, uuid: 'AnotherVote27x' }
-      const { entries } = await readRoll(files.roll)
+      const entries = rollEntries(await readRoll(files.roll))
       await publishCopy(chain, files.roll)
       b.extend(chain, [b.aPreparation(chain.networkId, other, entries).draft])
       await withChainCommands(chain, async ({ run, write }) => {
@@ -117,7 +118,7 @@ describe('a registrar without the codes', () => {
           const voters = write(`${name}.csv`, `name,weight\n${lines}`)
           const out = join(folder, name)
           const { roll, files } = await generateCredentials({ voters, election, out }, aPrompter())
-          return { entries: (await readRoll(roll)).entries, register: files.register }
+          return { entries: rollEntries(await readRoll(roll)), register: files.register }
         }
         const check = async (entries: typeof old.entries, lines: string, ...registers: string[]) => {
           const roll = write('roll.json', publicCredentialsJson(entries, true))
@@ -138,7 +139,7 @@ describe('a registrar without the codes', () => {
   it('cannot have a desk ignore a register that differs from the kept one', () =>
     inTemporaryDirectory(async (path) => {
       const [folder, hash] = [{ path } as ElectionFolder, new Uint8Array(32)]
-      const people = (await readRoll((await made(path)).roll)).entries.map(({ credential }) =>
+      const people = rollEntries(await readRoll((await made(path)).roll)).map(({ credential }) =>
         toHex(credential),
       )
       const named = (...names: string[]) =>

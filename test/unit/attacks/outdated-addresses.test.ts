@@ -1,4 +1,5 @@
 /** The clerk corrects addresses, and another registrar has the roll of the old list accepted. */
+
 import { strict as assert } from 'node:assert'
 import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -10,6 +11,7 @@ import { electorateOf, matchPaperList } from '../../../apps/office/voters/paper-
 import { type RollFile, readRoll } from '../../../apps/office/voters/roll.ts'
 import { readVoterList } from '../../../apps/office/voters/voter-list.ts'
 import { unwrap } from '../../../core/base/index.ts'
+import { rollEntries } from '../../../core/election/index.ts'
 import { splitRoll, withStep } from '../../../core/ledger/index.ts'
 import { atADesk, type DeskScene, PASSPHRASE as passphrase } from '../../support/desk/desk.ts'
 import * as builders from '../../support/ledger/ledger-builders.ts'
@@ -47,7 +49,8 @@ async function bringList(browser: DeskScene['browser'], election: string, list: 
 }
 
 /** Has the two other registrars publish and sign a roll. */
-function accept(chain: DeskScene['chain'], election: string, { entries, hash: rollHash }: RollFile): void {
+function accept(chain: DeskScene['chain'], election: string, roll: RollFile): void {
+  const [entries, rollHash] = [rollEntries(roll), roll.hash]
   const hasWeights = entries.some(({ weight }) => weight !== 1n)
   const [chunk] = splitRoll(election, keyOf('registrar 2'), entries, hasWeights)
   extend(chain, [signed(chain.networkId, withStep(recordOf(chain, election), chunk!), 'registrar 2')])
@@ -181,7 +184,8 @@ describe('a registrar that has the roll of an outdated list accepted', () => {
           '--out',
           out,
         ])
-        const { entries, hash: rollHash } = await readRoll(join(out, 'roll.json'))
+        const made = await readRoll(join(out, 'roll.json'))
+        const [entries, rollHash] = [rollEntries(made), made.hash]
         const [chunk] = splitRoll(election, keyOf('registrar 2'), entries, false)
         extend(chain, [signed(chain.networkId, withStep(recordOf(chain, election), chunk!), 'registrar 2')])
         const signature = {

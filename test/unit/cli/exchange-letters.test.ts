@@ -49,7 +49,7 @@ describe('letters for an exchange', () => {
         [FIRST.uuid, 'letters/roll.json'],
         [RESERVE.uuid, 'letters/reserve/roll.json'],
       ] as const) {
-        const roll = unwrap(parseRoll(utf8(readFileSync(path(file), 'utf8'))))
+        const roll = unwrap(parseRoll(readFileSync(path(file), 'utf8')))
         for (const code of codes)
           assert.notEqual(placeOnRoll(roll, publicCredential(credentialSecret(uuid, code))), undefined)
       }
@@ -109,7 +109,7 @@ describe('letters for an exchange', () => {
           [uuid, roll],
           [reserve!.election, reserve!.roll],
         ] as const) {
-          const read = unwrap(parseRoll(utf8(readFileSync(file, 'utf8'))))
+          const read = unwrap(parseRoll(readFileSync(file, 'utf8')))
           assert.equal(read.totalWeight, BigInt(lines.length))
           for (const line of lines) {
             const ticket = publicCredential(credentialSecret(of, line.split(',')[1]!))
@@ -156,7 +156,7 @@ describe('letters for an exchange', () => {
       const [code = ''] = await generate(path)
       writeFileSync(path('letter.txt'), code)
       const chain = aChainWithExchanges([FIRST])
-      const roll = unwrap(parseRoll(utf8(readFileSync(path('letters/roll.json'), 'utf8'))))
+      const roll = unwrap(parseRoll(readFileSync(path('letters/roll.json'), 'utf8')))
       const entries = Array.from({ length: roll.voters }, (_, i) => ({
         credential: roll.credentials.slice(32 * i, 32 * (i + 1)),
         weight: 1n,

@@ -1,10 +1,12 @@
 import { strict as assert } from 'node:assert'
-import { toHex, unwrap, utf8 } from '../../../core/base/index.ts'
+import { sha256, toHex, unwrap } from '../../../core/base/index.ts'
 import { encodePoint, GENERATOR, IDENTITY, multiply, pointToHex } from '../../../core/crypto/index.ts'
 import {
   compareCredentials,
   createCredential,
   credentialSecret,
+  flatRoll,
+  hashedRoll,
   isCredential,
   parsePublicCredentials,
   parseRoll,
@@ -14,6 +16,7 @@ import {
   type RollEntry,
 } from '../../../core/election/index.ts'
 import { MAX_TOTAL_WEIGHT } from '../../../core/election/limits.ts'
+import { PIECE_VOTERS } from '../../../core/election/roll-pieces.ts'
 import { seeded, TORSION_POINTS, withTorsion } from '../../support/election/builders.ts'
 
 const entry = (exponent: bigint, weight = 1n): RollEntry => ({
@@ -96,7 +99,7 @@ describe('the roll', () => {
     for (const weighted of [true, false]) {
       const voters = all.slice(0, 40).map((one) => (weighted ? one : { ...one, weight: 1n }))
       const json = publicCredentialsJson(voters, weighted)
-      const roll = unwrap(parseRoll(utf8(json)))
+      const roll = unwrap(parseRoll(json))
       assert.equal(roll.isWeighted, weighted)
       assert.equal(
         roll.totalWeight,
@@ -113,9 +116,27 @@ describe('the roll', () => {
         new Uint8Array(),
       ])
         assert.equal(placeOnRoll(roll, other), undefined)
-      assert.deepEqual(parseRoll(utf8(json.slice(0, -1))), parsePublicCredentials(json.slice(0, -1)))
+      assert.deepEqual(parseRoll(json.slice(0, -1)), parsePublicCredentials(json.slice(0, -1)))
     }
-    assert.equal(unwrap(parseRoll(utf8('[]'))).voters, 0)
+    assert.equal(unwrap(parseRoll('[]')).voters, 0)
+  })
+
+  it('has the hash of its JSON, whether it fills a piece or begins another', () => {
+    for (const length of [0, 1, PIECE_VOTERS, PIECE_VOTERS + 1]) {
+      const entries = Array.from({ length }, (_, i) => ({ credential: sha256(`${i}`), weight: 1n }))
+      for (const weighted of [true, false])
+        assert.deepEqual(
+          hashedRoll(flatRoll(entries, weighted)).hash,
+          sha256(publicCredentialsJson(entries, weighted)),
+        )
+    }
+  })
+
+  it('is refused with a character outside ASCII at any place', () => {
+    const json = publicCredentialsJson([entry(5n, 2n), entry(6n, 3n)], true)
+    for (let at = 0; at <= json.length; at++)
+      for (const rest of [json.slice(at), json.slice(at + 1)])
+        assert.ok(!parseRoll(`${json.slice(0, at)}é${rest}`).ok)
   })
 
   it('has one order and no credential twice', () => {

@@ -169,4 +169,18 @@ describe('a roll that is split', () => {
     const reversed = splitRoll(aDraft().uuid, keyOf('registrar 1'), entries.toReversed(), false)
     assert.deepEqual(reversed, chunks)
   })
+
+  it('has chunks that decode only with whole entries, and with no more than their limit', () => {
+    const entries = Array.from({ length: CHUNK_ENTRIES }, (_, i) => ({
+      credential: sha256(`credential ${i}`),
+      weight: 2n ** 64n - 1n,
+    }))
+    const [chunk] = splitRoll(aDraft().uuid, keyOf('registrar 1'), entries.slice(0, 1), true)
+    const full = { ...chunk!, entries, signature: new Uint8Array(64) }
+    const bytes = encodeTransaction(full)
+    assert.deepEqual(unwrap(decodeTransaction(bytes)), full)
+    const longer = encodeTransaction({ ...full, entries: [...entries, entries[0]!] })
+    for (const wrong of [longer, bytes.subarray(0, -1), bytes.subarray(0, -39)])
+      assert.ok(!decodeTransaction(wrong).ok)
+  })
 })

@@ -7,17 +7,19 @@ import { checkLines } from '../../../../apps/desk/polling/checked.ts'
 import { TEXTS } from '../../../../apps/locales/compiled/desk.ts'
 import { OfficeError } from '../../../../apps/office/error.ts'
 import { writeExchangedRoll } from '../../../../apps/office/exchange/roll.ts'
-import type { RollFile } from '../../../../apps/office/voters/roll.ts'
+import { type RollFile, readRoll } from '../../../../apps/office/voters/roll.ts'
 import { checkRoll } from '../../../../apps/office/voters/roll-signing.ts'
 import { publishRoll, signRoll } from '../../../../apps/office/voters/roll-transactions.ts'
 import type { Client } from '../../../../client/index.ts'
 import { equalBytes, fromHex, ok, refuse, toHex } from '../../../../core/base/index.ts'
 import {
-  compareCredentials,
-  payloadHash,
+  flatRoll,
+  hashedRoll,
+  placeOnRoll,
   publicCredential,
   publicCredentialsJson,
   type RollEntry,
+  rollEntries,
 } from '../../../../core/election/index.ts'
 import {
   agreedTotals,
@@ -86,7 +88,7 @@ async function handedRoll(world: World): Promise<RollFile | undefined> {
   if (roll === undefined) return undefined
   const lines = roll.map(({ name, credential }) => `${name},${toHex(credential)}\n`)
   return atOffice(world, async ({ prompter, write }) => {
-    const file = write('roll.json', publicCredentialsJson(rollOf(roll).entries, false))
+    const file = write('roll.json', publicCredentialsJson(rollEntries(rollOf(roll)), false))
     const register = [write('register.csv', `name,credential\n${lines.join('')}`)]
     return (await checkRoll(file, { voters: write('voters.csv', listOf(VOTERS)), register }, prompter)).roll
   })
@@ -94,14 +96,14 @@ async function handedRoll(world: World): Promise<RollFile | undefined> {
 
 export function rollOf(voters: readonly RollEntry[], spares: readonly RollEntry[] = []): RollFile {
   const entries = [...voters, ...spares]
-    .map(({ credential, weight }) => ({ credential, weight }))
-    .sort((a, b) => compareCredentials(a.credential, b.credential))
-  const isWeighted = entries.some(({ weight }) => weight !== 1n)
-  const hash = payloadHash(publicCredentialsJson(entries, isWeighted))
-  const places = [...entries.keys()].filter((place) =>
-    spares.some(({ credential }) => equalBytes(credential, entries[place]!.credential)),
+  const roll = hashedRoll(
+    flatRoll(
+      entries,
+      entries.some(({ weight }) => weight !== 1n),
+    ),
   )
-  return { entries, isWeighted, hash, ...(places.length > 0 && { spares: places }) }
+  const places = spares.map(({ credential }) => placeOnRoll(roll, credential)!).sort((a, b) => a - b)
+  return { ...roll, ...(places.length > 0 && { spares: places }) }
 }
 
 /** Computes the roll as `psephos roll exchange` does. */
@@ -112,7 +114,8 @@ async function exchangedRoll(world: World, { draft, exchange }: Contest): Promis
     const voters = write('voters.csv', listOf([...VOTERS, ABSTAINER]))
     // No voter of the second group has logged in, so its exchanges are abandoned.
     const options = { ...network, out: path('roll'), voters, withoutAbandoned: world.plan.hasGroups }
-    return new Map([[draft.uuid, await writeExchangedRoll(draft.uuid, options, prompter)]])
+    const { file } = await writeExchangedRoll(draft.uuid, options, prompter)
+    return new Map([[draft.uuid, await readRoll(file)]])
   })
 }
 
@@ -130,8 +133,8 @@ async function bringRoll(
   const published = () => world.record(uuid)?.rolls.find(({ hash }) => equalBytes(hash, roll.hash))
   await world.until(() => world.record(uuid) !== undefined)
   const from = world.height + turn * TURN_BLOCKS
-  if (turn === 0 && world.plan.correctsRoll && roll.entries.length > 1)
-    await unlessRefused(publish(rollOf(roll.entries.slice(1))))
+  if (turn === 0 && world.plan.correctsRoll && roll.voters > 1)
+    await unlessRefused(publish(rollOf(rollEntries(roll, 1))))
   while (needsRoll(world, uuid)) {
     const { received = 0, chunks = 1, signers = [] } = published() ?? {}
     const hasSigned = signers.some((key) => equalBytes(key, pen.publicKey))

@@ -123,7 +123,7 @@ const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
   },
   'exchange-network': {
     what: 'an exchange of credentials on four daemons, from the key to the roll',
-    options: { voters: 10_000, rate: 400 },
+    options: { voters: 10_000, rate: 300 },
     load: () => import('./exchange-network.ts'),
   },
   batch: { what: 'verifying ballots by their accelerators', load: () => import('./batch.ts') },

@@ -98,20 +98,25 @@ function verdictsOf({ number, elections, bytes, lengths, wanted }: Batch): Verdi
 type AnySentBallot = Omit<SentBallot, 'election'> & { readonly election: AnyElection }
 
 /**
- * Verifies ballots. Only ballots with homomorphic answers can have accelerators or be verified as a batch.
+ * Verifies ballots. Only ballots with homomorphic answers can have accelerators. The other ballots are
+ * verified exactly, in one call for each election, because the kernel checks two proofs at a time.
  */
 function outcomesOf(sent: readonly AnySentBallot[]): readonly BallotOutcome[] {
-  const together = verifySentBallots(sent.filter(isPlain), TOOLS)
-  let next = 0
-  return sent.map((one): BallotOutcome => {
-    if (isPlain(one)) return together[next++]!
-    const [verdict] = verifyAnyBallots(one.election, [unwrap(decodeAnyBallot(one.encoded))])
-    return { verdict: verdict!, accelerator: 'none' }
-  })
+  const plain = sent.filter(isPlain)
+  const others = sent.filter((one) => !isPlain(one))
+  const outcomes = new Map<AnySentBallot, BallotOutcome>()
+  for (const [i, outcome] of verifySentBallots(plain, TOOLS).entries()) outcomes.set(plain[i]!, outcome)
+  for (const election of new Set(others.map((one) => one.election))) {
+    const own = others.filter((one) => one.election === election)
+    const ballots = own.map(({ encoded }) => unwrap(decodeAnyBallot(encoded)))
+    for (const [i, verdict] of verifyAnyBallots(election, ballots).entries())
+      outcomes.set(own[i]!, { verdict, accelerator: 'none' })
+  }
+  return sent.map((one) => outcomes.get(one)!)
 }
 
 /**
- * Whether a ballot can be verified together with others: its election must be homomorphic, and the sender
+ * Whether a ballot can be verified by an accelerator: its election must be homomorphic, and the sender
  * must not have encoded it as JSON.
  */
 function isPlain(sent: AnySentBallot): sent is SentBallot {

@@ -9,6 +9,7 @@ import { MAX_OVERTAKING_BATCHES, MAX_THREAD_DEATHS } from '../../node/verifier/l
 import type { BallotJob } from '../../node/verifier/verifier.ts'
 import { createVerifierPool } from '../../node/verifier/verifier-pool.ts'
 import { createManualClock } from '../support/basics/manual-clock.ts'
+import { aTalliedBoardOfAnyType } from '../support/election/any-election.ts'
 import { accelerated, anElectionNamed, ballotsOf, jobsOf, spoiled } from '../support/node/ballot-jobs.ts'
 import { createInlineVerifier } from '../support/node/inline-verifier.ts'
 import { DEATHS, POISON } from '../support/node/mortal-verifier.ts'
@@ -92,6 +93,31 @@ describe('threads that verify ballots', () => {
     assert.deepEqual(
       outcomes.map(({ verdict }) => verdict.ok),
       [false, true],
+    )
+    await pool.stop()
+  })
+
+  it('give each ranking its own verdict among ballots of other elections', async () => {
+    const pool = createVerifierPool({ threads: 1, logger, onFailure, program })
+    const rankings = ['Who?', 'Who else?'].map((question): readonly BallotJob[] => {
+      const { election, ballots } = aTalliedBoardOfAnyType({
+        questions: [{ type: 'NonHomomorphic', question, answers: ['Ada', 'Bob'] }],
+        voters: 3,
+        votes: [0, 1, 2].map((voter) => ({ voter, answers: [[1, 2]] })),
+      })
+      const wrong = question === 'Who?' ? 1 : 2
+      return ballots.map((own, i) => {
+        const ballot = i === wrong ? { ...own, signature: ballots[0]!.signature } : own
+        return { election, ballot, encoded: encodeAnyBallot(ballot), id: `${question} ${i}` }
+      })
+    })
+    const election = anElectionNamed('between the rankings')
+    const plain = accelerated(jobsOf(election, ballotsOf(election, 1)))
+    const outcomes = await pool.verify([...rankings[0]!, ...plain, ...rankings[1]!], 'normal')
+    assert.ok(outcomes !== 'busy')
+    assert.deepEqual(
+      outcomes.map(({ verdict }) => verdict.ok),
+      [true, false, true, true, true, true, false],
     )
     await pool.stop()
   })

@@ -162,6 +162,23 @@ export async function costsOf(pids: readonly number[], work: () => Promise<unkno
   return { cpuMs, loopbackBytes: (await loopbackBytes()) - bytesBefore }
 }
 
+/** The outcome of a load, and the processor time for each offered ballot: a daemon's, and this process's. */
+export interface CostedOutcome extends LoadOutcome {
+  readonly daemonMs: number
+  readonly clientMs: number
+}
+
+/** Like `cast`, and measures the processor time. */
+export async function castWithCosts(daemons: Daemons, load: Omit<Load, 'settle'>): Promise<CostedOutcome> {
+  let outcome: LoadOutcome | undefined
+  const { cpuMs } = await costsOf([...daemons.pids, process.pid], async () => {
+    outcome = await cast(daemons, load)
+  })
+  const each = cpuMs.map((ms) => ms / outcome!.fates.offered)
+  const clientMs = each.pop()!
+  return { ...outcome!, daemonMs: each.reduce((sum, ms) => sum + ms) / each.length, clientMs }
+}
+
 /** Returns the processor time of a process since its start. */
 export async function cpuMsOf(pid: number): Promise<number> {
   const stat = await readFile(`/proc/${pid}/stat`, 'utf8')

@@ -7,7 +7,7 @@ import { cp, mkdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { homedir } from 'node:os'
 import { basename, join } from 'node:path'
 import { type BallotList, decodeBallotFile, encodeBallotFile } from '../../apps/cli/load/ballot-file.ts'
-import { unwrap } from '../../core/base/index.ts'
+import { present, unwrap } from '../../core/base/index.ts'
 import { networkIdOf, parseGenesis } from '../../core/ledger/index.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { type MadeNetwork, withNetwork } from './made-network.ts'
@@ -23,13 +23,19 @@ type About = Pick<MadeNetwork, 'nodes' | 'head' | 'code'> & {
   readonly madeAt: number
 }
 
-/** Runs `use` with a network of four validators and at least this many ballots that are not cast yet. */
+/**
+ * Runs `use` with a network of four validators and at least this many ballots that are not cast yet. A
+ * network that begins with a given `protocolVersion` is kept apart from the default one.
+ */
 export async function withKeptNetwork<T>(
   ballots: number,
   use: (network: MadeNetwork, ballots: BallotList) => Promise<T>,
+  protocolVersion?: number,
 ): Promise<T> {
-  const kept = join(homedir(), '.cache', 'psephos-bench', 'network')
-  const { nodes, head, code } = (await loadAbout(kept, ballots)) ?? (await make(kept, ballots))
+  const name = protocolVersion === undefined ? 'network' : `network-${protocolVersion}`
+  const kept = join(homedir(), '.cache', 'psephos-bench', name)
+  const { nodes, head, code } =
+    (await loadAbout(kept, ballots)) ?? (await make(kept, ballots, protocolVersion))
   const {
     uuid,
     electionHash,
@@ -56,20 +62,23 @@ async function loadAbout(kept: string, ballots: number): Promise<About | undefin
     : undefined
 }
 
-async function make(kept: string, count: number): Promise<About> {
+async function make(kept: string, count: number, protocolVersion?: number): Promise<About> {
   progress(`making ${count} ballots, which takes some minutes; they stay in ${kept}`)
   await rm(kept, { recursive: true, force: true })
   await mkdir(kept, { recursive: true })
   const plan = { validators: 4, spare: count, areDistinct: true, directory: join(kept, 'homes') }
-  return withNetwork(plan, async ({ trust, uuid, electionHash, spare, nodes, head, code }) => {
-    const batches = Array.from({ length: Math.ceil(count / BALLOTS_AT_ONCE) }, (_, i) =>
-      spare.slice(i * BALLOTS_AT_ONCE, (i + 1) * BALLOTS_AT_ONCE),
-    )
-    const purpose = { networkId: trust.networkId, uuid, electionHash }
-    await writeFile(join(kept, 'ballots'), encodeBallotFile(purpose, count, batches))
-    const named = nodes.map(({ name, home, address }) => ({ name, home, address }))
-    const about: About = { nodes: named, head, code, ballots: count, madeAt: Date.now() }
-    await writeFile(join(kept, 'about.json'), JSON.stringify(about))
-    return about
-  })
+  return withNetwork(
+    { ...plan, ...present({ protocolVersion }) },
+    async ({ trust, uuid, electionHash, spare, nodes, head, code }) => {
+      const batches = Array.from({ length: Math.ceil(count / BALLOTS_AT_ONCE) }, (_, i) =>
+        spare.slice(i * BALLOTS_AT_ONCE, (i + 1) * BALLOTS_AT_ONCE),
+      )
+      const purpose = { networkId: trust.networkId, uuid, electionHash }
+      await writeFile(join(kept, 'ballots'), encodeBallotFile(purpose, count, batches))
+      const named = nodes.map(({ name, home, address }) => ({ name, home, address }))
+      const about: About = { nodes: named, head, code, ballots: count, madeAt: Date.now() }
+      await writeFile(join(kept, 'about.json'), JSON.stringify(about))
+      return about
+    },
+  )
 }

@@ -23,6 +23,16 @@ const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
     options: { rate: 3100, seconds: 60 },
     load: () => import('./network-vs-etcd.ts'),
   },
+  'network-vs-0.5': {
+    what: 'ballots that four overloaded daemons finalise a second, beside four of release 0.5',
+    options: { rate: 2000, seconds: 10 },
+    load: async () => ({ run: (await import('./network-vs-etcd.ts')).runBesideRelease }),
+  },
+  'cold-start': {
+    what: 'how soon ballots are final on four daemons that have just started, beside warm ones',
+    options: { rate: 1000, seconds: 20 },
+    load: () => import('./cold-start.ts'),
+  },
   validators: {
     what: 'what a block costs each of many daemons, beside four daemons',
     options: { validators: 10, seconds: 15 },

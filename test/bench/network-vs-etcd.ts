@@ -7,6 +7,11 @@
  * lower rate. Then etcd's own measurement finds its limit (`etcdctl check perf --load=l`: 60 s, at most 8,000
  * writes a second). Last, new daemons are offered more than etcd has committed, to find theirs. Each ballot
  * has randomness of its own (`kept-network.ts`). Needs Debian's packages etcd-server and etcd-client.
+ *
+ * `network-vs-0.5` needs no etcd. It offers the same load to new daemons of this release and of release 0.5,
+ * each on the newest protocol version that it knows. The warm-up lasts `--seconds`, too. The releases run in
+ * the order A, B, B, A, so that a steady change of the machine's speed cancels. The rates can only differ if
+ * `--rate` is more than the daemons keep up.
  */
 import { type ChildProcess, execFile, spawn } from 'node:child_process'
 import { mkdtemp, rm } from 'node:fs/promises'
@@ -14,10 +19,12 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { promisify } from 'node:util'
-import { ballotsNeeded, type LoadOutcome } from '../../apps/cli/load/run.ts'
+import type { BallotList } from '../../apps/cli/load/ballot-file.ts'
+import { ballotsNeeded } from '../../apps/cli/load/run.ts'
 import { freePorts } from '../../apps/cli/ports.ts'
 import { hashNatively } from '../../node/native-hasher.ts'
-import { cast, costsOf, withDaemons } from './daemons.ts'
+import { releasedProgram } from '../support/releases/released.ts'
+import { type CostedOutcome, cast, castWithCosts, type Daemons, PSEPHOS, withDaemons } from './daemons.ts'
 import { withKeptNetwork } from './kept-network.ts'
 import { type Options, progress, type Report } from './report.ts'
 
@@ -32,6 +39,8 @@ const LEAD_S = 3
 const READY_TRIES = 60
 /** How much more than etcd's rate the daemons are offered to find their limit. */
 const BEYOND_ETCD = 1.15
+/** The newest protocol version that release 0.5 knows. */
+const VERSION_OF_0_5 = 3
 
 type Due = Pick<Options, 'rate' | 'seconds'>
 
@@ -64,39 +73,66 @@ export async function run(report: Report, { rate, seconds }: Options): Promise<v
   })
 }
 
-/** The figures of one load. The times are for one ballot, and the counts include the warm-up. */
-interface Figures extends Pick<LoadOutcome, 'window'> {
-  readonly daemonMs: number
-  readonly clientMs: number
+/** Prints `network-vs-0.5.*`: for each release, the mean of its two runs. */
+export async function runBesideRelease(report: Report, due: Options): Promise<void> {
+  const path = releasedProgram('30508cf')
+  if (path === undefined) throw new Error('this measurement needs a git history with the commit 30508cf')
+  const older = { program: [process.execPath, path], protocolVersion: VERSION_OF_0_5 }
+  const warming = { rate: Math.ceil(WARM_UP_RATE * due.rate), seconds: due.seconds }
+  const own = [await castOnNewDaemons(warming, due)]
+  const released = [await castOnNewDaemons(warming, due, older), await castOnNewDaemons(warming, due, older)]
+  own.push(await castOnNewDaemons(warming, due))
+  const compare = (name: string, unit: string, read: (figures: Figures) => number): void => {
+    const mean = (runs: readonly Figures[]): number =>
+      runs.reduce((sum, one) => sum + read(one), 0) / runs.length
+    const each = (runs: readonly Figures[]): string =>
+      runs.map((one) => Number(read(one).toPrecision(3))).join(', ')
+    report(`network-vs-0.5.${name}`, mean(own), unit, {
+      against: ['release 0.5', mean(released)],
+      note: `single runs: ${each(own)} beside ${each(released)}`,
+    })
+  }
+  compare('rate', 'a second', ({ window }) => window.finalisedPerSecond)
+  compare('p95', 'ms', ({ window }) => window.fromDue.p95 ?? Number.NaN)
+  compare('cpu', 'ms', ({ daemonMs }) => daemonMs)
+  compare('lost', 'ballots', ({ missing }) => missing)
+}
+
+/** The figures of one load. The counts include the warm-up. */
+interface Figures extends Pick<CostedOutcome, 'window' | 'daemonMs' | 'clientMs'> {
   readonly offered: number
   readonly missing: number
 }
 
-function castOnNewDaemons(warming: Due, due: Due): Promise<Figures> {
+interface Release {
+  readonly program: readonly string[]
+  readonly protocolVersion?: number
+}
+
+function castOnNewDaemons(
+  warming: Due,
+  { rate, seconds }: Due,
+  { program, protocolVersion }: Release = { program: PSEPHOS },
+): Promise<Figures> {
+  const due = { rate, seconds, warmUp: LEAD_S }
   const first = ballotsNeeded({ ...warming, warmUp: 0 })
-  return withKeptNetwork(first + ballotsNeeded({ ...due, warmUp: LEAD_S }), (network, ballots) =>
-    withDaemons(network, async (daemons) => {
-      progress(
-        `${warming.rate} ballots a second for ${warming.seconds} s, then ${due.rate} for ${LEAD_S} + ${due.seconds} s`,
-      )
-      const warmed = await cast(daemons, { ...warming, warmUp: 0, ballots })
-      let outcome: LoadOutcome | undefined
-      const { cpuMs } = await costsOf([...daemons.pids, process.pid], async () => {
-        outcome = await cast(daemons, { ...due, warmUp: LEAD_S, ballots: ballots.slice(first) })
-      })
-      const { window, fates } = outcome!
-      const each = cpuMs.map((ms) => ms / fates.offered)
-      const clientMs = each.pop()!
-      const offered = warmed.fates.offered + fates.offered
-      const missing = offered - warmed.fates.finalised - fates.finalised
-      return {
-        window,
-        daemonMs: each.reduce((sum, ms) => sum + ms) / each.length,
-        clientMs,
-        offered,
-        missing,
-      }
-    }),
+  const measure = async (daemons: Daemons, ballots: BallotList): Promise<Figures> => {
+    progress(
+      `${warming.rate} ballots a second for ${warming.seconds} s, then ${rate} for ${LEAD_S} + ${seconds} s`,
+    )
+    const warmed = await cast(daemons, { ...warming, warmUp: 0, ballots })
+    const { window, fates, daemonMs, clientMs } = await castWithCosts(daemons, {
+      ...due,
+      ballots: ballots.slice(first),
+    })
+    const offered = warmed.fates.offered + fates.offered
+    const missing = offered - warmed.fates.finalised - fates.finalised
+    return { window, daemonMs, clientMs, offered, missing }
+  }
+  return withKeptNetwork(
+    first + ballotsNeeded(due),
+    (network, ballots) => withDaemons(network, (daemons) => measure(daemons, ballots), program),
+    protocolVersion,
   )
 }
 

@@ -6,15 +6,18 @@
  * Belenios tool hashes `S0` instead, which does not include them (found by running the tool). This code
  * follows the tool.
  */
-import { concatAll, toHex } from '../../base/index.ts'
+import { concatAll, remembered, toHex } from '../../base/index.ts'
 import { type Arithmetic, GOOD_POINT, hashToScalar, type Point, pointToHex } from '../../crypto/index.ts'
 import { answerFault, pointFault } from '../ballot-refusal.ts'
 import type { NumbersAnswer } from '../question-types.ts'
 import type { BallotRefusal, EncodedCiphertext } from '../types.ts'
 
+/** Encoding a point takes a field inversion, which would be a fifth of a ballot's verification. */
+const keyText = /* @__PURE__ */ remembered(pointToHex)
+
 /** Returns the prefix of the text that the proof hashes. The commitment follows the prefix. */
 export function numbersText(key: Point, s0: string, { alpha, beta }: EncodedCiphertext): string {
-  return `raweg|${s0}|${pointToHex(key)},${toHex(alpha)},${toHex(beta)}|`
+  return `raweg|${s0}|${keyText(key)},${toHex(alpha)},${toHex(beta)}|`
 }
 
 /**

@@ -3,6 +3,7 @@
  * does not vote on blocks.
  */
 import { toHex } from '../../../core/base/index.ts'
+import { compileLate } from '../../../node/compile-late.ts'
 import { startDaemon } from '../../../node/daemon.ts'
 import { type Home, openHome } from '../../../node/home/home.ts'
 import { inForce } from '../../../node/home/settings.ts'
@@ -35,6 +36,7 @@ export async function runStart(options: StartOptions, context: Context): Promise
   context.onHangUp?.(() => void starting.then((running) => running.reload()).catch(() => undefined))
   const daemon = await starting
   keepHeapSmall()
+  compileLate()
   const addresses = daemon.addresses()
   const { networkId, settings } = prepared.home
   const { name } = settings

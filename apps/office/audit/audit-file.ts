@@ -4,13 +4,13 @@
  */
 
 import { statSync } from 'node:fs'
+import { compileLate } from '../../../node/compile-late.ts'
 import type { Language } from '../../locales/index.ts'
 import { readInput, requireFree } from '../files.ts'
 import { ARCHIVE_BYTES_MAX } from '../limits.ts'
 import type { Prompter } from '../prompter.ts'
 import { sharedBytes, startAuditThreads } from './audit-threads.ts'
 import { readCompanion } from './companion.ts'
-import { compileLate } from './compile-late.ts'
 import { openShared, sourceOfShared } from './file-source.ts'
 import { readProofs } from './proofs.ts'
 import type { TimedAudit } from './timed-audit.ts'

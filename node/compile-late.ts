@@ -1,6 +1,9 @@
 /**
- * Delays V8's optimising compiler in a process that does one task and exits. This makes an audit of 1,000
- * ballots take about a sixth less time.
+ * Delays V8's optimising compiler. By default, Node.js 20 optimises hundreds of functions in a daemon's first
+ * seconds under load. The compiler's threads then use as much processor time as the main thread, and on a
+ * machine without a spare core, ballots pile up (`test/bench/cold-start.ts`). With the delay, the compiler
+ * takes the busiest functions first and spreads its work. An audit of 1,000 ballots takes about a sixth less
+ * time, too.
  */
 import { setFlagsFromString } from 'node:v8'
 

@@ -33,13 +33,13 @@ describe('a roll of several pieces', () => {
       credentials.map((credential) => ({ credential, weight: 2n })),
       true,
     )
-    const roll = parseRoll(utf8(json))
+    const roll = parseRoll(json)
     assert.ok(roll.ok)
     assert.equal(roll.value.voters, voters)
     assert.equal(roll.value.totalWeight, 2n * BigInt(voters))
     assert.deepEqual(Buffer.from(roll.value.credentials), Buffer.concat(credentials))
     for (const cut of [json.slice(0, -1), json.replace(/,2"\]$/, '"]'), `${json}]`])
-      assert.equal(parseRoll(utf8(cut)).ok, false)
+      assert.equal(parseRoll(cut).ok, false)
   })
 
   it('has one first bad line, whoever looks for it and between whichever pieces it is @long', () => {

@@ -46,7 +46,7 @@ describe('a roll of several pieces', () => {
     for (const place of [PIECE_VOTERS - 1, voters - 2]) {
       // A later fault is not the first one.
       const json = jsonOf([...swapped(place), credentials[0]!])
-      const expected = parseRoll(json)
+      const expected = parseRoll(new TextDecoder().decode(json))
       assert.match(JSON.stringify(expected), new RegExp(`roll-unsorted.*line ${place + 2} `))
       const found = [1, 2].map((of) =>
         Array.from({ length: of }, (_, share) => findBadCredential(sourceOf(json), share, of))

@@ -95,7 +95,8 @@ export async function runBesideRelease(report: Report, due: Options): Promise<vo
   compare('rate', 'a second', ({ window }) => window.finalisedPerSecond)
   compare('p95', 'ms', ({ window }) => window.fromDue.p95 ?? Number.NaN)
   compare('cpu', 'ms', ({ daemonMs }) => daemonMs)
-  compare('lost', 'ballots', ({ missing }) => missing)
+  const lost = own.reduce((sum, { missing }) => sum + missing, 0)
+  report('network-vs-0.5.lost', lost, 'ballots', { note: 'by this release, in both runs' })
 }
 
 /** The figures of one load. The counts include the warm-up. */

@@ -36,7 +36,7 @@ export async function runStart(options: StartOptions, context: Context): Promise
   context.onHangUp?.(() => void starting.then((running) => running.reload()).catch(() => undefined))
   const daemon = await starting
   keepHeapSmall()
-  compileLate()
+  compileLate('daemon')
   const addresses = daemon.addresses()
   const { networkId, settings } = prepared.home
   const { name } = settings

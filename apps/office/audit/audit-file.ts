@@ -58,7 +58,7 @@ export async function auditFile(
     throw error
   })
   // With worker threads, each worker calls `compileLate` itself once it has started.
-  if (threads.count === 0) compileLate()
+  if (threads.count === 0) compileLate('audit')
   // If no worker threads are running, decide again whether to start some. The size of a piped archive is
   // known only now that it has been read.
   const late = threads.count === 0 ? startAuditThreads(archive.length, options.threads) : threads

@@ -14,7 +14,7 @@ import { examinerOf } from './task-examiner.ts'
 
 const port = parentPort
 assert(port !== null, 'this file is run as a thread')
-if (workerData === true) compileLate()
+if (workerData === true) compileLate('audit')
 // Load and self-test the curve arithmetic while the main thread is still opening the archive.
 arithmetic()
 const tell = (answer: Answer): void => port.postMessage(answer)

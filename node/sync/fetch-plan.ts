@@ -62,7 +62,8 @@ export function planFetches(view: FetchView): readonly FetchRange[] {
 
   const isWanted = (height: number): boolean =>
     !view.hasArrived(height) && !underWay.some(({ from, to }) => from <= height && height < to)
-  const last = Math.min(head + SYNC_WINDOW_BLOCKS, view.end - 1)
+  // The window moves by whole batches. Otherwise each imported block would cause a request for one more.
+  const last = Math.min(head - (head % SYNC_BATCH_BLOCKS) + SYNC_WINDOW_BLOCKS, view.end - 1)
   for (let from = head + 1; from <= last; ) {
     if (!isWanted(from)) {
       from++

@@ -20,7 +20,9 @@ import { type Options, progress, type Report } from './report.ts'
 const VALIDATORS = 4
 /** Ballots that the daemons finalise: enough that the first and last blocks do not distort the rate. */
 const SAMPLE = 1000
-const POLL_MS = 50
+/** The pause between two looks at the new node is this share of the wait so far, because each look delays it. */
+const POLL_SHARE = 1 / 50
+const MIN_POLL_MS = 100
 const TIMEOUT_MS = 3_600_000
 
 /** Prints `catch-up.finalise`, `catch-up.seconds`, `catch-up.rate` and `catch-up.verify`. */
@@ -83,13 +85,14 @@ async function reaches(
   address: string,
   isThere: (diagnostics: Diagnostics) => boolean,
 ): Promise<void> {
-  const until = performance.now() + TIMEOUT_MS
+  const began = performance.now()
   for (;;) {
     // A busy node may not answer in time, so ask it again.
     const diagnostics = await diagnosticsOf(connection, address).catch(() => undefined)
     if (diagnostics !== undefined && isThere(diagnostics)) return
-    if (performance.now() > until) throw new Error('the new node did not get there in an hour')
-    await wait(POLL_MS)
+    const waitedMs = performance.now() - began
+    if (waitedMs > TIMEOUT_MS) throw new Error('the new node did not get there in an hour')
+    await wait(Math.max(MIN_POLL_MS, POLL_SHARE * waitedMs))
   }
 }
 

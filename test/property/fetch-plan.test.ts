@@ -107,6 +107,21 @@ describe('a plan of what to fetch', () => {
     )
   })
 
+  it('asks for a whole batch, not for one block, when an import makes room in a full window', () => {
+    const planAt = (head: number) =>
+      planFetches({
+        head,
+        end: Number.POSITIVE_INFINITY,
+        nowMs: NOW,
+        free: [{ peer: 'A', height: 100_000 }],
+        underWay: [],
+        hasArrived: (height) => height <= SYNC_WINDOW_BLOCKS,
+        heldBytes: 0,
+      })
+    assert.deepEqual(planAt(SYNC_BATCH_BLOCKS - 1), [])
+    assert.deepEqual(planAt(SYNC_BATCH_BLOCKS).map(heightsOf)[0]?.length, SYNC_BATCH_BLOCKS)
+  })
+
   it('never waits while somebody free claims the next height and nobody is at it', () => {
     fc.assert(
       fc.property(views, (view) => {

@@ -7,6 +7,9 @@ import { ROOT_BYTES, ZERO_ROOT } from '../proofs/merkle.ts'
  * which values are set.
  */
 export const PAGE_DEPTH = 5
+const PAGE_PLACES: number = 2 ** PAGE_DEPTH
+/** Maximum number of values in a packed page. Each change copies such a page. */
+const MAX_PACKED: number = PAGE_PLACES / 2
 /** Buffer for hashing many nodes in one call, which lets the hash library use SIMD instructions. */
 export const HASHED: Uint8Array = new Uint8Array(1024 * ROOT_BYTES)
 const HASHED_WORDS: Int32Array = new Int32Array(HASHED.buffer)
@@ -55,10 +58,13 @@ class Rooted {
 }
 
 /**
- * A page of up to 32 list values. If a change only fills empty places, the new version of the page shares its
- * bytes with the previous version. Most changes are of that kind: a list grows, or a voter casts a first
- * ballot. Sharing is safe because a filled place is never overwritten, and each version knows which places
- * are filled in that version.
+ * A page of up to 32 list values. A page with few values is *packed*: it stores only those. So a list with a
+ * place for each voter takes memory mainly for the voters who have voted.
+ *
+ * Any other page has room for all values. If a change only fills empty places, the new version of such a page
+ * shares its bytes with the previous version. Most changes are of that kind: a list grows, or a voter casts a
+ * first ballot. Sharing is safe because a filled place is never overwritten, and each version knows which
+ * places are filled in that version.
  */
 export class Page extends Rooted {
   readonly #bytes: Uint8Array
@@ -66,13 +72,15 @@ export class Page extends Rooted {
    * One bit for each place that is filled in this version. All other places are treated as zeros, whatever
    * the bytes contain.
    */
-  #filled: number
+  readonly #filled: number
   /** Whether a later version of this page shares the bytes, and so might have filled more places in them. */
   #isHandedOn = false
 
-  constructor(bytes: Uint8Array, filled = 0) {
+  /** `filled` is a bit mask of the places that have a value. The caller must set these values. */
+  constructor(filled: number, shared?: Uint8Array) {
     super()
-    this.#bytes = bytes
+    const count = bitsIn(filled)
+    this.#bytes = shared ?? new Uint8Array(ROOT_BYTES * (count <= MAX_PACKED ? count : PAGE_PLACES))
     this.#filled = filled
   }
 
@@ -81,35 +89,54 @@ export class Page extends Rooted {
    * set.
    */
   next(places: number): Page {
-    if (this.#isHandedOn || (this.#filled & places) !== 0)
-      return new Page(this.values().slice(), this.#filled)
-    this.#isHandedOn = true
-    return new Page(this.#bytes, this.#filled)
+    const canShare = !this.#isPacked() && !this.#isHandedOn && (this.#filled & places) === 0
+    this.#isHandedOn ||= canShare
+    if (canShare) return new Page(this.#filled | places, this.#bytes)
+    const page = new Page(this.#filled | places)
+    for (let place = 0; place < PAGE_PLACES; place++) if (this.#has(place)) page.set(place, this.view(place))
+    return page
   }
 
-  /** Sets a value. Call this only on a page that was just made. */
+  /** Sets a value. Call this only on a page that was just made with this place. */
   set(place: number, value: Uint8Array): void {
     assert(value.length === ROOT_BYTES, 'a value has 32 bytes')
-    this.#bytes.set(value, place * ROOT_BYTES)
-    this.#filled |= 1 << place
+    this.#bytes.set(value, this.#offsetOf(place))
   }
 
   view(place: number): Uint8Array {
-    return this.#has(place) ? this.#bytes.subarray(place * ROOT_BYTES, (place + 1) * ROOT_BYTES) : ZERO_ROOT
+    if (!this.#has(place)) return ZERO_ROOT
+    const at = this.#offsetOf(place)
+    return this.#bytes.subarray(at, at + ROOT_BYTES)
   }
 
-  /** Returns all values, concatenated. The result is valid only until `next` is called. */
-  values(): Uint8Array {
-    if (!this.#isHandedOn) return this.#bytes
-    const own = this.#bytes.slice()
-    for (let at = 0; at < own.length; at += ROOT_BYTES)
-      if (!this.#has(at / ROOT_BYTES)) own.fill(0, at, at + ROOT_BYTES)
-    return own
+  /** Copies the values of the first `count` places to the byte `at` of `target`. */
+  writeValues(target: Uint8Array, at: number, count: number): void {
+    if (count === PAGE_PLACES && !this.#isPacked() && !this.#isHandedOn) {
+      target.set(this.#bytes, at)
+      return
+    }
+    target.fill(0, at, at + count * ROOT_BYTES)
+    for (let place = 0; place < count; place++)
+      if (this.#has(place)) target.set(this.view(place), at + place * ROOT_BYTES)
   }
 
   #has(place: number): boolean {
     return ((this.#filled >>> place) & 1) === 1
   }
+
+  #isPacked(): boolean {
+    return this.#bytes.length < PAGE_PLACES * ROOT_BYTES
+  }
+
+  #offsetOf(place: number): number {
+    return ROOT_BYTES * (this.#isPacked() ? bitsIn(this.#filled & ~(-1 << place)) : place)
+  }
+}
+
+function bitsIn(mask: number): number {
+  let count = 0
+  for (let rest = mask; rest !== 0; rest &= rest - 1) count++
+  return count
 }
 
 export class Branch extends Rooted {

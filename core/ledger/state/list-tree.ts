@@ -47,20 +47,14 @@ export function listFrom(
       const right = built(level - 1, start + 2 ** (level - 1))
       return left === undefined && right === undefined ? undefined : new Branch(left, right)
     }
-    let page: Page | undefined
+    const found: [number, Uint8Array][] = []
     for (let index = start; index < Math.min(length, start + 2 ** level); index++) {
-      const found = value(index)
-      if (found === undefined) continue
-      page ??= emptyPage(level)
-      page.set(index - start, found)
+      const one = value(index)
+      if (one !== undefined) found.push([index, one])
     }
-    return page
+    return replaced(undefined, level, found, 0, found.length)
   }
   return { depth, length, tree: built(depth, 0) }
-}
-
-function emptyPage(level: number): Page {
-  return new Page(new Uint8Array(ROOT_BYTES << level))
 }
 
 export function listOf(depth: number, values: readonly Uint8Array[]): ListTree {
@@ -121,7 +115,7 @@ function replaced(tree: Tree, level: number, changes: Changes, from: number, to:
   if (level <= PAGE_DEPTH) {
     let places = 0
     for (let i = from; i < to; i++) places |= 1 << placeIn(level, changes[i]![0])
-    const page = (tree as Page | undefined)?.next(places) ?? emptyPage(level)
+    const page = (tree as Page | undefined)?.next(places) ?? new Page(places)
     for (let i = from; i < to; i++) page.set(placeIn(level, changes[i]![0]), changes[i]![1])
     return page
   }
@@ -171,7 +165,9 @@ function rootOf(tree: Tree, level: number): Uint8Array {
  */
 function addRoots(nodes: readonly (Page | Branch)[], level: number): void {
   if (level <= PAGE_DEPTH) {
-    hashEach(nodes as readonly Page[], level, (page, place) => HASHED.set(page.values(), place * ROOT_BYTES))
+    hashEach(nodes as readonly Page[], level, (page, place) =>
+      page.writeValues(HASHED, place * ROOT_BYTES, 1 << level),
+    )
     return
   }
   const below: (Page | Branch)[] = []
@@ -229,7 +225,8 @@ export function listBranch(list: ListTree, index: number): readonly Uint8Array[]
 
 function pageBranch(page: Page | undefined, place: number, level: number): readonly Uint8Array[] {
   const siblings: Uint8Array[] = []
-  let nodes = (page ?? emptyPage(level)).values()
+  let nodes = new Uint8Array(ROOT_BYTES << level)
+  page?.writeValues(nodes, 0, 1 << level)
   for (let index = place; siblings.length < level; index >>= 1) {
     const at = (index ^ 1) * ROOT_BYTES
     siblings.push(nodes.slice(at, at + ROOT_BYTES))

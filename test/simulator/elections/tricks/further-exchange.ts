@@ -38,7 +38,8 @@ async function holdExchange({ world, party, dice, tried }: Scene): Promise<void>
   await world.deliver(party, signedDraft(world, draft))
   await world.until(() => world.record(uuid) !== undefined)
   const invented = aPerson('invented', election.uuid)
-  const { entries, hash: rollHash } = rollOf([{ credential: publicCredential(invented.ticket), weight: 1n }])
+  const entries = [{ credential: publicCredential(invented.ticket), weight: 1n }]
+  const rollHash = rollOf(entries).hash
   await world.deliver(friend, world.sign(friend, splitRoll(uuid, registrar, entries, false)[0]!))
   await world.until(() => world.record(uuid)!.rolls.length > 0)
   await world.deliver(friend, world.sign(friend, { kind: 'rollSignature', uuid, registrar, rollHash }))

@@ -1,5 +1,5 @@
 /** A registrar replaces its own roll. */
-import type { RollEntry } from '../../../../core/election/index.ts'
+import { type RollEntry, rollEntries } from '../../../../core/election/index.ts'
 import { splitRoll, type TransactionOf, type Unsigned, withStep } from '../../../../core/ledger/index.ts'
 import { keyOf } from '../../../support/basics/parties.ts'
 import { rollOf } from '../parties/registrars.ts'
@@ -37,8 +37,8 @@ export const rollFlood: Trick = {
 function publish({ world, party, tried }: Scene, voters: readonly RollEntry[]): void {
   const record = world.record(world.contests[0]!.draft.uuid)
   if (record?.phase !== 'draft' || record.roll !== undefined) return
-  const { entries, isWeighted } = rollOf(voters)
-  const [chunk] = splitRoll(record.draft.uuid, keyOf(party), entries, isWeighted)
+  const roll = rollOf(voters)
+  const [chunk] = splitRoll(record.draft.uuid, keyOf(party), rollEntries(roll), roll.isWeighted)
   const body = withStep(record, chunk as Unsigned<TransactionOf<'rollChunk'>>)
   tried()
   world.start(() => world.deliver(party, world.sign(party, body)))

@@ -7,7 +7,7 @@ export const DRAFT_BYTES_MAX: number = 1 << 20
  * allows 16,384, but voters choose their groups at random.
  */
 export const GROUP_VOTERS_MAX = 10_000
-/** The number of voters for which an exchange's times are planned if the draft states no number. */
+/** The number of voters that sets the length of a missed turn to shuffle, if the draft states no number. */
 export const ASSUMED_VOTERS = 10_000
 /** Minimum number of voters who must have the same weight. Among fewer, an exchange cannot hide who voted. */
 export const EXCHANGE_VOTERS_MIN = 20

@@ -5,7 +5,7 @@ import { anyQuestionsJson, base58Digits } from '../../../core/election/index.ts'
 import { type Exchange, exchangeQuestion, exchangeUuid } from '../../../core/election/internal.ts'
 import type { AccompaniedDraft, ElectionDraft } from '../../../core/ledger/index.ts'
 import { keyGapWarnings } from '../key-gap.ts'
-import { ASSUMED_VOTERS, EXCHANGE_VOTERS_MIN } from '../limits.ts'
+import { EXCHANGE_VOTERS_MIN } from '../limits.ts'
 import { localTimeText } from '../local-time.ts'
 import { count } from '../text.ts'
 import type { ExchangeFields } from './exchange-field.ts'
@@ -159,7 +159,7 @@ export function exchangeWarnings(plan: ExchangePlan, { opensAt }: ElectionDraft)
 
 function unsizedText({ isLarge }: ExchangeSize): string {
   const risk = isLarge
-    ? `the times may be too short to shuffle more than ${ASSUMED_VOTERS.toLocaleString('en')} of them`
+    ? 'the times may be too short to shuffle their ballots'
     : 'all of one weight are shuffled together; this works for up to 16,384 of them'
   const remedy = 'Say how many with "exchange": {"voters": 240}'
   return `the draft does not say how many voters there are, so ${risk}. ${remedy}`

@@ -1,6 +1,11 @@
 import { strict as assert } from 'node:assert'
 import { readDraft } from '../../../../apps/office/drafts/draft-file.ts'
-import { contentOf, exchangeDrafts, uuidOfContents } from '../../../../apps/office/drafts/exchange-drafts.ts'
+import {
+  contentOf,
+  exchangeDrafts,
+  exchangeWarnings,
+  uuidOfContents,
+} from '../../../../apps/office/drafts/exchange-drafts.ts'
 import { withoutExchange } from '../../../../apps/office/drafts/exchange-field.ts'
 import {
   type ExchangePlan,
@@ -82,6 +87,11 @@ describe('the exchange of a draft file', () => {
     const trustees = Array.from({ length: MAX_TRUSTEES }, () => ELECTION.trustees[0]!)
     const [draft] = exchangeDrafts({ ...ELECTION, trustees }, unwrap(plan(true, { isLarge: true })))
     assert.equal(maxMixedVoters({ draft: draft!, safeguards: newSafeguards(draft!, NOW) }), MAX_VOTERS)
+  })
+
+  it('promises no number of voters for the times of a large exchange whose size is unknown', () => {
+    const [warning] = exchangeWarnings(unwrap(plan(true, { isLarge: true })), ELECTION)
+    assert.match(warning!, /the times may be too short to shuffle their ballots\. Say how many/)
   })
 
   it('takes the sizes from the list of voters', () => {

@@ -6,6 +6,7 @@ import { spawnSync } from 'node:child_process'
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join, posix } from 'node:path'
 import { parse } from 'yaml'
+import { GLIBC_TUNABLES } from '../apps/cli/memory.ts'
 import { inTemporaryDirectory } from './support/basics/temporary-directory.ts'
 import { program, skipWithout } from './support/programs/needs.ts'
 import { checkDockerfile, instructionsOf } from './support/source/dockerfile-rules.ts'
@@ -16,6 +17,13 @@ const UNIT = 'ops/systemd/psephos@.service'
 const MAX_EXPOSURE = 20
 const read = (path: string): string => readFileSync(join(ROOT, path), 'utf8')
 const exists = (path: string): boolean => existsSync(join(ROOT, path))
+
+describe("a daemon's environment", () => {
+  for (const path of [UNIT, 'ops/docker/Dockerfile', 'docs/operating.md'])
+    it(`is the same in ${path} as in the commands`, () => {
+      assert.equal(/GLIBC_TUNABLES=(\S+)/.exec(read(path))?.[1], GLIBC_TUNABLES)
+    })
+})
 
 describe('the systemd unit', () => {
   before(function () {

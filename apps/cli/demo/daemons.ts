@@ -9,6 +9,7 @@ import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { OfficeError } from '../../office/error.ts'
 import { DAEMON_START_TIMEOUT_MS, DAEMON_STOP_TIMEOUT_MS } from '../limits.ts'
+import { daemonEnvironment } from '../memory.ts'
 
 export interface Daemons {
   readonly pids: readonly number[]
@@ -68,7 +69,7 @@ function launch(
 ): Running {
   const log = openSync(path, 'a', 0o600)
   const args = [...self, 'start', '--home', home, ...options, '--json', '--stop-with-stdin']
-  const child = spawn(executable, args, { stdio: ['pipe', 'pipe', log] })
+  const child = spawn(executable, args, { stdio: ['pipe', 'pipe', log], env: daemonEnvironment() })
   close(log, () => {})
   // The daemon's standard input is only used to stop it. An error on that pipe means that the daemon has
   // already ended.

@@ -11,9 +11,9 @@ import type { AskPassphrase } from '../../../node/keys/keys.ts'
 import { createLogger, type LogLevel, logStream, type RootLogger } from '../../../node/log.ts'
 import { usageError } from '../../office/error.ts'
 import type { Answers, Context } from '../context.ts'
+import { keepHeapSmall } from '../memory.ts'
 import { type ObserveOptions, openObserver, refuseObserveOptions } from './observe.ts'
 import { requireOwner } from './owner.ts'
-import { keepHeapSmall } from './small-heap.ts'
 
 export interface DaemonOptions extends Answers {
   readonly home: string

@@ -14,6 +14,7 @@ import type {
 import { checkRoll, publishRollFile, signRollFile } from '../../office/voters/roll-signing.ts'
 import { type StrikeOptions, strikeVoters } from '../../office/voters/strike.ts'
 import type { Context } from '../context.ts'
+import { keepHeapSmall } from '../memory.ts'
 import { runCheckPapers, runSignPapers, runStrikePapers } from '../series/registrar.ts'
 
 export async function runCheck(file: string, options: RollCheckOptions, context: Context): Promise<void> {
@@ -99,10 +100,12 @@ type Act = (uuid: string, file: string, options: SigningOptions, context: Contex
 /** Turns `act`, which publishes or signs a roll, into a command handler that also prints the roll's state. */
 const reporting =
   (act: typeof signRollFile): Act =>
-  async (uuid, file, options, context) =>
-    isSeriesId(uuid)
+  async (uuid, file, options, context) => {
+    keepHeapSmall()
+    return isSeriesId(uuid)
       ? runSignPapers(uuid, file, { ...options, publishes: act === publishRollFile }, context)
       : report(uuid, await act(uuid, file, options, context), options.voters, context)
+  }
 
 export const runPublish: Act = reporting(publishRollFile)
 export const runSign: Act = reporting(signRollFile)

@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { OfficeError } from '../../office/error.ts'
 import { replaceFile } from '../../office/files.ts'
+import { daemonEnvironment } from '../memory.ts'
 
 export const logPath = (home: string): string => join(home, 'node.log')
 export const pidPath = (home: string): string => join(home, 'node.pid')
@@ -17,7 +18,11 @@ export async function startInBackground(
 ): Promise<void> {
   const start = [...words, 'start', '--json', '--home', home, '--passphrase-file', passphraseFile]
   const log = await open(logPath(home), 'a', 0o600)
-  const node = spawn(program!, start, { detached: true, stdio: ['ignore', 'pipe', log.fd] })
+  const node = spawn(program!, start, {
+    detached: true,
+    env: daemonEnvironment(),
+    stdio: ['ignore', 'pipe', log.fd],
+  })
   const first = await createInterface(node.stdout!)[Symbol.asyncIterator]().next()
   node.stdout!.destroy()
   node.unref()

@@ -130,7 +130,6 @@ export function nextEvent(
   assert((parent === undefined) === (type === 'Setup'), 'only the first event of a board is a Setup')
   assert((payload !== undefined) === hasPayload(type), 'an event has a payload when its type has one')
   const height = parent === undefined ? 0 : parent.height + 1
-  assert(height <= MAX_ARCHIVE_FILES, 'a board has its limit')
   const json = eventText(parent && toHex(parent.hash), height, type, payload && toHex(payload))
   return { json, head: { hash: sha256(json), height } }
 }
@@ -140,7 +139,6 @@ export function nextEvent(
  * are hexadecimal.
  */
 export function headAfterBallots(parent: BoardHead, ids: readonly string[]): BoardHead {
-  assert(parent.height + ids.length <= MAX_ARCHIVE_FILES, 'a board has its limit')
   let [hash, height] = [toHex(parent.hash), parent.height]
   for (const id of ids) hash = sha256Hex(eventText(hash, ++height, 'Ballot', id))
   return { hash: fromHex(hash)!, height }

@@ -111,8 +111,8 @@ export const MAX_TOTAL_WEIGHT: bigint = MAX_LOGARITHM
 
 // ---- archives ---------------------------------------------------------------------------------------------
 /**
- * Maximum number of files in an archive. Each ballot takes two files, so 1,000,000 voters can vote four times
- * each.
+ * Maximum number of files in an archive that is read. Each ballot takes two files, so 1,000,000 voters can vote
+ * four times each. The ledger lets a board grow further, so that no voter can lock out the others.
  */
 export const MAX_ARCHIVE_FILES: number = 2 ** 23
 /**

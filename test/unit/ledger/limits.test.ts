@@ -18,6 +18,7 @@ import {
   MAX_ROLL_CHUNKS,
 } from '../../../core/ledger/limits.ts'
 import { NO_VOTERS } from '../../../core/ledger/roll/voter-places.ts'
+import { withRecord } from '../../../core/ledger/state/election-state.ts'
 import { zeroList } from '../../../core/ledger/state/list-tree.ts'
 import { findElection, withElection } from '../../../core/ledger/state/state.ts'
 import { checkIn } from '../../../core/ledger/transactions/check.ts'
@@ -87,6 +88,20 @@ describe('the ledger takes no more than its limit', () => {
       rejected.map(({ rejection }) => rejection.code),
       ['board-full'],
     )
+  })
+
+  it('of ballots on one board, and goes on if the archive has too many files', () => {
+    const chain = aChain()
+    const uuid = anOpenElection(chain)
+    const election = findElection(chain.state, uuid)!
+    const { draft, board } = election.record
+    const long = withRecord(election, { board: { ...board!, height: MAX_BALLOTS - 1 } })
+    const ballot = cast(aBallot(beleniosOf(chain, uuid), 0))
+    const inputs = inputsOf(chain, [])
+    const voted = buildBlock(withElection(chain.state, long), [ballot], chain.state.head.time + 1, inputs)
+    assert.equal(voted.block.transactions.length, 1)
+    const closed = buildBlock(voted.execution.state, [], draft.closesAt, inputs)
+    assert.equal(findElection(closed.execution.state, uuid)?.record.board?.height, MAX_BALLOTS + 2)
   })
 
   it('of chunks of one roll', () => {

@@ -32,9 +32,10 @@ export async function printBallots(
   prompter: Prompter,
 ): Promise<PrintedBallots> {
   await requireFree(out)
+  // Read first, because the audit of an archive that is too large takes minutes.
+  const bytes = await readInput(file, ARCHIVE_BYTES_MAX)
   const { report, companion: checked } = await auditFile(file, {}, prompter)
   requireSound(file, report)
-  const bytes = await readInput(file, ARCHIVE_BYTES_MAX)
   const read = ofFile(file, readArchivedRankings(bytes, question))
   const { title = '', answers, ballots, grades, method, archived } = read
   const note = companionNote(checked.status)

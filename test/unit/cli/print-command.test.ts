@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
-import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, readFileSync, truncateSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { BALLOTS_IN_FILE_MAX } from '../../../apps/office/limits.ts'
+import { ARCHIVE_BYTES_MAX, BALLOTS_IN_FILE_MAX } from '../../../apps/office/limits.ts'
 import { ballotsFile } from '../../../apps/office/report/ballots-page.ts'
 import { METHODS } from '../../../core/election/counting/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
@@ -66,6 +66,15 @@ describe('psephos print', () => {
       plain.ballots.join('\n'),
     )
   })
+
+  it('refuses an archive that is too large before it audits it', () =>
+    inTemporaryDirectory(async (directory) => {
+      const file = join(directory, 'election.bel')
+      writeFileSync(file, '')
+      truncateSync(file, ARCHIVE_BYTES_MAX + 1)
+      const run = await runCommand(['print', file, '--out', join(directory, 'ballots.html')])
+      assert.match(run.stderr, /is larger than 2147483648 bytes/)
+    }))
 
   it('asks which question if there are several, and refuses an archive that does not prove its result', () =>
     inTemporaryDirectory(async (directory) => {

@@ -116,7 +116,7 @@ export const LOAD_REST_MAX_MS = 1000
 export const LOAD_LOOK_MS = 40
 /**
  * How long a peer may go without reporting a new block before the load test switches to another peer. A
- * network makes a block every second, even without ballots.
+ * network under load makes a block at least every second.
  */
 export const LOAD_QUIET_MS = 3000
 /** How long a peer may take to send new blocks before the load test asks another peer. */

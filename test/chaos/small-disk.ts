@@ -36,6 +36,11 @@ export async function smallDisk(daemon: Daemon): Promise<SmallDisk | undefined> 
   return (await tmpfsDisk(daemon.home)) ?? (await limitedFiles(daemon.home))
 }
 
+/** Fills the disk $1 up to $2 bytes of room. If the daemon writes meanwhile, `head` may find the disk full. */
+const FILL =
+  'room() { df --output=avail -B1 "$1" | tail -n 1; }; ' +
+  'head -c $(($(room "$1") - $2)) /dev/zero > "$1/filler" || [ "$(room "$1")" -le "$2" ]'
+
 /** The namespace lives as long as the process that holds it; everybody else enters it. */
 async function tmpfsDisk(home: string): Promise<SmallDisk | undefined> {
   const data = join(home, 'data')
@@ -52,12 +57,7 @@ async function tmpfsDisk(home: string): Promise<SmallDisk | undefined> {
     kind: 'tmpfs',
     within,
     withinFull: within,
-    fill: (_, roomBytes) =>
-      inside(
-        'free=$(df --output=avail -B1 "$1" | tail -n 1); head -c $((free - $2)) /dev/zero > "$1/filler"',
-        disk,
-        String(roomBytes),
-      ).then(() => undefined),
+    fill: (_, roomBytes) => inside(FILL, disk, String(roomBytes)).then(() => undefined),
     empty: () => inside('rm -f "$1"', filler).then(() => undefined),
     close: async () => {
       await inside('umount "$1"; rm -rf "$1"/*; cp -a "$2"/. "$1"/', data, disk)

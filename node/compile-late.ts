@@ -6,12 +6,12 @@
  * time, too.
  */
 import { setFlagsFromString } from 'node:v8'
+import type { Daemon } from './daemon.ts'
 
-/**
- * How many bytes of its bytecode a function runs before V8 considers it again; the default is 67,584.
- * A daemon's value is lower, because a longer delay also postpones its highest rate.
- */
-const BUDGET_BYTES = { daemon: 400_000, audit: 1_000_000 } as const
+/** How many bytes of its bytecode a function runs before V8 considers it again. */
+const BUDGET_BYTES = { default: 67_584, daemon: 400_000, audit: 1_000_000 } as const
+/** Number of transactions after which a daemon's busiest functions are compiled. */
+const FIRST_TRANSACTIONS = 6000
 
 /**
  * Makes V8 wait longer before it optimises a function, in all threads. Only has an effect on Node.js 20.
@@ -20,5 +20,19 @@ const BUDGET_BYTES = { daemon: 400_000, audit: 1_000_000 } as const
  * code of Node.js' built-in modules, so any later thread starts more slowly.
  */
 export function compileLate(task: 'daemon' | 'audit'): void {
-  if (process.versions.node.startsWith('20.')) setFlagsFromString(`--interrupt-budget=${BUDGET_BYTES[task]}`)
+  setBudget(BUDGET_BYTES[task])
+}
+
+/** Ends the delay after the first transactions, because it would also postpone the daemon's highest rate. */
+export function endDelayInTime(daemon: Pick<Daemon, 'onBlock'>): void {
+  let left = FIRST_TRANSACTIONS
+  daemon.onBlock(({ transactions }) => {
+    if (left <= 0) return
+    left -= transactions
+    if (left <= 0) setBudget(BUDGET_BYTES.default)
+  })
+}
+
+function setBudget(bytes: number): void {
+  if (process.versions.node.startsWith('20.')) setFlagsFromString(`--interrupt-budget=${bytes}`)
 }

@@ -56,6 +56,8 @@ export interface Daemon extends Pick<Lifetime, 'stop' | 'done'> {
   readonly httpUrl?: string
   readonly pagesUrl?: string
   diagnostics(): Diagnostics
+  /** Calls the listener after each further final block, with the number of its transactions. */
+  onBlock(listener: (block: { readonly transactions: number }) => void): void
   /**
    * Rereads the settings and applies the changes that need no restart. Logs the outcome, and never rejects.
    */
@@ -148,6 +150,8 @@ export async function startDaemon(options: {
     ...(http === undefined ? {} : { httpUrl: http.url }),
     ...(web === undefined ? {} : { pagesUrl: web.url }),
     diagnostics,
+    onBlock: (listener) =>
+      chain.onCommit(({ block }) => listener({ transactions: block.transactions.length })),
     reload: createReload(home, { logger, keepPeers }),
     stop: lifetime.stop,
     done: lifetime.done,

@@ -1,15 +1,24 @@
-/** Limits the memory that a process holds without using it. Both settings matter only in large elections. */
+/** Sets how a process frees its memory. These settings matter only in large elections. */
 import { setFlagsFromString } from 'node:v8'
 
 /**
  * How much a heap may grow beyond its live objects before V8 collects it. On a machine with much memory, V8's
- * default is up to 300%, and the garbage then takes more memory than a large election.
+ * default is up to 300%, and the garbage then takes more memory than a large roll. Daemons keep the default,
+ * because this value costs them a tenth of their highest rate.
  */
 const GROWTH_PERCENT = 60
 
-/** Applies to all threads. Call it after threads have started, because any changed flag slows their start. */
+/** Makes V8 collect garbage sooner, in all threads. */
 export function keepHeapSmall(): void {
   setFlagsFromString(`--heap-growing-percent=${GROWTH_PERCENT}`)
+}
+
+/**
+ * Makes each thread collect its young objects without helper threads. Under load, the helpers only compete for
+ * the cores with the verifiers, and a ballot then costs about a sixth more processor time.
+ */
+export function collectWithoutHelpers(): void {
+  setFlagsFromString('--no-parallel-scavenge')
 }
 
 /**

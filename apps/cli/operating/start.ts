@@ -3,7 +3,7 @@
  * does not vote on blocks.
  */
 import { toHex } from '../../../core/base/index.ts'
-import { compileLate } from '../../../node/compile-late.ts'
+import { compileLate, endDelayInTime } from '../../../node/compile-late.ts'
 import { startDaemon } from '../../../node/daemon.ts'
 import { type Home, openHome } from '../../../node/home/home.ts'
 import { inForce } from '../../../node/home/settings.ts'
@@ -11,7 +11,7 @@ import type { AskPassphrase } from '../../../node/keys/keys.ts'
 import { createLogger, type LogLevel, logStream, type RootLogger } from '../../../node/log.ts'
 import { usageError } from '../../office/error.ts'
 import type { Answers, Context } from '../context.ts'
-import { keepHeapSmall } from '../memory.ts'
+import { collectWithoutHelpers } from '../memory.ts'
 import { type ObserveOptions, openObserver, refuseObserveOptions } from './observe.ts'
 import { requireOwner } from './owner.ts'
 
@@ -35,8 +35,9 @@ export async function runStart(options: StartOptions, context: Context): Promise
   const starting = startDaemon({ ...prepared, peers: options.peer ?? [] })
   context.onHangUp?.(() => void starting.then((running) => running.reload()).catch(() => undefined))
   const daemon = await starting
-  keepHeapSmall()
+  collectWithoutHelpers()
   compileLate('daemon')
+  endDelayInTime(daemon)
   const addresses = daemon.addresses()
   const { networkId, settings } = prepared.home
   const { name } = settings

@@ -105,6 +105,7 @@ export function exchangePreview(
     '      voters log in; then registrars publish and sign the roll of each exchange',
     `   ${at(first.opensAt)}, ${span(first)} long`,
     '      the exchange; then the trustees shuffle the credentials and decrypt them',
+    '      if voters get letters, they must exchange their tickets in this time, or they cannot vote',
     ...(reserve
       ? [
           `   ${at(reserve.opensAt)}, ${span(reserve)} long`,

@@ -171,7 +171,8 @@ function planTimes(
   const first = drafted === undefined ? timesOf('exchange', exchange, preset, surroundings) : ok(drafted)
   if (!first.ok) return first
   const room = roomFault('the exchange', first.value, election, sizes, parameters)
-  if (room !== undefined) return refusePlan('times', room)
+  if (room !== undefined)
+    return refusePlan('times', `${room}; open the election later, or close the exchange earlier`)
   if (wanted === false) return ok({ sizes, first: first.value })
   const second = defaultReserve(first.value, election, closesBy)
   const written = wanted === true ? {} : wanted

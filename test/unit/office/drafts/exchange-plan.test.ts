@@ -122,7 +122,7 @@ describe('the exchange of a draft file', () => {
     [
       'too little time for the shuffles',
       { voters: 9000, opensAt: '+9d', closesAt: '2027-05-11T07:59:00Z' },
-      /closes 60 s before the election opens; the trustees need \d{3} s/,
+      /closes 60 s before the election opens; the trustees need \d{3} s.*; open the election later/,
     ],
     [
       'a reserve during the first exchange',

@@ -27,6 +27,7 @@ import {
 } from '../storage/index.ts'
 import { systemClock } from './clock.ts'
 import type { Diagnostics } from './diagnostics.ts'
+import { fitHeapTo } from './garbage.ts'
 import { watchMachine, withCertificate } from './health/machine.ts'
 import { dataPaths, genesisPath, type Home } from './home/home.ts'
 import { createReload } from './home/reload.ts'
@@ -140,6 +141,7 @@ export async function startDaemon(options: {
   const { chain, diagnostics } = node
   followValidators(chain.state())
   chain.onCommit(({ state }) => followValidators(state))
+  chain.onCommit(({ state }) => fitHeapTo(state))
   const keepPeers = (peers: readonly string[]): void => {
     settings = { ...settings, peers }
     keepConnected()

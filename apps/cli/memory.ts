@@ -1,17 +1,5 @@
-/** Sets how a process frees its memory. These settings matter only in large elections. */
+/** Sets how a daemon's process frees its memory. These settings matter only in large elections. */
 import { setFlagsFromString } from 'node:v8'
-
-/**
- * How much a heap may grow beyond its live objects before V8 collects it. On a machine with much memory, V8's
- * default is up to 300%, and the garbage then takes more memory than a large roll. Daemons keep the default,
- * because this value costs them a tenth of their highest rate.
- */
-const GROWTH_PERCENT = 60
-
-/** Makes V8 collect garbage sooner, in all threads. */
-export function keepHeapSmall(): void {
-  setFlagsFromString(`--heap-growing-percent=${GROWTH_PERCENT}`)
-}
 
 /**
  * Makes each thread collect its young objects without helper threads. Under load, the helpers only compete for

@@ -4,7 +4,8 @@
  * randomness and the key.
  */
 import type { CheckShuffle } from '../../client/index.ts'
-import type { MixJob } from '../../core/ledger/index.ts'
+import { CIPHERTEXT_BYTES, flatRows, type MixJob } from '../../core/ledger/index.ts'
+import { collectGarbageBefore } from '../garbage.ts'
 import { startThread } from '../thread.ts'
 import { MIXER_YOUNG_MIB } from './limits.ts'
 import type { MixerInput, MixerOutput } from './mixer-worker.ts'
@@ -20,6 +21,7 @@ let generators: Uint8Array = new Uint8Array()
 
 export const mixOnThread: Mixer = async (job, signal) => {
   signal.throwIfAborted()
+  collectGarbageBefore(flatRows(job.rows).reduce((sum, { length }) => sum + length, 0) / CIPHERTEXT_BYTES)
   const owned = job.kind === 'review' ? job.inputs.map(({ buffer }) => buffer as ArrayBuffer) : []
   const worker = startThread('mixer-worker', import.meta.url, { job, generators } satisfies MixerInput, {
     transferList: owned,

@@ -1,6 +1,7 @@
 /** Implements `psephos roll check`, `publish`, `sign` and `strike`. */
 import { toHex } from '../../../core/base/index.ts'
 import { isSeriesId, MIN_BATCH_TICKETS, undecidedStrikes } from '../../../core/ledger/index.ts'
+import { keepHeapSmall } from '../../../node/garbage.ts'
 import { usageError } from '../../office/error.ts'
 import { custodyText } from '../../office/records/custody.ts'
 import { votersAre } from '../../office/records/paper-text.ts'
@@ -14,7 +15,6 @@ import type {
 import { checkRoll, publishRollFile, signRollFile } from '../../office/voters/roll-signing.ts'
 import { type StrikeOptions, strikeVoters } from '../../office/voters/strike.ts'
 import type { Context } from '../context.ts'
-import { keepHeapSmall } from '../memory.ts'
 import { runCheckPapers, runSignPapers, runStrikePapers } from '../series/registrar.ts'
 
 export async function runCheck(file: string, options: RollCheckOptions, context: Context): Promise<void> {

@@ -84,8 +84,8 @@ export class Meter {
 
 /** Prints a step that has ended, and returns it. */
 export function told<T extends Step>(step: T): T {
-  const [name, seconds, cpu, peak] = cellsOf(step)
-  say(`${name}: ${seconds} s, ${cpu} s of a core, ${peak} MB`)
+  const [name, seconds, cpu, peak, own] = cellsOf(step)
+  say(`${name}: ${seconds} s, ${cpu} s of a core, ${peak} MB${own && ` (${own} without files)`}`)
   return step
 }
 

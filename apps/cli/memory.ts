@@ -1,4 +1,4 @@
-/** Sets how a daemon's process frees its memory. These settings matter only in large elections. */
+/** Sets how a daemon's process frees its memory. */
 import { setFlagsFromString } from 'node:v8'
 
 /**

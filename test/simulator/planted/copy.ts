@@ -2,7 +2,7 @@
  * A copy of the sources with a bug in it: the product's folders, the simulator and what it is built with, in
  * a directory of its own, with the checkout's packages. The checkout itself is never touched.
  */
-import { cp, mkdir, readFile, realpath, symlink, writeFile } from 'node:fs/promises'
+import { cpSync, mkdirSync, readFileSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { ROOT, SOURCE_FOLDERS } from '../../support/source/source-files.ts'
 import type { Edit, PlantedBug } from './types.ts'
@@ -26,15 +26,18 @@ export function edited(text: string, { file, find, replace }: Edit): string {
   return text.slice(0, first) + replace + text.slice(first + find.length)
 }
 
-/** Copies the sources into an empty directory and makes the bug's edits there. */
-export async function copyWith({ edits }: Pick<PlantedBug, 'edits'>, directory: string): Promise<void> {
+/**
+ * Copies the sources into an empty directory and makes the bug's edits there. It is synchronous, so that no
+ * file appears while an interrupted run removes the directory.
+ */
+export function copyWith({ edits }: Pick<PlantedBug, 'edits'>, directory: string): void {
   for (const path of COPIED) {
-    await mkdir(dirname(join(directory, path)), { recursive: true })
-    await cp(join(ROOT, path), join(directory, path), { recursive: true })
+    mkdirSync(dirname(join(directory, path)), { recursive: true })
+    cpSync(join(ROOT, path), join(directory, path), { recursive: true })
   }
-  await symlink(await realpath(join(ROOT, 'node_modules')), join(directory, 'node_modules'))
+  symlinkSync(realpathSync(join(ROOT, 'node_modules')), join(directory, 'node_modules'))
   for (const edit of edits) {
     const path = join(directory, edit.file)
-    await writeFile(path, edited(await readFile(path, 'utf8'), edit))
+    writeFileSync(path, edited(readFileSync(path, 'utf8'), edit))
   }
 }

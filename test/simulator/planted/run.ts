@@ -90,8 +90,8 @@ function lineOf({ name, convicted, checker, seed, detail, seconds }: PlantedResu
 
 async function tryOne(bug: PlantedBug, { words }: Suite, workshop: Workshop): Promise<PlantedResult> {
   const began = performance.now()
-  const outcome = await workshop.with(async (directory) => {
-    await copyWith(bug, directory)
+  const outcome = await workshop.with((directory) => {
+    copyWith(bug, directory)
     return workshop.run(directory, [...words, ...argumentsOf(bug)])
   })
   const seconds = Math.round((performance.now() - began) / 100) / 10
@@ -163,8 +163,7 @@ function openWorkshop(place: string): Workshop {
   const processes = new Set<ChildProcess>()
   const clear = (): void => {
     for (const one of processes) killGroup(one)
-    // A file that is being copied may still appear.
-    for (const directory of directories) rmSync(directory, { recursive: true, force: true, maxRetries: 5 })
+    for (const directory of directories) rmSync(directory, { recursive: true, force: true })
   }
   const interrupted = (signal: NodeJS.Signals): void => {
     clear()

@@ -83,7 +83,7 @@ describe('a copy of the sources', () => {
     const [{ file, replace }] = bug.edits as [(typeof bug.edits)[0]]
     const before = readFileSync(join(ROOT, file), 'utf8')
     await inTemporaryDirectory(async (directory) => {
-      await copyWith(bug, directory)
+      copyWith(bug, directory)
       assert.ok(readFileSync(join(directory, file), 'utf8').includes(replace))
       assert.ok(existsSync(join(directory, 'test/simulator/types.ts')))
       assert.ok(existsSync(join(directory, 'node_modules/tsx/package.json')))

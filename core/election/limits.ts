@@ -12,6 +12,11 @@ export const MAX_QUESTIONS = 64
  * The design asks for 50 options.
  */
 export const MAX_CHOICES = 512
+/**
+ * Maximum number of return codes on a letter for one election. The voter's telephone verifies an envelope for
+ * each of them from each of several trustees.
+ */
+export const MAX_RETURN_LINES = 64
 /** Maximum length of a name, question or answer in UTF-16 units: far more than a voter reads. */
 export const MAX_TEXT_LENGTH = 8192
 /**

@@ -8,7 +8,7 @@
  * they would reveal the voter's secret key.
  */
 import { assert, concatAll, equalBytes, ok, type Refusal, type Result, refuse, toHex } from '../base/index.ts'
-import type { Random } from '../crypto/index.ts'
+import { type Random, randomScalars } from '../crypto/index.ts'
 import { encryptAnyBallot } from './create-ballot.ts'
 import { anyBallotCommitment } from './formats/ballot-json.ts'
 import { answerStatements } from './homomorphic/proofs.ts'
@@ -24,6 +24,7 @@ import {
   type UnsignedAnyBallot,
 } from './question-types.ts'
 import { choiceCount } from './questions.ts'
+import type { Question } from './types.ts'
 
 /**
  * The data that opens a ballot: the answers that the device claims to have encrypted, and all random bytes of
@@ -59,6 +60,17 @@ function drawsFor(question: AnyQuestion): number {
     : answerStatements(question)
   const branches = statements.reduce((sum, statement) => sum + statement.branches.length, 0)
   return choiceCount(question) + 2 * branches + (isLists(question) ? 3 : 0)
+}
+
+/** Returns the r of each ciphertext of each question. An answer draws these before those of its proofs. */
+export function choiceRandomness(
+  questions: readonly Question[],
+  randomness: Uint8Array,
+): readonly (readonly bigint[])[] {
+  return questions.map((question, index) => {
+    const drawn = randomness.subarray(encryptionBytes(questions.slice(0, index)))
+    return randomScalars(replayed(drawn), choiceCount(question))
+  })
 }
 
 /** Wraps a random source; `drawn` returns all bytes that the source has returned so far. */

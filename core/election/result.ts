@@ -172,7 +172,7 @@ export function sharesOf<T>(
 }
 
 /** Computes the Lagrange coefficient at 0 for member `own` among the members `numbers` (4.21). */
-function lagrange(numbers: readonly number[], own: number): Lagrange {
+export function lagrange(numbers: readonly number[], own: number): Lagrange {
   let [numerator, denominator] = [1n, 1n]
   for (const other of numbers) {
     if (other === own) continue

@@ -99,6 +99,7 @@ export const SECOND_DOORS: readonly string[] = [
   'core/election/counting/index.ts',
   'core/election/internal.ts',
   'core/election/files/index.ts',
+  'core/election/return-codes/index.ts',
   'core/election/rules/index.ts',
   'core/election/verdict/index.ts',
   'network/multiaddrs.ts',

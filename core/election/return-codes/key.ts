@@ -1,0 +1,184 @@
+/**
+ * Shares the printer's secret k among the members of a key ceremony (docs/return-codes.md), by Feldman's
+ * verifiable secret sharing. The printer draws a polynomial F with F(0) = k, and encrypts F(i) to the key in
+ * the certificate of member i.
+ *
+ * A member cannot complain about a bad share, and must never be able to. A complaint would reveal R^dk, and a
+ * printer that copies R from a message of the ceremony could then read that message.
+ */
+import {
+  assert,
+  bigEndian,
+  concat,
+  ok,
+  type Refusal,
+  type Result,
+  refuse,
+  toBigEndian,
+  toHex,
+  unwrap,
+} from '../../base/index.ts'
+import {
+  decodePoint,
+  encodePoint,
+  GENERATOR,
+  hashToScalar,
+  modOrder,
+  multiplySecret,
+  multiplySecrets,
+  ORDER,
+  type Point,
+  pointToHex,
+  type Random,
+  randomScalar,
+  randomScalars,
+} from '../../crypto/index.ts'
+import { coefficientPoints, commitmentAt, polynomialAt } from '../ceremony/coefficients.ts'
+import type { CeremonyContext } from '../ceremony/types.ts'
+import { proveKnowledge, verifyKnowledge } from '../schnorr.ts'
+
+/** What the printer publishes. Its points are encoded, and only {@link faultOfReturnKey} checks them. */
+export interface ReturnKey {
+  /** g to the power of each coefficient of F, as many as the threshold. The first is g^k. */
+  readonly coefficients: readonly Uint8Array[]
+  /** R = g^e, for the e with which the shares are encrypted. */
+  readonly ephemeral: Uint8Array
+  /** The encrypted F(i) of each member, in the order of the ceremony. */
+  readonly shares: readonly bigint[]
+}
+
+/** Names an election on its network. */
+export interface KeyPlace {
+  readonly networkId: Uint8Array
+  readonly uuid: string
+}
+
+/** Names a member by its index in the ceremony's last attempt, counted from 1. */
+export interface MemberPlace extends KeyPlace {
+  readonly index: number
+}
+
+/** Shares the secret k among the members with these encryption keys, in the order of the ceremony. */
+export function dealReturnKey(
+  secret: bigint,
+  place: KeyPlace & { readonly threshold: number; readonly encryptionKeys: readonly Point[] },
+  random: Random,
+): ReturnKey {
+  const { threshold, encryptionKeys } = place
+  assert(threshold >= 2 && threshold <= encryptionKeys.length, 'no member gets the whole secret')
+  const polynomial = [secret, ...randomScalars(random, threshold - 1)]
+  const exponent = randomScalar(random)
+  const ephemeral = encodePoint(multiplySecret(GENERATOR, exponent))
+  const shares = multiplySecrets(encryptionKeys.map((key) => [[key, exponent]])).map((shared, i) =>
+    modOrder(polynomialAt(polynomial, i + 1) + padOf({ ...place, index: i + 1 }, ephemeral, shared)),
+  )
+  return { coefficients: coefficientPoints(polynomial).map(encodePoint), ephemeral, shares }
+}
+
+function padOf({ networkId, uuid, index }: MemberPlace, ephemeral: Uint8Array, shared: Point): bigint {
+  const points = `${toHex(ephemeral)}|${pointToHex(shared)}`
+  return hashToScalar(`psephos/return-share/1|${toHex(networkId)}|${uuid}|${index}|${points}`)
+}
+
+/**
+ * Says why a key does not fit a ceremony; undefined if it does. The other functions take only keys that pass.
+ * Only a member can tell whether its share is right.
+ */
+export function faultOfReturnKey(
+  { coefficients, ephemeral, shares }: ReturnKey,
+  { size, threshold }: CeremonyContext,
+): string | undefined {
+  if (coefficients.length !== threshold) return `${coefficients.length} coefficients, not ${threshold}`
+  if (shares.length !== size) return `${shares.length} shares for ${size} members`
+  if (shares.some((share) => share < 0n || share >= ORDER)) return 'a share is not reduced modulo the order'
+  for (const encoded of [...coefficients, ephemeral]) {
+    const point = decodePoint(encoded)
+    if (!point.ok) return `a point is refused: ${point.error.detail}`
+    if (point.value.is0()) return 'a point is the neutral element'
+  }
+  return undefined
+}
+
+/** Whether a key shares this secret, so that the trustees give the digits that were printed with it. */
+export function isKeyOf(secret: bigint, { coefficients }: ReturnKey): boolean {
+  return pointToHex(multiplySecret(GENERATOR, secret)) === toHex(coefficients[0]!)
+}
+
+/** Decrypts a member's share F(i) with the decryption key of its certificate, and checks the share. */
+export function openReturnShare(
+  key: ReturnKey,
+  place: MemberPlace,
+  decryption: bigint,
+): Result<bigint, Refusal<'return-share-invalid'>> {
+  const expected = shareKey(key, place.index)
+  if (expected === undefined) return refuse('return-share-invalid', `there is no member ${place.index}`)
+  const shared = multiplySecret(unwrap(decodePoint(key.ephemeral)), decryption)
+  const share = modOrder(key.shares[place.index - 1]! - padOf(place, key.ephemeral, shared))
+  return multiplySecret(GENERATOR, share).equals(expected)
+    ? ok(share)
+    : refuse('return-share-invalid', `the share of member ${place.index} does not match the coefficients`)
+}
+
+/** Computes X_i = g^F(i); undefined if no member has this index. */
+export function shareKey({ coefficients, shares }: ReturnKey, index: number): Point | undefined {
+  if (index < 1 || index > shares.length) return undefined
+  return commitmentAt(
+    coefficients.map((encoded) => unwrap(decodePoint(encoded))),
+    index,
+  )
+}
+
+const INDEX_BYTES = 2
+export const SCALAR_BYTES = 32
+/** Length of a member's index with a challenge and a response. Each answer of a member begins with these. */
+export const SHARE_PROOF_BYTES: number = INDEX_BYTES + 2 * SCALAR_BYTES
+
+/** A member's index, with its proof about F(i). */
+export interface ShareProof {
+  readonly index: number
+  readonly challenge: bigint
+  readonly response: bigint
+}
+
+export function encodeShareProof({ index, challenge, response }: ShareProof): Uint8Array {
+  return concat(
+    toBigEndian(BigInt(index), INDEX_BYTES),
+    toBigEndian(challenge, SCALAR_BYTES),
+    toBigEndian(response, SCALAR_BYTES),
+  )
+}
+
+/** Decodes the output of {@link encodeShareProof}; undefined for any other bytes. */
+export function decodeShareProof(bytes: Uint8Array): ShareProof | undefined {
+  if (bytes.length !== SHARE_PROOF_BYTES) return undefined
+  const index = Number(bigEndian(bytes.subarray(0, INDEX_BYTES)))
+  const challenge = bigEndian(bytes.subarray(INDEX_BYTES, INDEX_BYTES + SCALAR_BYTES))
+  const response = bigEndian(bytes.subarray(INDEX_BYTES + SCALAR_BYTES))
+  return challenge < ORDER && response < ORDER ? { index, challenge, response } : undefined
+}
+
+/** Proves that a member has its share. The proof may be kept and sent again. */
+export function proveShare(place: MemberPlace, share: bigint, random: Random): Uint8Array {
+  const proof = proveKnowledge(share, memberText(place, multiplySecret(GENERATOR, share)), random)
+  return encodeShareProof({ index: place.index, ...proof })
+}
+
+/** Verifies the output of {@link proveShare}, and returns the member's index. Never throws. */
+export function verifyShare(
+  key: ReturnKey,
+  place: KeyPlace,
+  bytes: Uint8Array,
+): Result<number, Refusal<'share-proof-invalid'>> {
+  const proof = decodeShareProof(bytes)
+  const expected = proof && shareKey(key, proof.index)
+  if (proof === undefined || expected === undefined)
+    return refuse('share-proof-invalid', 'not the proof of a member')
+  return verifyKnowledge(expected, proof, memberText({ ...place, index: proof.index }, expected))
+    ? ok(proof.index)
+    : refuse('share-proof-invalid', `the proof of member ${proof.index} does not verify`)
+}
+
+function memberText({ networkId, uuid, index }: MemberPlace, key: Point): (commitment: string) => string {
+  const prefix = `psephos/return-member/1|${toHex(networkId)}|${uuid}|${index}|${pointToHex(key)}|`
+  return (commitment) => prefix + commitment
+}

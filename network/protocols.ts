@@ -102,6 +102,8 @@ export const PROTOCOL_LIMITS: Readonly<Record<Protocol, ProtocolLimits>> = {
   governance: one(0, questions.ANSWER.maxBytes),
   election: one(questions.UUID.maxBytes, questions.ANSWER.maxBytes, { idleMs: 20_000 }),
   ballot: one(questions.BALLOT_REQUEST.maxBytes, questions.MAX_SMALL_ANSWER_BYTES),
+  // Enough for 64 lines of 128 bytes each. Requests wait for the trustee's thread in queues of their own.
+  envelopes: one(questions.ENVELOPES_REQUEST.maxBytes, 16_384, { streams: 256 }),
   // Heights are read from an index on disk, a limited number at a time.
   acts: one(questions.PAGE_REQUEST.maxBytes, questions.HEIGHTS.maxBytes, { streams: 16, streamsPerPeer: 4 }),
   // An archive's size has no limit here: voters can make an archive grow, so a fixed limit would let them

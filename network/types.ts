@@ -25,6 +25,7 @@ export type Protocol =
   | 'validators'
   | 'governance'
   | 'ballot'
+  | 'envelopes'
   | 'archive'
   | 'left-out'
   | 'acts'

@@ -36,7 +36,9 @@ import type { LockedGuards } from './repair/restored-home.ts'
 import { Rest } from './rest/rest.ts'
 import { Sync } from './sync/sync.ts'
 import { createChainBoard } from './trustee/board.ts'
+import { EnvelopeAnswers } from './trustee/envelopes.ts'
 import { type Mixer, mixOnThread } from './trustee/mixer.ts'
+import { type Sealer, ThreadSealer } from './trustee/sealer.ts'
 import { Trustee } from './trustee/trustee.ts'
 import { MAX_VERIFIER_JOBS } from './verifier/limits.ts'
 import type { BallotVerifier } from './verifier/verifier.ts'
@@ -73,6 +75,8 @@ export interface NodePorts {
   readonly decryptions?: Decryptions
   /** Shuffles and decrypts ballots and verifies large counts. Default: worker threads. */
   readonly mixer?: Mixer
+  /** Seals the envelopes of return codes. Default: a worker thread. */
+  readonly sealer?: Sealer
   readonly verifier: BallotVerifier
   /** Measures this machine's free disk space and event loop delay. Without it, these values are unknown. */
   readonly machine?: Machine
@@ -160,7 +164,16 @@ type Parts = Awaited<ReturnType<typeof createParts>>
 /** Creates all parts of a node, each after the parts that it depends on. */
 async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (error: unknown) => void) {
   const { name, genesis, networkId, keys, release } = options
-  const { clock, transport, journal, lastSigned, random, verifier, meter = NO_METER } = ports
+  const {
+    clock,
+    transport,
+    journal,
+    lastSigned,
+    random,
+    verifier,
+    meter = NO_METER,
+    sealer = new ThreadSealer(),
+  } = ports
   const logger = ports.logger.child({ node: name })
   const store = await openStoredChain(ports.database, networkId, { clock, logger })
   const ballots = createBallotArchive(store)
@@ -220,6 +233,11 @@ async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (e
     agreement,
     recovery,
     trustee,
+    sealer,
+    envelopes: new EnvelopeAnswers(
+      { networkId, seed: keys.trusteeSeed },
+      { ...common, ballots, sealer, random },
+    ),
     reviewer,
     recheck,
     heights: watchHeights(validatorSets, { clock, agreement, logger }),
@@ -245,6 +263,7 @@ function afterCommit(parts: Parts, committed: Committed): void {
   parts.recheck.afterCommit()
   parts.reviewer.look()
   parts.trustee?.look()
+  parts.envelopes.afterCommit(committed)
   announceBlock(committed, parts, parts.publish)
 }
 
@@ -290,6 +309,7 @@ async function stop(parts: Parts): Promise<void> {
   parts.ownTransactions.stop()
   await parts.agreement.stop()
   await parts.transport.stop()
+  await parts.sealer.stop()
   await parts.verifier.stop()
   await parts.chain.stop()
   await parts.lastSigned.close()
@@ -306,13 +326,21 @@ function presentOf({ validatorSets, chain }: Parts): {
   return { genesis: validatorSets.genesis(), self: validatorSets.selfAt(chain.height() + 1)?.index }
 }
 
-function queuesOf({ pool, verifier, ownTransactions, agreement, journal }: Parts): readonly QueueFill[] {
+function queuesOf({
+  pool,
+  verifier,
+  ownTransactions,
+  agreement,
+  journal,
+  envelopes,
+}: Parts): readonly QueueFill[] {
   const journalBytes = journal.records().reduce((sum, record) => sum + record.length, 0)
   return [
     ...pool.queues(),
     { queue: 'verifier', length: verifier.pending(), limit: MAX_VERIFIER_JOBS },
     ownTransactions.queue(),
     ...agreement.queues(),
+    envelopes.queue(),
     { queue: 'journal bytes', length: journalBytes, limit: MAX_JOURNAL_BYTES },
   ]
 }

@@ -52,6 +52,7 @@ const TOOLS: ReadonlySet<string> = new Set([
 /** Files that no other file imports, because a process, a thread or a package starts with them. */
 const ENTRIES: readonly string[] = [
   'node/trustee/mixer-worker.ts',
+  'node/trustee/sealer-worker.ts',
   'apps/cli/main.ts',
   'apps/office/audit/audit-worker.ts',
   'apps/office/voters/issue-worker.ts',

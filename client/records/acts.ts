@@ -58,6 +58,8 @@ export function actOf(transaction: ActTransaction, id: string, height: number, r
     }
     case 'rollSignature':
       return act('registrar', transaction.registrar, ...signatureAct(transaction))
+    case 'returnKey':
+      return act('registrar', transaction.registrar, 'shared the key of the return codes among the trustees')
     case 'rollStrike': {
       const struck = transaction.credentials.map(toHex)
       const text = `struck off ${counted(struck.length, 'voter')} who voted on paper`

@@ -20,6 +20,7 @@ import {
   madeChanges,
   type Party,
   placeOfOwner,
+  printerOf,
 } from '../../core/ledger/index.ts'
 import type { CertifiedElection } from '../types.ts'
 import { counted } from './acts.ts'
@@ -78,6 +79,7 @@ export function missingActs(read: CertifiedElection, acts: readonly Act[]): read
   for (const { hash, signers } of roll === undefined ? rolls : [...rolls, roll])
     for (const signer of signers)
       expect('rollSignature', signer, `the signature of ${registrarOf(signer)} under the roll`, toHex(hash))
+  if (record.returnKey !== undefined) expect('returnKey', printerOf(draft), 'the key of the return codes')
   const trusteeOf = (owner: number): Party => {
     const trustee = allTrustees(draft)[placeOfOwner(draft, ceremony, owner)]
     assert(trustee !== undefined, 'an owner number is that of a trustee')

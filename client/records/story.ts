@@ -14,6 +14,7 @@ import {
   type ElectionRecord,
   faultText,
   isRoster,
+  lacksReturnKey,
   placeOfOwner,
 } from '../../core/ledger/index.ts'
 import type { CertifiedElection } from '../types.ts'
@@ -77,7 +78,8 @@ export function storyOf(read: CertifiedElection, all: readonly Act[], turns: Tur
   const lastDecryption = acts.findLastIndex(
     ({ kind }) => kind === 'partialDecryption' || kind === 'decrypted',
   )
-  const whenReady = Math.max(lastPart, lastSignature)
+  const returnKey = acts.findIndex(({ kind }) => kind === 'returnKey')
+  const whenReady = Math.max(lastPart, lastSignature, returnKey)
   const isExchange = exchangeIn(record.draft.questions) !== undefined
   const voting = isExchange ? 'exchange' : 'voting'
 
@@ -220,7 +222,10 @@ function passedOver(
  */
 function wasGivenUp({ record, ceremony }: CertifiedElection): boolean {
   if (record.electionKey !== undefined) return false
-  return endOf(ceremony) !== undefined || (ceremony.step === 'done' && record.roll !== undefined)
+  return (
+    endOf(ceremony) !== undefined ||
+    (ceremony.step === 'done' && record.roll !== undefined && !lacksReturnKey(record))
+  )
 }
 
 /**

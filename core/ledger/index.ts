@@ -60,6 +60,7 @@ export { missingPieces, pieceId, pieceName, pieceNames, pieceNumbers } from './e
 export * from './elections/poll.ts'
 export { recount } from './elections/recount.ts'
 export { resultOf } from './elections/result.ts'
+export { lacksReturnKey, printerOf, returnKeyBody } from './elections/return-key.ts'
 export * from './elections/series.ts'
 export {
   allTrustees,
@@ -191,6 +192,7 @@ export { choiceElectionOf, electionOf, STRUCK_OFF } from './state/election-state
 export * from './state/load.ts'
 export { decodeRecord, encodeRecord } from './state/record.ts'
 export {
+  ballotThatCounts,
   beleniosElection,
   electionCeremony,
   electionRecord,

@@ -62,6 +62,7 @@ const LATER_KINDS: Readonly<Partial<Record<TransactionKind, number>>> = {
   filePiece: 4,
   mixingPiece: 4,
   finding: 4,
+  returnKey: 4,
 }
 const takenIn =
   (version: number): VersionRules['takes'] =>

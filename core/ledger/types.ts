@@ -4,6 +4,7 @@
  */
 
 import type { AnyQuestion, BoardHead, Counts } from '../election/index.ts'
+import type { ReturnKey } from '../election/return-codes/index.ts'
 import type { Changes, Course } from './changes/types.ts'
 import type { Mixing, Review } from './mixing/types.ts'
 import type { Paper, PaperAgreement } from './paper/types.ts'
@@ -219,6 +220,8 @@ export interface ElectionRecord {
   readonly changes?: Changes
   /** Present from the end of the board on, if there are more rankings or grades than a block verifies. */
   readonly review?: Review
+  /** The key of the return codes. Present once the printer of the letters has published it. */
+  readonly returnKey?: ReturnKey
 }
 
 /**

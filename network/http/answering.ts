@@ -12,7 +12,7 @@ import { PREFIX_BYTES, withLengths } from './frames.ts'
 /** The protocols that clients may use over HTTP. All other protocols are only for nodes. */
 export const WEB_PROTOCOLS: readonly Protocol[] = [
   ...(['submit', 'elections', 'election', 'summary', 'growth', 'validators', 'governance'] as const),
-  ...(['ballot', 'transactions', 'archive', 'left-out', 'acts', 'blocks', 'light'] as const),
+  ...(['ballot', 'envelopes', 'transactions', 'archive', 'left-out', 'acts', 'blocks', 'light'] as const),
 ]
 
 /** Answers one HTTP request with the same handler that answers libp2p peers. */

@@ -87,6 +87,19 @@ export const encodeBallotRequest: ssz.Encode<BallotRequest> = BALLOT_REQUEST.enc
 export const decodeBallotRequest: ssz.Decode<BallotRequest> = BALLOT_REQUEST.decode
 
 /**
+ * Request of `envelopes`: asks a trustee for the sealed return codes of a credential's ballot. Without
+ * `credential`, it asks for a proof that the trustee has its share of the key.
+ */
+export type EnvelopesRequest = Omit<BallotRequest, 'ballotId'>
+
+export const ENVELOPES_REQUEST: Message<EnvelopesRequest> = message(
+  'envelopes request',
+  ssz.container({ uuid: UUID_TEXT, credential: ssz.optional(ssz.BYTES32) }),
+)
+export const encodeEnvelopesRequest: ssz.Encode<EnvelopesRequest> = ENVELOPES_REQUEST.encode
+export const decodeEnvelopesRequest: ssz.Decode<EnvelopesRequest> = ENVELOPES_REQUEST.decode
+
+/**
  * Request of `growth`: asks for proof that the board has only been appended to since it held `ballots`
  * ballots.
  */

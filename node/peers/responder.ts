@@ -9,6 +9,7 @@ import { subjectOf } from '../../core/ledger/index.ts'
 import {
   decodeActsRequest,
   decodeBlocksRequest,
+  decodeEnvelopesRequest,
   decodeIds,
   decodeLightRequest,
   decodeReachedRequest,
@@ -32,6 +33,7 @@ import type { Pool } from '../pool/pool.ts'
 import { Submissions } from '../pool/submissions.ts'
 import { mayTellHeight } from '../repair/recovery.ts'
 import type { Sync } from '../sync/sync.ts'
+import type { EnvelopeAnswers } from '../trustee/envelopes.ts'
 import { accepted, serveAnswers } from './answers.ts'
 import { createArchiveAnswers } from './archive-answer.ts'
 import { leftOutAnswer } from './left-out-answer.ts'
@@ -47,6 +49,7 @@ export interface ResponderDependencies extends Omit<CommonParts, 'logger' | 'onF
   readonly lastSigned: LastSigned
   readonly validatorSets: ValidatorSets
   readonly sync: Pick<Sync, 'isCaughtUp'>
+  readonly envelopes: EnvelopeAnswers
   readonly diagnostics: () => Diagnostics
 }
 
@@ -59,6 +62,9 @@ export function answerRequests(dependencies: ResponderDependencies): void {
   const archive = createArchiveAnswers(dependencies)
   transport.handle('archive', (from, request, signal, host = from) => archive(request, signal, host))
   transport.handle('left-out', (_from, request, signal) => leftOutAnswer(request, dependencies, signal))
+  transport.handle('envelopes', async function* (from, request, signal, host = from) {
+    yield await dependencies.envelopes.answer(accepted(decodeEnvelopesRequest(request)), host, signal)
+  })
   transport.handle('light', (_from, request) =>
     lightAnswer(accepted(decodeLightRequest(request)), dependencies),
   )

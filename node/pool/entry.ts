@@ -187,6 +187,7 @@ export function slotOf(transaction: Transaction, state: State): Slot | undefined
     case 'ticketDecryption':
       return `${transaction.uuid}/${transaction.kind}/${transaction.batch}/${toHex(transaction.trustee)}`
     case 'draftWithdrawal':
+    case 'returnKey':
       return `${transaction.uuid}/${transaction.kind}`
     case 'filePiece':
       return `${transaction.uuid}/${transaction.kind}/${transaction.index}`

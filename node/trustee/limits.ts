@@ -63,3 +63,23 @@ export const MAX_DECRYPTIONS_BYTES: number = 64 * MIB
 export const RECOUNT_PROGRESS_MS = 30_000
 /** Maximum size of the young generation in a mixer's thread. With V8's default, a job takes 20 MB more. */
 export const MIXER_YOUNG_MIB = 12
+
+// ---- return codes -----------------------------------------------------------------------------------------
+
+/**
+ * Maximum number of ballots whose envelopes go first and are cached. That is ten minutes at 13 ballots a
+ * second, and at most 68 MB.
+ */
+export const MAX_LATEST_BALLOTS = 8192
+/** Maximum number of the latest ballots that wait to be sealed: as many as both kinds of port let in. */
+export const MAX_SEALING = 512
+/**
+ * Maximum number of waiting requests for older ballots, in total and from one host. The total is a quarter of
+ * the requests that a port lets in, so that older ballots never take all its places.
+ */
+export const MAX_OLDER_REQUESTS = 64
+export const MAX_OLDER_HOST_REQUESTS = 4
+/** Maximum number of elections whose shares a trustee caches: as many as can be live. */
+export const MAX_KNOWN_SHARES = 4096
+/** Maximum number of elections that the sealing thread caches, each with a table for its key. */
+export const MAX_SEALER_ELECTIONS = 32

@@ -1,7 +1,7 @@
 /**
  * Answers the queries (`Question`) that clients send over HTTP (`network/http/`). If many clients send the
- * same query at once, the node is asked only once. Short queries, ballots and queries with long answers wait
- * in separate queues, so that no kind delays another.
+ * same query at once, the node is asked only once. Short queries, ballots, envelopes and queries with long
+ * answers wait in separate queues, so that no kind delays another.
  */
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { Readable } from 'node:stream'
@@ -57,6 +57,7 @@ export class Questions {
   readonly #lines: Readonly<Record<LineName, RequestQueue>> = {
     short: new RequestQueue(QUESTION_LINES.short),
     ballots: new RequestQueue(QUESTION_LINES.ballots),
+    envelopes: new RequestQueue(QUESTION_LINES.envelopes),
     own: new RequestQueue(QUESTION_LINES.own),
     long: new RequestQueue(QUESTION_LINES.long),
   }
@@ -134,7 +135,7 @@ export class Questions {
     // submission to make room for another client host.
     const leave = await (protocol === 'submit'
       ? this.#lines.ballots.enter(host, signal, end)
-      : this.#lines.short.enter(host, signal))
+      : this.#lines[protocol === 'envelopes' ? protocol : 'short'].enter(host, signal))
     if (leave === undefined) return undefined
     try {
       if (key === undefined) return await collected(this.#body(question))

@@ -17,6 +17,7 @@ const PROGRAMS = [
   'apps/office/appearance/picture-worker.ts',
   'apps/cli/load/ballot-worker.ts',
   'node/trustee/mixer-worker.ts',
+  'node/trustee/sealer-worker.ts',
   'node/verifier/verifier-worker.ts',
   'node/web/web-worker.ts',
 ]

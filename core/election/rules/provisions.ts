@@ -18,6 +18,8 @@ export interface Provisions {
   readonly withdrawals?: true
   /** A voter's first ballot is final. */
   readonly oneBallot?: true
+  /** Trustees answer each ballot with digits that the voter compares with the letter. Needs `oneBallot`. */
+  readonly returnCodes?: true
 }
 
 /** The times between which registrars may move the closing, in milliseconds since 1970. */
@@ -64,14 +66,16 @@ const TIME = [0, Number.MAX_SAFE_INTEGER] as const
 
 /** Reads provisions from untrusted JSON. Call it only inside `checkedJson`. */
 export function provisionsIn(json: unknown): Provisions {
-  const keys = ['closing', 'opensByHand', 'spares', 'withdrawals', 'oneBallot']
-  const { closing, opensByHand, spares, withdrawals, oneBallot } = object(json, 'provisions', [], keys)
+  const keys = ['closing', 'opensByHand', 'spares', 'withdrawals', 'oneBallot', 'returnCodes']
+  const fields = object(json, 'provisions', [], keys)
+  const { closing, opensByHand, spares, withdrawals, oneBallot, returnCodes } = fields
   return {
     ...(closing !== undefined && { closing: closingIn(closing) }),
     ...(opensByHand !== undefined && { opensByHand: flag(opensByHand, 'opensByHand') }),
     ...(spares !== undefined && { spares: wholeNumber(spares, 'spares', [1, limits.MAX_SPARES]) }),
     ...(withdrawals !== undefined && { withdrawals: flag(withdrawals, 'withdrawals') }),
     ...(oneBallot !== undefined && { oneBallot: flag(oneBallot, 'oneBallot') }),
+    ...(returnCodes !== undefined && { returnCodes: flag(returnCodes, 'returnCodes') }),
   }
 }
 

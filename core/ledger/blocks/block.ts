@@ -158,6 +158,8 @@ function pointsOf(transaction: Transaction, rollEntriesPerPoint: number): number
     return Math.min(limits.MAX_BLOCK_POINTS, 2 * factors + 8 + struck)
   }
   if (transaction.kind === 'rollChunk') return Math.ceil(transaction.entries.length / rollEntriesPerPoint)
+  // An election has only one such key. It freezes the election, which needs all members' polynomials.
+  if (transaction.kind === 'returnKey') return limits.MAX_BLOCK_POINTS
   if (transaction.kind === 'rollStrike') return transaction.credentials.length * STRIKE_POINTS
   if (transaction.kind !== 'ceremonyDealing') return 0
   return 2 * transaction.shares.length + Math.floor(transaction.polynomial.length / POINT_BYTES)

@@ -65,6 +65,7 @@ import {
   applyBallots,
   applyCeremonyStep,
   applyDecryption,
+  applyReturnKey,
   applyRollChunk,
   applyRollSignature,
   type CastBallot,
@@ -220,6 +221,7 @@ function apply(
   const applied = ((): Result<ElectionState, Rejection> => {
     if (kind === 'rollChunk') return applyRollChunk(election, transaction, log)
     if (kind === 'rollSignature') return applyRollSignature(election, transaction, log)
+    if (kind === 'returnKey') return ok(applyReturnKey(election, transaction))
     if (kind === 'change') return ok(applyChange(election, transaction, block))
     if (kind === 'draftWithdrawal') return ok(applyDraftWithdrawal(election, transaction, block))
     if (kind === 'filePiece') return ok(applyPiece(election, transaction.index, id))

@@ -18,6 +18,7 @@ import { checkDraft, checkDraftForm, checkExtraDepth } from './draft.ts'
 import { faultOfPlaces } from './draft-places.ts'
 import { firstPieces } from './pieces.ts'
 import { electorateUuid, isPollId } from './poll.ts'
+import { faultOfReturnCodes } from './return-key.ts'
 import { faultOfSeries, membershipOf, memberUuid, memberUuids } from './series.ts'
 import { allTrustees } from './trustees.ts'
 
@@ -68,6 +69,7 @@ export function checkNewDraft(
     faultOfAccompaniedExchange(transaction) ??
     faultOfCompanion(transaction) ??
     faultOfClosingRange(transaction) ??
+    faultOfReturnCodes(transaction) ??
     faultOfSeries(state.networkId, administrator, transaction) ??
     faultOfMotionOrder(transaction, find) ??
     faultOfPaperTimes(transaction, find) ??

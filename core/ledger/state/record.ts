@@ -4,10 +4,11 @@
  */
 
 import type { ContainerType } from '@chainsafe/ssz'
-import { assert, refuse } from '../../base/index.ts'
+import { assert, bigEndian, refuse, toBigEndian } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
 import { SIGNATURE_BYTES } from '../../crypto/index.ts'
 import { type Counts, FACTOR_PROOF_BYTES } from '../../election/index.ts'
+import type { ReturnKey } from '../../election/return-codes/index.ts'
 import { CHANGES, COURSE } from '../changes/changes-ssz.ts'
 import { QUESTIONS } from '../elections/questions-ssz.ts'
 import * as limits from '../limits.ts'
@@ -190,6 +191,13 @@ const SAFEGUARDS: ssz.Schema<Safeguards> = ssz.container({
   agreement: ssz.optional(ssz.container({ totals: PAPER_TOTALS, numbers: BY_REGISTRAR })),
 })
 
+const SCALAR: ssz.Schema<bigint> = ssz.converted(ssz.BYTES32, (scalar) => toBigEndian(scalar, 32), bigEndian)
+export const RETURN_KEY: ssz.Schema<ReturnKey> = ssz.constant<ReturnKey>({
+  coefficients: ssz.listOf(ssz.BYTES32, limits.MAX_TRUSTEES),
+  ephemeral: ssz.BYTES32,
+  shares: ssz.listOf(SCALAR, limits.MAX_TRUSTEES),
+})
+
 export const RECORD_FIELDS: ssz.Fields<AnnexedRecord> = {
   ...FIELDS,
   paper: ssz.optional(PAPER),
@@ -200,6 +208,7 @@ export const RECORD_FIELDS: ssz.Fields<AnnexedRecord> = {
   course: ssz.optional(COURSE),
   changes: ssz.optional(CHANGES),
   review: ssz.optional(REVIEW),
+  returnKey: ssz.optional(RETURN_KEY),
 }
 /**
  * Optional fields that later releases added. Absent fields at the end of this list are not encoded, so
@@ -214,6 +223,7 @@ const LATER_FIELDS = [
   'course',
   'changes',
   'review',
+  'returnKey',
 ] as const
 type LaterField = (typeof LATER_FIELDS)[number]
 const FIRST_FIELDS: number = Object.keys(FIELDS).length

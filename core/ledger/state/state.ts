@@ -36,9 +36,9 @@ import {
 } from '../limits.ts'
 import { hashPair, isUnder } from '../proofs/merkle.ts'
 import { RELEASE, type Release } from '../protocol-version.ts'
-import { voterOf } from '../roll/roll.ts'
+import { placeOf, voterOf } from '../roll/roll.ts'
 import type { Ceremony, ElectionRecord, Genesis } from '../types.ts'
-import { boardPosition, type ElectionState } from './election-state.ts'
+import { boardPosition, countingBallot, type ElectionState } from './election-state.ts'
 import { EMPTY_TRIE, type IdAt, type IdTrie, positionOf, trieRoot, withId } from './id-trie.ts'
 import { appended, type ListTree, listBranch, listRoot, withValue, zeroList } from './list-tree.ts'
 import { recordRoot } from './record.ts'
@@ -299,6 +299,13 @@ export function voterNumber(state: State, ballot: AnyBallot): number | undefined
   const election = findElection(state, ballot.uuid)
   const place = election?.roll && voterOf(election.roll, ballot)
   return election === undefined || place === undefined ? undefined : election.index * MAX_VOTERS + place
+}
+
+/** Returns the id of a credential's ballot; undefined if it has none, or is struck off or revoked. */
+export function ballotThatCounts(state: State, uuid: string, credential: Uint8Array): Uint8Array | undefined {
+  const election = findElection(state, uuid)
+  const place = election?.roll && placeOf(election.roll, credential)
+  return election === undefined || place === undefined ? undefined : countingBallot(election, place)
 }
 
 /** Whether a ballot is on an election's board, even if a later ballot replaced it. */

@@ -38,6 +38,7 @@ import type { CeremonyTransaction } from '../ceremony/check-ceremony.ts'
 import { convictedBy } from '../ceremony/verify-ceremony.ts'
 import { hasSignedSpares, withSignedSpares, withSpares } from '../changes/spares.ts'
 import { missingPieces } from '../elections/pieces.ts'
+import { lacksReturnKey } from '../elections/return-key.ts'
 import { withFactorProof } from '../elections/safeguards.ts'
 import {
   areDecryptionsComplete,
@@ -239,13 +240,17 @@ export function applyRollSignature(
   return ok(frozen(withSpares(accepted, roll, spares)))
 }
 
+export function applyReturnKey(election: ElectionState, { key }: TransactionOf<'returnKey'>): ElectionState {
+  return frozen(withRecord(election, { returnKey: key }))
+}
+
 /**
- * Freezes the election once its roll is accepted and its key ceremony is done. The ledger computes the
- * election's key and hash itself (T16).
+ * Freezes the election once its roll is accepted, its key ceremony is done, and any return codes have their
+ * key. The ledger computes the election's key and hash itself (T16).
  */
 function frozen(election: ElectionState): ElectionState {
   const { roll, ceremony, record } = election
-  if (roll === undefined || ceremony.step !== 'done') return election
+  if (roll === undefined || ceremony.step !== 'done' || lacksReturnKey(record)) return election
   const fault = structureFault(record.draft, ceremony)
   // Only colluding trustees can make the keys impossible to combine. Abandon the election instead of stopping
   // the network.
@@ -360,5 +365,7 @@ export function missingParts({ record, ceremony, roll, rolls }: ElectionState): 
     else if (complete.length > 0) parts.push(`the roll is signed by ${signatures} of ${threshold} registrars`)
     else parts.push(rolls.length > 0 ? 'no roll is complete' : 'there is no roll')
   }
+  if (parts.length === 0 && lacksReturnKey(record))
+    return 'the first registrar, which prints the letters, has not published the key of the return codes'
   return parts.length === 0 ? undefined : parts.join('; ')
 }

@@ -13,6 +13,7 @@ import { checkChange, checkDraftWithdrawal } from '../changes/requests.ts'
 import { checkSpares, hasSignedSpares } from '../changes/spares.ts'
 import { checkNewDraft } from '../elections/new-draft.ts'
 import { checkPiece, missingPieces } from '../elections/pieces.ts'
+import { checkReturnKey } from '../elections/return-key.ts'
 import { safeguarded } from '../elections/safeguards.ts'
 import { phaseAfterOpen } from '../elections/sorting.ts'
 import { neededOwners, ownerOf, trusteeName, trusteePlace } from '../elections/trustees.ts'
@@ -94,6 +95,10 @@ export function checkIn(
     return checked.ok && hasLimits ? checkRollShare(state, transaction.registrar) : checked
   }
   if (kind === 'rollSignature') return checkRollSignature(election, transaction, time, find)
+  if (kind === 'returnKey') {
+    const phase = checkPhase(election, time, 'draft')
+    return phase.ok ? checkReturnKey(election, transaction) : phase
+  }
   if (kind === 'change') return checkChange(election, transaction, time)
   if (kind === 'draftWithdrawal') return checkDraftWithdrawal(election, transaction, time)
   if (kind === 'filePiece') {

@@ -26,7 +26,7 @@ import { OUTCOME } from '../mixing/review-ssz.ts'
 import { PAPER_DETAILS } from '../paper/details.ts'
 import { ENTRY_BYTES, entriesIn, flatEntries } from '../roll/roll.ts'
 import { COMPANION } from '../state/annex.ts'
-import { COUNTS, DRAFT, FACTOR_PROOF, PAPER_TOTALS } from '../state/record.ts'
+import { COUNTS, DRAFT, FACTOR_PROOF, PAPER_TOTALS, RETURN_KEY } from '../state/record.ts'
 import type { PaperTotals } from '../types.ts'
 import type { Transaction, TransactionKind, TransactionOf } from './transaction.ts'
 
@@ -91,6 +91,7 @@ const NUMBERED: readonly TransactionKind[] = [
   'filePiece',
   'mixingPiece',
   'finding',
+  'returnKey',
 ]
 /** Kinds are numbered from 1, so that a buffer of zeros is not a valid transaction. */
 const FIRST_KIND = 1
@@ -195,6 +196,7 @@ const BODIES: { readonly [K in AuthoredTransaction['kind']]: ssz.Codec<ShortBody
   draft: bodyOf({ draft: DRAFT, administrator: ssz.BYTES32 }),
   rollChunk: bodyOf(ROLL_CHUNK),
   rollSignature: bodyOf(ROLL_SIGNATURE),
+  returnKey: bodyOf({ ...OFFICE, key: RETURN_KEY }),
   change: bodyOf({ ...OFFICE, request: REQUEST, isRetraction: ssz.BOOLEAN }),
   draftWithdrawal: bodyOf({ uuid: UUID, administrator: ssz.BYTES32, reason: CHANGE_REASON }),
   filePiece: bodyOf({

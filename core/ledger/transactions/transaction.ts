@@ -4,6 +4,7 @@
  */
 import type { Refusal, Result } from '../../base/index.ts'
 import type { AnyBallot, RollEntry } from '../../election/index.ts'
+import type { ReturnKey } from '../../election/return-codes/index.ts'
 import type { Equivocation } from '../governance/evidence-ssz.ts'
 import type { Measure } from '../governance/measure.ts'
 import type { ChangeRequest, ElectionDraft, PaperTotals, WorkOutcome } from '../types.ts'
@@ -45,6 +46,8 @@ export type Transaction =
         /** The places of the spare credentials on the roll, ascending. Absent if there are none. */
         readonly spares?: readonly number[]
       })
+  /** The printer of the letters shares the key of the return codes among the trustees; see return-key.ts. */
+  | (RegistrarAct & { readonly kind: 'returnKey'; readonly key: ReturnKey })
   /** A registrar signs a request for a change of plans, or retracts that signature; see requests.ts. */
   | (RegistrarAct & {
       readonly kind: 'change'

@@ -17,6 +17,7 @@ import {
   verifyPartialDecryption,
 } from '../../election/index.ts'
 import { verifyCeremonyStep } from '../ceremony/verify-ceremony.ts'
+import { verifyReturnKey } from '../elections/return-key.ts'
 import { ownerOf, trusteeName, trusteePlace, verificationKeyOf } from '../elections/trustees.ts'
 import { verifyEvidence } from '../governance/evidence.ts'
 import { newPendingRoll, withChunk } from '../roll/pending-roll.ts'
@@ -65,6 +66,12 @@ export function verifyIn(state: State, find: Find, transaction: Transaction): Ch
       return author
     case 'rollChunk':
       return verifyChunk(transaction)
+    case 'returnKey': {
+      const election = find(transaction.uuid)
+      return election === undefined
+        ? refuse('unknown-election', `no election ${transaction.uuid}`)
+        : verifyReturnKey(election, transaction)
+    }
     case 'partialDecryption':
       return verifyDecryption(find, transaction)
     case 'ticketShuffle':

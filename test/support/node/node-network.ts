@@ -56,6 +56,7 @@ import {
 import { createMemoryHub, type MemoryHub } from '../network/memory-hub.ts'
 import type { Passing } from '../network/memory-transport.ts'
 import { createInlineMixer } from '../trustees/inline-mixer.ts'
+import { createInlineSealer } from '../trustees/inline-sealer.ts'
 import { createInlineVerifier } from './inline-verifier.ts'
 
 /** The data that a node keeps when it stops. */
@@ -218,6 +219,7 @@ export function aNodeNetwork(
           transport,
           verifier: createInlineVerifier({ clock }),
           mixer: createInlineMixer(`${name}, start ${starts}`),
+          sealer: createInlineSealer(`${name}, start ${starts}`),
           random: seededRandom(`${name}, start ${starts++}`),
           logger,
           ...disks[index]!,

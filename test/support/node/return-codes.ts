@@ -1,0 +1,94 @@
+/** Builds elections with return codes in a network of nodes, whose daemons are the trustees. */
+import { strict as assert } from 'node:assert'
+import { quorum, utf8 } from '../../../core/base/index.ts'
+import { deriveScalar } from '../../../core/crypto/index.ts'
+import type { Question, RollEntry } from '../../../core/election/index.ts'
+import { digitsOf } from '../../../core/election/return-codes/index.ts'
+import type { Provisions } from '../../../core/election/rules/index.ts'
+import {
+  type ElectionDraft,
+  NEWEST_VERSION,
+  returnKeyBody,
+  type Transaction,
+} from '../../../core/ledger/index.ts'
+import type { NodePorts } from '../../../node/index.ts'
+import { aDraftWith } from '../ledger/companions.ts'
+import { aPreparation, aRoll, seededRandom, signed } from '../ledger/ledger-builders.ts'
+import { ceremonyIn } from '../trustees/on-network.ts'
+import {
+  aNodeNetwork,
+  leastHeight,
+  type NodeElection,
+  type NodeNetwork,
+  type Travel,
+} from './node-network.ts'
+
+/** The printer's secret in all these elections. */
+export const RETURN_SECRET: bigint = deriveScalar(utf8('printer'), 'test')
+
+/** Starts `n` validators with the newest protocol version. `ports` replaces ports of the node with an index. */
+export async function aNewestNetwork(
+  n: number,
+  ports: (index: number) => Partial<NodePorts> = () => ({}),
+  travel?: Travel,
+): Promise<NodeNetwork> {
+  const network = aNodeNetwork(n, undefined, travel, { protocolVersion: NEWEST_VERSION })
+  for (let index = 0; index < n; index++) await network.start(index, ports(index))
+  await network.runUntil(() => leastHeight(network) > 0, 10_000, 'the first block')
+  return network
+}
+
+export interface ReturnCodesOptions {
+  /** The number of test voters (default 3), or a function that returns the roll. */
+  readonly voters?: number | ((uuid: string) => readonly RollEntry[])
+  /** By default, all validators are trustees, a quorum is their threshold, and the election is open for 60 s. */
+  readonly draft?: Partial<ElectionDraft>
+  readonly provisions?: Provisions
+}
+
+export interface ElectionWithCodes extends NodeElection {
+  /** Returns the digits on a voter's letter, one for each line of `linesOf`. */
+  letterOf(credential: Uint8Array): readonly string[]
+}
+
+/** Drafts an election with return codes, and waits until it is open on all nodes. */
+export async function anElectionWithReturnCodes(
+  network: NodeNetwork,
+  { voters = 3, draft: changes, provisions }: ReturnCodesOptions = {},
+): Promise<ElectionWithCodes> {
+  const { networkId, genesis, clock } = network
+  const opensAt = clock.now() + 15_000
+  const draft = aDraftWith(
+    { provisions: { ...provisions, oneBallot: true, returnCodes: true } },
+    {
+      mandatoryTrustees: [],
+      trustees: genesis.trustees,
+      trusteeThreshold: quorum(genesis.trustees.length),
+      opensAt,
+      closesAt: opensAt + 60_000,
+      ...changes,
+    },
+  )
+  const { uuid, name } = draft
+  const record = () => network.record(0, uuid)
+  const send = async (all: readonly Transaction[], isDone: () => boolean, what: string): Promise<void> => {
+    for (const transaction of all) assert.equal(await network.submit(0, transaction), 'accepted')
+    await network.runUntil(isDone, 60_000, what)
+  }
+  const steps = aPreparation(networkId, draft, typeof voters === 'number' ? aRoll(voters) : voters(uuid))
+  await send([steps.draft], () => record() !== undefined, 'the draft')
+  await send(steps.chunks, () => record()?.rolls.length === 1, 'the roll')
+  const isDue = (): boolean => record()?.roll !== undefined && ceremonyIn(network, uuid, 0)?.step === 'done'
+  await send(steps.signatures, isDue, 'the trustees and registrars')
+  const ready = { record: record()!, ceremony: ceremonyIn(network, uuid, 0)! }
+  const key = returnKeyBody(networkId, ready, RETURN_SECRET, seededRandom(`return key of ${uuid}`))
+  const isOpen = (): boolean =>
+    [...network.running.keys()].every((index) => network.record(index, uuid)?.phase === 'open')
+  await send([signed(networkId, key, 'registrar 1')], isOpen, 'the opening')
+  const questions = draft.questions as readonly Question[]
+  return {
+    uuid,
+    draft,
+    letterOf: (credential) => digitsOf(RETURN_SECRET, { networkId, uuid, name, questions, credential }),
+  }
+}

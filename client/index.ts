@@ -3,7 +3,7 @@
  * transactions and obtains receipts, all through peers that may lie. Client code must not import `node:`
  * modules.
  */
-export type { CastBallot, CastProgress, OwnPaper, Standing } from './api.ts'
+export type { CastBallot, CastProgress, OwnPaper, QuestionDigits, Standing } from './api.ts'
 export { archivedBallots } from './archive/ballots.ts'
 export * from './archive/companion.ts'
 export type { CheckShuffle } from './archive/count.ts'

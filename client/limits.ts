@@ -158,6 +158,12 @@ export const DELIVERIES_MAX = 3
  * or a few seconds if the proposer changes.
  */
 export const CAST_TIMEOUT_MS = 60_000
+/** How long a voter waits by default for return codes. It outlasts the restart of a trustee's node. */
+export const DIGITS_TIMEOUT_MS = 60_000
+/** How long to pause, initially, before asking for envelopes again. A slow telephone has its answers by then. */
+export const ENVELOPES_PAUSE_MS = 500
+/** How long the test of the trustees for return codes waits by default for one that does not answer. */
+export const MEMBERS_TIMEOUT_MS = 5000
 /**
  * Maximum number of pending ballots that are read from the device's store at once. It is enough for a whole
  * village that votes on one device while the network is down.

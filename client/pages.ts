@@ -26,12 +26,12 @@ const BROWSER: Platform = {
   openDatabase: openSharedDatabase,
   // Without the WebAssembly kernel, the first multiplication by a secret scalar takes half a second on a
   // phone. The wait for the kernel is limited, because the web server may never send it.
-  loadSecrets: (hasNumbers = false) =>
+  loadSecrets: (needsBoth = false) =>
     Promise.race([
       // Ballots with ranks or grades also need the arithmetic kernel. Without that kernel, encoding a voter's
       // numbers as a curve point is thirty times slower, and the running time depends on these secret
-      // numbers.
-      Promise.all([loadSecrets(), hasNumbers && loadArithmetic()]),
+      // numbers. Return codes need it for speed alone.
+      Promise.all([loadSecrets(), needsBoth && loadArithmetic()]),
       new Promise((resolve) => setTimeout(resolve, SECRETS_WAIT_MS)),
     ]),
   dials: 'web addresses such as https://vote.example.org/, and WebSockets',

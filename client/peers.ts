@@ -104,7 +104,7 @@ export interface PeersOptions {
 
 /**
  * The outcome of asking one peer. `ahead` means that the peer's certified head has an unknown protocol
- * version. `again` means that the same peer was already asked at another address.
+ * version. `again` means that the peer was already asked, at another address or before.
  */
 type Outcome<T> =
   | ({ readonly kind: 'answer' } & Answer<T>)
@@ -227,7 +227,7 @@ export function createPeers(
   const ask = async <T>(question: Question<T> | LongQuestion<T>, enough: number): Promise<Answers<T>> => {
     /** The outcome for each peer, in the order of asking; undefined until the peer has answered. */
     const outcomes = new Map<Entry, Outcome<T> | undefined>()
-    const asked = new Set<PeerName>()
+    const asked = new Set(question.except)
     const waiting = inOrder(question.askedLast)
     const { settles = (values) => values.length > 0 } = question
     const found = (): Answers<T> => summary([...outcomes.values()], left, doubted)
@@ -335,7 +335,7 @@ export function unanswered({ lies, silent, unknownVersion }: Answers<unknown>): 
  * Formats faults for people, in one line. Groups peers with the same fault, and omits the peer ids at the end
  * of addresses.
  */
-function faultList(faults: readonly Fault[]): string {
+export function faultList(faults: readonly Fault[]): string {
   const peers = new Map<string, string[]>()
   for (const { peer, detail } of faults) {
     const name = peer.replace(/(?<=.)\/p2p\/\w+$/, '')

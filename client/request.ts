@@ -20,6 +20,8 @@ interface AnyQuestion<T> {
   readonly settles?: ((values: readonly T[]) => boolean) | undefined
   /** Peers to ask after all others, only if they are still needed. */
   readonly askedLast?: ReadonlySet<PeerName> | undefined
+  /** Peers not to ask. */
+  readonly except?: ReadonlySet<PeerName> | undefined
   readonly signal?: AbortSignal | undefined
 }
 

@@ -16,6 +16,7 @@ import {
   memberUuid,
   networkIdOf,
   parseGenesis,
+  provisionsOf,
 } from '../core/ledger/index.ts'
 import type { Database } from '../storage/index.ts'
 import type { Election, Head, LightClient, OpenOptions, Voter } from './api.ts'
@@ -50,11 +51,11 @@ export interface Platform
   /** Whether this platform can dial an address. */
   readonly canDial: (address: string) => boolean
   /**
-   * Loads the WebAssembly kernel that does the arithmetic on the voter's private credential. If `hasNumbers`
-   * is true, also loads the kernel that encrypts rankings or grades. Never rejects, and takes a second at
-   * most.
+   * Loads the WebAssembly kernel that does the arithmetic on the voter's private credential. If `needsBoth`
+   * is true, also loads the kernel that encrypts rankings or grades and verifies envelopes. Never rejects,
+   * and takes a second at most.
    */
-  readonly loadSecrets?: (hasNumbers?: boolean) => Promise<unknown>
+  readonly loadSecrets?: (needsBoth?: boolean) => Promise<unknown>
   /** The kinds of addresses that this platform can dial, for error messages. */
   readonly dials: string
 }
@@ -83,8 +84,12 @@ export async function openVoter(options: OpenOptions, platform: Platform): Promi
   const verified = (receipt: string): ReceiptContent => orThrow(verifyReceipt(receipt, trust))
   /** The election that was read last. It is cached because the voter usually votes in it next. */
   let known: CertifiedElection | undefined
-  const loadKernels = (): Promise<unknown> | undefined =>
-    platform.loadSecrets?.(known?.record.draft.questions.some(isNumbers))
+  const loadKernels = (): Promise<unknown> | undefined => {
+    const hasDigits = known !== undefined && provisionsOf(known.record).returnCodes === true
+    // If the code for the digits fails to load now, `returnCodes` reports that.
+    if (hasDigits) digits().catch(() => undefined)
+    return platform.loadSecrets?.(hasDigits || known?.record.draft.questions.some(isNumbers))
+  }
   const prepare: Voter['prepare'] = async ({ election, credential, answers }) => {
     await loadKernels()
     return prepareBallot(reader(), election, credential, answers, known)
@@ -150,6 +155,11 @@ export async function openVoter(options: OpenOptions, platform: Platform): Promi
     prepare,
     resume: async ({ election, tracker, timeoutMs, ...options }) =>
       resumeBallot(reader(), election, tracker, timeoutMs, options),
+    returnCodes: async (order) => {
+      const [{ fetchReturnCodes }] = await Promise.all([digits(), platform.loadSecrets?.(true)])
+      // `reader()` throws after `close`, which ends the asking.
+      return fetchReturnCodes({ ...reader(), sleep: (ms) => reader().sleep(ms) }, order, known)
+    },
     check: async (receipt) => {
       const { election, tracker, credential } = verified(receipt)
       return readStanding(reader(), election, ballotIdOf(tracker), credential)
@@ -190,6 +200,10 @@ export async function openVoter(options: OpenOptions, platform: Platform): Promi
 /** Loads the code for log-ins and exchanges, which most voters do not need. */
 function logIns(): Promise<typeof import('./enrolment/log-ins.ts')> {
   return loaded(import('./enrolment/log-ins.ts'))
+}
+
+function digits(): Promise<typeof import('./voting/return-codes.ts')> {
+  return loaded(import('./voting/return-codes.ts'))
 }
 
 function files(): Promise<typeof import('./questions/files.ts')> {

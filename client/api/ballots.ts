@@ -32,9 +32,10 @@ export interface Choice {
 export type CastProgress =
   /**
    * The ballot is being sent to several peers. From now on it may become final, even if `cast` fails.
-   * `attempt` counts from 1.
+   * `attempt` counts from 1. In an election with return codes, `cast` adds the `opening` for
+   * `Voter.returnCodes`. The opening proves the vote: keep it from logs and disks, and drop it after its use.
    */
-  | { readonly step: 'sent'; readonly attempt: number; readonly tracker: string }
+  | { readonly step: 'sent'; readonly attempt: number; readonly tracker: string; readonly opening?: string }
   /** A peer says that it accepted the ballot. `peers` is the number of peers that have said so. */
   | { readonly step: 'accepted'; readonly peer: string; readonly peers: number }
   /**
@@ -145,6 +146,24 @@ export interface CastBallot {
   readonly receipt: string
   /** The height at which the receipt proves that the ballot is on the board. */
   readonly height: number
+}
+
+/** A final ballot whose return codes are wanted. */
+export interface DigitsOrder {
+  /** The id (UUID) of the election. */
+  readonly election: string
+  /** The `opening` that came with the step `sent` of this ballot. It never leaves this device. */
+  readonly opening: string
+  /** How long to wait, in milliseconds, for the trustees. Default: one minute. */
+  readonly timeoutMs?: number | undefined
+}
+
+/** The return codes of one question, which the voter compares with her letter. */
+export interface QuestionDigits {
+  /** The index of the question, counted from 0. */
+  readonly question: number
+  /** Four digits for each chosen answer, and for the number of crosses if the letter lists it. Sorted. */
+  readonly digits: readonly string[]
 }
 
 /** The statement that a receipt proves: this ballot was on the board of this election. */

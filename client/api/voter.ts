@@ -6,10 +6,12 @@ import type {
   CastBallot,
   CastOptions,
   Choice,
+  DigitsOrder,
   Enrolment,
   Order,
   PreparedBallot,
   PreparedExchange,
+  QuestionDigits,
   ReceiptContent,
   Standing,
   VoterStatus,
@@ -99,6 +101,12 @@ export interface Voter extends LogInVoter {
       'onProgress'
     >,
   ): Promise<CastBallot | undefined>
+  /**
+   * Gets the return codes of a final ballot from the trustees, in an election with `provisions.returnCodes`.
+   * Fails with `no-peer` if too few trustees answer for this ballot. The voter must then call the number on
+   * her letter.
+   */
+  returnCodes(order: DigitsOrder): Promise<readonly QuestionDigits[]>
   /** Verifies a receipt, then reads the current certified status of its ballot. */
   check(receipt: string): Promise<Standing>
   /**

@@ -32,6 +32,7 @@ import { castBallot, type SignedBallot, type VotingReader } from './cast.ts'
 import { certifiedPart } from './certified-part.ts'
 import { createChallenge } from './challenge.ts'
 import { encryptAnswers } from './encrypt.ts'
+import { openingText } from './opening-text.ts'
 import { notOpenText, voterRefusal } from './refusals.ts'
 
 /**
@@ -102,7 +103,7 @@ export async function prepareBallot(
   const { unsigned, sign: signWith } = encryptAnswers(election, credential, answers, chance.random)
   // Capture the randomness used so far. A challenge reveals these bytes, so they must not include the
   // signature's randomness, which is drawn later.
-  const randomness = chance.drawn()
+  const opening = { answers: answers.map((answer) => [...answer]), randomness: chance.drawn() }
   const { counting, time, height } = existing(uuid, voter)
   const isCopy = companionOf(record).corrects !== undefined
   const otherwise = isCopy ? 'wait for a new letter or ask the registrars' : 'it is for another election'
@@ -126,7 +127,13 @@ export async function prepareBallot(
       const closesAt = provisionsOf(record).closing?.latest ?? record.draft.closesAt
       const isOnly = provisionsOf(record).oneBallot === true
       const order = { credential, earlier: signed, sign, closesAt, time, timeoutMs, isOnly }
-      return castBallot(reader, order, options)
+      const onProgress: CastOptions['onProgress'] = (progress) =>
+        options.onProgress?.(
+          progress.step === 'sent' && provisionsOf(record).returnCodes
+            ? { ...progress, opening: openingText(sign().ballot, opening) }
+            : progress,
+        )
+      return castBallot(reader, order, { ...options, onProgress })
     },
     challenge: () => {
       assert(use !== 'cast', 'a ballot that was cast is never opened')
@@ -140,7 +147,7 @@ export async function prepareBallot(
         certified: certifiedPart(voter, way.value, reader.trust),
         election,
         ballot: unsigned,
-        opening: { answers, randomness },
+        opening,
       })
     },
   }

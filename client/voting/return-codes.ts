@@ -1,0 +1,159 @@
+/**
+ * Gets the return codes of a final ballot from the trustees (docs/return-codes.md). Pages load this module
+ * only in elections that have return codes.
+ *
+ * Nothing that a trustee sees may depend on the voter's choices. So {@link gather} never gets the ballot's
+ * opening: it asks all peers, verifies each answer as a whole, and has ended before an envelope is opened.
+ */
+import { ok, type Refusal, type Result } from '../../core/base/index.ts'
+import { isHomomorphic } from '../../core/election/index.ts'
+import {
+  MAX_ENVELOPES_BYTES,
+  openEnvelopes,
+  verifyEnvelopes,
+  verifyShare,
+} from '../../core/election/return-codes/index.ts'
+import { type ElectionRecord, electionOf } from '../../core/ledger/index.ts'
+import { encodeEnvelopesRequest, type PeerName } from '../../network/index.ts'
+import type { DigitsOrder, QuestionDigits } from '../api.ts'
+import { PsephosError } from '../error.ts'
+import {
+  ADDRESSES_MAX,
+  DIGITS_TIMEOUT_MS,
+  ENVELOPES_PAUSE_MS,
+  MEMBERS_TIMEOUT_MS,
+  POLL_INTERVAL_MAX_MS,
+} from '../limits.ts'
+import { type Fault, faultList, type Question } from '../peers.ts'
+import { electionWithoutVotes, type Reader } from '../reads.ts'
+import type { CertifiedElection } from '../types.ts'
+import { parseOpeningText } from './opening-text.ts'
+
+/**
+ * Returns the digits of each question, as soon as the threshold of trustees has answered. Pass the election
+ * as `known` to save a read.
+ */
+export async function fetchReturnCodes(
+  reader: Reader,
+  { election: uuid, opening: text, timeoutMs = DIGITS_TIMEOUT_MS }: DigitsOrder,
+  known?: CertifiedElection,
+): Promise<readonly QuestionDigits[]> {
+  const isKnown = known?.record.draft.uuid === uuid && known.record.electionHash !== undefined
+  const { record } = isKnown ? known : await electionWithoutVotes(reader, uuid)
+  const key = keyOf(record)
+  const election = electionOf(record)
+  const own = election && isHomomorphic(election) && parseOpeningText(election, text)
+  if (!own) throw new PsephosError('refused', `this is not the opening of a ballot in election ${uuid}`)
+  const asked = { networkId: reader.trust.networkId, election, ballot: own.ballot, key }
+  const wanted = key.coefficients.length
+  const { answers, faults } = await gather(reader, {
+    request: encodeEnvelopesRequest({ uuid, credential: own.ballot.credential }),
+    verify: (bytes) => verifyEnvelopes(asked, bytes),
+    wanted,
+    timeoutMs,
+  })
+  if (answers.length < wanted)
+    throw new PsephosError(
+      'no-peer',
+      `the return codes need ${wanted} trustees, and ${answers.length} answered for this ballot ` +
+        `(${faultList(faults) || 'no other peer is known'}). Call the number on your letter`,
+    )
+  return openEnvelopes(asked, answers, own.opening).map((digits, question) => ({ question, digits }))
+}
+
+/** Which members of an election's key ceremony can give return codes through a client's peers. */
+export interface ReturnMembers {
+  readonly threshold: number
+  readonly members: number
+  /** The indexes of the members that proved their share, counted from 1 in the ceremony's last attempt. */
+  readonly answering: readonly number[]
+}
+
+/** Asks all peers to prove their share. A peer can repeat a member's proof, but counts for one at most. */
+export async function askReturnMembers(
+  reader: Reader,
+  uuid: string,
+  timeoutMs: number = MEMBERS_TIMEOUT_MS,
+): Promise<ReturnMembers> {
+  const key = keyOf((await electionWithoutVotes(reader, uuid)).record)
+  const { answers } = await gather(reader, {
+    request: encodeEnvelopesRequest({ uuid }),
+    verify: (bytes) => {
+      const member = verifyShare(key, { networkId: reader.trust.networkId, uuid }, bytes)
+      return member.ok ? ok({ index: member.value }) : member
+    },
+    wanted: key.shares.length,
+    timeoutMs,
+  })
+  const answering = answers.map(({ index }) => index).sort((a, b) => a - b)
+  return { threshold: key.coefficients.length, members: key.shares.length, answering }
+}
+
+function keyOf({ returnKey, draft }: ElectionRecord): NonNullable<ElectionRecord['returnKey']> {
+  if (returnKey !== undefined) return returnKey
+  throw new PsephosError('refused', `election ${draft.uuid} has no key for return codes`)
+}
+
+interface Gathering<T> {
+  readonly request: Uint8Array
+  readonly verify: (bytes: Uint8Array) => Result<T, Refusal>
+  /** The number of different members whose answers are needed. */
+  readonly wanted: number
+  readonly timeoutMs: number
+}
+
+/**
+ * Collects verified answers of different members. Each peer may answer once. The others are asked again after
+ * a pause, because a node may lack the ballot's block or be busy. A silent peer does not delay that.
+ */
+async function gather<T extends { readonly index: number }>(
+  { peers, now, sleep }: Reader,
+  { request, verify, wanted, timeoutMs }: Gathering<T>,
+): Promise<{ readonly answers: readonly T[]; readonly faults: readonly Fault[] }> {
+  const answers = new Map<number, T>()
+  const answered = new Set<PeerName>()
+  const wrong: Fault[] = []
+  let silent: readonly Fault[] = []
+  const end = new AbortController()
+  const { signal } = end
+  const ended = new Promise((resolve) => signal.addEventListener('abort', resolve))
+  const question: Question<void> = {
+    protocol: 'envelopes',
+    request,
+    chunksMax: 1,
+    bytesMax: MAX_ENVELOPES_BYTES,
+    signal,
+    except: answered,
+    settles: () => false,
+    // A wrong answer does not prove a lie: an honest peer sends one if another ballot of the voter counts.
+    check: ([chunk = new Uint8Array()], peer) => {
+      if (signal.aborted || answered.has(peer)) return ok(undefined)
+      answered.add(peer)
+      const answer = verify(chunk)
+      if (answer.ok) answers.set(answer.value.index, answer.value)
+      else wrong.push({ peer, detail: answer.error.detail })
+      if (answers.size >= wanted) end.abort()
+      return ok(undefined)
+    },
+  }
+  let underWay = 0
+  const askAll = async (): Promise<void> => {
+    underWay++
+    const found = await peers.ask(question, ADDRESSES_MAX)
+    underWay--
+    if (signal.aborted) return
+    silent = [...found.lies, ...found.silent]
+    if (underWay === 0 && found.silent.length === 0) end.abort()
+  }
+  const from = now()
+  try {
+    do {
+      void askAll()
+      const pause = Math.min(POLL_INTERVAL_MAX_MS, Math.max(ENVELOPES_PAUSE_MS, (now() - from) / 3))
+      await Promise.race([ended, sleep(pause)])
+    } while (!signal.aborted && now() - from < timeoutMs)
+  } finally {
+    end.abort()
+  }
+  return { answers: [...answers.values()], faults: [...wrong, ...silent] }
+}

@@ -29,6 +29,8 @@ export const HAND_SIGNING_MS = 600_000
 export const VOTERS_BYTES_MAX: number = 128 * 1024 * 1024
 /** Maximum size of a roll: 1,048,576 entries, each with 64 digits and a weight. */
 export const ROLL_BYTES_MAX: number = 128 * 1024 * 1024
+/** Maximum size of the file with the secret of return codes: a uuid and a scalar. */
+export const RETURN_SECRET_BYTES_MAX = 1024
 /** Maximum number of names or faulty lines that one error message lists. */
 export const PAPER_FAULTS_MAX = 10
 /** Maximum number of differences that are shown between two counts of the paper ballots. */

@@ -25,7 +25,7 @@ export function defineCredentials(program: Command): void {
     .requiredOption('--voters <file>', 'the list of voters: .xlsx, .ods, CSV or other text with columns')
     .listOfPeople()
     .requiredOption('--election <uuid>', 'the election they are for')
-    .option('--draft <file>', 'for several ballot papers: what your own `election show ID --json` prints')
+    .option('--draft <file>', 'for ballot papers or return codes: what your own `election show ID --json` prints')
     .requiredOption('--out <dir>', 'the directory for the credentials and the roll')
     .choice('--format <format>', 'the format of the lists that it writes (default: csv)', TABLE_FORMATS)
     .addOption(votersPage(LINKS))
@@ -47,6 +47,10 @@ out, such as titles and sums. What is not clear is refused, with the option that
 If the election has exchanges, use \`psephos credentials tickets\`. With the UUID of a single exchange, this
 command makes tickets, too.
 
+With return codes, the draft's first registrar runs this command, with --draft. It then also makes the spare
+codes and return-secret.json, from which all check numbers follow. Keep that file as secret as the codes. It
+writes no links and no single files, because these codes must go out in printed letters.
+
 The command sends nothing, so it can run on a machine without a network.`)
     .examples('psephos credentials generate --voters voters.csv --election UUID --out ./letters')
     .runs(async () => (await import('./registrar.ts')).runGenerate)
@@ -64,6 +68,9 @@ The command sends nothing, so it can run on a machine without a network.`)
     .requiredOption('--election <uuid>', 'the corrected copy')
     .requiredOption('--out <dir>', 'the directory for the credentials and the roll')
     .option('--yes', 'do it without asking whether the list was understood')
+    .explain(`
+If the cancelled election or its copy has return codes, all voters get new codes and need new letters. A page
+that has seen a voter's check numbers could otherwise show them again for another choice.`)
     .examples(
       'psephos credentials copy ./letters --voters voters.csv --election UUID --out ./copy --home DIR',
     )
@@ -110,6 +117,7 @@ function defineLetters(credentials: Command): void {
   ] as const
   credentials
     .command('letters')
+    .network()
     .description('write the private credentials as letters to print, one page each (offline)')
     .argument('<dir>', 'the directory that `credentials generate` wrote')
     .requiredOption('--draft <file>', 'what your own `election show UUID --json` prints, or a draft')
@@ -152,6 +160,10 @@ out, and the voters whose address is missing or incomplete. An end at midnight i
 The letterhead has the name, logo and colour of the election's organiser, which --draft contains. To see a
 preview, open the file in a browser. The command warns if your own text may not fit on one page.
 
+With return codes, each letter has check numbers from its second page on, and an even number of pages. PRINT
+ON BOTH SIDES. --contact must have a telephone number. If you name the network with --home or --genesis, the
+command compares the questions and answers with the certified ones, and tests the trustees.
+
 The text comes in Arabic, English, French, German, Japanese, Russian and Spanish. For another text or another
 language, change the output of \`psephos credentials template\`, and give the file with --template.`)
     .examples(
@@ -178,13 +190,17 @@ ${pairs(Object.entries(FIELDS).map(([name, what]) => [`  {${name}}`, what]))}`)
     .runs(async () => (await import('./registrar.ts')).runTemplate)
   credentials
     .command('forget')
+    .network()
     .description('delete the private credentials and letters in a directory, after the letters are posted')
     .argument('<dir>', 'the directory that `credentials generate` wrote')
     .option('--keep-register', 'keep register.csv, which you need to strike off voters who vote on paper')
     .option('--yes', 'do it without asking')
     .explain(`
 The command first says what will be lost, and asks. It keeps the public roll and all files that psephos did
-not write.`)
+not write.
+
+With return codes, name the network with --home or --genesis. The command deletes nothing until the return key
+is on the chain (\`psephos roll return-key\`), or the election has ended.`)
     .examples('psephos credentials forget ./letters')
     .runs(async () => (await import('./registrar.ts')).runForget)
 }

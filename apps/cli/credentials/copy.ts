@@ -17,9 +17,13 @@ export function runCopy(
       { ...options, oldCodes, oldRegister: await registerIn(oldCodes) },
       context,
     )
-    context.say(
+    const kept = [
       `${made.voters - made.newLetters.length} of ${made.voters} voters keep their codes.`,
       ...made.newLetters.map((name) => `  ${name} needs a new letter`),
+    ]
+    const allNew = `With return codes, no old letter stays valid. ALL ${made.voters} VOTERS NEED NEW LETTERS.`
+    context.say(
+      ...(made.areAllNew ? [allNew] : kept),
       `${options.out} is PRIVATE. Publish its roll:`,
       `  psephos roll publish ${election} ${made.roll} --key REGISTRAR.key ...`,
       'If the original had an accepted roll, the other registrars sign with --old-register.',

@@ -2,9 +2,13 @@
  * Implements the registrars' commands: `psephos credentials generate`, `tickets`, `collect`, `letters`,
  * `template` and `forget`.
  */
+import { loadElection } from '../../office/letters/election-file.ts'
+import { certifiedSheets } from '../../office/letters/sheets.ts'
+import { type NetworkOptions, withNetwork } from '../../office/network.ts'
+import { requireKeysSent, testTrustees } from '../../office/voters/return-key.ts'
 import { join } from 'node:path'
 import { isSeriesId } from '../../../core/ledger/index.ts'
-import { OfficeError } from '../../office/error.ts'
+import { OfficeError, usageError } from '../../office/error.ts'
 import { readLanguage } from '../../office/letters/language.ts'
 import { type LettersOptions, templateIn, writeLetters } from '../../office/letters/letters.ts'
 import type { LetterContent } from '../../office/letters/page.ts'
@@ -21,10 +25,13 @@ import { generateTickets, type TicketsOptions } from '../../office/voters/ticket
 import type { Context } from '../context.ts'
 import { runGeneratePapers } from '../series/registrar.ts'
 
+type GenerateOptions = CredentialsOptions & { readonly draft?: string }
+
 /** Makes a private credential for each voter, and the public roll. */
-export async function runGenerate(options: CredentialsOptions, context: Context): Promise<void> {
-  const { election, reserve } = options
-  if (isSeriesId(election)) return runGeneratePapers(options, context)
+export async function runGenerate(given: GenerateOptions, context: Context): Promise<void> {
+  const { election, reserve } = given
+  if (isSeriesId(election)) return runGeneratePapers(given, context)
+  const options = await withReturnCodes(given)
   const { files, isWeighted, ...made } = await generateCredentials(options, context)
   const weighted = isWeighted ? `, total weight ${made.totalWeight}` : ''
   context.say(
@@ -42,6 +49,15 @@ export async function runGenerate(options: CredentialsOptions, context: Context)
         ]),
   )
   context.end({ ok: true, election, ...made, ...files })
+}
+
+/** Adds the options that follow from return codes, if the file of `--draft` has them. */
+async function withReturnCodes(options: GenerateOptions): Promise<CredentialsOptions> {
+  if (options.draft === undefined) return options
+  const { uuid, hasReturnCodes, spares } = await loadElection(options.draft)
+  if (!hasReturnCodes) return options
+  if (uuid !== options.election) throw usageError(`${options.draft} is about election ${uuid}; correct --election or --draft`)
+  return { ...options, returnCodes: true, spares: options.spares ?? spares }
 }
 
 /** Makes a ticket for each voter's letter, and a roll for each exchange. */
@@ -131,19 +147,21 @@ function warnOfUnchecked(file: string, context: Context): void {
 /** Writes the letters for the credentials that `generate` has made. */
 export async function runLetters(
   directory: string,
-  options: LettersOptions,
+  options: LettersOptions & NetworkOptions,
   context: Context,
 ): Promise<void> {
   const { out } = options
   await requireAcceptedCodes(directory, options.draft)
+  await compareSheets(options, context)
   const written = await writeLetters(directory, options, context)
   warnOfUnchecked(options.draft, context)
-  const { letters, files, uuid, language, opens, closes, pages } = written
+  const { letters, files, uuid, language, opens, closes, pages, back } = written
+  const layout = back ? 'with check numbers, TO PRINT ON BOTH SIDES' : 'one page each'
   const isOne = files.length === 1
   const paths = isOne ? out : `${files[0]} to ${files.at(-1)}`
   const split = isOne ? '' : `, in ${files.length} files of up to ${LETTERS_IN_FILE_MAX}`
   context.say(
-    `${paths}: ${letters} letters for ${written.election}, one page each${split}.`,
+    `${paths}: ${letters} letters for ${written.election}, ${layout}${split}.`,
     `The voting begins: ${opens}`,
     `It ends: ${closes}`,
     ...codesText(written),
@@ -152,7 +170,7 @@ export async function runLetters(
           'Open it in a browser that is offline, and print it. After you have posted the letters, delete it:'
       : 'PRIVATE: anybody who has these files can vote in place of all these voters. Open them in ' +
           'a browser that is offline, and print them. After you have posted the letters, delete them:',
-    `  psephos credentials forget ${directory}`,
+    `  psephos credentials forget ${directory}${back ? ' --home DIR' : ''}`,
   )
   context.end({
     ok: true,
@@ -164,6 +182,21 @@ export async function runLetters(
     opens,
     closes,
     ...(pages && { pages: pages.printed }),
+  })
+}
+
+/** Compares the texts beside the check numbers with the network, if the options name one. */
+async function compareSheets(options: LettersOptions & NetworkOptions, context: Context): Promise<void> {
+  const { sheets } = await loadElection(options.draft)
+  if (sheets === undefined) return
+  if ((options.home ?? options.genesis) === undefined)
+    return context.warn(
+      `the questions and answers in ${options.draft} are not checked against the network. If one is wrong, ` +
+        'no voter sees the right check numbers. To check them, add --home DIR or --genesis FILE',
+    )
+  await withNetwork(options, context, async ({ client, trust: { networkId } }) => {
+    for (const read of await certifiedSheets({ client, networkId }, sheets))
+      if (read.record.returnKey) await testTrustees(client, read, context)
   })
 }
 
@@ -199,9 +232,10 @@ export function runTemplate(
 /** Deletes the private files in a directory. */
 export async function runForget(
   directory: string,
-  options: { readonly keepRegister?: boolean },
+  options: NetworkOptions & { readonly keepRegister?: boolean },
   context: Context,
 ): Promise<void> {
+  await requireKeysSent(directory, options, context)
   const { files, done } = await forgetCredentials(directory, options, context)
   context.say(
     done

@@ -1,4 +1,5 @@
 /** Implements `psephos election draft` for administrators, and `psephos election paper` for registrars. */
+import { printerAdvice } from '../roll/return-key.ts'
 import { isoTime } from '../../../core/base/index.ts'
 import { agreedTotals, allTrustees } from '../../../core/ledger/index.ts'
 import { type DraftOptions, draftFromFile } from '../../office/drafts/draft.ts'
@@ -73,6 +74,8 @@ export async function runDraft(file: string, options: DraftOptions, context: Con
       ...(weights && { weights }),
     })
   }
+  const advice = printerAdvice(draft)
+  const shown = advice.length > 0 ? '--draft show.json ' : ''
   context.say(
     `Election ${draft.uuid} is drafted (final at height ${height}).`,
     `It opens on ${localTime(draft.opensAt)} and closes on ${localTime(draft.closesAt)}.`,
@@ -80,8 +83,10 @@ export async function runDraft(file: string, options: DraftOptions, context: Con
       `Make sure that they are running: ${trustees.join(', ')}.`,
     `  psephos election show ${draft.uuid} ...     shows their progress, and who has to act next`,
     'Its roll must also be published before it opens:',
-    `  psephos credentials generate --voters voters.csv --election ${draft.uuid} --out ./letters`,
+    ...(advice.length > 0 ? [`  psephos election show ${draft.uuid} --json ... > show.json`] : []),
+    `  psephos credentials generate --voters voters.csv --election ${draft.uuid} ${shown}--out ./letters`,
     `  psephos roll publish ${draft.uuid} ./letters/roll.json --key REGISTRAR.key ...`,
+    ...advice,
   )
   context.end({ ok: true, election: draft.uuid, height, ...times, ...(weights && { weights }) })
 }

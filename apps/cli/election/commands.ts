@@ -163,6 +163,11 @@ These optional fields provide for changes of plans (\`psephos change\`). They ne
   spares                   up to 2000 spare codes, to replace codes and add voters; as many can be removed
   withdrawals              true, so that candidates can withdraw
   oneBallot                true, so that voters cannot vote again
+  returnCodes              true: letters get check numbers, with which voters see whether their device cheats. \
+Each voter has one ballot only. It needs plain questions, two or more trustees of the network as the threshold, \
+and printed letters from the first registrar. No cryptographer outside the project has reviewed it
+  votingOnPaper            true: states that a voter with wrong check numbers can vote on paper. Without it, \
+returnCodes needs spares
   corrects                 the cancelled election that this one corrects (\`psephos election copy\`)
 
 The trustees make the key in a ceremony of four steps before the opening. A step lasts a third of the time

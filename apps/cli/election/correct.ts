@@ -10,6 +10,7 @@ import {
   isSeriesId,
   membershipOf,
   pollIdIn,
+  provisionsOf,
   withdrawalsOf,
 } from '../../../core/ledger/index.ts'
 import { copyWithFiles } from '../../office/appearance/copy.ts'
@@ -67,6 +68,8 @@ async function afterWithdrawal(
   if (isRoster(first))
     return ['Correct your file, and give psephos meeting draft again. The new meeting needs new letters.']
   if (kind === 'meeting') return ['If the meeting goes on, word the motion again: psephos meeting word']
+  if (isSeriesId(id) && provisionsOf(first).returnCodes)
+    return ['Correct your draft file and draft it again. With return codes, voters need new letters in any case.']
   if (isSeriesId(id))
     return [
       'Correct your draft file and draft it again. That makes a new series, which needs new letters.',
@@ -126,7 +129,7 @@ export async function runCopy(
       `${out} is a copy of ${id}. Nothing is published yet.`,
       '1. Correct the file, and check its times. Keep its registrars and trustees.',
       '2. The same administrator drafts it: psephos election draft',
-      ...(poll === undefined && !hasExchange ? SAME_CODES : NEW_CODES),
+      ...(poll === undefined && !hasExchange ? codesAdvice(record) : NEW_CODES),
       '4. Tell the voters. Those who have voted must vote again.',
     )
     context.end({
@@ -144,10 +147,15 @@ const YAML_STYLE = {
   lineWidth: 0,
 } as const
 
-const SAME_CODES = [
-  '3. The registrars make and sign its roll (psephos credentials copy, psephos roll publish).',
-  '   Old letters stay valid only if that roll is made from the same codes.',
-]
+function codesAdvice(original: ElectionRecord): readonly string[] {
+  return [
+    '3. The registrars make and sign its roll (psephos credentials copy, psephos roll publish).',
+    provisionsOf(original).returnCodes
+      ? '   Because of the return codes, all voters get new codes and new letters.'
+      : '   Old letters stay valid only if that roll is made from the same codes.',
+  ]
+}
+
 const NEW_CODES = [
   '3. The registrars make and sign new rolls. The old codes and log-ins are not valid there.',
 ]

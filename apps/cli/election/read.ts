@@ -3,6 +3,7 @@
  * election, or about a poll with several electorates.
  */
 
+import { sheetsField } from '../../office/letters/sheets.ts'
 import { type CertifiedGenesis, type CertifiedPoll, custodyOf, recordFigures } from '../../../client/index.ts'
 import { decide, POLL_HEADING, pollRows, resultHeading, resultRows } from '../../../client/verdict/index.ts'
 import { addCounts } from '../../../core/election/index.ts'
@@ -76,7 +77,7 @@ export async function runList(options: NetworkOptions, context: Context): Promis
 
 export async function runShow(id: string, options: NetworkOptions, context: Context): Promise<void> {
   if (isSeriesId(id)) return runShowPapers(id, options, context)
-  await withNetwork(options, context, async ({ client }) => {
+  await withNetwork(options, context, async ({ client, trust }) => {
     const poll = await pollOf(client, id)
     const read = poll === undefined ? orFail(await client.election(id)) : undefined
     const genesis = orFail(await client.genesis())
@@ -87,6 +88,7 @@ export async function runShow(id: string, options: NetworkOptions, context: Cont
       ok: true,
       ...(poll && pollJson(poll, genesis)),
       ...(read && electionJson(read, genesis, exchanges)),
+      ...(read && sheetsField(trust.networkId, [read.record])),
       ...(read && (await organiserField(client, read.record, context))),
     })
   })

@@ -1,4 +1,4 @@
-/** Defines the commands `roll exchange`, `check`, `publish`, `sign`, `strike` and `voted`. */
+/** Defines the commands `roll exchange`, `check`, `publish`, `sign`, `return-key`, `strike` and `voted`. */
 import type { Command } from '../command.ts'
 
 const WITHOUT_ABANDONED = [
@@ -127,6 +127,7 @@ The other registrars must then sign again.`)
         '--register register.csv --key ./town/registrar-2.key --home ./town/node-2',
     )
     .runs(async () => (await import('./roll.ts')).runSign)
+  defineReturnKey(roll)
   roll
     .command('strike')
     .networkWithKey("a registrar's private key")
@@ -159,6 +160,8 @@ A voter who has not enrolled can have the name of one who has. The command knows
 or from the missing.csv beside the register. It refuses a line that fits several voters, or whose number or
 address is not the voter's.
 
+With return codes, strike off only voters whose paper ballots are in the box, never after a telephone call.
+
 Voters who made their own credentials show a code on their telephone, with which they give up the credential.
 Scan one code per line, and hand out the paper ballot when this command has taken it. If it says that all of
 them were struck off already, a code was used before: hand out no ballot for it.
@@ -190,4 +193,22 @@ voted. Delete it on the day that the law names.`)
       'psephos roll voted UUID --register ./letters/register.csv --out voted.xlsx --home ./town/node-1',
     )
     .runs(async () => (await import('./voted.ts')).runVoted)
+}
+
+function defineReturnKey(roll: Command): void {
+  roll
+    .command('return-key')
+    .networkWithKey("the private key of the draft's first registrar")
+    .description('share the secret of the check numbers among the trustees, for an election with return codes')
+    .argument('<dir>', 'the directory that `credentials generate` wrote')
+    .timeout()
+    .explain(`
+An election with return codes is abandoned at its opening unless it has this key. You can send it as soon as
+the roll is accepted and the trustees have made their key. If both hold when you sign the roll, \`roll publish\`
+sends it. Letters need not wait for it. For several ballot papers, the command sends the keys of all.
+
+The command then tests whether each trustee can answer voters, and warns if one cannot. Repeat it to test
+again. With --peer and the web addresses that your voters' page asks, it tests the way that voters take.`)
+    .examples('psephos roll return-key ./letters --key ./town/registrar-1.key --home ./town/node-1')
+    .runs(async () => (await import('./return-key.ts')).runReturnKey)
 }

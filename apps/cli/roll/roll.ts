@@ -1,4 +1,5 @@
 /** Implements `psephos roll check`, `publish`, `sign` and `strike`. */
+import { RETURN_KEY_ADVICE } from './return-key.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { isSeriesId, MIN_BATCH_TICKETS, undecidedStrikes } from '../../../core/ledger/index.ts'
 import { keepHeapSmall } from '../../../node/garbage.ts'
@@ -129,6 +130,7 @@ function report(
           `psephos roll sign ${election} FILE ${lists}--key REGISTRAR.key ...`,
     ...sparesText(roll),
     ...(isExchanged && compared === 'nothing' ? [] : comparedText(compared, list)),
+    ...(signed.awaitsReturnKey ? RETURN_KEY_ADVICE : []),
   )
   context.end({ ok: true, election, voters, hash, ...signed })
 }

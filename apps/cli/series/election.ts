@@ -1,5 +1,7 @@
 /** Implements `psephos election draft`, `show` and `result` for several ballot papers. */
 
+import { printerAdvice } from '../roll/return-key.ts'
+import { sheetsField } from '../../office/letters/sheets.ts'
 import { courseLines, ENGLISH_CHANGES } from '../../../client/changes/index.ts'
 import { custodyOf, recordFigures } from '../../../client/index.ts'
 import { decide } from '../../../client/verdict/index.ts'
@@ -31,13 +33,14 @@ export function reportDraftedPapers({ id, drafts }: PlannedPapers, context: Cont
     'Their trustees make the keys by themselves. Before they open, a registrar makes the codes:',
     `  psephos election show ${id} --json ... > papers.json`,
     `  psephos credentials generate --voters voters.csv --election ${id} --draft papers.json --out ./letters`,
+    ...printerAdvice(drafts[0]!),
   )
   const papers = drafts.map(({ uuid, name }) => ({ election: uuid, name }))
   context.end({ ok: true, election: id, opensAt: isoTime(opensAt), closesAt: isoTime(closesAt), papers })
 }
 
 export function runShowPapers(id: string, options: NetworkOptions, context: Context): Promise<void> {
-  return withNetwork(options, context, async ({ client }) => {
+  return withNetwork(options, context, async ({ client, trust }) => {
     const certified = await fetchPapers(client, id)
     const { series, papers } = certified
     context.say(
@@ -53,6 +56,7 @@ export function runShowPapers(id: string, options: NetworkOptions, context: Cont
     context.end({
       ok: true,
       ...papersJson(certified),
+      ...sheetsField(trust.networkId, papers.map(({ record }) => record)),
       ...(await organiserField(client, papers[0]!.record, context)),
     })
   })

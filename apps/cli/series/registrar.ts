@@ -1,4 +1,6 @@
 /** Implements `psephos credentials generate` and the `roll` commands for several ballot papers. */
+import { RETURN_KEY_ADVICE } from '../roll/return-key.ts'
+import { awaitsReturnKey } from '../../office/voters/return-key.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { undecidedStrikes } from '../../../core/ledger/index.ts'
 import { usageError } from '../../office/error.ts'
@@ -98,6 +100,7 @@ function reportRolls(id: string, { all, papers }: PaperRolls, context: Context):
       ? 'By the registers, each paper has exactly the people who get it by your list. This does not show ' +
           'that they have their codes, or that the maker of the codes has deleted them.'
       : 'NOT COMPARED: who gets which paper. Add --voters FILE.',
+    ...(papers.some(({ record }) => awaitsReturnKey(record)) ? RETURN_KEY_ADVICE : []),
   )
   context.end({
     ok: true,

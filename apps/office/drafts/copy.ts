@@ -81,7 +81,7 @@ export function whyUncorrectable(record: ElectionRecord): string | undefined {
 export function contentFields(record: ElectionRecord): Fields {
   const { draft } = record
   const { rules, translations, timeZone } = companionOf(record)
-  const { spares, withdrawals, oneBallot } = provisionsOf(record)
+  const { spares, withdrawals, oneBallot, returnCodes } = provisionsOf(record)
   return present({
     name: draft.name,
     description: readDescription(draft.description).text,
@@ -97,6 +97,8 @@ export function contentFields(record: ElectionRecord): Fields {
     spares,
     withdrawals,
     oneBallot,
+    returnCodes,
+    votingOnPaper: spares === undefined ? returnCodes : undefined,
     translations,
     administrator: draft.administratorName,
   })

@@ -4,6 +4,8 @@
  * An unknown field causes an error that names it.
  */
 
+import { textOf } from '../message.ts'
+import { returnCodesFault } from './return-codes.ts'
 import * as z from 'zod'
 import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
 import type { Provisions, Series } from '../../../core/election/rules/index.ts'
@@ -136,6 +138,8 @@ export function readDraft(
   const written = writtenProvisions(file, draft, now, added?.opensByHand === true)
   if (!written.ok) return written
   const all = { ...written.value, ...added }
+  const unfit = all.returnCodes && returnCodesFault(draft, genesis.trustees)
+  if (unfit) return refuse('draft-invalid', `"returnCodes": ${textOf(unfit)}`)
   const provisions = Object.keys(all).length === 0 ? undefined : all
   const { translations, timeZone, corrects } = file
   const { appearance, statements, files } = split.value

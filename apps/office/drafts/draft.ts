@@ -57,7 +57,7 @@ export interface Drafted {
   /**
    * The draft. For a poll, the first electorate's draft; all electorates have the same questions and times.
    */
-  readonly draft: ElectionDraft
+  readonly draft: AccompaniedDraft
   readonly weights?: WeightReport
   /** A height at which the election's draft is final. Missing for a poll. */
   readonly height?: number

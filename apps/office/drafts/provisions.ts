@@ -1,4 +1,5 @@
 /** Reads the fields of a draft file that say what registrars may change after the election is published. */
+import { textOf } from '../message.ts'
 import * as z from 'zod'
 import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
 import { checkedJson, fault } from '../../../core/base/json/index.ts'
@@ -21,6 +22,8 @@ const NAMES = [
   'spares',
   'withdrawals',
   'oneBallot',
+  'returnCodes',
+  'votingOnPaper',
 ] as const
 type Field = (typeof NAMES)[number]
 type Written = { readonly [Name in Field]?: unknown } & { readonly timeZone?: string | undefined }
@@ -53,16 +56,31 @@ export function writtenProvisions(
       ...(spares > 0 && { spares }),
       ...(isSet(file, 'withdrawals') && { withdrawals: true as const }),
       ...(isSet(file, 'oneBallot') && { oneBallot: true as const }),
+      ...returnCodesIn(file, spares),
     }
   })
 }
 
-/** Refuses spare codes in an election with exchanges, whose roll only has the voters' own credentials. */
+/** Returns the provisions that `returnCodes` stands for. `votingOnPaper` is only the writer's statement. */
+function returnCodesIn(file: Written, spares: number): Provisions {
+  const hasPaper = isSet(file, 'votingOnPaper')
+  if (!isSet(file, 'returnCodes')) return {}
+  if (file.oneBallot !== undefined && !isSet(file, 'oneBallot'))
+    fault('"returnCodes"', 'allow one ballot only; leave out "oneBallot" or "returnCodes"')
+  if (spares === 0 && !hasPaper)
+    fault('"returnCodes"', `need "spares" or "votingOnPaper: true". ${textOf((t) => t.returnCodes.noRemedy)}`)
+  return { oneBallot: true, returnCodes: true }
+}
+
+/** Refuses spare codes and return codes with exchanges, whose roll only has the voters' own credentials. */
 export function checkSpares(
   draft: AccompaniedDraft,
   hasExchange: boolean,
 ): Result<undefined, Refusal<'draft-invalid'>> {
-  return hasExchange && provisionsOf({ ...draft, draft }).spares !== undefined
+  const { spares, returnCodes } = provisionsOf({ ...draft, draft })
+  if (hasExchange && returnCodes)
+    return refuse('draft-invalid', `${textOf((t) => t.returnCodes.onlyLetters)} Leave out "returnCodes" or "exchange"`)
+  return hasExchange && spares !== undefined
     ? refuse('draft-invalid', '"spares" need codes that a registrar makes; leave out "spares" or "exchange"')
     : ok(undefined)
 }

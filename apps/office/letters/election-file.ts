@@ -1,5 +1,7 @@
 /** Reads the facts for letters from a draft file, or from the output of `election show --json`. */
 
+import { wholeIn } from '../drafts/shares.ts'
+import { SHEETS, type Sheets } from './sheets.ts'
 import * as z from 'zod'
 import { isUuid } from '../../../core/election/index.ts'
 import { type AnyQuestion, exchangeIn } from '../../../core/election/internal.ts'
@@ -22,6 +24,7 @@ const ELECTION = z.looseObject({
   timeZone: z.string().optional(),
   questions: z.array(z.looseObject({})).optional().catch(undefined),
   provisions: z.looseObject({}).optional(),
+  sheets: SHEETS.optional(),
   roll: z.looseObject({ hash: z.string() }).optional(),
 })
 
@@ -42,6 +45,10 @@ export async function loadElection(path: string): Promise<
     readonly isExchange: boolean
     readonly isOneBallot: boolean
     readonly canMove: boolean
+    readonly hasReturnCodes: boolean
+    readonly sheets: Sheets | undefined
+    /** The number of spare codes that the draft allows. */
+    readonly spares: number
   }
 > {
   const wrong = (what: string): OfficeError =>
@@ -74,6 +81,9 @@ export async function loadElection(path: string): Promise<
     canMove:
       !file.provisions?.opensByHand &&
       (file.provisions?.closing ?? file.latestClosing ?? file.earliestClosing) !== undefined,
+    hasReturnCodes: isYes(file.series ? file.returnCodes : (file.provisions?.returnCodes ?? file.returnCodes)),
+    sheets: file.sheets,
+    spares: wholeIn(file.provisions?.spares ?? file.spares ?? 0) ?? 0,
     isExchange: exchangeIn((file.questions ?? []) as unknown as readonly AnyQuestion[]) !== undefined,
     ...(file.timeZone !== undefined && { timeZone: file.timeZone }),
     ...(String(file.practice) === 'true' && { isPractice: true }),

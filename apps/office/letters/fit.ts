@@ -4,17 +4,49 @@
  */
 
 import { widthOf } from './letterhead.ts'
+import type { Html } from '../html.ts'
 import type { LetterContent } from './page.ts'
 import type { Part } from './template.ts'
 
 /** The printable height of US Letter, which is less than that of A4. */
-const PAGE_MM = 244
+export const PAGE_MM = 244
+/** The height of the line with the voter's name, at the foot of each page of a letter with check numbers. */
+const FOOT_MM = 6
 const HEADING_MM = 10
 const GAP_MM = 2
 /** The usual length of a field's text. */
 const FIELD_LENGTH = 30
 
-export function mayOverflow({ template, address, head, language }: LetterContent): boolean {
+/** A part of a letter that stays on one page. */
+export interface Piece {
+  readonly html: Html
+  readonly mm: number
+  /** How much of the following pieces must fit on the same page. */
+  readonly aheadMm?: number
+}
+
+export function mayOverflow(content: LetterContent): boolean {
+  const { top, blocks } = heightsOf(content)
+  return top + sum(blocks) > PAGE_MM
+}
+
+/** Divides pieces into pages. */
+export function paginate(pieces: readonly Piece[]): readonly (readonly Html[])[] {
+  const pages: Html[][] = []
+  let used = Number.POSITIVE_INFINITY
+  for (const { html, mm, aheadMm = 0 } of pieces) {
+    if (used + mm + aheadMm > PAGE_MM - FOOT_MM) {
+      pages.push([])
+      used = 0
+    }
+    pages.at(-1)!.push(html)
+    used += mm
+  }
+  return pages
+}
+
+/** Estimates the height of a letter's head, and of each block of its template. */
+export function heightsOf({ template, address, head, language }: LetterContent): { readonly top: number; readonly blocks: readonly number[] } {
   const [lineMm, perLine, codeMm] = address ? [4.5, 95, 32] : [head ? 4.8 : 5.4, 88, 38]
   const lineHeight = (parts: readonly Part[]): number => {
     // Text flows beside a QR code that stands alone.
@@ -28,8 +60,7 @@ export function mayOverflow({ template, address, head, language }: LetterContent
     kind === 'heading' ? HEADING_MM : GAP_MM + sum(lines.map(lineHeight)),
   )
   const window = /^ja\b/.test(language.tag) ? 42 : 67
-  const top = address ? window : head ? 26 : 0
-  return top + sum(blocks) > PAGE_MM
+  return { top: address ? window : head ? 26 : 0, blocks }
 }
 
 function sum(numbers: readonly number[]): number {

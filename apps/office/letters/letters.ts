@@ -6,6 +6,7 @@
  * as secret as the credentials.
  */
 
+import { type ReadyBack, readBack } from './sheets.ts'
 import { dirname, join } from 'node:path'
 import { ok, refuse } from '../../../core/base/index.ts'
 import {
@@ -72,6 +73,7 @@ export interface ReadyLetters {
   readonly doubts: readonly Message[]
   /** This machine's time zone, if the letters use it because no other is known. */
   readonly assumedZone: string | undefined
+  readonly digitsFor?: ReadyBack['digitsFor'] | undefined
 }
 
 /** Reads the credentials and the roll from a directory, and prepares the content of the letters. */
@@ -85,7 +87,7 @@ export async function readLetters(
     readCredentials,
   )
   const columns = Object.keys(voters[0]?.columns ?? {})
-  const { acceptedRoll, assumedZone, ...content } = await readContent(options, columns)
+  const { acceptedRoll, assumedZone, digitsFor, ...content } = await readContent(directory, options, columns)
   const rollFile = join(directory, 'roll.json')
   const roll = await readAs(rollFile, limits.ROLL_BYTES_MAX, (text) => {
     if (acceptedRoll !== undefined && !isRollOf(text, acceptedRoll))
@@ -106,12 +108,13 @@ export async function readLetters(
       roll,
       doubts: [],
       assumedZone,
+      digitsFor,
     }
   }
   const doubts = [...addressDoubts(voters, letterAddress(columns), columnsIn(content.template))]
   if ((options.template ?? options.text) !== undefined && mayOverflow(content))
     doubts.push((t) => t.longLetter)
-  return { content, voters, roll, doubts, assumedZone }
+  return { content, voters, roll, doubts, assumedZone, digitsFor }
 }
 
 async function spareLetters(
@@ -192,12 +195,15 @@ export function templateIn({ tag, text, pageText, exchangeText }: Language, kind
 }
 
 async function readContent(
+  directory: string,
   options: Omit<LettersOptions, 'out'>,
   columns: readonly string[],
-): Promise<LetterContent & AcceptedRoll & Pick<ReadyLetters, 'assumedZone'>> {
+): Promise<LetterContent & AcceptedRoll & Pick<ReadyLetters, 'assumedZone' | 'digitsFor'>> {
   const pages = options.page && readPages(options.page)
-  const { opensAt, closesAt, timeZone, isExchange, isOneBallot, canMove, organiser, ...election } =
+  const { opensAt, closesAt, timeZone, isExchange, isOneBallot, canMove, organiser, ...more } =
     await loadElection(options.draft)
+  const { hasReturnCodes, sheets, spares: _, ...election } = more
+  const back = await readBack(directory, sheets, hasReturnCodes)
   const language = readLanguage(options.language, isOneBallot)
   const template = await templateFor(options, language, columns, isExchange)
   const knownZone = options.timeZone ?? timeZone
@@ -205,7 +211,11 @@ async function readContent(
   const writeTime = timeWriter(language, zone)
   const where = textOf(options, 'where') ?? ''
   const contact = textOf(options, 'contact')
-  if (options.text === undefined) requireFields(options, template)
+  if (back && !/\p{Nd}/u.test(contact ?? ''))
+    throw usageError(
+      'voters with wrong check numbers must find a telephone number on the letter; add it, for example --contact "Town hall, 21 0555 0100"',
+    )
+  if (options.text === undefined) requireFields(options, template, back !== undefined)
   const address = letterAddress(columns)
   const time = writeTime(announcedEnd(closesAt, zone))
   return {
@@ -213,6 +223,7 @@ async function readContent(
     template,
     isOneBallot,
     ...election,
+    ...back,
     head: await letterheadOf(options, organiser, letterDate(language, zone, options.date)),
     where,
     opens: writeTime(opensAt),
@@ -281,6 +292,7 @@ function textOf(options: Omit<LettersOptions, 'out'>, name: keyof typeof LENGTHS
 function requireFields(
   { where, page, contact }: Omit<LettersOptions, 'out'>,
   template: readonly Block[],
+  hasBack: boolean,
 ): void {
   const has = (field: Field): boolean => hasField(template, field)
   if (page === undefined && where === undefined && has('where'))
@@ -296,7 +308,7 @@ function requireFields(
     throw usageError(
       `the letter names the address of --page, and has no field {where} for --where; ${advice}`,
     )
-  if (contact !== undefined && !has('contact'))
+  if (contact !== undefined && !has('contact') && !hasBack)
     throw usageError(`the letter has no field {contact} for --contact; ${advice}, or add --page`)
 }
 
@@ -316,7 +328,7 @@ function warnOfAddress({ pages, template }: LetterContent, prompter: Prompter): 
  * credential is not on the roll.
  */
 export function* lettersOf(
-  { content, voters, roll }: ReadyLetters,
+  { content, voters, roll, digitsFor }: ReadyLetters,
   { from, upTo }: { readonly from: number; readonly upTo: number },
   prompter: Pick<Prompter, 'signal' | 'progress'>,
 ): Generator<string> {
@@ -334,7 +346,7 @@ export function* lettersOf(
         'credential-not-on-roll',
         `the credential of voter ${i + 1} is not on the roll of election ${content.uuid}; check that --draft names the draft of the same election. No letters were written`,
       )
-    yield letter(content, voter)
+    yield letter(content, voter, digitsFor?.(voter.credential))
   }
   yield LETTERS_END
 }

@@ -1,10 +1,12 @@
 /**
- * Renders letters as one HTML file, with each letter on its own page. The file has no scripts and no external
+ * Renders letters as one HTML file, with each letter on its own pages. The file has no scripts and no external
  * content, and its content security policy forbids both. Only a trial letter has a link. Names are untrusted
  * text and are escaped. A notice above the letters warns that they are private. The notice appears on screen
  * but is not printed.
  */
 
+import { BACK_STYLE, type Back, type Digits, pagedLetter } from './back.ts'
+import { heightsOf, paginate } from './fit.ts'
 import { encodeQR } from 'qr'
 import { letterLink } from '../../../client/index.ts'
 import { foreign, Html, html, pageHead } from '../html.ts'
@@ -15,7 +17,7 @@ import type { Field } from './fields.ts'
 import type { Language } from './language.ts'
 import { type Letterhead, letterheadHtml, letterheadStyle, logoSymbol } from './letterhead.ts'
 import type { Block, Part } from './template.ts'
-import { phrasesIn } from './texts.ts'
+import { backTextsIn, phrasesIn } from './texts.ts'
 import type { VotersPages } from './voters-page.ts'
 
 /**
@@ -45,6 +47,8 @@ export interface LetterContent {
   readonly head?: Letterhead | undefined
   /** Whether the letters have numbers in place of names, and so no greeting. */
   readonly isSpare?: boolean
+  /** The questions beside which the letters have check numbers. Only with return codes. */
+  readonly back?: Back
   /**
    * The columns for the address block. Missing if the list has no addresses, or if the template places these
    * columns itself.
@@ -72,7 +76,7 @@ export const LETTERS_HEAD_BYTES = 16_384
 
 /** Returns the HTML before the first letter. `part` names the range of letters if there are several files. */
 export function lettersHead(content: LetterContent, count: number, part = ''): string {
-  const { language, election, pages, trial, notice = englishNotice(election, count, part) } = content
+  const { language, election, pages, trial, notice = englishNotice(content, count, part) } = content
   const head = pageHead({
     language: language.tag,
     direction: language.direction,
@@ -81,6 +85,7 @@ export function lettersHead(content: LetterContent, count: number, part = ''): s
       STYLE,
       pages && PAGES_STYLE,
       content.head && letterheadStyle(content.head),
+      content.back && BACK_STYLE,
       trial && TRIAL_STYLE,
     ].join(''),
     hasPictures: content.head?.logo !== undefined,
@@ -98,16 +103,17 @@ function noticeHtml({ language, heading, text }: Notice): Html {
 <p>${text}</p></header>`
 }
 
-function englishNotice(election: string, count: number, part: string): Notice {
+function englishNotice({ election, back }: LetterContent, count: number, part: string): Notice {
+  const how = back ? 'on both sides of the paper' : 'one page per letter'
   return {
     language: { tag: 'en', direction: 'ltr' },
     heading: html`PRIVATE: ${count} letters for ${foreign(election)}${part}`,
-    text: 'Anybody who has this file can vote in place of all these voters. Print it, one page per letter, then delete it. This notice is not printed.',
+    text: `Anybody who has this file can vote in place of all these voters. Print it, ${how}, then delete it. This notice is not printed.`,
   }
 }
 
-/** Returns the HTML of one letter. */
-export function letter(content: LetterContent, voter: PrivateCredential): string {
+/** Returns the HTML of one letter. Without `digits`, any check numbers are zeros. */
+export function letter(content: LetterContent, voter: PrivateCredential, digits?: Digits): string {
   const partHtml = (part: Part): Html => {
     if ('text' in part) return trustedText(part.text)
     if ('column' in part) return foreign(voter.columns?.[part.column] ?? '')
@@ -119,9 +125,21 @@ export function letter(content: LetterContent, voter: PrivateCredential): string
   )
   const practice =
     content.isPractice && html`<p><strong>${phrasesIn(content.language.tag).practice}</strong></p>`
-  const { head, address } = content
-  const top = head && letterheadHtml(head, address !== undefined)
-  return html`<section>\n${top}${addressHtml(content, voter)}${practice}${blocks}</section>\n`.text
+  const { head, address, back } = content
+  const top = html`${head && letterheadHtml(head, address !== undefined)}${addressHtml(content, voter)}${practice}`
+  if (back === undefined) return html`<section>\n${top}${blocks}</section>\n`.text
+  return pagedLetter({ ...content, back }, { name: voter.name, front: frontPages(content, top, blocks) }, digits).text
+}
+
+/** Divides the front of a letter with check numbers into pages. It ends with a pointer to these numbers. */
+function frontPages(content: LetterContent, top: Html, blocks: readonly Html[]): readonly Html[] {
+  const heights = heightsOf(content)
+  const pointer = html`<p><strong>${backTextsIn(content.language.tag).turn}</strong></p>\n`
+  return paginate([
+    { html: top, mm: heights.top },
+    ...blocks.map((block, i) => ({ html: block, mm: heights.blocks[i]! })),
+    { html: pointer, mm: 7 },
+  ]).map((pieces) => html`${pieces}`)
 }
 
 function addressHtml(

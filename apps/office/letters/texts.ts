@@ -42,6 +42,15 @@ export const ONE_BALLOT_TEXTS: Readonly<Record<string, LetterTexts>> = templates
 
 /** Returns the phrases that fill a letter's fields; in English if psephos lacks the language. */
 export function phrasesIn(tag: string): (typeof ALL_TEXTS)['en']['phrases'] {
+  return textsIn(tag).phrases
+}
+
+/** Returns the texts around the check numbers; in English if psephos lacks the language. */
+export function backTextsIn(tag: string): (typeof ALL_TEXTS)['en']['back'] {
+  return textsIn(tag).back
+}
+
+function textsIn(tag: string): (typeof ALL_TEXTS)['en'] {
   const { language } = new Intl.Locale(tag)
-  return (Object.entries(ALL_TEXTS).find(([key]) => key === language)?.[1] ?? ALL_TEXTS.en).phrases
+  return Object.entries(ALL_TEXTS).find(([key]) => key === language)?.[1] ?? ALL_TEXTS.en
 }

@@ -2,6 +2,8 @@
  * Reads the voters of an election as recipients of e-mails. The addresses come from the register, which
  * contains no private credentials. Private credentials are read only for e-mails with voting codes.
  */
+import { textOf } from '../message.ts'
+import { returnSecretsIn } from '../voters/return-secret.ts'
 import { access } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setImmediate as turn } from 'node:timers/promises'
@@ -94,6 +96,8 @@ export class Codes {
   }
 
   static async open(uuid: string, directory: string): Promise<Codes> {
+    if ((await returnSecretsIn(directory)).length > 0)
+      throw new OfficeError('only-letters', textOf((t) => t.returnCodes.onlyLetters))
     return new Codes(
       uuid,
       await readBytesAs(await credentialsIn(directory), CREDENTIALS_BYTES_MAX, readCredentials),

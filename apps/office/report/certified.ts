@@ -65,11 +65,12 @@ export async function keepRecord(
   network: Network,
   prompter: Prompter,
   language?: Language,
+  calls?: number,
 ): Promise<CertifiedContent> {
   const content = await contentOf(uuid, network, prompter, (archive) => copyTo(files.archive, archive))
   await writeProofs(files.archive, proofsFileOf(content.chain.records.read.record))
   await writeCompanion(files.archive, content.chain.records.read.record)
-  await replaceFile(files.report, reportPage(content, await wordsFor(content, language)))
+  await replaceFile(files.report, reportPage({ ...content, calls }, await wordsFor(content, language)))
   return content
 }
 
@@ -120,6 +121,7 @@ export async function seriesReport(
   network: Network,
   prompter: Prompter,
   language?: Language,
+  calls?: number,
 ): Promise<{ readonly page: string; readonly problem: string | undefined }> {
   const { records } = series
   const contents: CertifiedContent[] = []
@@ -130,7 +132,7 @@ export async function seriesReport(
   const [problem] = contents.flatMap((content, i) =>
     content.problem === undefined ? [] : `${records[i]!.draft.uuid}: ${content.problem}`,
   )
-  return { page: seriesPage(series, contents, await wordsFor(contents[0], language)), problem }
+  return { page: seriesPage(series, contents, await wordsFor(contents[0], language), calls), problem }
 }
 
 /** Verifies the changes of plans and the ballots that were left out, as `psephos verify` does. */

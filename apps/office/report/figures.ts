@@ -31,6 +31,8 @@ export interface ReportContent {
    * mismatch between the archive and the certified record.
    */
   readonly problem?: string
+  /** The number of calls about wrong or missing check numbers, as the report's writer counted them. */
+  readonly calls?: number | undefined
 }
 
 /**
@@ -73,6 +75,10 @@ export function exceptionsIn(...contents: readonly ReportContent[]): Exceptions 
     isCancelled: records.every((record) => record?.course?.cancelledAt !== undefined),
     hasRevoked: records.some((record) => record && madeChanges(record).some(({ hadBallot }) => hadBallot)),
   }
+}
+
+export function callsHtml(calls: number | undefined, { texts, format }: Words): Html | undefined {
+  return calls === undefined ? undefined : html`<p>${texts.calls.count({ count: format.number(calls) })}</p>`
 }
 
 export function pair(name: string, value: Html | string | readonly Html[]): Html {

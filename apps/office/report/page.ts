@@ -15,7 +15,7 @@ import { checksSection, outcomeText, problemHtml } from './checks.ts'
 import { courseSection, trusteesSection } from './course.ts'
 import { proseHtml } from './drawing.ts'
 import { evidenceSection } from './evidence.ts'
-import { exceptionsIn, figuresOf, organiserIn, type ReportContent } from './figures.ts'
+import { callsHtml, exceptionsIn, figuresOf, organiserIn, type ReportContent } from './figures.ts'
 import { letterheadHtml, letterheadStyle } from './letterhead.ts'
 import { resultSections } from './result.ts'
 import { placeAndTime, rulesSection, standingHtml } from './rules.ts'
@@ -32,6 +32,7 @@ export function reportPage(content: ReportContent, words: Words = ENGLISH): stri
   const sections: readonly (readonly [string, Html | undefined])[] = [
     [texts.result[questionTitle(figures)], isReadable ? questions : undefined],
     [texts.turnout.title, isReadable ? turnout : undefined],
+    [texts.calls.title, callsHtml(content.calls, words)],
     [texts.checks.title, board && checksSection(board.audit, words)],
     [texts.rules.title, isReadable ? rulesSection(content, figures, words) : undefined],
     [texts.key.title, chain && trusteesSection(chain.records, words)],

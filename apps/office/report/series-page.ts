@@ -5,7 +5,7 @@ import type { WholeSeries } from '../records/series.ts'
 import { changesHtml } from './changes.ts'
 import { lineHtml } from './custody.ts'
 import { proseHtml } from './drawing.ts'
-import { figuresOf, type ReportContent } from './figures.ts'
+import { callsHtml, figuresOf, type ReportContent } from './figures.ts'
 import { reportFile } from './page.ts'
 import { partSection } from './poll-page.ts'
 import { placeAndTime } from './rules.ts'
@@ -17,6 +17,7 @@ export function seriesPage(
   { id, kind, name, missing }: WholeSeries,
   members: readonly Member[],
   words: Words,
+  calls?: number,
 ): string {
   const { texts, format } = words
   const t = texts.series
@@ -32,6 +33,7 @@ export function seriesPage(
   // The roster comes last, so that sections and motions have the same numbers.
   const ordered = kind === 'meeting' ? [...members.slice(1), ...members.slice(0, 1)] : members
   const figures = { name, description: '' }
+  const called = callsHtml(calls, words)
   return reportFile(
     {
       kind: t[kind],
@@ -44,6 +46,7 @@ export function seriesPage(
     },
     [
       ...ordered.map((member) => memberSection(member, words)),
+      called && html`<section><h2>${texts.calls.title}</h2>${called}</section>`,
       html`<section><h2>${texts.evidence.how}</h2>
 <p>${t.story}</p>
 <pre><code>psephos verify ${id} --genesis genesis.json --peer ADDRESS

@@ -38,12 +38,12 @@ export interface PapersCodes extends IssuedFiles {
 
 /** Reads the voters, and writes a code for each voter and a roll for each paper. */
 export async function generatePapers(
-  { id, series, spares: allowed }: PapersPlan,
+  { id, series, spares: allowed, returnCodes = false }: PapersPlan,
   options: CredentialsOptions,
   prompter: Prompter,
 ): Promise<PapersCodes> {
   const { out } = options
-  const writing = { ...options, linkOf: linksFor(options) }
+  const writing = { ...options, returnCodes, linkOf: linksFor(options) }
   const list = await votersIn(options.voters, options, prompter)
   for (const doubt of postalDoubtsOf(list)) warn(prompter, doubt)
   const places = await confirmAllotment(series, list, prompter)

@@ -1,4 +1,5 @@
 /** Reads the ballot papers of a series from the network, or from a file for commands that work offline. */
+import { isYes } from '../drafts/provisions.ts'
 import { isDeepStrictEqual } from 'node:util'
 import * as z from 'zod'
 import type { CertifiedElection, CertifiedSeries, Client } from '../../../client/index.ts'
@@ -31,6 +32,7 @@ export interface PapersPlan {
   readonly id: string
   readonly series: PaperSeries
   readonly spares: number
+  readonly returnCodes?: boolean
 }
 
 export interface CertifiedPapers extends PapersPlan {
@@ -49,7 +51,9 @@ export function papersIn({ id, series, members }: CertifiedSeries): CertifiedPap
     .flatMap(({ corrected, read }) => [...corrected, read])
     .filter(({ record }) => record.phase === 'abandoned')
     .filter(({ record }) => madeChanges(record).some(({ request }) => 'spare' in request.change))
-  return { id, series, spares, papers, cancelled }
+  // A corrected copy can differ from the other papers, but has codes of its own then.
+  const returnCodes = members.some(({ corrected, read }) => provisionsOf((corrected[0] ?? read).record).returnCodes)
+  return { id, series, spares, returnCodes, papers, cancelled }
 }
 
 export async function fetchPapers(client: Pick<Client, 'election'>, id: string): Promise<CertifiedPapers> {
@@ -125,6 +129,7 @@ export function papersJson(read: CertifiedPapers): object {
     spares,
     ...present({ provisions: companionOf(timed[0]!).provisions }),
     ...oneBallotField(read),
+    ...(read.returnCodes && { returnCodes: true }),
     papers: records.map((record) => ({
       election: record.draft.uuid,
       name: record.draft.name,
@@ -139,6 +144,7 @@ const SHOWN = z.looseObject({
   election: z.string().refine(isSeriesId),
   series: z.unknown(),
   spares: z.coerce.number().int().min(0).max(MAX_SPARES),
+  returnCodes: z.unknown().optional(),
   papers: z.array(z.looseObject({ election: z.string(), roll: z.string().optional() })),
 })
 
@@ -156,5 +162,6 @@ export async function loadPapers(file: string): Promise<ShownPapers | undefined>
     checkedJson('election-invalid', () => seriesIn(data.series)),
   )
   const rolls = new Map(data.papers.map(({ election, roll }) => [election, roll]))
-  return series.kind === 'papers' ? { id: data.election, series, spares: data.spares, rolls } : undefined
+  if (series.kind !== 'papers') return undefined
+  return { id: data.election, series, spares: data.spares, returnCodes: isYes(data.returnCodes), rolls }
 }

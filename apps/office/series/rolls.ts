@@ -2,6 +2,8 @@
  * Compares, publishes and signs the rolls of all ballot papers in one step. All rolls are compared before
  * any is signed. An interrupted step can be repeated.
  */
+import { dirname } from 'node:path'
+import { afterSigning, requireFitForReturnCodes, requirePrintersRoll } from '../voters/return-key.ts'
 import { type Client, custodyOf } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import type { ElectionRecord } from '../../../core/ledger/index.ts'
@@ -51,6 +53,8 @@ export async function comparePapers(
   if (options.register !== undefined || options.missing !== undefined)
     throw usageError(`leave out --register and --missing: ${file} has the registers of all voters`)
   requireSameTerms(certified)
+  for (const { record } of certified.papers)
+    if (record.phase === 'draft') await requireFitForReturnCodes(client, record).catch(ofPaper(record))
   const list = options.voters === undefined ? undefined : await votersIn(options.voters, options, prompter)
   const places = list && (await confirmAllotment(certified.series, list, prompter))
   const compare = async (
@@ -162,6 +166,9 @@ export function signPapers(
     const certified = await fetchPapers(connection.client, id)
     const { all, papers } = await comparePapers(connection, certified, file, options, prompter)
     if (!publishes) await requirePublished(connection, id, papers)
+    const directory = dirname(file)
+    for (const { record, roll } of papers)
+      await requirePrintersRoll(connection.client, record, { roll, directory }, registrar)
     await showBeforeSigning(custodyOf(certified.papers[0]!, genesis), prompter)
     for (const { roll } of papers) warnOfWeights(withoutSpares(roll), prompter)
     await confirmPapers(connection.client, certified, prompter)
@@ -170,7 +177,7 @@ export function signPapers(
       const fingerprints = registers.map((register) => fingerprintOf(register, registrar))
       await fixRegisters(key, record, roll.hash, fingerprints, prompter)
     }
-    const signed: PaperRoll[] = []
+    const signed: ElectionRecord[] = []
     for (const paper of papers) {
       const { uuid, name } = paper.record.draft
       prompter.progress(`signing the roll of "${oneLine(name)}"`, signed.length / papers.length)
@@ -179,9 +186,10 @@ export function signPapers(
           await publishRoll(connection, uuid, paper.roll, registrar, timeout, () => {})
         return signRoll(connection, uuid, paper.roll, registrar, timeout)
       }).catch(ofPaper(paper.record))
-      signed.push({ ...paper, record })
+      signed.push(record)
     }
-    return { all, papers: signed }
+    const now = await afterSigning(connection, signed, directory, registrar, timeout, prompter)
+    return { all, papers: papers.map((paper, i) => ({ ...paper, record: now[i]! })) }
   })
 }
 

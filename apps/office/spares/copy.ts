@@ -108,7 +108,7 @@ function requireOnce(added: readonly Person[], newcomers: readonly Voter[]): voi
 }
 
 export interface CopyOptions extends CredentialsOptions, OldFiles {
-  /** The directory of the old codes. Without it, all voters get new codes. */
+  /** The directory of the old codes. Without it, or with return codes, all voters get new codes. */
   readonly oldCodes?: string
 }
 
@@ -118,6 +118,16 @@ export interface CopiedCodes {
   readonly voters: number
   /** The voters who had no code before. */
   readonly newLetters: readonly string[]
+  /** Set if no old letter is valid in the copy. */
+  readonly areAllNew?: true
+}
+
+/**
+ * Whether a copy may keep the codes of its original. With return codes it may not: a page that has seen a
+ * voter's check numbers could show them again for another choice.
+ */
+export function keepsCodes(original: ElectionRecord, copy: ElectionRecord): boolean {
+  return !provisionsOf(original).returnCodes && !provisionsOf(copy).returnCodes
 }
 
 /** Writes the codes, register and roll of a corrected copy. Unused spare letters stay spares. */
@@ -126,10 +136,11 @@ export async function copyCodes(
   options: CopyOptions,
   prompter: Prompter,
 ): Promise<CopiedCodes> {
-  const { election, oldCodes, out } = options
+  const { election, out } = options
   const { record } = orFail(await client.election(election))
   const book = await originalBook(client, record, options)
   const sheet = book.sheets[0]!
+  const oldCodes = keepsCodes(sheet.record, record) ? options.oldCodes : undefined
   const table = tableOf(await votersIn(options.voters, options, prompter))
   const voters = correctedList(table.voters, book, prompter)
   const old = pointsFor(sheet.record.draft.uuid, oldCodes === undefined ? [] : await allCodesIn(oldCodes))
@@ -139,7 +150,7 @@ export async function copyCodes(
       code,
     ]),
   )
-  const { spares: most = 0 } = provisionsOf(record)
+  const { spares: most = 0, returnCodes = false } = provisionsOf(record)
   const keepsSpares = oldCodes !== undefined && book.spares.length > 0
   const unused = keepsSpares ? unusedSpares(book).slice(0, most) : []
   const current = new Map<Voter, Uint8Array | undefined>([
@@ -169,12 +180,13 @@ export async function copyCodes(
     out,
     { ...table, headings, isWeighted, voters: lines },
     made,
-    { ...options, linkOf: linksFor(options) },
+    { ...options, returnCodes, linkOf: linksFor(options) },
   )
   return {
     roll,
     register,
     voters: voters.length,
     newLetters: voters.filter((one) => !codeOf(one)).map(labelOf),
+    ...(oldCodes === undefined && { areAllNew: true }),
   }
 }

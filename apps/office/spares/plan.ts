@@ -54,6 +54,8 @@ export interface Plan {
   readonly ownLetters?: readonly string[]
   /** The warnings of {@link missedPapers}. */
   readonly missed?: readonly Message[]
+  /** Whether the old letter has check numbers, which a cheating page may have seen. */
+  readonly hasReturnCodes?: boolean
 }
 
 /** Thrown if a person's change is impossible. The desk shows `words` in the clerk's language. */
@@ -132,7 +134,8 @@ export async function planChange(
       throw new Impossible((t) => t.spares.usedUp({ weight: `${weight}` }))
   }
   const ownLetters = sheets.filter((one) => one.hasOwnLetters).map(({ record }) => oneLine(record.draft.name))
-  return { wishes: wishesWith(spare), spare, hasBallot, held, ownLetters, missed }
+  const hasReturnCodes = kind !== 'add' && sheets.some(({ record }) => provisionsOf(record).returnCodes)
+  return { wishes: wishesWith(spare), spare, hasBallot, held, ownLetters, missed, hasReturnCodes }
 }
 
 /**
@@ -262,13 +265,14 @@ export function waitingReason(wishes: readonly Wish[]): string | undefined {
 /** Returns what a registrar must know before signing a plan. */
 export function planNotes(
   { kind, person, weight = 1n }: Decision,
-  { hasBallot, held, ownLetters = [], missed = [] }: Plan,
+  { hasBallot, held, ownLetters = [], missed = [], hasReturnCodes = false }: Plan,
 ): readonly Message[] {
   const notes: (Message | false)[] = [
     (t) => t.spares.acts[kind]({ name: labelOf(person) }),
     kind === 'add' && ((t) => t.spares.weight({ weight: `${weight}` })),
     hasBallot && ((t) => t.spares.hasBallot),
     held !== undefined && ((t) => t.spares.held({ number: held })),
+    hasReturnCodes && ((t) => t.returnCodes.handOut),
   ]
   for (const paper of ownLetters) notes.push((t) => t.spares.ownLetters({ paper }))
   return [...notes.filter((note) => note !== false), ...missed]

@@ -19,6 +19,9 @@ import type { Person } from './directory.ts'
 import { cleanName, faultOfName } from './names.ts'
 import { credentialsOf, faultOfUnread, proofsOf, type ReadEntry, unreadText } from './unread.ts'
 
+/** The secret of the check numbers (`return-secret.ts`). */
+export const RETURN_SECRET_FILE = 'return-secret.json'
+
 /** One line of `credentials.csv` or `register.csv`. */
 export interface Holder extends Person {
   readonly line: number

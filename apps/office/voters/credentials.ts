@@ -4,12 +4,15 @@
  * - `credentials.csv` lists each voter's name, credential and weight. With `--page`, it also has a link that
  *   opens the voters' page with that credential.
  * - `spare-codes.csv` has the spare codes, if there are any.
+ * - `return-secret.json` has the secret of the check numbers, if the election has return codes.
  * - `voters/` has one file per voter, which contains only the credential.
  * - `register.csv` says which voter has which public credential. Nobody can vote with this file. Registrars
  *   need it to strike off voters who vote on paper.
  *
  * `roll.json` is public. It is sorted, so its order does not reveal which credential belongs to which voter.
  */
+import { isSeriesId } from '../../../core/ledger/index.ts'
+import { writeReturnSecret } from './return-secret.ts'
 import { join } from 'node:path'
 import { letterLink } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
@@ -55,6 +58,8 @@ export interface CredentialsOptions extends VoterOptions {
   readonly listOnly?: boolean
   /** The number of spare codes to make. */
   readonly spares?: number
+  /** Whether the election has return codes. Its codes then go out only in printed letters. */
+  readonly returnCodes?: boolean
 }
 
 /** Returns the link that opens the voters' page with this private credential. */
@@ -151,9 +156,13 @@ export async function writeCodeSet(
   directory: string,
   table: VoterTable,
   made: NewCredentials,
-  options: Parameters<typeof writeIssued>[3],
+  options: Parameters<typeof writeIssued>[3] & Pick<CredentialsOptions, 'election' | 'returnCodes'>,
 ): Promise<IssuedFiles & { readonly roll: string }> {
-  const files = await writeIssued(directory, table, made, options)
+  const { election, returnCodes } = options
+  // A voter who gets only a link or a file would have no check numbers to compare.
+  const forLetters = returnCodes && { listOnly: true, linkOf: undefined }
+  const files = await writeIssued(directory, table, made, { ...options, ...forLetters })
+  if (returnCodes && !isSeriesId(election)) await writeReturnSecret(directory, election)
   const entries = entriesOf(table.voters, made)
   const first = table.voters.filter(isPerson).length
   const spares = new Set(entries.slice(first))

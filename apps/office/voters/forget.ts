@@ -3,6 +3,7 @@
  * the letters themselves and the files that `credentials.ts` and `matches.ts` write. The public roll and all
  * other files are kept.
  */
+import { RETURN_SECRET_FILE } from './credentials-file.ts'
 import { open, readdir, rm, rmdir } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import { isUuid } from '../../../core/election/index.ts'
@@ -14,7 +15,7 @@ import type { Prompter } from '../prompter.ts'
 import { ADDED_FILE, SPARE_CODES_FILE } from '../spares/lines.ts'
 import { MATCHES_FILES } from './matches.ts'
 
-const CREDENTIALS: readonly string[] = ['credentials.csv', 'credentials.xlsx', SPARE_CODES_FILE]
+const CREDENTIALS: readonly string[] = ['credentials.csv', 'credentials.xlsx', SPARE_CODES_FILE, RETURN_SECRET_FILE]
 const REGISTERS: readonly string[] = [
   'register.csv',
   'register.xlsx',
@@ -53,7 +54,10 @@ export async function registersIn(directory: string): Promise<readonly string[]>
   return paths.filter((_, i) => found[i])
 }
 
-/** Shows which files will be deleted and what is lost with them. Deletes the files if the user agrees. */
+/**
+ * Shows which files will be deleted and what is lost with them. Deletes the files if the user agrees. Call
+ * `requireKeysSent` first.
+ */
 export async function forgetCredentials(
   directory: string,
   { keepRegister = false }: { readonly keepRegister?: boolean },

@@ -1,5 +1,7 @@
 /** Checks, publishes or co-signs a roll file on behalf of a registrar. */
 
+import { dirname } from 'node:path'
+import { afterSigning, awaitsReturnKey, requireFitForReturnCodes, requirePrintersRoll } from './return-key.ts'
 import { type Custody, custodyOf } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
@@ -43,6 +45,8 @@ export interface SignedRoll {
   readonly compared: Comparison['compared']
   /** True if the roll was compared with the result of the election's exchanges and matched it. */
   readonly isExchanged: boolean
+  /** Set if the election cannot open until its first registrar sends the return key. */
+  readonly awaitsReturnKey?: true
 }
 
 /** Options of {@link publishRollFile} and {@link signRollFile}. */
@@ -79,6 +83,7 @@ export async function publishRollFile(
         `election ${uuid} already has an accepted roll of ${eligibleOf(record)!.voters} voters. ` +
           'An accepted roll cannot be replaced',
       )
+    await requirePrintersRoll(connection.client, record, { roll, directory: dirname(file) }, registrar)
     const given = await withList(options, prompter)
     const isExchanged = await checkBeforeSigning(connection, uuid, { ...roll, file }, given, prompter)
     const place = { client: connection.client, record, signer: { key: options.key, signingKey: registrar } }
@@ -90,7 +95,8 @@ export async function publishRollFile(
       await publishRoll(connection, uuid, roll, registrar, options.timeout, prompter.progress)
       return signRoll(connection, uuid, roll, registrar, options.timeout)
     })
-    return { ...signedRoll(roll, signed), weights, compared, isExchanged }
+    const [now] = await afterSigning(connection, [signed], dirname(file), registrar, options.timeout, prompter)
+    return { ...signedRoll(roll, now!), weights, compared, isExchanged }
   })
 }
 
@@ -129,12 +135,14 @@ export async function signRollFile(
         `nobody has published this roll (hash ${toHex(roll.hash)}) for election ${uuid}; ` +
           `publish it with psephos roll publish ${uuid} ${file}`,
       )
+    await requirePrintersRoll(connection.client, record, { roll, directory: dirname(file) }, registrar)
     const given = await withList(options, prompter)
     const isExchanged = await checkBeforeSigning(connection, uuid, { ...roll, file }, given, prompter)
     const place = { client: connection.client, record, signer: { key: options.key, signingKey: registrar } }
     const { compared } = await compareWithList({ ...roll, file }, place, given, prompter)
     const signed = await signRoll(connection, uuid, roll, registrar, options.timeout)
-    return { ...signedRoll(roll, signed), compared, isExchanged }
+    const [now] = await afterSigning(connection, [signed], dirname(file), registrar, options.timeout, prompter)
+    return { ...signedRoll(roll, now!), compared, isExchanged }
   })
 }
 
@@ -174,7 +182,7 @@ async function checkBeforeSigning(
 function signedRoll(roll: RollFile, record: ElectionRecord): Omit<SignedRoll, 'compared' | 'isExchanged'> {
   const { accepted = false, signers = [] } = standingOf(record, roll) ?? {}
   const { registrarThreshold } = record.draft
-  return { roll, accepted, signatures: signers.length, registrarThreshold }
+  return { roll, accepted, signatures: signers.length, registrarThreshold, ...(awaitsReturnKey(record) && { awaitsReturnKey: true }) }
 }
 
 export interface RollCheckOptions extends NetworkOptions, ListOptions {
@@ -232,6 +240,7 @@ export async function checkRoll(
         `election ${uuid} has accepted another roll, ` +
           `of ${eligibleOf(record)!.voters} voters, with hash ${toHex(record.roll.hash)}`,
       )
+    await requireFitForReturnCodes(client, record)
     await showWholeTerms(client, record, prompter)
     const isExchanged = await requireExchanged(client, uuid, { ...roll, file }, given, prompter)
     const comparison = await compare({ client, record })

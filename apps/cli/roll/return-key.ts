@@ -1,0 +1,37 @@
+/** Implements `psephos roll return-key`, and words the advice of other commands to run it. */
+import { type AccompaniedDraft, provisionsOf } from '../../../core/ledger/index.ts'
+import { OfficeError } from '../../office/error.ts'
+import type { OfficeOptions } from '../../office/offices.ts'
+import { oneLine } from '../../office/text.ts'
+import { type KeyStanding, sendReturnKeys } from '../../office/voters/return-key.ts'
+import type { Context } from '../context.ts'
+
+export const RETURN_KEY_ADVICE: readonly string[] = [
+  'WITHOUT ITS RETURN KEY, THE ELECTION DOES NOT OPEN. When the roll is accepted and the trustees have made ' +
+    'their key, the first registrar sends it from the directory of the codes:',
+  '  psephos roll return-key DIR --key REGISTRAR.key ...',
+]
+
+/** Says who makes the codes of a new draft with return codes; nothing for other drafts. */
+export function printerAdvice(draft: AccompaniedDraft): readonly string[] {
+  if (!provisionsOf({ ...draft, draft }).returnCodes) return []
+  return ["With return codes, only the draft's first registrar can make the codes.", ...RETURN_KEY_ADVICE]
+}
+
+const STATES: Readonly<Record<KeyStanding['state'], string>> = {
+  sent: 'the return key is on the chain.',
+  'awaits-roll': 'not sent, because no roll is accepted yet.',
+  'awaits-ceremony': 'not sent, because the trustees have not made their key yet.',
+  unneeded: 'not sent, because the election was abandoned, or has accepted the roll of other codes.',
+}
+
+export async function runReturnKey(directory: string, options: OfficeOptions, context: Context): Promise<void> {
+  const keys = await sendReturnKeys(directory, options, context)
+  context.say(...keys.map(({ name, state }) => `${oneLine(name)}: ${STATES[state]}`))
+  const isEarly = keys.some(({ state }) => state === 'awaits-roll' || state === 'awaits-ceremony')
+  const ok = !isEarly && keys.some(({ state }) => state === 'sent')
+  context.end({ ok, keys })
+  if (ok) return
+  const advice = isEarly ? 'repeat the command before the opening' : 'name the directory whose roll was accepted'
+  throw new OfficeError('return-key-unsent', `a return key is missing; ${advice}. psephos election show UUID says more`)
+}

@@ -1,0 +1,43 @@
+/**
+ * Says whether a draft can have return codes (docs/return-codes.md). The administrator's tools ask before
+ * they draft it. Registrars ask again before they sign, because the ledger enforces only a part.
+ */
+import { equalBytes } from '../../../core/base/index.ts'
+import { faultOfLines, MAX_RETURN_LINES } from '../../../core/election/return-codes/index.ts'
+import type { ElectionDraft, Party } from '../../../core/ledger/index.ts'
+import type { Message } from '../message.ts'
+import { oneLine } from '../text.ts'
+import { nameKey } from '../voters/names.ts'
+
+type Trustees = Pick<ElectionDraft, 'trustees' | 'trusteeThreshold'>
+
+/** Returns why a draft cannot have return codes, with the remedy. `ofNetwork` are the network's trustees. */
+export function returnCodesFault(
+  draft: Trustees & Pick<ElectionDraft, 'questions'>,
+  ofNetwork: readonly Party[],
+): Message | undefined {
+  const { questions } = draft
+  if (faultOfLines(questions) !== undefined) return (t) => t.returnCodes.questions({ most: MAX_RETURN_LINES })
+  const labels = [questions.map(({ question }) => question), ...questions.map(({ answers }) => answers.flat())]
+  const [twin] = labels.flatMap(repeatedIn)
+  if (twin !== undefined) return (t) => t.returnCodes.equal({ text: oneLine(twin) })
+  return trusteesFault(draft, ofNetwork)
+}
+
+/** Returns why fewer institutions than the threshold, or only one, could make all check numbers. */
+export function trusteesFault(
+  { trustees, trusteeThreshold }: Trustees,
+  ofNetwork: readonly Party[],
+): Message | undefined {
+  if (trusteeThreshold < 2) return (t) => t.returnCodes.threshold
+  // The network has one current key for each institution, so this also bars a second key of one institution.
+  const outside = trustees.filter((one) => !ofNetwork.some((own) => equalBytes(own.publicKey, one.publicKey)))
+  const names = oneLine(outside.map(({ name }) => name).join(', '))
+  return outside.length === 0 ? undefined : (t) => t.returnCodes.outside({ names })
+}
+
+/** Returns the texts that look like an earlier one. */
+function repeatedIn(texts: readonly string[]): readonly string[] {
+  const keys = texts.map(nameKey)
+  return texts.filter((_, i) => keys.indexOf(keys[i]!) < i)
+}

@@ -25,7 +25,10 @@ export function defineCredentials(program: Command): void {
     .requiredOption('--voters <file>', 'the list of voters: .xlsx, .ods, CSV or other text with columns')
     .listOfPeople()
     .requiredOption('--election <uuid>', 'the election they are for')
-    .option('--draft <file>', 'for ballot papers or return codes: what your own `election show ID --json` prints')
+    .option(
+      '--draft <file>',
+      'for ballot papers or return codes: what your own `election show ID --json` prints',
+    )
     .requiredOption('--out <dir>', 'the directory for the credentials and the roll')
     .choice('--format <format>', 'the format of the lists that it writes (default: csv)', TABLE_FORMATS)
     .addOption(votersPage(LINKS))

@@ -2,18 +2,18 @@
  * Implements the registrars' commands: `psephos credentials generate`, `tickets`, `collect`, `letters`,
  * `template` and `forget`.
  */
-import { loadElection } from '../../office/letters/election-file.ts'
-import { certifiedSheets } from '../../office/letters/sheets.ts'
-import { type NetworkOptions, withNetwork } from '../../office/network.ts'
-import { requireKeysSent, testTrustees } from '../../office/voters/return-key.ts'
+
 import { join } from 'node:path'
 import { isSeriesId } from '../../../core/ledger/index.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
+import { loadElection } from '../../office/letters/election-file.ts'
 import { readLanguage } from '../../office/letters/language.ts'
 import { type LettersOptions, templateIn, writeLetters } from '../../office/letters/letters.ts'
 import type { LetterContent } from '../../office/letters/page.ts'
+import { certifiedSheets } from '../../office/letters/sheets.ts'
 import { hasField } from '../../office/letters/template.ts'
 import { ENROLMENT_FAULTS_MAX, LETTERS_IN_FILE_MAX } from '../../office/limits.ts'
+import { type NetworkOptions, withNetwork } from '../../office/network.ts'
 import { requireAcceptedCodes } from '../../office/series/codes.ts'
 import { table } from '../../office/text.ts'
 import { type CollectOptions, collectRoll } from '../../office/voters/collect.ts'
@@ -21,6 +21,7 @@ import type { CredentialsOptions, IssuedFiles } from '../../office/voters/creden
 import { generateCredentials } from '../../office/voters/credentials.ts'
 import { forgetCredentials } from '../../office/voters/forget.ts'
 import { MATCHES_SHOWN_MAX, matchRows } from '../../office/voters/matches.ts'
+import { requireKeysSent, testTrustees } from '../../office/voters/return-key.ts'
 import { generateTickets, type TicketsOptions } from '../../office/voters/tickets.ts'
 import type { Context } from '../context.ts'
 import { runGeneratePapers } from '../series/registrar.ts'
@@ -56,7 +57,8 @@ async function withReturnCodes(options: GenerateOptions): Promise<CredentialsOpt
   if (options.draft === undefined) return options
   const { uuid, hasReturnCodes, spares } = await loadElection(options.draft)
   if (!hasReturnCodes) return options
-  if (uuid !== options.election) throw usageError(`${options.draft} is about election ${uuid}; correct --election or --draft`)
+  if (uuid !== options.election)
+    throw usageError(`${options.draft} is about election ${uuid}; correct --election or --draft`)
   return { ...options, returnCodes: true, spares: options.spares ?? spares }
 }
 

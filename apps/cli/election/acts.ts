@@ -1,5 +1,5 @@
 /** Implements `psephos election draft` for administrators, and `psephos election paper` for registrars. */
-import { printerAdvice } from '../roll/return-key.ts'
+
 import { isoTime } from '../../../core/base/index.ts'
 import { agreedTotals, allTrustees } from '../../../core/ledger/index.ts'
 import { type DraftOptions, draftFromFile } from '../../office/drafts/draft.ts'
@@ -10,6 +10,7 @@ import { statePaperCount } from '../../office/records/paper-count.ts'
 import { fateText, paperText, paperView } from '../../office/records/paper-text.ts'
 import { oneLine, table } from '../../office/text.ts'
 import type { Context } from '../context.ts'
+import { printerAdvice } from '../roll/return-key.ts'
 import { reportDraftedPapers } from '../series/election.ts'
 
 export async function runDraft(file: string, options: DraftOptions, context: Context): Promise<void> {

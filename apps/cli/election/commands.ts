@@ -165,9 +165,11 @@ These optional fields provide for changes of plans (\`psephos change\`). They ne
   oneBallot                true, so that voters cannot vote again
   returnCodes              true: letters get check numbers, with which voters see whether their device cheats. \
 Each voter has one ballot only. It needs plain questions, two or more trustees of the network as the threshold, \
-and printed letters from the first registrar. No cryptographer outside the project has reviewed it
+and printed letters from the printer. No cryptographer outside the project has reviewed it
   votingOnPaper            true: states that a voter with wrong check numbers can vote on paper. Without it, \
 returnCodes needs spares
+  printer                  the registrar who makes the codes and letters with returnCodes. It becomes the first of \
+the registrars (default: the first)
   corrects                 the cancelled election that this one corrects (\`psephos election copy\`)
 
 The trustees make the key in a ceremony of four steps before the opening. A step lasts a third of the time

@@ -69,7 +69,9 @@ async function afterWithdrawal(
     return ['Correct your file, and give psephos meeting draft again. The new meeting needs new letters.']
   if (kind === 'meeting') return ['If the meeting goes on, word the motion again: psephos meeting word']
   if (isSeriesId(id) && provisionsOf(first).returnCodes)
-    return ['Correct your draft file and draft it again. With return codes, voters need new letters in any case.']
+    return [
+      'Correct your draft file and draft it again. With return codes, voters need new letters in any case.',
+    ]
   if (isSeriesId(id))
     return [
       'Correct your draft file and draft it again. That makes a new series, which needs new letters.',

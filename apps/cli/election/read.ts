@@ -3,7 +3,6 @@
  * election, or about a poll with several electorates.
  */
 
-import { sheetsField } from '../../office/letters/sheets.ts'
 import { type CertifiedGenesis, type CertifiedPoll, custodyOf, recordFigures } from '../../../client/index.ts'
 import { decide, POLL_HEADING, pollRows, resultHeading, resultRows } from '../../../client/verdict/index.ts'
 import { addCounts } from '../../../core/election/index.ts'
@@ -12,6 +11,7 @@ import { agreedTotals, type ElectionRecord, isSeriesId } from '../../../core/led
 import { changedFields, changedLines, courseFields, phaseText } from '../../office/changes/course.ts'
 import { OfficeError, orFail } from '../../office/error.ts'
 import { organiserField } from '../../office/letters/organiser.ts'
+import { sheetsField } from '../../office/letters/sheets.ts'
 import { type NetworkOptions, withNetwork } from '../../office/network.ts'
 import { custodyText } from '../../office/records/custody.ts'
 import { ballotsText, electionJson, electionText, whyNoResult } from '../../office/records/election-text.ts'

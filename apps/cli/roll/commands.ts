@@ -199,7 +199,9 @@ function defineReturnKey(roll: Command): void {
   roll
     .command('return-key')
     .networkWithKey("the private key of the draft's first registrar")
-    .description('share the secret of the check numbers among the trustees, for an election with return codes')
+    .description(
+      'share the secret of the check numbers among the trustees, for an election with return codes',
+    )
     .argument('<dir>', 'the directory that `credentials generate` wrote')
     .timeout()
     .explain(`

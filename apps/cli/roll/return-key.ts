@@ -25,13 +25,22 @@ const STATES: Readonly<Record<KeyStanding['state'], string>> = {
   unneeded: 'not sent, because the election was abandoned, or has accepted the roll of other codes.',
 }
 
-export async function runReturnKey(directory: string, options: OfficeOptions, context: Context): Promise<void> {
+export async function runReturnKey(
+  directory: string,
+  options: OfficeOptions,
+  context: Context,
+): Promise<void> {
   const keys = await sendReturnKeys(directory, options, context)
   context.say(...keys.map(({ name, state }) => `${oneLine(name)}: ${STATES[state]}`))
   const isEarly = keys.some(({ state }) => state === 'awaits-roll' || state === 'awaits-ceremony')
   const ok = !isEarly && keys.some(({ state }) => state === 'sent')
   context.end({ ok, keys })
   if (ok) return
-  const advice = isEarly ? 'repeat the command before the opening' : 'name the directory whose roll was accepted'
-  throw new OfficeError('return-key-unsent', `a return key is missing; ${advice}. psephos election show UUID says more`)
+  const advice = isEarly
+    ? 'repeat the command before the opening'
+    : 'name the directory whose roll was accepted'
+  throw new OfficeError(
+    'return-key-unsent',
+    `a return key is missing; ${advice}. psephos election show UUID says more`,
+  )
 }

@@ -1,5 +1,5 @@
 /** Implements `psephos roll check`, `publish`, `sign` and `strike`. */
-import { RETURN_KEY_ADVICE } from './return-key.ts'
+
 import { toHex } from '../../../core/base/index.ts'
 import { isSeriesId, MIN_BATCH_TICKETS, undecidedStrikes } from '../../../core/ledger/index.ts'
 import { keepHeapSmall } from '../../../node/garbage.ts'
@@ -17,6 +17,7 @@ import { checkRoll, publishRollFile, signRollFile } from '../../office/voters/ro
 import { type StrikeOptions, strikeVoters } from '../../office/voters/strike.ts'
 import type { Context } from '../context.ts'
 import { runCheckPapers, runSignPapers, runStrikePapers } from '../series/registrar.ts'
+import { RETURN_KEY_ADVICE } from './return-key.ts'
 
 export async function runCheck(file: string, options: RollCheckOptions, context: Context): Promise<void> {
   const { voters: list, election } = options

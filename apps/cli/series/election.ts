@@ -1,7 +1,5 @@
 /** Implements `psephos election draft`, `show` and `result` for several ballot papers. */
 
-import { printerAdvice } from '../roll/return-key.ts'
-import { sheetsField } from '../../office/letters/sheets.ts'
 import { courseLines, ENGLISH_CHANGES } from '../../../client/changes/index.ts'
 import { custodyOf, recordFigures } from '../../../client/index.ts'
 import { decide } from '../../../client/verdict/index.ts'
@@ -9,6 +7,7 @@ import { isoTime } from '../../../core/base/index.ts'
 import { closingOf, type ElectionRecord, eligibleOf, openingOf } from '../../../core/ledger/index.ts'
 import { OfficeError, orFail, usageError } from '../../office/error.ts'
 import { organiserField } from '../../office/letters/organiser.ts'
+import { sheetsField } from '../../office/letters/sheets.ts'
 import { clockTime, localTime } from '../../office/local-time.ts'
 import { type NetworkOptions, withNetwork } from '../../office/network.ts'
 import { custodyText } from '../../office/records/custody.ts'
@@ -21,6 +20,7 @@ import { fetchPapers, papersJson } from '../../office/series/papers.ts'
 import type { PlannedPapers } from '../../office/series/papers-file.ts'
 import { oneLine, table, toIntegers } from '../../office/text.ts'
 import type { Context } from '../context.ts'
+import { printerAdvice } from '../roll/return-key.ts'
 
 export function reportDraftedPapers({ id, drafts }: PlannedPapers, context: Context): void {
   const { opensAt, closesAt } = drafts[0]!
@@ -56,7 +56,10 @@ export function runShowPapers(id: string, options: NetworkOptions, context: Cont
     context.end({
       ok: true,
       ...papersJson(certified),
-      ...sheetsField(trust.networkId, papers.map(({ record }) => record)),
+      ...sheetsField(
+        trust.networkId,
+        papers.map(({ record }) => record),
+      ),
       ...(await organiserField(client, papers[0]!.record, context)),
     })
   })

@@ -1,6 +1,5 @@
 /** Implements `psephos credentials generate` and the `roll` commands for several ballot papers. */
-import { RETURN_KEY_ADVICE } from '../roll/return-key.ts'
-import { awaitsReturnKey } from '../../office/voters/return-key.ts'
+
 import { toHex } from '../../../core/base/index.ts'
 import { undecidedStrikes } from '../../../core/ledger/index.ts'
 import { usageError } from '../../office/error.ts'
@@ -21,11 +20,13 @@ import { addedVoters } from '../../office/spares/added.ts'
 import { table } from '../../office/text.ts'
 import type { CredentialsOptions } from '../../office/voters/credentials.ts'
 import { readPaperVoters, warnOfRepeated } from '../../office/voters/paper-voters.ts'
+import { awaitsReturnKey } from '../../office/voters/return-key.ts'
 import { withoutSpares } from '../../office/voters/roll.ts'
 import type { RollCheckOptions } from '../../office/voters/roll-signing.ts'
 import { standingOf } from '../../office/voters/roll-transactions.ts'
 import { requireAllStruck, type StrikeOptions } from '../../office/voters/strike.ts'
 import type { Context } from '../context.ts'
+import { RETURN_KEY_ADVICE } from '../roll/return-key.ts'
 
 export async function runGeneratePapers(
   options: CredentialsOptions & { readonly draft?: string },

@@ -4,8 +4,6 @@
  * An unknown field causes an error that names it.
  */
 
-import { textOf } from '../message.ts'
-import { returnCodesFault } from './return-codes.ts'
 import * as z from 'zod'
 import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
 import type { Provisions, Series } from '../../../core/election/rules/index.ts'
@@ -21,9 +19,11 @@ import type { DraftFiles } from '../appearance/load.ts'
 import { splitAppearance } from '../appearance/written.ts'
 import { isVacancy } from '../founding/vacancy.ts'
 import { canShowTimesIn } from '../local-time.ts'
+import { textOf } from '../message.ts'
 import { readTime as readAnyTime } from '../reading/times.ts'
 import { partyCalled, readTrustees } from './draft-trustees.ts'
 import { PROVISION_FIELDS, writtenProvisions } from './provisions.ts'
+import { returnCodesFault } from './return-codes.ts'
 import { readRuled } from './rules.ts'
 import { accompanied, TRANSLATIONS_FIELD } from './translations.ts'
 
@@ -52,6 +52,7 @@ const FILE = z.strictObject({
   corrects: z.string().optional(),
   registrars: z.array(z.string()).optional(),
   registrarThreshold: z.int().optional(),
+  printer: z.string().optional(),
   trustees: TRUSTEES,
   trusteeThreshold: z.int().optional(),
   mandatoryTrustees: TRUSTEES,
@@ -110,7 +111,7 @@ export function readDraft(
     )
   if (genesis.registrars.every(isVacancy))
     return refuse('draft-invalid', 'the network has no registrar yet; its validators must admit one first')
-  const registrars = keysOf('registrars', file.registrars, genesis.registrars)
+  const registrars = registrarsOf(file, genesis.registrars)
   if (!registrars.ok) return registrars
   const trustees = readTrustees(file, genesis)
   if (!trustees.ok) return trustees
@@ -160,6 +161,19 @@ function issueOf(error: z.ZodError): string {
   const message = issue?.message.replace(/^Invalid input: /, '') ?? 'malformed'
   if (place === '') return `the draft: ${message}`
   return /received (?:undefined|null)$/.test(message) ? `"${place}" is missing` : `"${place}": ${message}`
+}
+
+/** Returns the registrars' keys. The printer comes first, because the ledger knows it by that place. */
+function registrarsOf(
+  { registrars, printer }: Pick<z.infer<typeof FILE>, 'registrars' | 'printer'>,
+  parties: readonly Party[],
+): ReturnType<typeof keysOf> {
+  const keys = keysOf('registrars', registrars, parties)
+  if (!keys.ok || printer === undefined) return keys
+  const first = partyCalled(printer, parties)?.publicKey
+  return first !== undefined && keys.value.includes(first)
+    ? ok([first, ...keys.value.filter((key) => key !== first)])
+    : refuse('draft-invalid', `"printer": "${printer}" is not a registrar of this election; name one of them`)
 }
 
 function keysOf(

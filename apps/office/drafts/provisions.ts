@@ -1,5 +1,5 @@
 /** Reads the fields of a draft file that say what registrars may change after the election is published. */
-import { textOf } from '../message.ts'
+
 import * as z from 'zod'
 import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
 import { checkedJson, fault } from '../../../core/base/json/index.ts'
@@ -11,6 +11,7 @@ import {
   type Provisions,
 } from '../../../core/election/rules/index.ts'
 import { type AccompaniedDraft, type ElectionDraft, provisionsOf } from '../../../core/ledger/index.ts'
+import { textOf } from '../message.ts'
 import { readTime } from '../reading/times.ts'
 import { wholeIn } from './shares.ts'
 
@@ -79,7 +80,10 @@ export function checkSpares(
 ): Result<undefined, Refusal<'draft-invalid'>> {
   const { spares, returnCodes } = provisionsOf({ ...draft, draft })
   if (hasExchange && returnCodes)
-    return refuse('draft-invalid', `${textOf((t) => t.returnCodes.onlyLetters)} Leave out "returnCodes" or "exchange"`)
+    return refuse(
+      'draft-invalid',
+      `${textOf((t) => t.returnCodes.onlyLetters)} Leave out "returnCodes" or "exchange"`,
+    )
   return hasExchange && spares !== undefined
     ? refuse('draft-invalid', '"spares" need codes that a registrar makes; leave out "spares" or "exchange"')
     : ok(undefined)

@@ -2,7 +2,9 @@
  * Says whether a draft can have return codes (docs/return-codes.md). The administrator's tools ask before
  * they draft it. Registrars ask again before they sign, because the ledger enforces only a part.
  */
+
 import { equalBytes } from '../../../core/base/index.ts'
+import type { AnyQuestion } from '../../../core/election/index.ts'
 import { faultOfLines, MAX_RETURN_LINES } from '../../../core/election/return-codes/index.ts'
 import type { ElectionDraft, Party } from '../../../core/ledger/index.ts'
 import type { Message } from '../message.ts'
@@ -16,12 +18,21 @@ export function returnCodesFault(
   draft: Trustees & Pick<ElectionDraft, 'questions'>,
   ofNetwork: readonly Party[],
 ): Message | undefined {
-  const { questions } = draft
-  if (faultOfLines(questions) !== undefined) return (t) => t.returnCodes.questions({ most: MAX_RETURN_LINES })
-  const labels = [questions.map(({ question }) => question), ...questions.map(({ answers }) => answers.flat())]
-  const [twin] = labels.flatMap(repeatedIn)
-  if (twin !== undefined) return (t) => t.returnCodes.equal({ text: oneLine(twin) })
-  return trusteesFault(draft, ofNetwork)
+  return faultOfQuestions(draft.questions)?.words ?? trusteesFault(draft, ofNetwork)
+}
+
+/** Finds the first question, counted from 0, with which the letters cannot have clear check numbers. */
+export function faultOfQuestions(
+  questions: readonly AnyQuestion[],
+): { readonly question: number; readonly words: Message } | undefined {
+  for (const [question, { answers }] of questions.entries()) {
+    const soFar = questions.slice(0, question + 1)
+    if (faultOfLines(soFar) !== undefined)
+      return { question, words: (t) => t.returnCodes.questions({ most: MAX_RETURN_LINES }) }
+    const twin = repeatedIn(soFar.map((one) => one.question)) ?? repeatedIn(answers.flat())
+    if (twin !== undefined) return { question, words: (t) => t.returnCodes.equal({ text: oneLine(twin) }) }
+  }
+  return undefined
 }
 
 /** Returns why fewer institutions than the threshold, or only one, could make all check numbers. */
@@ -36,8 +47,8 @@ export function trusteesFault(
   return outside.length === 0 ? undefined : (t) => t.returnCodes.outside({ names })
 }
 
-/** Returns the texts that look like an earlier one. */
-function repeatedIn(texts: readonly string[]): readonly string[] {
+/** Finds a text that looks like an earlier one. */
+function repeatedIn(texts: readonly string[]): string | undefined {
   const keys = texts.map(nameKey)
-  return texts.filter((_, i) => keys.indexOf(keys[i]!) < i)
+  return texts.find((_, i) => keys.indexOf(keys[i]!) < i)
 }

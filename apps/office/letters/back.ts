@@ -57,7 +57,9 @@ export function pagedLetter(
   digits: Digits = content.back.papers.map(({ questions }) => linesOf(questions).map(() => '0000')),
 ): Html {
   const t = backTextsIn(content.language.tag)
-  const papers = content.back.papers.flatMap((paper, i) => (digits[i] ? paperPieces(content, paper, digits[i]) : []))
+  const papers = content.back.papers.flatMap((paper, i) =>
+    digits[i] ? paperPieces(content, paper, digits[i]) : [],
+  )
   const backs = paginate([...rulePieces(content), ...papers])
   const pages = [...front, ...backs.map((pieces) => html`<div class="back">${pieces}</div>`)]
   if (pages.length % 2 === 1) pages.push(html`<p>${t.empty}</p>`)
@@ -81,7 +83,9 @@ function rulePieces({ back, language, contact = '', isSpare }: BackContent): rea
     { html: html`<h2>${t.title}</h2>`, mm: 10 },
     ...(back.isCopy ? [stressed(t.copy)] : []),
     ...(isSpare ? [stressed(t.spare)] : []),
-    sentence([t.compare, ...(isSeries ? [t.papers] : []), ...(isSeries && isSpare ? [t.ticked] : [])].join(' ')),
+    sentence(
+      [t.compare, ...(isSeries ? [t.papers] : []), ...(isSeries && isSpare ? [t.ticked] : [])].join(' '),
+    ),
     sentence(t.wrong({ contact }), html`<p><strong>${before}${foreign(contact)}${after}</strong></p>`),
     sentence(t.early),
     sentence(t.secret),
@@ -94,7 +98,12 @@ function paperPieces(content: BackContent, paper: BackPaper, digits: readonly st
   const label = (text: string): Label => translated(text, paper.translations, language.tag)
   const lines = linesOf(paper.questions).map((line, i) => ({ ...line, digits: digits[i]! }))
   const pieces = paper.questions.flatMap((question, index) =>
-    questionPieces(question, lines.filter((line) => line.question === index), label, t),
+    questionPieces(
+      question,
+      lines.filter((line) => line.question === index),
+      label,
+      t,
+    ),
   )
   const box = isSpare && back.papers.length > 1 ? html`<span class="box"></span>` : undefined
   const title = label(paper.name)
@@ -122,7 +131,10 @@ function questionPieces(
   const heading = {
     html: html`<h4>${labelHtml(label(question))}</h4>${notes.map((note) => html`<p>${note}</p>`)}\n`,
     mm: heightOf(label(question)) + heightOf(notes, SENTENCE_WIDTH_MAX),
-    aheadMm: Math.min(OPENING_MM, rows.reduce((all, { mm }) => all + mm, 0)),
+    aheadMm: Math.min(
+      OPENING_MM,
+      rows.reduce((all, { mm }) => all + mm, 0),
+    ),
   }
   return [heading, ...rows]
 }

@@ -1,17 +1,17 @@
 /** Reads the facts for letters from a draft file, or from the output of `election show --json`. */
 
-import { wholeIn } from '../drafts/shares.ts'
-import { SHEETS, type Sheets } from './sheets.ts'
 import * as z from 'zod'
 import { isUuid } from '../../../core/election/index.ts'
 import { type AnyQuestion, exchangeIn } from '../../../core/election/internal.ts'
 import { readTime } from '../drafts/draft-file.ts'
 import { isYes } from '../drafts/provisions.ts'
+import { wholeIn } from '../drafts/shares.ts'
 import { OfficeError } from '../error.ts'
 import { readBytesAs } from '../files.ts'
 import * as limits from '../limits.ts'
 import { readStructured } from '../reading/structured.ts'
 import { ORGANISER, type WrittenOrganiser } from './organiser.ts'
+import { SHEETS, type Sheets } from './sheets.ts'
 
 /** A draft has the uuid in `uuid`; the output of `election show --json` has it in `election`. */
 const ELECTION = z.looseObject({
@@ -81,7 +81,9 @@ export async function loadElection(path: string): Promise<
     canMove:
       !file.provisions?.opensByHand &&
       (file.provisions?.closing ?? file.latestClosing ?? file.earliestClosing) !== undefined,
-    hasReturnCodes: isYes(file.series ? file.returnCodes : (file.provisions?.returnCodes ?? file.returnCodes)),
+    hasReturnCodes: isYes(
+      file.series ? file.returnCodes : (file.provisions?.returnCodes ?? file.returnCodes),
+    ),
     sheets: file.sheets,
     spares: wholeIn(file.provisions?.spares ?? file.spares ?? 0) ?? 0,
     isExchange: exchangeIn((file.questions ?? []) as unknown as readonly AnyQuestion[]) !== undefined,

@@ -3,8 +3,8 @@
  * browser knows the fonts, so the estimate gives a warning and never a refusal.
  */
 
-import { widthOf } from './letterhead.ts'
 import type { Html } from '../html.ts'
+import { widthOf } from './letterhead.ts'
 import type { LetterContent } from './page.ts'
 import type { Part } from './template.ts'
 
@@ -46,7 +46,10 @@ export function paginate(pieces: readonly Piece[]): readonly (readonly Html[])[]
 }
 
 /** Estimates the height of a letter's head, and of each block of its template. */
-export function heightsOf({ template, address, head, language }: LetterContent): { readonly top: number; readonly blocks: readonly number[] } {
+export function heightsOf({ template, address, head, language }: LetterContent): {
+  readonly top: number
+  readonly blocks: readonly number[]
+} {
   const [lineMm, perLine, codeMm] = address ? [4.5, 95, 32] : [head ? 4.8 : 5.4, 88, 38]
   const lineHeight = (parts: readonly Part[]): number => {
     // Text flows beside a QR code that stands alone.

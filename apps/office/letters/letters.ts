@@ -6,7 +6,6 @@
  * as secret as the credentials.
  */
 
-import { type ReadyBack, readBack } from './sheets.ts'
 import { dirname, join } from 'node:path'
 import { ok, refuse } from '../../../core/base/index.ts'
 import {
@@ -35,6 +34,7 @@ import { type Language, letterDate, readLanguage, timeWriter } from './language.
 import type { Letterhead } from './letterhead.ts'
 import { loadOrganiser, type WrittenOrganiser } from './organiser.ts'
 import { LETTERS_END, type LetterContent, letter, lettersHead } from './page.ts'
+import { type ReadyBack, readBack } from './sheets.ts'
 import { type Block, columnsIn, hasField, readTemplate, withoutLinesOf } from './template.ts'
 import { phrasesIn } from './texts.ts'
 import { readPages } from './voters-page.ts'

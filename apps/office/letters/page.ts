@@ -5,15 +5,15 @@
  * but is not printed.
  */
 
-import { BACK_STYLE, type Back, type Digits, pagedLetter } from './back.ts'
-import { heightsOf, paginate } from './fit.ts'
 import { encodeQR } from 'qr'
 import { letterLink } from '../../../client/index.ts'
 import { foreign, Html, html, pageHead } from '../html.ts'
 import { BASE_STYLE } from '../report/style.ts'
 import type { PrivateCredential } from '../voters/credentials-file.ts'
 import { type AddressColumns, addressLines } from './address.ts'
+import { BACK_STYLE, type Back, type Digits, pagedLetter } from './back.ts'
 import type { Field } from './fields.ts'
+import { heightsOf, paginate } from './fit.ts'
 import type { Language } from './language.ts'
 import { type Letterhead, letterheadHtml, letterheadStyle, logoSymbol } from './letterhead.ts'
 import type { Block, Part } from './template.ts'
@@ -128,7 +128,11 @@ export function letter(content: LetterContent, voter: PrivateCredential, digits?
   const { head, address, back } = content
   const top = html`${head && letterheadHtml(head, address !== undefined)}${addressHtml(content, voter)}${practice}`
   if (back === undefined) return html`<section>\n${top}${blocks}</section>\n`.text
-  return pagedLetter({ ...content, back }, { name: voter.name, front: frontPages(content, top, blocks) }, digits).text
+  return pagedLetter(
+    { ...content, back },
+    { name: voter.name, front: frontPages(content, top, blocks) },
+    digits,
+  ).text
 }
 
 /** Divides the front of a letter with check numbers into pages. It ends with a pointer to these numbers. */

@@ -11,8 +11,8 @@ import { digitsOf, faultOfLines } from '../../../core/election/return-codes/inde
 import { companionOf, type ElectionRecord, provisionsOf } from '../../../core/ledger/index.ts'
 import { TRANSLATIONS_FIELD } from '../drafts/translations.ts'
 import { OfficeError, orFail } from '../error.ts'
-import { type RollFile, readRoll } from '../voters/roll.ts'
 import { returnSecretsIn } from '../voters/return-secret.ts'
+import { type RollFile, readRoll } from '../voters/roll.ts'
 import type { Back, BackPaper, Digits } from './back.ts'
 
 /** The field `sheets` of `election show --json`. */
@@ -36,7 +36,9 @@ export const SHEETS: z.ZodType<Sheets> = z.object({
     z.object({
       election: z.string(),
       name: z.string(),
-      questions: z.array(QUESTION).refine((all) => faultOfLines(all) === undefined, 'they have no return codes'),
+      questions: z
+        .array(QUESTION)
+        .refine((all) => faultOfLines(all) === undefined, 'they have no return codes'),
       translations: TRANSLATIONS_FIELD,
       corrects: z.string().exactOptional(),
     }),
@@ -64,7 +66,9 @@ export async function certifiedSheets(
   for (const { election } of sheets.papers) reads.push(orFail(await client.election(election)))
   const records = reads.map(({ record }) => record)
   if (isDeepStrictEqual(SHEETS.safeParse(sheetsField(networkId, records).sheets).data, sheets)) return reads
-  throw unfit('the network has other questions or answers than the file of --draft, or the election has ended')
+  throw unfit(
+    'the network has other questions or answers than the file of --draft, or the election has ended',
+  )
 }
 
 /** The back of the letters, and the check numbers of a private credential. */

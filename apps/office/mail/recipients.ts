@@ -2,8 +2,7 @@
  * Reads the voters of an election as recipients of e-mails. The addresses come from the register, which
  * contains no private credentials. Private credentials are read only for e-mails with voting codes.
  */
-import { textOf } from '../message.ts'
-import { returnSecretsIn } from '../voters/return-secret.ts'
+
 import { access } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setImmediate as turn } from 'node:timers/promises'
@@ -14,9 +13,11 @@ import { OfficeError } from '../error.ts'
 import { readBytesAs } from '../files.ts'
 import { lastRead } from '../last-read.ts'
 import { CREDENTIALS_BYTES_MAX } from '../limits.ts'
+import { textOf } from '../message.ts'
 import { isPerson } from '../spares/lines.ts'
 import { credentialsIn, type Holder, readCredentials, readHolders } from '../voters/credentials-file.ts'
 import type { Person } from '../voters/directory.ts'
+import { returnSecretsIn } from '../voters/return-secret.ts'
 import { addressIn } from './addresses.ts'
 
 export interface Recipient extends Person {
@@ -97,7 +98,10 @@ export class Codes {
 
   static async open(uuid: string, directory: string): Promise<Codes> {
     if ((await returnSecretsIn(directory)).length > 0)
-      throw new OfficeError('only-letters', textOf((t) => t.returnCodes.onlyLetters))
+      throw new OfficeError(
+        'only-letters',
+        textOf((t) => t.returnCodes.onlyLetters),
+      )
     return new Codes(
       uuid,
       await readBytesAs(await credentialsIn(directory), CREDENTIALS_BYTES_MAX, readCredentials),

@@ -1,5 +1,5 @@
 /** Reads the ballot papers of a series from the network, or from a file for commands that work offline. */
-import { isYes } from '../drafts/provisions.ts'
+
 import { isDeepStrictEqual } from 'node:util'
 import * as z from 'zod'
 import type { CertifiedElection, CertifiedSeries, Client } from '../../../client/index.ts'
@@ -20,6 +20,7 @@ import {
   provisionsOf,
   seriesIdIn,
 } from '../../../core/ledger/index.ts'
+import { isYes } from '../drafts/provisions.ts'
 import { OfficeError, ofFile } from '../error.ts'
 import { readBytesAs } from '../files.ts'
 import { DRAFT_BYTES_MAX } from '../limits.ts'
@@ -52,7 +53,9 @@ export function papersIn({ id, series, members }: CertifiedSeries): CertifiedPap
     .filter(({ record }) => record.phase === 'abandoned')
     .filter(({ record }) => madeChanges(record).some(({ request }) => 'spare' in request.change))
   // A corrected copy can differ from the other papers, but has codes of its own then.
-  const returnCodes = members.some(({ corrected, read }) => provisionsOf((corrected[0] ?? read).record).returnCodes)
+  const returnCodes = members.some(
+    ({ corrected, read }) => provisionsOf((corrected[0] ?? read).record).returnCodes,
+  )
   return { id, series, spares, returnCodes, papers, cancelled }
 }
 

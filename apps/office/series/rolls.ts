@@ -3,7 +3,6 @@
  * any is signed. An interrupted step can be repeated.
  */
 import { dirname } from 'node:path'
-import { afterSigning, requireFitForReturnCodes, requirePrintersRoll } from '../voters/return-key.ts'
 import { type Client, custodyOf } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import type { ElectionRecord } from '../../../core/ledger/index.ts'
@@ -18,6 +17,7 @@ import { lookUntil } from '../transact.ts'
 import { labelOf, PeopleDiffer } from '../voters/compare.ts'
 import { personKey } from '../voters/directory.ts'
 import { fingerprintOf, fixRegisters } from '../voters/fixed-registers.ts'
+import { afterSigning, requireFitForReturnCodes, requirePrintersRoll } from '../voters/return-key.ts'
 import { asAccepted, type RollFile, readRoll, warnOfWeights, withoutSpares } from '../voters/roll.ts'
 import { type Comparison, compareWithList, type ListOptions } from '../voters/roll-list.ts'
 import { despiteCopies, publishRoll, signRoll, standingOf } from '../voters/roll-transactions.ts'

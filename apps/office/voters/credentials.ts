@@ -11,8 +11,7 @@
  *
  * `roll.json` is public. It is sorted, so its order does not reveal which credential belongs to which voter.
  */
-import { isSeriesId } from '../../../core/ledger/index.ts'
-import { writeReturnSecret } from './return-secret.ts'
+
 import { join } from 'node:path'
 import { letterLink } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
@@ -23,6 +22,7 @@ import {
   type RollEntry,
   rollDigest,
 } from '../../../core/election/index.ts'
+import { isSeriesId } from '../../../core/ledger/index.ts'
 import { usageError } from '../error.ts'
 import { fileName, makePrivateDirectory, writeNewFile } from '../files.ts'
 import { readPages } from '../letters/voters-page.ts'
@@ -35,6 +35,7 @@ import { writeTable } from '../spreadsheet.ts'
 import type { TableFormat } from '../table-format.ts'
 import { postalDoubtsOf } from './doubts.ts'
 import { issueHere, issueOnThreads, type NewCredentials, POINT_BYTES, pointsFor } from './issue.ts'
+import { writeReturnSecret } from './return-secret.ts'
 import { warnOfWeights } from './roll.ts'
 import { rollText } from './roll-forms.ts'
 import { SEAL_COLUMN, sealCell, sealedLine } from './seal.ts'

@@ -3,7 +3,7 @@
  * the letters themselves and the files that `credentials.ts` and `matches.ts` write. The public roll and all
  * other files are kept.
  */
-import { RETURN_SECRET_FILE } from './credentials-file.ts'
+
 import { open, readdir, rm, rmdir } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import { isUuid } from '../../../core/election/index.ts'
@@ -13,9 +13,15 @@ import { unreadable } from '../files.ts'
 import { LETTERS_HEAD_BYTES, LETTERS_MARK } from '../letters/page.ts'
 import type { Prompter } from '../prompter.ts'
 import { ADDED_FILE, SPARE_CODES_FILE } from '../spares/lines.ts'
+import { RETURN_SECRET_FILE } from './credentials-file.ts'
 import { MATCHES_FILES } from './matches.ts'
 
-const CREDENTIALS: readonly string[] = ['credentials.csv', 'credentials.xlsx', SPARE_CODES_FILE, RETURN_SECRET_FILE]
+const CREDENTIALS: readonly string[] = [
+  'credentials.csv',
+  'credentials.xlsx',
+  SPARE_CODES_FILE,
+  RETURN_SECRET_FILE,
+]
 const REGISTERS: readonly string[] = [
   'register.csv',
   'register.xlsx',

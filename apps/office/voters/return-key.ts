@@ -6,7 +6,15 @@
 import type { CertifiedElection, Client } from '../../../client/index.ts'
 import { equalBytes, toHex } from '../../../core/base/index.ts'
 import { isKeyOf } from '../../../core/election/return-codes/index.ts'
-import { allTrustees, type ElectionRecord, lacksReturnKey, printerOf, provisionsOf, returnKeyBody, signTransaction } from '../../../core/ledger/index.ts'
+import {
+  allTrustees,
+  type ElectionRecord,
+  lacksReturnKey,
+  printerOf,
+  provisionsOf,
+  returnKeyBody,
+  signTransaction,
+} from '../../../core/ledger/index.ts'
 import { systemRandom } from '../../../node/random.ts'
 import { returnCodesFault } from '../drafts/return-codes.ts'
 import { OfficeError, orFail, usageError } from '../error.ts'
@@ -106,9 +114,12 @@ export async function afterSigning(
   timeoutS: number,
   prompter: Prompter,
 ): Promise<readonly ElectionRecord[]> {
-  if (!signed.some((one) => one.roll && awaitsReturnKey(one) && isPrinter(one, registrar.publicKey))) return signed
+  if (!signed.some((one) => one.roll && awaitsReturnKey(one) && isPrinter(one, registrar.publicKey)))
+    return signed
   await sendDueKeys(connection, directory, registrar, timeoutS, prompter)
-  return Promise.all(signed.map(async ({ draft }) => orFail(await connection.client.election(draft.uuid)).record))
+  return Promise.all(
+    signed.map(async ({ draft }) => orFail(await connection.client.election(draft.uuid)).record),
+  )
 }
 
 async function sendDueKeys(
@@ -159,11 +170,15 @@ async function sendKey(
 ): Promise<void> {
   const { uuid } = read.record.draft
   if (!isPrinter(read.record, publicKey))
-    throw new OfficeError('not-printer', `only the first registrar of ${uuid} can send its return key; use that registrar's key`)
+    throw new OfficeError(
+      'not-printer',
+      `only the first registrar of ${uuid} can send its return key; use that registrar's key`,
+    )
   const { networkId } = connection.trust
   const key = signTransaction(networkId, returnKeyBody(networkId, read, secret, systemRandom), privateKey)
   const { record } = await sendAndWait(connection, uuid, [key], (now) => !awaitsReturnKey(now), timeoutS)
-  if (lacksReturnKey(record)) throw new OfficeError('refused', `election ${uuid} ended before its return key was final`)
+  if (lacksReturnKey(record))
+    throw new OfficeError('refused', `election ${uuid} ended before its return key was final`)
 }
 
 /** Warns of trustees that the client's peers do not answer for. It never fails: one trustee must stop nothing. */

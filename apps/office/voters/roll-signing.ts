@@ -1,7 +1,6 @@
 /** Checks, publishes or co-signs a roll file on behalf of a registrar. */
 
 import { dirname } from 'node:path'
-import { afterSigning, awaitsReturnKey, requireFitForReturnCodes, requirePrintersRoll } from './return-key.ts'
 import { type Custody, custodyOf } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
@@ -23,6 +22,7 @@ import { warnOfDescriptions } from '../records/poll-text.ts'
 import { confirmTerms, showWholeTerms } from '../records/terms.ts'
 import { fetchPapers, requireSameTerms } from '../series/papers.ts'
 import { lookUntil } from '../transact.ts'
+import { afterSigning, awaitsReturnKey, requireFitForReturnCodes, requirePrintersRoll } from './return-key.ts'
 import { asAccepted, type RollFile, readRoll, warnOfWeights, withoutSpares } from './roll.ts'
 import {
   type Comparison,
@@ -95,7 +95,14 @@ export async function publishRollFile(
       await publishRoll(connection, uuid, roll, registrar, options.timeout, prompter.progress)
       return signRoll(connection, uuid, roll, registrar, options.timeout)
     })
-    const [now] = await afterSigning(connection, [signed], dirname(file), registrar, options.timeout, prompter)
+    const [now] = await afterSigning(
+      connection,
+      [signed],
+      dirname(file),
+      registrar,
+      options.timeout,
+      prompter,
+    )
     return { ...signedRoll(roll, now!), weights, compared, isExchanged }
   })
 }
@@ -141,7 +148,14 @@ export async function signRollFile(
     const place = { client: connection.client, record, signer: { key: options.key, signingKey: registrar } }
     const { compared } = await compareWithList({ ...roll, file }, place, given, prompter)
     const signed = await signRoll(connection, uuid, roll, registrar, options.timeout)
-    const [now] = await afterSigning(connection, [signed], dirname(file), registrar, options.timeout, prompter)
+    const [now] = await afterSigning(
+      connection,
+      [signed],
+      dirname(file),
+      registrar,
+      options.timeout,
+      prompter,
+    )
     return { ...signedRoll(roll, now!), compared, isExchanged }
   })
 }
@@ -182,7 +196,13 @@ async function checkBeforeSigning(
 function signedRoll(roll: RollFile, record: ElectionRecord): Omit<SignedRoll, 'compared' | 'isExchanged'> {
   const { accepted = false, signers = [] } = standingOf(record, roll) ?? {}
   const { registrarThreshold } = record.draft
-  return { roll, accepted, signatures: signers.length, registrarThreshold, ...(awaitsReturnKey(record) && { awaitsReturnKey: true }) }
+  return {
+    roll,
+    accepted,
+    signatures: signers.length,
+    registrarThreshold,
+    ...(awaitsReturnKey(record) && { awaitsReturnKey: true }),
+  }
 }
 
 export interface RollCheckOptions extends NetworkOptions, ListOptions {

@@ -22,7 +22,7 @@ import {
 } from '../../../support/ledger/ceremony-stage.ts'
 import { extend, seededRandom } from '../../../support/ledger/ledger-builders.ts'
 
-type Whole = Required<Omit<ReportContent, 'problem' | 'companion' | 'logo'>>
+type Whole = Required<Omit<ReportContent, 'problem' | 'companion' | 'logo' | 'calls'>>
 
 /** Everything that a report of this election is made of. */
 async function contentOf(stage: CeremonyStage): Promise<Whole> {

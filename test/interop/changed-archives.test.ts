@@ -8,10 +8,13 @@ import { isContinuationByTool, refusedByTool } from '../support/election/oracle.
 import { aChangeableElection, aChangedElection, type Changeable } from '../support/ledger/changed-election.ts'
 import { atSecond, replacing } from '../support/ledger/changes.ts'
 import { extend, recordOf } from '../support/ledger/ledger-builders.ts'
+import { aCountedElectionWithReturnCodes } from '../support/ledger/return-codes.ts'
 import { requireBeleniosTool } from '../support/programs/belenios-tool.ts'
 
+type Held = Pick<Changeable, 'chain' | 'uuid'>
+
 /** Returns the election's archive, which the official tool must accept. */
-async function accepted({ chain, uuid }: Changeable): Promise<Uint8Array> {
+async function accepted({ chain, uuid }: Held): Promise<Uint8Array> {
   const entries: ArchiveEntry[] = []
   for await (const entry of boardEntries(chain.state, uuid, async (id) => chain.ballots.get(toHex(id))!))
     entries.push(entry)
@@ -22,7 +25,7 @@ async function accepted({ chain, uuid }: Changeable): Promise<Uint8Array> {
 
 const eventsIn = (archive: Uint8Array, type: string): number =>
   unpack(archive).filter(({ text }) => text.includes(`"type":"${type}"`)).length
-const countsOf = ({ chain, uuid }: Changeable): readonly string[] =>
+const countsOf = ({ chain, uuid }: Held): readonly string[] =>
   resultOf(recordOf(chain, uuid))![0]!.map(String)
 
 describe('an election whose plans have changed, before the official tool @long', () => {
@@ -48,6 +51,12 @@ describe('an election whose plans have changed, before the official tool @long',
     const election = aChangedElection('ranked')
     assert.equal(eventsIn(await accepted(election), 'Ballot'), 3)
     assert.deepEqual(countsOf(election).toSorted(), ['1,2,3', '1,2,3', '3,2,1'])
+  })
+
+  it('is accepted with return codes, and without the ballot of a voter on paper', async () => {
+    const election = aCountedElectionWithReturnCodes()
+    assert.equal(eventsIn(await accepted(election), 'Ballot'), 2)
+    assert.deepEqual(countsOf(election), ['1', '1'])
   })
 
   it('continues its archive when it is reopened after a standstill', async () => {

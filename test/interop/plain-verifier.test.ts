@@ -3,8 +3,9 @@
 import { strict as assert } from 'node:assert'
 import { concat, toHex, unwrap, utf8 } from '../../core/base/index.ts'
 import { GENERATOR, hashToScalar, modOrder, pointToHex, sha256 } from '../../core/crypto/index.ts'
-import { proveFactors } from '../../core/election/index.ts'
+import { anyBallotJson, proveFactors } from '../../core/election/index.ts'
 import { anyDecryptionJson } from '../../core/election/internal.ts'
+import type { ReturnKey } from '../../core/election/return-codes/index.ts'
 import {
   type Block,
   decodeTransaction,
@@ -25,6 +26,7 @@ import { rehashed, unpack } from '../support/election/archive-files.ts'
 import { aFalseDecryption } from '../support/election/false-factors.ts'
 import { shareOf } from '../support/ledger/ceremony-builders.ts'
 import { aChangedElection } from '../support/ledger/changed-election.ts'
+import { aVote, credentialOf } from '../support/ledger/changes.ts'
 import { aRuledElection, DETAILED_TOTALS } from '../support/ledger/companions.ts'
 import { anyBeleniosOf, recordOf, secretOf, seededRandom, signed } from '../support/ledger/ledger-builders.ts'
 import { answersOf } from '../support/ledger/mixing-builders.ts'
@@ -37,6 +39,7 @@ import {
   withBoard,
   withRecord,
 } from '../support/ledger/plain-evidence.ts'
+import { aCountedElectionWithReturnCodes, returnKeyBy } from '../support/ledger/return-codes.ts'
 import { aClosedCount, workInTurn } from '../support/ledger/review-builders.ts'
 import { importsOf } from '../support/source/architecture-rules.ts'
 import { sourceFiles } from '../support/source/source-files.ts'
@@ -287,6 +290,42 @@ const OF_CHANGED: readonly Falsification[] = [
   ],
 ]
 
+/** The printer signs another key, and a quorum certifies it. */
+function withReturnKey(held: Held, changes: Partial<ReturnKey>): Evidence {
+  const returnKey = { ...recordIn(held).returnKey!, ...changes }
+  const { blocks } = withActs(held, 'returnKey', () => [returnKeyBy(held.chain, held.uuid, returnKey)])
+  return { ...withRecord(held, { returnKey }), blocks }
+}
+
+const OF_RETURN_CODES: readonly Falsification[] = [
+  ['a key that no registrar sent', (h) => withActs(h, 'returnKey', () => []), /printer did not sign/],
+  [
+    'the key of another registrar',
+    (h) => withActs(h, 'returnKey', ({ key }) => [returnKeyBy(h.chain, h.uuid, key, 'registrar 2')]),
+    /printer did not sign/,
+  ],
+  ['a key before the roll', (h) => ({ ...h.evidence, blocks: withEarlyKey(h) }), /came before the roll/],
+  ['a key without shares', (h) => withReturnKey(h, { shares: [] }), /does not fit the ceremony/],
+  ['a key outside the group', (h) => withReturnKey(h, { ephemeral: new Uint8Array(32) }), /not in the group/],
+  [
+    'a second ballot',
+    (h) => {
+      const again = aVote(h.chain, h.uuid, 0, 'No') as Extract<Transaction, { kind: 'ballot' }>
+      const other = new RegExp(`^\\{"election_uuid".*"credential":"${toHex(credentialOf(1))}".*`)
+      return withText(h, other, anyBallotJson(again.ballot))
+    },
+    /two ballots/,
+  ],
+]
+
+/** Returns the blocks with the key moved before the first signature under the roll. */
+function withEarlyKey(held: Held): Evidence['blocks'] {
+  const { chain, uuid } = held
+  const key = returnKeyBy(chain, uuid, recordIn(held).returnKey!)
+  const early = withActs(held, 'rollChunk', (chunk) => [chunk, key]).blocks
+  return [...early.slice(0, 3), ...withActs(held, 'returnKey', () => []).blocks.slice(3)]
+}
+
 function itRefuses(falsifications: readonly Falsification[], held: () => Held): void {
   for (const [index, [what, falsify, refusal]] of falsifications.entries())
     it(`refuses ${what}${index === 0 ? '' : ' @long'}`, () => {
@@ -369,6 +408,20 @@ describe('the plain verifier', () => {
     })
 
     itRefuses(OF_CHANGED, () => held)
+  })
+
+  describe('with return codes and a voter on paper @long', () => {
+    let held: Held
+    before(async () => {
+      const { chain, uuid } = aCountedElectionWithReturnCodes()
+      held = await askPeer(chain, uuid)
+    })
+
+    it('reaches the result that was counted in the clear', () => {
+      assert.deepEqual(verify(held.evidence).result, [[1, 1]])
+    })
+
+    itRefuses(OF_RETURN_CODES, () => held)
   })
 
   describe('with lists and rankings', () => {

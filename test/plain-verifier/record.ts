@@ -25,6 +25,8 @@ export type RollEntry = Readonly<{ credential: Hex; weight: number }>
 
 export type ChangeRequest = Readonly<{ change: Hex; reason: string; expiresAt: number }>
 
+export type ReturnKey = Readonly<{ coefficients: List<Hex>; ephemeral: Hex; shares: List<Hex> }>
+
 export interface Draft {
   readonly uuid: string
   readonly name: string
@@ -72,6 +74,7 @@ export interface ElectionRecord {
   }>
   readonly annex?: List<{ companion: List<{ text: string }>; details: List<List<PaperDetails>> }>
   readonly review?: List<{ accepted: List<{ outcome: List<{ pieces: List<Hex> }> }> }>
+  readonly returnKey?: List<ReturnKey>
   readonly course?: List<{ eligible: List<{ voters: number; totalWeight: number }> }>
   readonly changes?: List<{ made: List<{ request: ChangeRequest; signers: List<number>; ballots: number }> }>
 }
@@ -250,11 +253,19 @@ const review = container({
   attempts: list(container({ owner: u16, times: u16, pausedUntil: u64 }), 256),
 })
 
+export const RETURN_KEY: Type<ReturnKey> = container({
+  coefficients: list(b32, 256),
+  ephemeral: b32,
+  shares: list(b32, 256),
+})
+
 const withAnnex = { ...recordFields, annex: optional(annex) }
 const withCourse = { ...withAnnex, course: optional(course) }
 const withChanges = { ...withCourse, changes: optional(changes) }
+const withReview = { ...withChanges, review: optional(review) }
+const withReturnKey = { ...withReview, returnKey: optional(RETURN_KEY) }
 /** A record ends after its last field that is not empty. */
-const FORMS = [recordFields, withAnnex, withCourse, withChanges, { ...withChanges, review: optional(review) }]
+const FORMS = [recordFields, withAnnex, withCourse, withChanges, withReview, withReturnKey]
 const formOf = (record: ElectionRecord) =>
   FORMS.findLast((form) => Object.keys(form).every((key) => key in record))!
 

@@ -11,6 +11,8 @@ import {
   PAPER_TOTALS,
   type PaperTotals,
   REQUEST,
+  RETURN_KEY,
+  type ReturnKey,
   ROLL_ENTRY,
 } from './record.ts'
 import { boolean, byteList, bytes, container, decimal, list, pair, type Type, text, uint } from './ssz.ts'
@@ -35,6 +37,7 @@ export interface Act {
   readonly spares?: readonly number[]
   readonly request?: ChangeRequest
   readonly isRetraction?: boolean
+  readonly returnKey?: ReturnKey
   readonly number?: number
   readonly totals?: PaperTotals
   readonly factorProof?: Hex | readonly Hex[]
@@ -75,12 +78,13 @@ const BODIES: Readonly<Record<number, Type<Partial<Act> & { author: Hex }>>> = {
   27: container({ draft: DRAFT, author: b32, companion: text(122880) }),
   28: container({ ...common, number: u32, totals: DETAILED_TOTALS }),
   29: container({ ...common, request: REQUEST, isRetraction: boolean }),
+  34: container({ ...common, returnKey: RETURN_KEY }),
 }
 const OLDER_KINDS: Readonly<Record<number, number>> = { 22: 3, 23: 4, 25: 18, 26: 6, 27: 1, 28: 17 }
 
 function authorsOf(kind: number, { administrator, draft }: ElectionRecord): readonly Hex[] {
   if (kind === 1) return [administrator]
-  if ([3, 4, 16, 17, 29].includes(kind)) return draft.registrars
+  if ([3, 4, 16, 17, 29, 34].includes(kind)) return draft.registrars
   return [...draft.mandatoryTrustees, ...draft.trustees].map(({ publicKey }) => publicKey)
 }
 

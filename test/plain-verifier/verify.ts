@@ -4,8 +4,8 @@
  * It was written from docs/protocol.md and the text of the Belenios specification 3.1, without the product's
  * source, and imports only `@noble/*`. It shows that the page is enough for another implementation. Change it
  * only after the page, and from the page. It is slow, and has no limits on the size of its input. Its lines
- * about the record's annex and changes of plans are less independent: their authors knew the product's
- * source.
+ * about the record's annex, changes of plans and return codes are less independent: their authors knew the
+ * product's source.
  *
  * It refuses elections that were drafted before protocol version 4, and those with tickets. It does not
  * check:
@@ -20,6 +20,7 @@
  *   rankings;
  * - that paper totals fit the questions and the roll, and the content of the companion;
  * - that the draft provides for its changes of plans, and the effects of changes that are not about voters;
+ * - the encrypted shares and the envelopes of return codes, and that the questions can have return codes;
  * - exchanges of credentials, polls, receipts, the file of factor proofs, and counting methods for rankings.
  */
 import { agreedTotals, checkDraftAndRoll, checkTrusteesActs } from './acts.ts'
@@ -29,6 +30,7 @@ import { ascends, demand, type Hex, hash, ZEROS } from './basics.ts'
 import { certifiedTransactions, followChain, provedElection } from './chain.ts'
 import { type Counted, checkOutcome, type Inputs, type Result } from './outcome.ts'
 import type { PaperTotals } from './record.ts'
+import { checkReturnKey, provisionsOf } from './return-key.ts'
 import { checkSetup } from './setup.ts'
 import { byteList, bytes, container, list, uint } from './ssz.ts'
 import { ballotJson, signedActs } from './transactions.ts'
@@ -71,9 +73,11 @@ function checkBoard(inputs: Inputs, { struck, validFrom }: Voters, chunks: reado
     return { id, credential: ballot.credential, ciphertexts: checkBallot(election, id, ballot) }
   })
   const counting = new Map<Hex, Hex>()
+  const { oneBallot } = provisionsOf(record)
   for (const { id, credential } of board) {
     demand(weights.has(credential), "a ballot's credential is not on the roll")
     demand(!struck.has(credential), 'the board has a ballot of a voter who is struck off')
+    demand(!oneBallot || !counting.has(credential), 'a credential has two ballots, and may have only one')
     counting.set(credential, id)
   }
   const ids = board.map(({ id }) => id)
@@ -114,6 +118,7 @@ export function verify(evidence: Evidence): Verdict {
 
   const acts = signedActs(networkId, record, certifiedTransactions(chain, evidence.blocks))
   const spares = checkDraftAndRoll(record, acts)
+  checkReturnKey(record, ceremony, acts)
   const paper = agreedTotals(record, acts)
   const election = checkSetup({ networkId, record, ceremony }, archive)
   const inputs = { election, record, archive }

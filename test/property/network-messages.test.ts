@@ -113,6 +113,11 @@ const KINDS: Readonly<Record<string, Kind<unknown>>> = {
     network.decodeGrowthRequest,
     plain({ uuid: word(20), ballots: number }),
   ),
+  'a request for envelopes': kind(
+    network.encodeEnvelopesRequest,
+    network.decodeEnvelopesRequest,
+    plain({ uuid: word(20), credential: hash }, { requiredKeys: ['uuid'] }),
+  ),
   'a question about a ballot': kind(
     network.encodeBallotRequest,
     network.decodeBallotRequest,

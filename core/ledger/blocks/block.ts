@@ -158,8 +158,6 @@ function pointsOf(transaction: Transaction, rollEntriesPerPoint: number): number
     return Math.min(limits.MAX_BLOCK_POINTS, 2 * factors + 8 + struck)
   }
   if (transaction.kind === 'rollChunk') return Math.ceil(transaction.entries.length / rollEntriesPerPoint)
-  // An election has only one such key. It freezes the election, which needs all members' polynomials.
-  if (transaction.kind === 'returnKey') return limits.MAX_BLOCK_POINTS
   if (transaction.kind === 'rollStrike') return transaction.credentials.length * STRIKE_POINTS
   if (transaction.kind !== 'ceremonyDealing') return 0
   return 2 * transaction.shares.length + Math.floor(transaction.polynomial.length / POINT_BYTES)
@@ -172,7 +170,7 @@ const MEMBER_POINTS = 8
  * Returns the part of a transaction's cost that grows with the size of its election's key ceremony. A
  * member's key or a complaint is checked against one polynomial. Two transactions need all members'
  * polynomials: the first key that any member submits, and the transaction that freezes the election. The
- * latter is either the last key or a roll signature that arrives after the last key.
+ * latter is the last key, a roll signature that arrives after the last key, or the key of return codes.
  *
  * If a ceremony attempt begins in this same block, `state` does not contain it yet, so this function
  * underestimates the cost of the attempt's keys. That does no harm: the block must then also contain the
@@ -180,18 +178,25 @@ const MEMBER_POINTS = 8
  */
 function ceremonyPointsOf(transaction: Transaction, state: State, keys: ReadonlyMap<string, number>): number {
   const { kind } = transaction
-  if (kind !== 'ceremonyKey' && kind !== 'ceremonyComplaint' && kind !== 'rollSignature') return 0
+  if (
+    kind !== 'ceremonyKey' &&
+    kind !== 'ceremonyComplaint' &&
+    kind !== 'rollSignature' &&
+    kind !== 'returnKey'
+  )
+    return 0
   const election = findElection(state, transaction.uuid)
   const threshold = election?.record.draft.trusteeThreshold ?? 0
   const members = election?.ceremony.members ?? []
+  const polynomials = Math.floor((members.length * threshold) / 8)
+  if (kind === 'returnKey') return Math.min(limits.MAX_BLOCK_POINTS, threshold + 1 + polynomials)
   const before = members.filter(({ key }) => key !== undefined).length + (keys.get(transaction.uuid) ?? 0)
   const own = kind === 'rollSignature' ? 0 : MEMBER_POINTS + Math.floor(threshold / 4)
   const needsAll =
     kind === 'ceremonyKey'
       ? before === 0 || before + 1 === members.length
       : kind === 'rollSignature' && before >= members.length
-  const all = needsAll ? Math.floor((members.length * threshold) / 8) : 0
-  return Math.min(limits.MAX_BLOCK_POINTS, own + all)
+  return Math.min(limits.MAX_BLOCK_POINTS, own + (needsAll ? polynomials : 0))
 }
 
 export function checkHeader(state: State, header: BlockHeader): Result<void, BlockRejection> {

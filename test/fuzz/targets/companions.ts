@@ -30,7 +30,7 @@ const RULES: Rules = {
 
 export function companions(): readonly Target[] {
   const questions = [...RULED_QUESTIONS, ...QUESTIONS, ...QUESTIONS]
-  const [vectors, changes] = ['annex', 'changes'].map((name) =>
+  const [vectors, changes, returnKey] = ['annex', 'changes', 'return-key'].map((name) =>
     JSON.parse(readFileSync(new URL(`../../vectors/ledger/${name}.json`, import.meta.url), 'utf8')),
   )
   const changed = unwrap(ledger.decodeRecord(fromHex(changes.record)!))
@@ -46,7 +46,11 @@ export function companions(): readonly Target[] {
       {
         name: 'companion',
         covers: 'core/election/rules/companion.ts decodeCompanion',
-        samples: [unwrap(encodeCompanion({ ...COMPANION, rules: RULES }, questions)), changes.companion],
+        samples: [
+          unwrap(encodeCompanion({ ...COMPANION, rules: RULES }, questions)),
+          changes.companion,
+          returnKey.companion,
+        ],
       },
       // The description names every input, so that the hash does not stop it.
       (text) => decodeCompanion(text, { description: withCompanionLine('', text), questions }),
@@ -56,13 +60,16 @@ export function companions(): readonly Target[] {
       {
         name: 'transaction with a companion or details',
         covers: [],
-        samples: pinned(
-          'draft with a companion',
-          'paperTotals with details',
-          'filePiece',
-          'mixingPiece',
-          'finding',
-        ),
+        samples: [
+          ...pinned(
+            'draft with a companion',
+            'paperTotals with details',
+            'filePiece',
+            'mixingPiece',
+            'finding',
+          ),
+          fromHex(returnKey.transaction)!,
+        ],
       },
       (bytes) => {
         const decoded = ledger.decodeTransaction(bytes)
@@ -93,6 +100,7 @@ export function companions(): readonly Target[] {
         samples: [
           ...pinned('record with an annex', 'record with pieces', 'record with a review'),
           fromHex(changes.record)!,
+          fromHex(returnKey.record)!,
         ],
       },
       ledger.decodeRecord,

@@ -232,6 +232,15 @@ export function answers(): readonly Target[] {
     ),
     ofBytes(
       {
+        name: 'request for envelopes',
+        covers: 'network/messages/questions.ts decodeEnvelopesRequest',
+        samples: [{ uuid }, { uuid, credential: new Uint8Array(32) }].map(network.encodeEnvelopesRequest),
+      },
+      network.decodeEnvelopesRequest,
+      network.encodeEnvelopesRequest,
+    ),
+    ofBytes(
+      {
         name: 'question about the growth of a board',
         covers: 'network/messages/questions.ts decodeGrowthRequest',
         samples: [network.encodeGrowthRequest({ uuid, ballots: 3 })],

@@ -5,9 +5,10 @@
 import { createDice } from '../dice.ts'
 import type { Dice } from '../types.ts'
 import { GENERAL_TRICKS, TRICKS } from './tricks/index.ts'
+import { RETURN_CODE_TRICKS } from './tricks/return-codes.ts'
 import type { Trick } from './tricks/trick.ts'
 import type { Kind, Plan, Role, Setting, TrusteeSet } from './types.ts'
-import { ADMINISTRATOR, DESKS, REGISTRARS, TRUSTEE_SETS, VOTERS } from './world/cast.ts'
+import { ADMINISTRATOR, DESKS, PRINTER, REGISTRARS, TRUSTEE_SETS, VOTERS } from './world/cast.ts'
 
 export const KINDS: readonly Kind[] = ['plain', 'weighted', 'lists', 'ranked', 'exchanged', 'paper', 'poll']
 
@@ -18,6 +19,8 @@ const SETS: readonly TrusteeSet[] = [
   'three of four',
   'mandatory and two of three',
 ]
+/** One in so many seeds has return codes. */
+const RETURN_CODES_EVERY = 11
 const MAX_FURTHER_TRICKS = 3
 const IN_BLOCKS: readonly string[] = ['false-factor', 'own-shuffles', 'one-voter']
 
@@ -27,7 +30,9 @@ type Played = Plan['tricks'][number]
 export function planOf(seed: number, first?: string): Plan {
   const dice = createDice(`election ${seed}`)
   const all = Object.entries(TRICKS).flatMap(([name, { roles }]) => roles.map((role) => ({ name, role })))
-  const main = pickTrick(dice, first === undefined ? all : all.filter(({ name }) => name === first))
+  const canBegin = ({ name }: Played): boolean =>
+    first === undefined ? name in RETURN_CODE_TRICKS === (seed % RETURN_CODES_EVERY === 0) : name === first
+  const main = pickTrick(dice, all.filter(canBegin))
   const setting = settingFor(TRICKS[main.name]!, dice)
   const tricks = [main]
   const further = main.role === 'quorum' || setting.hasGroups ? 0 : dice.between(0, MAX_FURTHER_TRICKS)
@@ -78,6 +83,7 @@ function settingFor(trick: Trick, dice: Dice): Setting {
       losesValidator: dice.chance(0.1),
       upgrades: dice.chance(0.15),
       changesPlans: needsChanges(trick),
+      hasReturnCodes: trick.needs?.hasReturnCodes?.includes(true) ?? false,
     }
     if (fits(trick, setting)) return setting
   }
@@ -93,13 +99,13 @@ function fits({ needs = {} }: Trick, setting: Setting): boolean {
   )
 }
 
-function partiesOf(role: Role, { trustees }: Setting): readonly string[] {
+function partiesOf(role: Role, { trustees, hasReturnCodes }: Setting): readonly string[] {
   const { mandatory, members } = TRUSTEE_SETS[trustees]
   const parties: Readonly<Record<Role, readonly string[]>> = {
     voter: VOTERS,
     stranger: ['stranger'],
     administrator: [ADMINISTRATOR],
-    registrar: REGISTRARS,
+    registrar: REGISTRARS.filter((name) => !hasReturnCodes || name !== PRINTER),
     desk: DESKS,
     trustee: [...mandatory, ...members],
     validator: ['validator 2'],

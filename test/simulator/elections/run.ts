@@ -21,6 +21,7 @@ import { startAdministrator } from './parties/administrator.ts'
 import { startChanges } from './parties/changes.ts'
 import { startOperator } from './parties/operator.ts'
 import { startRegistrars } from './parties/registrars.ts'
+import { startReturnCodes } from './parties/return-codes.ts'
 import { startTrustees } from './parties/trustees.ts'
 import { startValidators } from './parties/validators.ts'
 import { startVoters } from './parties/voters.ts'
@@ -41,6 +42,7 @@ const PARTIES = [
   startVoters,
   startChanges,
   startOperator,
+  startReturnCodes,
 ]
 
 /** How long a block takes while honest parties are at work. */
@@ -106,6 +108,9 @@ async function hold(world: World, time: VirtualClock): Promise<void> {
   }
   world.onAnswer = (transaction, code) => {
     for (const checker of checkers) checker.answer?.(transaction, code, time.now())
+  }
+  world.onGlance = (glance) => {
+    for (const checker of checkers) checker.glance?.(glance)
   }
   const steps = PARTIES.flatMap((start, i) => start(world, dice.fork(`${i}`)) ?? [])
   const settle = (): Promise<void> => time.run(time.now())
@@ -200,6 +205,7 @@ const FEATURES: Readonly<Record<string, keyof Plan>> = {
   rests: 'hasRests',
   'reviewed count': 'isReviewed',
   'changed plans': 'changesPlans',
+  'return codes': 'hasReturnCodes',
 }
 
 /** Names the changes in a record. */

@@ -1,8 +1,10 @@
 /** The types that the world, the parties, the tricks and the checkers of an election under attack share. */
 import type { ElectionWithCeremony, Entry } from '../../../client/index.ts'
-import type { RollEntry } from '../../../core/election/index.ts'
+import type { AnyBallot, RollEntry } from '../../../core/election/index.ts'
+import type { Line } from '../../../core/election/return-codes/index.ts'
 import type { Provisions } from '../../../core/election/rules/index.ts'
 import type { Decoded, ElectionDraft, PaperTotals, Transaction } from '../../../core/ledger/index.ts'
+import type { SealJob } from '../../../node/trustee/sealer.ts'
 
 export type Kind = 'plain' | 'weighted' | 'lists' | 'ranked' | 'exchanged' | 'paper' | 'poll'
 
@@ -39,6 +41,8 @@ export interface Setting {
   readonly upgrades: boolean
   /** The draft has provisions, and registrars change the election. */
   readonly changesPlans: boolean
+  /** Plans change, and the letters have return codes. */
+  readonly hasReturnCodes: boolean
 }
 
 export interface Plan extends Setting {
@@ -75,6 +79,8 @@ export interface Play {
   sees?(transaction: Transaction, by: string): void
   /** Returns the candidates for the next block in place of those of the pool. */
   proposes?(candidates: readonly Decoded[]): readonly Decoded[]
+  /** Returns a trustee's envelopes in place of those that `seal` makes. */
+  seals?(job: SealJob, seal: (job: SealJob) => Uint8Array): Uint8Array
   /** Changes what the enrolment desks hold, before the registrars merge it. */
   enrols?(enrolment: Enrolment): void | Promise<void>
 }
@@ -143,11 +149,33 @@ export interface TrusteeAct {
   readonly time: number
 }
 
+/** A ballot that a voter's device has made. */
+export interface Cast {
+  readonly person: Person
+  readonly answers: Answers
+  readonly ballot: AnyBallot
+  readonly randomness: Uint8Array
+}
+
+/** What a voter sees after a block, on the letter and on the device that made the ballot with this id. */
+export interface Glance {
+  readonly uuid: string
+  readonly id: string
+  readonly credential: Uint8Array
+  /** The answers that the voter chose. */
+  readonly wanted: Answers
+  readonly letter: readonly (Line & { readonly digits: string })[]
+  /** The digits of each question; undefined if the device has none. */
+  readonly shown: readonly (readonly string[])[] | undefined
+  /** The trustees that have sent envelopes. */
+  readonly answering: readonly string[]
+}
+
 /** What the checkers know and no party does. */
 export interface Truth {
   readonly contests: readonly Contest[]
   /** The content of each ballot that a voter has made, by its id. */
-  readonly ballots: ReadonlyMap<string, { readonly person: Person; readonly answers: Answers }>
+  readonly ballots: ReadonlyMap<string, Cast>
   /** Private keys that an attacker claims to have found. */
   readonly loot: readonly bigint[]
   /** The institutions that the genesis file names as trustees, with their keys in hexadecimal. */
@@ -166,6 +194,7 @@ export interface Checker {
   act?(act: TrusteeAct): void
   /** Sees the pool's answer to a transaction. */
   answer?(transaction: Transaction, code: string, time: number): void
+  glance?(glance: Glance): void
   end?(last: Final): void | Promise<void>
 }
 

@@ -1,7 +1,6 @@
 /** Builds elections with return codes in a network of nodes, whose daemons are the trustees. */
 import { strict as assert } from 'node:assert'
-import { quorum, utf8 } from '../../../core/base/index.ts'
-import { deriveScalar } from '../../../core/crypto/index.ts'
+import { quorum } from '../../../core/base/index.ts'
 import type { Question, RollEntry } from '../../../core/election/index.ts'
 import { digitsOf } from '../../../core/election/return-codes/index.ts'
 import type { Provisions } from '../../../core/election/rules/index.ts'
@@ -12,8 +11,8 @@ import {
   type Transaction,
 } from '../../../core/ledger/index.ts'
 import type { NodePorts } from '../../../node/index.ts'
-import { aDraftWith } from '../ledger/companions.ts'
 import { aPreparation, aRoll, seededRandom, signed } from '../ledger/ledger-builders.ts'
+import { aDraftWithReturnCodes, RETURN_SECRET } from '../ledger/return-codes.ts'
 import { ceremonyIn } from '../trustees/on-network.ts'
 import {
   aNodeNetwork,
@@ -23,8 +22,7 @@ import {
   type Travel,
 } from './node-network.ts'
 
-/** The printer's secret in all these elections. */
-export const RETURN_SECRET: bigint = deriveScalar(utf8('printer'), 'test')
+export { RETURN_SECRET }
 
 /** Starts `n` validators with the newest protocol version. `ports` replaces ports of the node with an index. */
 export async function aNewestNetwork(
@@ -58,16 +56,15 @@ export async function anElectionWithReturnCodes(
 ): Promise<ElectionWithCodes> {
   const { networkId, genesis, clock } = network
   const opensAt = clock.now() + 15_000
-  const draft = aDraftWith(
-    { provisions: { ...provisions, oneBallot: true, returnCodes: true } },
+  const draft = aDraftWithReturnCodes(
     {
-      mandatoryTrustees: [],
       trustees: genesis.trustees,
       trusteeThreshold: quorum(genesis.trustees.length),
       opensAt,
       closesAt: opensAt + 60_000,
       ...changes,
     },
+    provisions,
   )
   const { uuid, name } = draft
   const record = () => network.record(0, uuid)

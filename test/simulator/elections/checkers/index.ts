@@ -5,6 +5,7 @@ import { blame } from './blame.ts'
 import { cancelled } from './cancelled.ts'
 import { closing } from './closing.ts'
 import { consent } from './consent.ts'
+import { digits } from './digits.ts'
 import { eligible } from './eligible.ts'
 import { ending } from './ending.ts'
 import { inclusion } from './inclusion.ts'
@@ -24,6 +25,7 @@ export const CHECKERS: Readonly<Record<string, CreateChecker>> = {
   cancelled,
   eligible,
   'one-vote': oneVote,
+  digits,
   closing,
   rests,
   secrecy,

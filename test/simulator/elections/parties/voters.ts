@@ -3,7 +3,7 @@
  * only then the next.
  */
 import { toHex } from '../../../../core/base/index.ts'
-import { type AnyBallot, type AnyElection, ballotId } from '../../../../core/election/index.ts'
+import { type AnyBallot, type AnyElection, ballotId, recorded } from '../../../../core/election/index.ts'
 import { createAnyBallot, createExchangeBallot } from '../../../../core/election/internal.ts'
 import { electionOf, type Transaction } from '../../../../core/ledger/index.ts'
 import { seededRandom } from '../../../support/basics/parties.ts'
@@ -47,8 +47,10 @@ export function exchangeBallotOf(exchange: AnyElection, { name, ticket, credenti
 }
 
 const encrypted = remembering(
-  (election: AnyElection, { name, secret }: Person, answers: Answers, number: number) =>
-    createAnyBallot(election, secret, answers, seededRandom(`${name}, ballot ${number}, ${answers.join()}`)),
+  (election: AnyElection, { name, secret }: Person, answers: Answers, number: number) => {
+    const { random, drawn } = recorded(seededRandom(`${name}, ballot ${number}, ${answers.join()}`))
+    return { ballot: createAnyBallot(election, secret, answers, random), randomness: drawn() }
+  },
   ({ fingerprint }, { name, code }, answers, number) => [fingerprint, name, code, answers, number].join(),
 )
 
@@ -60,7 +62,7 @@ export function aBallotOf(
   answers: Answers,
   number: number,
 ): Transaction {
-  const ballot = encrypted(electionOf(world.record(uuid)!)!, person, answers, number)
-  world.ballots.set(toHex(ballotId(ballot)), { person, answers })
+  const { ballot, randomness } = encrypted(electionOf(world.record(uuid)!)!, person, answers, number)
+  world.ballots.set(toHex(ballotId(ballot)), { person, answers, ballot, randomness })
   return { kind: 'ballot', ballot }
 }

@@ -7,6 +7,7 @@ import { CHANGES } from './changes.ts'
 import { LIMITS } from './limits.ts'
 import { PROOFS } from './proofs.ts'
 import { REPLAYS } from './replays.ts'
+import { RETURN_CODES } from './return-codes.ts'
 import { SIGNATURES } from './signatures.ts'
 
 export const PLANTED_IN_ELECTIONS: readonly PlantedBug[] = [
@@ -15,4 +16,5 @@ export const PLANTED_IN_ELECTIONS: readonly PlantedBug[] = [
   ...SIGNATURES,
   ...LIMITS,
   ...CHANGES,
+  ...RETURN_CODES,
 ]

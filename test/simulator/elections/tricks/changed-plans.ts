@@ -4,7 +4,8 @@ import * as acts from '../parties/acts.ts'
 import type { Play } from '../types.ts'
 import type { Scene, Trick } from './trick.ts'
 
-const needs: NonNullable<Trick['needs']> = {
+/** The setting of an election whose plans change. */
+export const CHANGING: NonNullable<Trick['needs']> = {
   changesPlans: [true],
   kind: ['plain', 'weighted', 'lists', 'ranked', 'poll'],
   trustees: ['two of three'],
@@ -17,7 +18,7 @@ const needs: NonNullable<Trick['needs']> = {
 export const thief: Trick = {
   describe: 'votes at any time with any code: stolen, revoked, or a spare that is not given out',
   roles: ['stranger'],
-  needs,
+  needs: CHANGING,
   weight: 5,
   play: (scene) =>
     sending(scene, (stage) => {
@@ -31,7 +32,7 @@ export const thief: Trick = {
 export const loneRegistrar: Trick = {
   describe: 'changes plans alone, completes old requests, and signs other spares with the roll',
   roles: ['registrar'],
-  needs,
+  needs: CHANGING,
   weight: 5,
   play: (scene) => ({
     ...sending(scene, (stage) => loneActs(stage, scene.party)),
@@ -45,7 +46,7 @@ export const loneRegistrar: Trick = {
 export const lateWithdrawal: Trick = {
   describe: 'withdraws the draft after the registrars have accepted the roll',
   roles: ['administrator'],
-  needs,
+  needs: CHANGING,
   play: (scene) =>
     sending(scene, (stage) => (acts.recordOn(stage).roll ? [acts.aDraftWithdrawal(stage, scene.party)] : [])),
 }

@@ -18,6 +18,7 @@ import { otherTotals } from './other-totals.ts'
 import { ownShuffles } from './own-shuffles.ts'
 import { proposer } from './proposer.ts'
 import { replay } from './replay.ts'
+import { RETURN_CODE_TRICKS } from './return-codes.ts'
 import { secondCeremony } from './second-ceremony.ts'
 import { silent } from './silent.ts'
 import { staleShuffle } from './stale-shuffle.ts'
@@ -66,4 +67,5 @@ export const TRICKS: Readonly<Record<string, Trick>> = {
   thief,
   'lone-registrar': loneRegistrar,
   'late-withdrawal': lateWithdrawal,
+  ...RETURN_CODE_TRICKS,
 }

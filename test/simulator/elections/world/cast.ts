@@ -16,6 +16,8 @@ const numbered = (noun: string, count: number): readonly string[] =>
 export const ADMINISTRATOR = 'administrator 1'
 export const VALIDATORS: readonly string[] = numbered('validator', 5)
 export const REGISTRARS: readonly string[] = numbered('registrar', 3)
+/** The registrar that prints letters with return codes. Voters must trust it. */
+export const PRINTER: string = REGISTRARS[0]!
 export const DESKS: readonly string[] = numbered('desk', 3)
 export const TRUSTEES: readonly string[] = numbered('trustee', 4)
 export const VOTERS: readonly string[] = numbered('voter', 4)

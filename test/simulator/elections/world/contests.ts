@@ -36,6 +36,8 @@ export const GROUPS = 2
 const WEIGHTS: readonly bigint[] = [1n, 2n, 5n, 11n]
 
 const YES_OR_NO: AnyQuestion = { question: 'Build it?', answers: ['Yes', 'No'], blank: false, min: 1, max: 1 }
+/** A question to which a device can add a cross. */
+const ONE_OR_BOTH: AnyQuestion = { ...YES_OR_NO, answers: ['The bridge', 'The ferry'], max: 2 }
 const QUESTIONS: Readonly<Partial<Record<Kind, AnyQuestion>>> = {
   lists: {
     type: 'Lists',
@@ -65,7 +67,7 @@ export function contestsOf(
   const opensAt = kind === 'exchanged' ? first.closesAt + EXCHANGE_MS : first.opensAt
   const bare = aDraft({
     ...heldBy(threshold, members, mandatory),
-    questions: [QUESTIONS[kind] ?? YES_OR_NO],
+    questions: [plan.hasReturnCodes ? ONE_OR_BOTH : (QUESTIONS[kind] ?? YES_OR_NO)],
     opensAt,
     closesAt: opensAt + (plan.hasRests ? OPEN_WITH_RESTS_MS : OPEN_MS),
     ...changes,
@@ -102,7 +104,7 @@ function changingContests(
   networkId: Uint8Array,
   dice: Dice,
 ): readonly Contest[] {
-  const provisions = provisionsFor(bare, dice)
+  const provisions = provisionsFor(bare, plan, dice)
   return draftsWith(provisions, bare, plan, networkId).map((draft) => {
     const codesOf = (names: readonly string[]): readonly Person[] =>
       names.map((name, i) => ({

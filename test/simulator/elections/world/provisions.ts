@@ -8,9 +8,10 @@ import type { Plan } from '../types.ts'
 import { ADMINISTRATOR, SPARES } from './cast.ts'
 
 /** Picks one of a few sets of provisions. More sets would be slower, because runs share their ballots. */
-export function provisionsFor({ opensAt, closesAt }: ElectionDraft, dice: Dice): Provisions {
+export function provisionsFor({ opensAt, closesAt }: ElectionDraft, plan: Plan, dice: Dice): Provisions {
   const closing = { earliest: opensAt + 6000, latest: closesAt + 90_000, reopenMs: 8000, leastVoters: 3 }
   const usual: Provisions = { closing, spares: SPARES.length, withdrawals: true }
+  if (plan.hasReturnCodes) return { ...usual, oneBallot: true, returnCodes: true }
   return dice.pick<Provisions>([
     ...Array<Provisions>(4).fill(usual),
     { ...usual, oneBallot: true },

@@ -20,9 +20,10 @@ import { seededRandom } from '../../../support/basics/parties.ts'
 import type { WriteLine } from '../../world/trace.ts'
 import type {
   Answers,
+  Cast,
   Contest,
+  Glance,
   HandedOver,
-  Person,
   Plan,
   Play,
   TrusteeAct,
@@ -44,7 +45,9 @@ export class World implements Truth {
   readonly clock: Clock
   readonly contests: readonly Contest[]
   readonly institutions: ReadonlyMap<string, string>
-  readonly ballots: Map<string, { readonly person: Person; readonly answers: Answers }> = new Map()
+  readonly ballots: Map<string, Cast> = new Map()
+  /** The answers that the voter chose, by the id of each ballot in which the device has put others. */
+  readonly falsified: Map<string, Answers> = new Map()
   readonly loot: bigint[] = []
   readonly minVoters: number
   /** Every transaction that a party has made, also if it was held back or refused, by id. */
@@ -61,6 +64,8 @@ export class World implements Truth {
   onAct: (act: TrusteeAct) => void = () => undefined
   /** Gets the answers of the pool. */
   onAnswer: (transaction: Transaction, code: string) => void = () => undefined
+  /** Gets what voters see in an election with return codes. */
+  onGlance: (glance: Glance) => void = () => undefined
   /** The network makes no block before this time. */
   stillUntil = 0
   readonly #plays: { readonly party: string; readonly play: Play }[] = []

@@ -138,6 +138,11 @@ const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
   },
   batch: { what: 'verifying ballots by their accelerators', load: () => import('./batch.ts') },
   ballot: { what: 'making a ballot on a device, also in Chromium', load: () => import('./ballot.ts') },
+  'return-codes': {
+    what: "a trustee's envelopes, the digits of letters, and a page that verifies and opens envelopes",
+    options: { voters: 1000 },
+    load: () => import('./return-codes.ts'),
+  },
   lists: {
     what: 'reading a list of voters out of a workbook',
     options: { voters: 200_000 },

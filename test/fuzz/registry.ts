@@ -20,6 +20,7 @@ import { commandFiles, homeFiles, preparedBallots, reports } from './targets/nod
 import { basePieces, consensusPieces, cryptoPieces } from './targets/pieces.ts'
 import { questionTypes } from './targets/question-types.ts'
 import { repaired } from './targets/repair.ts'
+import { returnCodes } from './targets/return-codes.ts'
 import { signedThings } from './targets/signed.ts'
 import { databaseDecoders, journalDecoders } from './targets/storage.ts'
 import { streams } from './targets/streams.ts'
@@ -48,6 +49,8 @@ export const EXCEPTIONS: Readonly<Record<string, string>> = {
  */
 export const READERS: Readonly<Record<string, string>> = {
   'core/election/ceremony/share.ts openShare': 'shareWithin',
+  'core/election/return-codes/key.ts openReturnShare': 'decodeTransaction',
+  'core/election/return-codes/envelopes.ts openEnvelopes': 'verifyEnvelopes, parseOpeningText',
   'apps/office/audit/companion.ts readCompanion': 'decodeCompanion',
   'apps/office/audit/proofs.ts readProofs': 'decodeProofsFile',
   'client/questions/series.ts readSeries': 'decodeElectionProof',
@@ -182,6 +185,7 @@ async function make(): Promise<readonly Target[]> {
     ...questionTypes(),
     ...archives(),
     ...ceremonyMessages(),
+    ...returnCodes(),
     ...chainDecoders(),
     ...stateDecoders(),
     ...paperDecoders(),

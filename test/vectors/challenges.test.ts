@@ -6,9 +6,10 @@ import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { Inputs } from './challenges/inputs.ts'
 import { PROOFS } from './challenges/proofs.ts'
+import { RETURN_CODES } from './challenges/return-codes.ts'
 import { SECRETS } from './challenges/secrets.ts'
 
-const ROWS = { ...PROOFS, ...SECRETS }
+const ROWS = { ...PROOFS, ...SECRETS, ...RETURN_CODES }
 
 /** The inputs of each row, as the page lists them. */
 function documented(): ReadonlyMap<string, readonly string[]> {

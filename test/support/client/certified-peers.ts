@@ -167,6 +167,8 @@ export interface Lies {
   readonly pieces?: (archive: Uint8Array) => Iterable<Uint8Array> | AsyncIterable<Uint8Array>
   readonly light?: (blocks: readonly SentLightBlock[], request: LightRequest) => Iterable<SentLightBlock>
   readonly leftOut?: (ballots: readonly PlacedBallot[]) => readonly PlacedBallot[]
+  /** The answer to a request for envelopes. By default, the peer refuses. */
+  readonly envelopes?: (request: Uint8Array) => Uint8Array | Promise<Uint8Array>
   readonly submit?: (
     transactions: readonly Transaction[],
   ) => readonly SubmitOutcome[] | Promise<readonly SubmitOutcome[]>
@@ -264,6 +266,10 @@ export async function startPeer(transport: Transport, view: () => View, lies: Li
     yield sent(answer, encodeElectionProof)
     if (lies.pieces !== undefined) yield* lies.pieces(archive)
     else if (archive.length > 0) yield archive
+  })
+  transport.handle('envelopes', async function* (_from, request) {
+    if (lies.envelopes === undefined) throw new NetworkError('refused', 'this peer is no trustee')
+    yield await lies.envelopes(request)
   })
   transport.handle('submit', async function* (_from, request) {
     const batch = unwrap(decodeTransactionBatch(request)).map(({ bytes }) => unwrap(decodeTransaction(bytes)))

@@ -11,7 +11,7 @@ import { type ChangeWords, changeTime } from './words.ts'
 /** Returns a sentence for each provision of a draft. */
 export function provisionLines(election: WithCompanion, words: ChangeWords): readonly string[] {
   const t = words.changes.provisions
-  const { opensByHand, spares, withdrawals, oneBallot } = provisionsOf(election)
+  const { opensByHand, spares, withdrawals, oneBallot, returnCodes } = provisionsOf(election)
   const powers = [
     ...(opensByHand ? [t.opensByHand] : []),
     ...closingLines(election, words),
@@ -20,6 +20,7 @@ export function provisionLines(election: WithCompanion, words: ChangeWords): rea
   ]
   return [
     ...(oneBallot ? [t.oneBallot] : []),
+    ...(returnCodes ? [t.returnCodes] : []),
     ...powers,
     ...(powers.length === 0 ? [] : [t.signatures({ count: election.draft.registrarThreshold })]),
   ]

@@ -10,6 +10,7 @@ import {
   type ElectionRecord,
   memberNumber,
   type Party,
+  provisionsOf,
 } from '../../core/ledger/index.ts'
 import type { Custody, KeyHolder } from '../api.ts'
 import type { CertifiedGenesis } from '../types.ts'
@@ -17,7 +18,7 @@ import { loneValidatorOf } from './lone.ts'
 
 /** An election, or a draft that is not published yet. */
 export interface Drafted {
-  readonly record: Pick<ElectionRecord, 'draft' | 'course'> & {
+  readonly record: Pick<ElectionRecord, 'draft' | 'companion' | 'course'> & {
     readonly administrator?: Uint8Array | undefined
   }
   /**
@@ -70,6 +71,7 @@ export function custodyOf({ record, ceremony }: Drafted, offices: Offices): Cust
     ...(loneValidator !== undefined && { loneValidator }),
     registrars,
     registrarThreshold: draft.registrarThreshold,
+    ...(provisionsOf(record).returnCodes && { printer: registrars[0]! }),
     ...(signer !== undefined && { administrator: signer }),
     ...(!['', signer].includes(administratorName) && { claimedAdministrator: plain(administratorName) }),
     ...(!['', ...registrars].includes(credentialAuthorityName) && {

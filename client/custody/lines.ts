@@ -19,8 +19,8 @@ export function holderText({ name, standing }: KeyHolder, words: CustodyWords = 
 }
 
 /**
- * Returns sentences that say who can decrypt, who controls the roll, and which names in the draft are
- * unverified.
+ * Returns sentences that say who can decrypt, who can compute check numbers, who controls the roll, and which
+ * names in the draft are unverified.
  */
 export function custodyLines(custody: Custody, words: CustodyWords = ENGLISH_CUSTODY): CustodyLines {
   const { texts, all, name } = words
@@ -41,6 +41,12 @@ export function custodyLines(custody: Custody, words: CustodyWords = ENGLISH_CUS
     leftOut.length > 0 && texts.leftOut({ names: all(leftOut.map((holder) => holderText(holder, words))) }),
     hasOutside && texts.someOutside,
     texts.revealed,
+    custody.printer !== undefined &&
+      texts.returnCodes({
+        printer: name(custody.printer),
+        needed: words.number(custody.threshold),
+        names: all(members.map((holder) => holderText(holder, words))),
+      }),
     custody.registrarThreshold === 1 && texts.oneRegistrar({ names: registrarNames }),
     claimedAdministrator !== undefined && texts.claimedAdministrator({ name: name(claimedAdministrator) }),
     claimedCredentialAuthority !== undefined &&

@@ -44,6 +44,11 @@ export interface Custody {
   /** The certified names of the election's registrars. */
   readonly registrars: readonly string[]
   readonly registrarThreshold: number
+  /**
+   * The registrar that prints the check numbers, if the election has return codes. It can compute the numbers
+   * of every answer, and so can `threshold` of the `members`, without the mandatory trustees.
+   */
+  readonly printer?: string
   /** The certified name of the administrator who signed the draft. */
   readonly administrator?: string
   /** The administrator's name as written in the draft, if it differs from the certified name. */

@@ -80,6 +80,10 @@ const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
     what: 'only the second half of that: 30 candidates with pictures and statements',
     load: async () => ({ run: (await import('./telephone.ts')).runCouncil }),
   },
+  'telephone-digits': {
+    what: 'how soon that telephone shows the check numbers of a final ballot, if one of four daemons lies',
+    load: () => import('./telephone-digits.ts'),
+  },
   start: { what: 'how soon short commands are done, beside Node.js alone', load: () => import('./start.ts') },
   roll: {
     what: 'start and memory of a daemon with a large roll',

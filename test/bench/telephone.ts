@@ -16,7 +16,7 @@ import { withDaemons } from './daemons.ts'
 import { type Plan, withNetwork } from './made-network.ts'
 import { median, type Report } from './report.ts'
 
-const ROUNDS = 5
+export const ROUNDS = 5
 const SLOWER = 4
 const LATENCY_MS = 150
 const BYTES_PER_SECOND = 1_600_000 / 8
@@ -62,7 +62,7 @@ async function measure(
       try {
         const link = letterLink(`http://${pages.listen}/`, network.uuid, network.code)
         const times: Times[] = []
-        for (let round = 0; round < ROUNDS; round++) times.push(await visit(browser, link))
+        for (let round = 0; round < ROUNDS; round++) times.push(await onTelephone(browser, link, pressOn))
         for (const part of parts) {
           const middle = (key: keyof Moment): number => median(times.map((one) => one[part][key]))
           const loaded = `${Math.round(middle('bytes') / 1000)} kB in ${middle('requests')} requests`
@@ -78,7 +78,11 @@ async function measure(
   })
 }
 
-async function visit(browser: Browser, link: string): Promise<Times> {
+/**
+ * Opens a link on a new slow telephone, and runs `script` in the page. Returns the JSON value that the script
+ * passes to the global function `tell`.
+ */
+export async function onTelephone<T>(browser: Browser, link: string, script: () => void): Promise<T> {
   const context = await browser.newContext({ viewport: { width: 390, height: 844 } })
   const page = await context.newPage()
   const telephone = await context.newCDPSession(page)
@@ -94,14 +98,14 @@ async function visit(browser: Browser, link: string): Promise<Times> {
   await telephone.send('Runtime.addBinding', { name: 'tell' })
   // Waiting for a value in the page would load a large script of Playwright's, which costs this telephone 80
   // ms.
-  const told = new Promise<Times>((resolve) => {
+  const told = new Promise<T>((resolve) => {
     telephone.on('Runtime.bindingCalled', ({ payload }) => resolve(JSON.parse(payload)))
   })
-  await page.addInitScript(pressOn)
+  await page.addInitScript(script)
   await page.goto(link)
-  const times = await told
+  const value = await told
   await context.close()
-  return times
+  return value
 }
 
 /**

@@ -1,6 +1,6 @@
 /**
  * A node that lies to browsers: a server before a real node, which changes what the node answers about
- * elections and ballots.
+ * elections and ballots, or its envelopes.
  */
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
@@ -13,8 +13,10 @@ export interface Liar {
   close(): Promise<void>
 }
 
-/** Starts one before the node at `address`, which may start later. */
-export async function aLiar(address: string): Promise<Liar> {
+const PROOFS = /\/(?:election|ballot|elections)\/\d+$/
+
+/** Starts one before the node at `address`, which may start later. It lies if a path matches `about`. */
+export async function aLiar(address: string, about: RegExp = PROOFS): Promise<Liar> {
   let lies = 0
   const server = createServer(async (request, response) => {
     try {
@@ -22,7 +24,7 @@ export async function aLiar(address: string): Promise<Liar> {
       const { method = 'GET', url = '/' } = request
       const answer = await fetch(new URL(url, address), { method, ...(method === 'POST' && { body }) })
       const bytes = Buffer.from(await answer.arrayBuffer())
-      if (/\/(?:election|ballot|elections)\/\d+$/.test(url) && bytes.length > 200) {
+      if (about.test(url) && bytes.length > 200) {
         // In the middle of the proof, so that the answer still has its form.
         bytes[bytes.length >> 1]! ^= 1
         lies++

@@ -49,6 +49,9 @@ on the board counts, so the command first makes the earlier ballot final, and th
 Otherwise a peer that held back the earlier ballot could publish it later, in place of the new one.
 If the election allows one ballot only, the first ballot that becomes final counts.
 
+If your letter has check numbers, the command shows yours once the ballot is final. Compare them with the
+letter. If the command stops before that, repeat it on the same machine: it then only shows the numbers.
+
 If your letter is for several ballot papers or a meeting, give the id in its link. The command then lists
 your papers or motions with their ids. At a terminal, it leads you through the open ones; --answers,
 --receipt and --challenge need the id of one.`)

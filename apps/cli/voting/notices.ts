@@ -23,5 +23,10 @@ export async function tellChanges(
     )
   if (provisionsOf(record).oneBallot)
     context.progress('You can cast only one ballot. You cannot change it afterwards.')
+  if (provisionsOf(record).returnCodes)
+    context.progress(
+      'Keep your letter at hand: after casting, you compare check numbers with it. ' +
+        'If you see none, or others, call the office before the vote ends.',
+    )
   return read
 }

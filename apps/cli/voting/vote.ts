@@ -27,6 +27,7 @@ import { readCredential } from '../credential.ts'
 import { requireOneStdin } from '../passphrase.ts'
 import { askAnswers } from './ask.ts'
 import { ballotFiles } from './ballot-files.ts'
+import { finishEarlier, type KeptOpenings, keptOpenings, tellDigits } from './digits.ts'
 import { layoutsOf } from './layouts.ts'
 import { tellChanges } from './notices.ts'
 import { voteInSeries } from './series.ts'
@@ -95,13 +96,43 @@ interface Vote {
   readonly given: readonly (readonly number[])[] | undefined
 }
 
-/** Casts or challenges one ballot. Returns the fields for `--json`. */
+/**
+ * Casts or challenges one ballot, unless an earlier run has cast one without showing its check numbers. Returns
+ * the fields for `--json`.
+ */
 async function voteOnce(
-  { client, trust }: Connection,
-  { uuid, credential, given }: Vote,
+  connection: Connection,
+  vote: Vote,
   options: VoteOptions,
   context: Context,
 ): Promise<object> {
+  const openings = keptOpenings(ballotFiles(options.keep), vote, context)
+  const check = { client: connection.client, uuid: vote.uuid, timeoutMs: options.timeout * 1000, openings }
+  const earlier = await finishEarlier(check, context)
+  if (earlier !== undefined) return earlier
+  try {
+    const outcome = await castOrChallenge(connection, vote, { ...options, openings }, context)
+    return { ...outcome, ...(outcome.tracker && (await tellDigits(check, outcome.tracker, context))) }
+  } catch (error) {
+    // An earlier ballot of this machine may have become final in the meantime.
+    const isTaken = error instanceof OfficeError && error.code === 'already-voted'
+    const finished = isTaken ? await finishEarlier(check, context) : undefined
+    if (finished === undefined) throw error
+    return finished
+  }
+}
+
+/** The fields for `--json`. Only a ballot that was cast has a tracker. */
+type Outcome = Readonly<Record<string, unknown>> & { readonly tracker?: string }
+
+type CastingOptions = VoteOptions & { readonly openings: KeptOpenings }
+
+async function castOrChallenge(
+  { client, trust }: Connection,
+  { uuid, credential, given }: Vote,
+  options: CastingOptions,
+  context: Context,
+): Promise<Outcome> {
   // Tell the voter who can decrypt the ballots, and what has changed. With `--answers`, these lookups run in
   // parallel with the encryption, which saves a round trip.
   const telling = Promise.all([tellChanges(client, uuid, context), tellCustody(client, uuid, context)])
@@ -151,12 +182,13 @@ async function askVoter(
  */
 async function castIt(
   prepared: PreparedBallot,
-  { timeout, ignoreEarlier = false, isOnly }: VoteOptions & { readonly isOnly: boolean },
+  { timeout, ignoreEarlier = false, isOnly, openings }: CastingOptions & { readonly isOnly: boolean },
   context: Context,
 ): Promise<CastBallot> {
   let tracker: string | undefined
   const onProgress = (progress: CastProgress): void => {
     if (progress.step === 'sent' || progress.step === 'earlier') tracker = progress.tracker
+    if (progress.step === 'sent' && progress.opening) openings.add(progress.tracker, progress.opening)
     context.progress(wordsOf(progress))
   }
   try {
@@ -213,7 +245,7 @@ async function endChallenged(
   prepared: PreparedBallot,
   file: string,
   context: Context,
-): Promise<object> {
+): Promise<Outcome> {
   await writeNewFile(file, prepared.challenge(), 0o600)
   const { commitment } = prepared
   context.say(
@@ -230,7 +262,7 @@ async function endCast(
   cast: CastBallot,
   options: Pick<VoteOptions, 'receipt' | 'qr'> & { readonly networkId: Uint8Array; readonly isOnly: boolean },
   context: Context,
-): Promise<object> {
+): Promise<Outcome> {
   const { tracker, height } = cast
   context.say(`Your ballot is final (height ${height}). Its tracker:\n\n  ${tracker}\n`)
   if (options.receipt === undefined)

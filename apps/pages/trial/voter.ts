@@ -2,7 +2,15 @@
  * Stands in for the client while a clerk tries out a draft. It answers as the network would, but asks only
  * the desk. It encrypts nothing, so a trial never produces a ballot that could be cast.
  */
-import type { CastOptions, Election, PreparedBallot, Standing } from '../../../client/pages.ts'
+import type {
+  CastOptions,
+  Choice,
+  Election,
+  PreparedBallot,
+  QuestionDigits,
+  Standing,
+} from '../../../client/pages.ts'
+import { isShown, linesOf } from '../../../core/election/return-codes/index.ts'
 import { PageError } from '../parts/problem.ts'
 import type { OwnBallots } from '../vote/receipts.ts'
 import type { VotersClient } from '../vote/visit.ts'
@@ -42,7 +50,9 @@ export function createTrialVoter(file: () => TrialFile, own: OwnBallots): Voters
       const about = { election: uuid, phase: 'open', isStruckOff: false, isOnRoll } as const
       return { ...about, ...HEAD, time: Date.now(), ...(tracker !== undefined && { tracker }) }
     },
-    prepare: async ({ election: uuid }) => preparedBallot(uuid),
+    prepare: async ({ election: uuid, answers }) => preparedBallot(uuid, JSON.stringify(answers)),
+    returnCodes: async ({ election: uuid, opening }) =>
+      sampleDigits(await election(uuid), JSON.parse(opening)),
     resume: async () => undefined,
     verify: (receipt) => {
       const { election: uuid, tracker, time } = parsed(receipt)
@@ -69,14 +79,23 @@ function standingOf(
   return { ...about, ...HEAD, time: Date.now(), isOnBoard: isOwn, counts: isOwn }
 }
 
-function preparedBallot(election: string): PreparedBallot {
+/** Returns as many numbers as a voter with these answers sees. The sample letter has 0000 in every line. */
+function sampleDigits(election: Election, answers: Choice['answers']): readonly QuestionDigits[] {
+  const { questions } = election
+  const shown = linesOf(questions).filter((line) => isShown(line, questions, answers))
+  return questions.map((_, question) => {
+    return { question, digits: shown.filter((line) => line.question === question).map(() => '0000') }
+  })
+}
+
+function preparedBallot(election: string, opening: string): PreparedBallot {
   const tracker = randomText()
   const wait = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, STEP_MS))
   return {
     commitment: randomText(),
     challenge: () => JSON.stringify({ trial: true, election }),
     cast: async (_timeoutMs?: number, { onProgress }: CastOptions = {}) => {
-      onProgress?.({ step: 'sent', attempt: 1, tracker })
+      onProgress?.({ step: 'sent', attempt: 1, tracker, opening })
       await wait()
       onProgress?.({ step: 'accepted', peer: 'trial', peers: 1 })
       await wait()

@@ -64,6 +64,7 @@ export async function castNow(visit: Visit): Promise<void> {
   const onProgress = (progress: CastProgress): void => {
     if (progress.step === 'sent') {
       memory.sent = progress.tracker
+      if (progress.opening !== undefined) visit.digits?.keep(caster, progress.tracker, progress.opening)
       keepSent(visit, caster, progress.tracker)
     }
     const step = STEPS[progress.step]
@@ -122,6 +123,7 @@ function arrived(visit: Visit, { election, owner, memory }: Caster, arrival: Arr
 async function failed(visit: Visit, caster: Caster, error: unknown): Promise<void> {
   const { election, memory } = caster
   const tracker = memory.sent
+  if (codeOf(error) === 'already-voted' && (await hasEarlierArrived(visit, caster))) return
   const isRefused = tracker === undefined || REFUSALS.has(codeOf(error))
   if (isRefused && tracker !== undefined) {
     // Look for the ballot despite the refusal, because an earlier attempt to send it may have succeeded.
@@ -137,4 +139,17 @@ async function failed(visit: Visit, caster: Caster, error: unknown): Promise<voi
   if (visit.memory !== memory) return
   memory.casting = isRefused ? { kind: 'refused', error, ended } : { kind: 'unknown', error }
   visit.replace({ name: 'casting' })
+}
+
+/** Goes on to the check numbers if the ballot that counts is an earlier one of this tab. */
+async function hasEarlierArrived(visit: Visit, caster: Caster): Promise<boolean> {
+  const { election, owner, memory } = caster
+  if (visit.digits === undefined) return false
+  const status = await visit
+    .voter()
+    .then((voter) => voter.ballotOf({ election, credential: memory.typed }))
+    .catch(() => undefined)
+  const arrival = status && visit.digits.claim(status, owner)
+  if (arrival !== undefined) arrived(visit, caster, arrival, true)
+  return arrival !== undefined
 }

@@ -19,7 +19,15 @@ import { doneScreen } from './screens/done.ts'
 import { questionScreen } from './screens/question.ts'
 import { receiptScreen } from './screens/receipt.ts'
 import { failureScreen, listScreen, openingScreen, startScreen } from './screens/start.ts'
-import { emptyMemory, ownBallot, type Step, takesBallots, type Visit, type Wanted } from './visit.ts'
+import {
+  electionOf,
+  emptyMemory,
+  ownBallot,
+  type Step,
+  takesBallots,
+  type Visit,
+  type Wanted,
+} from './visit.ts'
 
 /** An entry in the browser's history. */
 interface Entry {
@@ -218,7 +226,8 @@ function draw(visit: Visit, step: Step): Screen {
       return visit.enrolment?.draw(step.view) ?? startScreen(visit)
     case 'done': {
       const arrival = ownBallot(visit)?.arrived
-      return arrival === undefined ? startScreen(visit) : doneScreen(visit, arrival)
+      if (arrival === undefined) return startScreen(visit)
+      return visit.digits?.screen([electionOf(visit)]) ?? doneScreen(visit, arrival)
     }
   }
 }

@@ -75,5 +75,6 @@ function wordingOf(election: Election | undefined, texts: Texts): ReturnType<Not
   return {
     ...(election?.correction && { notOnRoll: texts.notOnCopy }),
     ...(election?.provisions?.oneBallot && texts.oneBallot),
+    ...(election?.provisions?.returnCodes && texts.returnCodes),
   }
 }

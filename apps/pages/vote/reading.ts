@@ -22,6 +22,7 @@ export const CANCELLED_LISTED_MS: number = 30 * 86_400_000
 const loadNotices = laterPart(() => import('./notices.ts'))
 const loadKinds = laterPart(() => import('./kinds/kinds.ts'))
 const loadAppearance = laterPart(() => import('./appearance/appearance.ts'))
+const loadDigits = laterPart(() => import('./digits/digits.ts'))
 const loadRules = laterPart(() => import('./rules.ts'))
 
 /**
@@ -35,8 +36,14 @@ export async function readElection(visit: Visit, voter: VotersClient, uuid: stri
   const seatsOf = (question: Question): number => voter.methodOf(question)?.settings.seats ?? 1
   if (election.rules !== undefined || questions.some((question) => seatsOf(question) > 1))
     visit.rules ??= await (await loadRules()).openRules(visit, seatsOf)
-  if (election.provisions ?? election.corrects ?? election.series)
-    visit.notices ??= await (await loadNotices()).loadNotices(visit, voter.methodOf)
+  const addNotices = async (): Promise<void> => {
+    if (election.provisions ?? election.corrects ?? election.series)
+      visit.notices ??= await (await loadNotices()).loadNotices(visit, voter.methodOf)
+  }
+  const addDigits = async (): Promise<void> => {
+    if (election.provisions?.returnCodes) visit.digits ??= await (await loadDigits()).loadDigits(visit)
+  }
+  await Promise.all([addNotices(), addDigits()])
   if (election.appearance !== undefined)
     visit.appearance ??= await (await loadAppearance()).loadAppearance(visit, voter)
   // The first ballot paper of a series may not be one of this voter's.

@@ -14,6 +14,8 @@ export interface Arrival {
   readonly receipt?: string
   /** When the network certified the ballot, in milliseconds since 1970. */
   readonly time: number
+  /** Set if the voter sent another ballot after this one, in an election that allows one ballot only. */
+  readonly isEarlier?: boolean
 }
 
 /** The record of one voter's ballots in one election. */
@@ -27,6 +29,8 @@ export interface OwnBallot {
   readonly arrived?: Arrival | undefined
   /** The tracker of a ballot that was sent, but is not yet known to have arrived. */
   readonly sent?: string | undefined
+  /** Set once the voter has left the screen with the check numbers of the ballot that arrived. */
+  readonly isPastDigits?: boolean
 }
 
 /**

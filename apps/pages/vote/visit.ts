@@ -3,7 +3,7 @@
  * kept only in memory, so it is gone when the page is closed.
  */
 
-import type { Election, ListedElection, PreparedBallot, Voter } from '../../../client/pages.ts'
+import type { Election, ListedElection, PreparedBallot, Voter, VoterStatus } from '../../../client/pages.ts'
 import type { Texts as CommonTexts } from '../../locales/compiled/pages.ts'
 import type { Texts } from '../../locales/compiled/vote.ts'
 import type { Language } from '../../locales/index.ts'
@@ -81,6 +81,7 @@ export type VotersClient = Pick<
   | 'ballotOf'
   | 'prepare'
   | 'resume'
+  | 'returnCodes'
   | 'find'
   | 'check'
   | 'verify'
@@ -132,6 +133,18 @@ export interface Notices {
   withdrawals(place: number, chosen?: readonly number[]): Child
   /** Marks the withdrawn answers among the controls of a question. */
   mark(place: number, root: ParentNode): void
+}
+
+/** Shows the check numbers of elections with return codes. */
+export interface Digits {
+  /** Keeps the opening of a ballot that is being sent, in this tab only. */
+  keep(own: OwnBallot, tracker: string, opening: string): void
+  /** If this tab sent the ballot that counts and can still check it, records and returns its arrival. */
+  claim(status: VoterStatus, owner: string | undefined): Arrival | undefined
+  /** Returns the screen for the first of these elections in which the voter has a ballot to check. */
+  screen(elections: readonly Election[]): Screen | undefined
+  /** Tells a voter who has not seen the right numbers to call. Empty if the election has no return codes. */
+  reminder(): Child
 }
 
 /** Leads a voter through several ballot papers, or through the motions of a meeting. */
@@ -188,6 +201,8 @@ export interface Visit {
   appearance?: ShownAppearance
   /** Loaded only if the election has provisions, is a corrected copy or belongs to a series. */
   notices?: Notices
+  /** Loaded only if the election has return codes. */
+  digits?: Digits
   /** Set while the page shows a series. `election` is then the current ballot paper or motion. */
   guide?: Guide | undefined
   /** Loads the enrolment module if it is needed. */
@@ -237,6 +252,11 @@ export function takesBallots({ phase, heldUntil }: Election): boolean {
 /** Whether a voter's first ballot in the current election is final. */
 export function isOneBallot({ election }: Visit): boolean {
   return election?.provisions?.oneBallot === true
+}
+
+/** Whether voters compare check numbers in the current election. Then no screen turns green. */
+export function hasDigits({ election }: Visit): boolean {
+  return election?.provisions?.returnCodes === true
 }
 
 /** Reads an election again, in case its plans have changed; undefined if the network does not answer. */

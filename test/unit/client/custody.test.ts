@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict'
 import { custodyLines } from '../../../client/custody/index.ts'
 import { type Custody, certifiedGenesis, custodyOf } from '../../../client/index.ts'
-import type { Amendment, Party } from '../../../core/ledger/index.ts'
+import { type Amendment, draftBody, type Party } from '../../../core/ledger/index.ts'
+import { aDraftWith } from '../../support/ledger/companions.ts'
 import { aDraft, aGenesis, aTrustee, keyOf } from '../../support/ledger/ledger-builders.ts'
 
 const [A, B, C, X, Y] = ['A', 'B', 'C', 'X', 'Y'].map(aTrustee) as [Party, Party, Party, Party, Party]
@@ -44,6 +45,14 @@ describe('the custody of a key', () => {
     assert.equal(custody([], [A, B, X, Y], 3).outsideSuffice, false)
     assert.equal(custody([A], [X, Y], 2).outsideSuffice, false)
     assert.equal(custody([X], [A, B], 1).outsideSuffice, false)
+  })
+
+  it('names the printer of return codes, and the trustees that can compute them without the mandatory ones', () => {
+    const parties = { mandatoryTrustees: [X], trustees: [A, B, NEW_C], trusteeThreshold: 2 }
+    const draft = aDraftWith({ provisions: { oneBallot: true, returnCodes: true } }, parties)
+    const { facts } = custodyLines(custodyOf({ record: draftBody(draft, keyOf('administrator 1')) }, offices))
+    assert.match(facts.join(' '), /against registrar 1, who prints them, or against 2 of .*: A, B, C\./)
+    assert.doesNotMatch(custodyLines(custody([X], [A, B], 2)).facts.join(' '), /check numbers/)
   })
 
   it('puts a threshold into words', () => {

@@ -33,6 +33,7 @@ export function castingScreen(visit: Visit): Screen {
         element('p', {}, texts.unknownHow),
         element('div', { class: 'actions' }, again),
         element('p', {}, texts.unknownHelp),
+        visit.digits?.reminder(),
         details,
       ],
     }
@@ -42,7 +43,12 @@ export function castingScreen(visit: Visit): Screen {
   const restart = button(texts.toStart, visit.restart, { class: 'secondary' })
   return {
     title: texts.refused,
-    body: [...why, isFinal ? actions(restart) : actions(again, choices), details],
+    body: [
+      ...why,
+      code === 'already-voted' && visit.digits?.reminder(),
+      isFinal ? actions(restart) : actions(again, choices),
+      details,
+    ],
   }
 }
 

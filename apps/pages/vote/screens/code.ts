@@ -134,11 +134,12 @@ export async function admit(visit: Visit, typed: string): Promise<void> {
     }
     const { uuid: election, provisions, questions } = electionOf(visit)
     const voter = await visit.voter()
-    const [{ isOnRoll, isStruckOff, tracker, whyInvalid, phase }, current] = await Promise.all([
+    const [status, current] = await Promise.all([
       voter.ballotOf({ election, credential: typed }),
       provisions && currentElection(visit, election),
     ])
     if (isGone()) return
+    const { isOnRoll, isStruckOff, tracker, whyInvalid, phase } = status
     if (phase === 'abandoned' || (current && !takesBallots(current))) return await visit.restart()
     if (current !== undefined) visit.election = { ...current, questions }
     if (whyInvalid !== undefined) return refuse(() => texts().invalid[whyInvalid])
@@ -146,6 +147,10 @@ export async function admit(visit: Visit, typed: string): Promise<void> {
     const owner = voter.ownerOf(typed)
     if (owner !== visit.owner) memory.choices = []
     visit.owner = owner
+    if (visit.digits?.claim(status, owner) !== undefined) {
+      visit.memory = emptyMemory()
+      return visit.go({ name: 'done' })
+    }
     askCustody(visit)
     memory.isAdmitted = !isStruckOff && (tracker === undefined || !isOneBallot(visit))
     memory.isInterrupted = false
@@ -188,6 +193,7 @@ export function standingScreen(visit: Visit): Screen {
           button(all.change, () => visit.go({ name: 'question', place: 0 }), { class: 'secondary' }),
         ),
       paragraph(all.alreadyVotedOther),
+      visit.digits?.reminder(),
     ],
   }
 }

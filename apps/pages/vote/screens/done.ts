@@ -1,7 +1,8 @@
 /**
  * The screen that shows the receipt. It appears again after a reload, because people use it as proof that
  * they voted. This screen turns green only once the page knows, from certified state, that the ballot
- * counts. It is not green if a later ballot or a vote on paper has replaced the ballot.
+ * counts. It is not green if a later ballot or a vote on paper has replaced the ballot, or if only
+ * check numbers can show that all is well.
  */
 import { button, element, foreign } from '../../parts/element.ts'
 import { fileName, saveFile } from '../../parts/files.ts'
@@ -9,7 +10,7 @@ import type { Screen } from '../../parts/frame.ts'
 import { errorText } from '../../parts/problem.ts'
 import { writeTime } from '../../parts/times.ts'
 import type { Arrival } from '../receipts.ts'
-import { electionOf, isOneBallot, type Step, takesBallots, type Visit } from '../visit.ts'
+import { electionOf, hasDigits, isOneBallot, type Step, takesBallots, type Visit } from '../visit.ts'
 import { reasonLine } from './parts.ts'
 import { type Verdict, verdictOf } from './receipt.ts'
 
@@ -42,15 +43,17 @@ export function doneScreen(visit: Visit, arrival: Arrival): Screen {
   const counts = verdict === 'counts'
   const isVoting = counts && takesBallots(election)
   const canChange = isVoting && !isOneBallot(visit)
-  const title = counts ? texts.done : texts[verdict ?? 'receipt']
+  const isDone = counts && !hasDigits(visit)
+  const title = isDone ? texts.done : texts[verdict ?? 'receipt']
   const open = error === undefined ? texts.checking : errorText(error, visit.common())
-  const help = verdict === undefined ? open : texts[counts ? 'doneHelp' : (`${verdict}Help` as const)]
+  const help = verdict === undefined ? open : texts[isDone ? 'doneHelp' : (`${verdict}Help` as const)]
   // After a cancellation, read the election again, because it may have a corrected copy.
   const toStart = verdict === 'cancelled' ? visit.restart : (): void => visit.go({ name: 'start' })
   return {
     title,
     body: [
-      element('div', { class: counts && 'done' }, element('h1', {}, title), element('p', {}, help)),
+      element('div', { class: isDone && 'done' }, element('h1', {}, title), element('p', {}, help)),
+      (counts || verdict === undefined) && visit.digits?.reminder(),
       verdict === 'replaced' && element('p', {}, texts.replacedWrong),
       reasonLine(visit, election.cancelled?.reason),
       verdict !== undefined && element('h2', {}, texts.receipt),

@@ -201,11 +201,12 @@ function keyInstead(visit: Visit): HTMLElement {
 }
 
 /** Shows the state of the ballots that this voter cast on this device. */
-function ownPanels({ texts }: Visit, { sent, arrived }: OwnBallot): readonly Child[] {
+function ownPanels({ texts, digits }: Visit, { sent, arrived }: OwnBallot): readonly Child[] {
   const { notArrived, notArrivedHelp, votedHere } = texts()
   return [
     sent !== undefined && panel(element('h2', {}, notArrived), element('p', {}, notArrivedHelp)),
     arrived !== undefined && panel(element('p', {}, votedHere)),
+    arrived !== undefined && digits?.reminder(),
   ]
 }
 

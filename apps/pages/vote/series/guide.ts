@@ -27,7 +27,9 @@ export async function startGuide(visit: Visit, id: string, first: Election): Pro
       const { turn } = way
       if (step.name === 'code' || step.name === 'receipt') return ordinary()
       if (step.name === 'start' || turn === undefined) return seriesStart(way)
-      return step.name === 'done' ? overviewScreen(way, turn) : framed(way, turn, ordinary())
+      if (step.name !== 'done') return framed(way, turn, ordinary())
+      const elections = turn.papers?.map(({ election }) => election) ?? []
+      return visit.digits?.screen(elections) ?? overviewScreen(way, turn)
     },
     shown: (step) => {
       const { turn } = way
@@ -81,6 +83,7 @@ async function admit(way: Way, code: string, isGone: () => boolean): Promise<Say
   for (const { election } of found?.papers ?? [])
     if (await findSent(visit, voter, election.uuid)) found = await voter.papers(letter)
   if (isGone()) return undefined
+  for (const { status } of found?.papers ?? []) visit.digits?.claim(status, visit.owner)
   const ending = new AbortController()
   const turn: Turn = { code, ending, unready: 0, ...found, passed: new Set(), verdicts: new Map() }
   way.turn = turn

@@ -9,7 +9,7 @@ import { writeTime } from '../../parts/times.ts'
 import type { Arrival } from '../receipts.ts'
 import { actions, lead, panel, paragraph, reasonLine, resultsOf } from '../screens/parts.ts'
 import { otherLinks } from '../screens/start.ts'
-import { electionOf, takesBallots } from '../visit.ts'
+import { electionOf, hasDigits, takesBallots } from '../visit.ts'
 import { canVote, isDue, nextPaper, type Turn, type Way } from './state.ts'
 import { enter, forgetCode, leave } from './steps.ts'
 
@@ -72,7 +72,8 @@ export function overviewScreen(way: Way, turn: Turn): Screen {
   const { visit, isMeeting } = way
   const [common, texts] = [visit.texts(), way.texts()]
   const { papers = [], code, unready, trouble } = turn
-  const isDone = !isMeeting && unready === 0 && papers.every((paper) => ownCounts(way, paper))
+  const allCount = !isMeeting && unready === 0 && papers.every((paper) => ownCounts(way, paper))
+  const isDone = allCount && !hasDigits(visit)
   const heading = isDone ? common.done : texts.yourPapers
   const finish = (): void => {
     forgetCode(way, turn)
@@ -88,12 +89,13 @@ export function overviewScreen(way: Way, turn: Turn): Screen {
             'div',
             { class: isDone && 'done' },
             element('h1', {}, heading),
-            isDone && paragraph(texts.allCount),
+            allCount && paragraph(texts.allCount),
           ),
       trouble !== undefined &&
         element('p', { class: 'mistakes', role: 'alert' }, errorText(trouble, visit.common())),
       ...(isMeeting ? meetingState(way, turn) : papersState(way, turn)),
       ...(isMeeting ? latestFirst(papers) : papers).map((paper) => paperSection(way, turn, paper)),
+      papers.some(({ status }) => status.tracker !== undefined) && visit.digits?.reminder(),
       hasReceipts && element('p', { class: 'unprinted' }, common.receiptWhy),
       papers.some((paper) => canVote(paper) && !isDue(paper)) && paragraph(common.againIsSeen),
       code === undefined && paragraph(texts.forgotten),

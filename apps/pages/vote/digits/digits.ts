@@ -1,0 +1,92 @@
+/**
+ * Gets the check numbers of a ballot that has arrived, and shows them before its receipt
+ * (docs/return-codes.md). The page loads this folder only if an election has return codes.
+ */
+import type { Election } from '../../../../client/pages.ts'
+import { loadTexts, TEXTS } from '../../../locales/compiled/vote-digits.ts'
+import type { OwnBallot } from '../receipts.ts'
+import { panel, paragraph } from '../screens/parts.ts'
+import { type Digits, hasDigits, type Visit } from '../visit.ts'
+import { digitsScreen, type Outcome } from './screen.ts'
+import { openTabBallots } from './tab.ts'
+
+/** How long the page asks for check numbers before it tells the voter to call the office. */
+export const DIGITS_WAIT_MS = 30_000
+
+/** Loads the texts about check numbers in the page's language. */
+export async function loadDigits(visit: Visit): Promise<Digits> {
+  const texts = await visit.addTexts(TEXTS, loadTexts)
+  const { ownBallots } = visit
+  const tab = openTabBallots()
+  /** The requests that are under way or have failed, by tracker. */
+  const requests = new Map<string, Outcome>()
+
+  const ask = async (own: OwnBallot, tracker: string, opening: string): Promise<void> => {
+    requests.set(tracker, { kind: 'asking' })
+    try {
+      const voter = await visit.voter()
+      const digits = await voter.returnCodes({ election: own.election, opening, timeoutMs: DIGITS_WAIT_MS })
+      if (tab.of(tracker) !== undefined) tab.settle(voterOf(own), tracker, digits)
+      requests.delete(tracker)
+    } catch (error) {
+      requests.set(tracker, { kind: 'failed', error })
+    }
+    if (visit.step.name === 'done' && visit.owner === own.owner) visit.replace(visit.step)
+  }
+  const outcomeOf = (own: OwnBallot, tracker: string): Outcome => {
+    const held = tab.of(tracker)
+    if (held === undefined) return { kind: 'lost' }
+    if ('digits' in held) return { kind: 'shown', digits: held.digits }
+    if (!requests.has(tracker)) void ask(own, tracker, held.opening)
+    return requests.get(tracker)!
+  }
+  const ownIn = (election: string): OwnBallot | undefined =>
+    visit.owner === undefined ? undefined : ownBallots.of(election, visit.owner)
+  const isDue = ({ uuid, provisions, phase }: Election): boolean => {
+    const own = ownIn(uuid)
+    if (own?.arrived === undefined || !provisions?.returnCodes || phase === 'abandoned') return false
+    // The voter may have passed the screen in another tab, which could not show the numbers.
+    return own.isPastDigits !== true || tab.of(own.arrived.tracker) !== undefined
+  }
+
+  return {
+    keep: (own, tracker, opening) => tab.add(voterOf(own), tracker, opening),
+    claim: ({ election, tracker, time }, owner) => {
+      if (tracker === undefined) return undefined
+      if (tab.of(tracker) === undefined) {
+        // Another ballot counts, so this tab's ballots never will.
+        tab.remove(voterOf({ election, owner }))
+        return undefined
+      }
+      const { arrived, sent } = ownBallots.of(election, owner) ?? {}
+      if (arrived?.tracker === tracker) return arrived
+      const arrival = { tracker, time, isEarlier: sent !== undefined && sent !== tracker }
+      ownBallots.keep({ election, owner, arrived: arrival })
+      return arrival
+    },
+    screen: (elections) => {
+      const election = elections.find(isDue)
+      const own = election && ownIn(election.uuid)
+      if (election === undefined || own?.arrived === undefined) return undefined
+      const { tracker, isEarlier = false } = own.arrived
+      const again = (): void => {
+        requests.delete(tracker)
+        visit.replace({ name: 'done' })
+      }
+      const leave = (): void => {
+        tab.remove(voterOf(own))
+        ownBallots.keep({ ...own, isPastDigits: true })
+        // The voter may have stayed for long, so the next screen must ask whether the ballot still counts.
+        visit.memory.hasJustArrived = false
+        visit.replace({ name: 'done' })
+      }
+      const outcome = outcomeOf(own, tracker)
+      return digitsScreen(visit, texts(), { election, outcome, isEarlier, again, leave })
+    },
+    reminder: () => hasDigits(visit) && panel(paragraph(texts().reminder), paragraph(texts().call)),
+  }
+}
+
+function voterOf({ election, owner }: OwnBallot): string {
+  return `${election}/${owner}`
+}

@@ -1,0 +1,80 @@
+/**
+ * The screen with the check numbers. It names no answer, so that the voter must look at the letter and the
+ * screen alone shows no vote. It never advises waiting, because a cheating page would do that until the closing.
+ */
+import type { Election, QuestionDigits } from '../../../../client/pages.ts'
+import type { Texts } from '../../../locales/compiled/vote-digits.ts'
+import { button, type Child, element, foreign } from '../../parts/element.ts'
+import type { Screen } from '../../parts/frame.ts'
+import { errorDetails } from '../../parts/problem.ts'
+import { actions, lead, panel, paragraph } from '../screens/parts.ts'
+import type { Visit } from '../visit.ts'
+
+/** What the page knows of a ballot's check numbers. They are `lost` if this tab lacks the ballot's opening. */
+export type Outcome =
+  | { readonly kind: 'asking' | 'lost' }
+  | { readonly kind: 'failed'; readonly error: unknown }
+  | { readonly kind: 'shown'; readonly digits: readonly QuestionDigits[] }
+
+interface Check {
+  readonly election: Election
+  readonly outcome: Outcome
+  /** Whether the ballot is not the last one that the voter sent. */
+  readonly isEarlier: boolean
+  /** Asks for the numbers again. */
+  readonly again: () => void
+  /** Deletes the numbers or the opening, and goes on to the receipt. */
+  readonly leave: () => void
+}
+
+/** Shows the check numbers, or says what to do without them. */
+export function digitsScreen(visit: Visit, texts: Texts, check: Check): Screen {
+  const { election, outcome, isEarlier, again, leave } = check
+  const screen = (title: string, ...body: readonly Child[]): Screen => ({
+    title,
+    above: [element('p', { class: 'paper' }, element('strong', {}, foreign(election.name)))],
+    body,
+  })
+  const call = (when: string): HTMLElement => panel(paragraph(when), paragraph(texts.call))
+  switch (outcome.kind) {
+    case 'asking':
+      return screen(texts.arrived, element('p', { class: 'waiting lead' }, texts.asking), call(texts.ifNone))
+    case 'failed':
+      return screen(
+        texts.failed,
+        call(texts.unchecked),
+        actions(button(visit.common().tryAgain, again), button(texts.giveUp, leave, { class: 'plain' })),
+        errorDetails(outcome.error, visit.common()),
+      )
+    case 'lost':
+      return screen(
+        texts.lost,
+        lead(texts.lostWhy),
+        call(texts.reminder),
+        actions(button(visit.texts().next, leave)),
+      )
+    case 'shown':
+      return screen(
+        texts.compare,
+        isEarlier && panel(texts.earlier),
+        paragraph(texts.how),
+        numbersOf(election, outcome.digits),
+        call(texts.ifWrong),
+        paragraph(texts.neverType),
+        actions(button(texts.compared, leave, { id: 'compared' })),
+      )
+  }
+}
+
+function numbersOf({ questions }: Election, all: readonly QuestionDigits[]): HTMLElement {
+  const row = ({ question, digits }: QuestionDigits): HTMLElement => {
+    const numbers = digits.map((number) => element('li', { dir: 'ltr', translate: 'no' }, number))
+    return element(
+      'div',
+      {},
+      element('dt', {}, foreign(questions[question]?.question ?? '')),
+      element('dd', {}, element('ul', { class: 'digits' }, ...numbers)),
+    )
+  }
+  return element('dl', { id: 'digits', class: 'answers unprinted' }, ...all.map(row))
+}

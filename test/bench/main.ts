@@ -90,6 +90,11 @@ const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
     options: { voters: 1_000_000, ballots: 1000 },
     load: () => import('./roll.ts'),
   },
+  letters: {
+    what: 'codes and letters with check numbers',
+    options: { voters: 100_000 },
+    load: () => import('./letters.ts'),
+  },
   'roll-publishing': {
     what: 'publishing a large roll on four daemons, beside the checks of its credentials alone',
     options: { voters: 1_000_000 },

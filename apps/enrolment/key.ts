@@ -3,6 +3,7 @@
  * it. The signature is valid for one election and has an expiry date. This way the registrar's own key is
  * never on a server, and someone who steals the server's key can only issue receipts.
  */
+
 import * as z from 'zod'
 import { deskKeyBytes, isSigned } from '../../client/index.ts'
 import { fromHex, fromJson, toHex } from '../../core/base/index.ts'
@@ -13,10 +14,12 @@ import {
   SIGNATURE_BYTES,
   sign,
 } from '../../core/crypto/index.ts'
+import { provisionsOf } from '../../core/ledger/index.ts'
 import { readKeyFile } from '../../node/keys/keys.ts'
 import { systemRandom } from '../../node/random.ts'
 import { OfficeError, orFail, usageError } from '../office/error.ts'
 import { requireFree, writeNewFile } from '../office/files.ts'
+import { textOf } from '../office/message.ts'
 import { nameOf } from '../office/names.ts'
 import { type OfficeOptions, withOffice } from '../office/offices.ts'
 import type { Prompter } from '../office/prompter.ts'
@@ -58,7 +61,13 @@ export async function createEnrolmentKey(
   const wanted = text === undefined ? undefined : readTime(text, Date.now(), undefined)
   if (wanted?.ok === false) throw usageError(`--until: ${wanted.error.detail}`)
   return withOffice('registrar', options, prompter, async ({ client, trust }, signingKey, genesis) => {
-    const { draft } = orFail(await client.election(election)).record
+    const { record } = orFail(await client.election(election))
+    if (provisionsOf(record).returnCodes)
+      throw new OfficeError(
+        'only-letters',
+        textOf((t) => t.returnCodes.onlyLetters),
+      )
+    const { draft } = record
     const registrar = toHex(signingKey.publicKey)
     if (!draft.registrars.some((key) => toHex(key) === registrar))
       throw new OfficeError(

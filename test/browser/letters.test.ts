@@ -10,6 +10,7 @@ import { PAGE_LENGTH_MAX, SENDER_LENGTH_MAX, VOTER_NAME_LENGTH_MAX } from '../..
 import { MAX_LABEL_LENGTH } from '../../core/election/rules/index.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { aLogo } from '../support/ledger/appearance.ts'
+import { aPrinter, CONTACT, YES_NO } from '../support/office/check-numbers.ts'
 import { runCommand } from '../unit/cli/command-line.ts'
 import { requireChromium, startChromium } from './chromium.ts'
 import { codesOf } from './scanner.ts'
@@ -83,6 +84,39 @@ describe('letters on paper', () => {
         }
       },
     ))
+
+  it('keep their number of pages with check numbers, and no page cuts off a long text or a row', () =>
+    inTemporaryDirectory(async (directory) => {
+      const answers = Array.from(
+        { length: 30 },
+        (_, i) => `${i} ${'LONG ANSWER '.repeat(i % 12)}${filled(i)}`,
+      )
+      const questions = [YES_NO, { question: filled(300), answers, blank: true, min: 0, max: 30 }]
+      const list = `name,street,postcode,city\nAda,${ADDRESS}\nBo,${ADDRESS}\n`
+      const letters = await aPrinter(directory, list, { name: 'The bridge '.repeat(9), questions })
+      const template = join(directory, 'long.txt')
+      writeFileSync(template, `{credential} {where}\n\n${`${'Some words. '.repeat(40)}\n\n`.repeat(20)}`)
+      const browser = await startChromium()
+      try {
+        const page = await browser.newPage({ viewport: { width: 627, height: 1000 } })
+        await page.emulateMedia({ media: 'print' })
+        for (const [i, text] of [
+          ['--language', 'de'],
+          ['--language', 'ja'],
+          ['--template', template],
+        ].entries()) {
+          const file = await letters(`${i}.html`, '--where', 'https://vote.example', ...CONTACT, ...text)
+          const pages = readFileSync(file, 'utf8').split('class="side"').length - 1
+          assert.equal(pages % 4, 0)
+          await assertPrints(page, file, pages)
+          const isWhole = `[...document.querySelectorAll('.foot')].map((foot) =>
+            foot.previousElementSibling.getBoundingClientRect().bottom <= foot.getBoundingClientRect().top)`
+          assert.deepEqual(await page.evaluate(isWhole), Array(pages).fill(true), text.join(' '))
+        }
+      } finally {
+        await browser.close()
+      }
+    }))
 })
 
 interface Office {

@@ -122,8 +122,8 @@ export async function draftFromFile(
   }
   return withOffice('administrator', options, prompter, async (connection, administrator, offices) => {
     const genesis = offices.next
-    const custody = (draft: ElectionDraft): Custody =>
-      custodyOf({ record: { draft, administrator: administrator.publicKey } }, offices)
+    const custody = (draft: AccompaniedDraft): Custody =>
+      custodyOf({ record: { ...draft, draft, administrator: administrator.publicKey } }, offices)
     const version = versionIn(orFail(await connection.client.governance()))
     const risks = risksText(version)
     if (risks !== undefined) prompter.warn(risks)

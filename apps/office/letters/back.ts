@@ -46,9 +46,14 @@ const GAP_MM = 2.4
 /** Maximum width of a line in Latin letters. It fits even capitals, so that a page never cuts off a row. */
 const LINE_WIDTH_MAX = 56
 /** The same for our own sentences, which are mostly in small letters. */
-const SENTENCE_WIDTH_MAX = 80
+const SENTENCE_WIDTH_MAX = 72
 /** How much of a question must fit on a page for it to begin there. */
 const OPENING_MM = 70
+
+/** Whether the contact details of an office have a number to call. */
+export function hasTelephone(contact: string): boolean {
+  return /\p{Nd}/u.test(contact)
+}
 
 /** Returns a whole letter: the pages of its front, then its check numbers. Samples have only zeros. */
 export function pagedLetter(
@@ -73,12 +78,14 @@ export function pagedLetter(
 function rulePieces({ back, language, contact = '', isSpare }: BackContent): readonly Piece[] {
   const t = backTextsIn(language.tag)
   const isSeries = back.papers.length > 1
-  const [before, after] = t.wrong({ contact: '{}' }).split('{}')
-  const sentence = (text: string, shown = html`<p>${text}</p>`): Piece => ({
-    html: shown,
+  const sentence = (text: string): Piece => ({
+    html: html`<p>${text}</p>`,
     mm: heightOf([text], SENTENCE_WIDTH_MAX),
   })
-  const stressed = (text: string): Piece => sentence(text, html`<p><strong>${text}</strong></p>`)
+  const stressed = (text: string): Piece => ({
+    ...sentence(text),
+    html: html`<p><strong>${text}</strong></p>`,
+  })
   return [
     { html: html`<h2>${t.title}</h2>`, mm: 10 },
     ...(back.isCopy ? [stressed(t.copy)] : []),
@@ -86,7 +93,8 @@ function rulePieces({ back, language, contact = '', isSpare }: BackContent): rea
     sentence(
       [t.compare, ...(isSeries ? [t.papers] : []), ...(isSeries && isSpare ? [t.ticked] : [])].join(' '),
     ),
-    sentence(t.wrong({ contact }), html`<p><strong>${before}${foreign(contact)}${after}</strong></p>`),
+    stressed(t.wrong),
+    { html: html`<p><strong>${foreign(contact)}</strong></p>`, mm: heightOf([contact]) },
     sentence(t.early),
     sentence(t.secret),
   ]

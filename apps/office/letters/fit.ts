@@ -1,12 +1,12 @@
 /**
  * Estimates whether a letter fits on its page. The figures follow the style sheet in `page.ts`. Only a
- * browser knows the fonts, so the estimate gives a warning and never a refusal.
+ * browser knows the fonts, so the estimate gives only a warning. Letters with check numbers need a known number
+ * of pages, so the estimate also decides where their pages end.
  */
 
 import type { Html } from '../html.ts'
 import { widthOf } from './letterhead.ts'
-import type { LetterContent } from './page.ts'
-import type { Part } from './template.ts'
+import type { Block, Part } from './template.ts'
 
 /** The printable height of US Letter, which is less than that of A4. */
 export const PAGE_MM = 244
@@ -17,6 +17,18 @@ const GAP_MM = 2
 /** The usual length of a field's text. */
 const FIELD_LENGTH = 30
 
+/** The facts of a letter on which the height of its text depends. */
+interface Front {
+  readonly template: readonly Block[]
+  readonly language: { readonly tag: string }
+  readonly address?: object
+  readonly head?: object | undefined
+  readonly election: string
+  readonly where: string
+  readonly contact?: string
+  readonly isPractice?: true
+}
+
 /** A part of a letter that stays on one page. */
 export interface Piece {
   readonly html: Html
@@ -25,9 +37,20 @@ export interface Piece {
   readonly aheadMm?: number
 }
 
-export function mayOverflow(content: LetterContent): boolean {
+export function mayOverflow(content: Front): boolean {
   const { top, blocks } = heightsOf(content)
   return top + sum(blocks) > PAGE_MM
+}
+
+/** Whether a page of a letter with check numbers would cut off a paragraph. */
+export function hasOverlongBlock(content: Front): boolean {
+  return heightsOf(content).blocks.some((mm) => mm > PAGE_MM - FOOT_MM)
+}
+
+/** Estimates the height that a practice mark, and unusually long fields, add to a letter. */
+export function surplusOf({ election, where, contact = '', isPractice }: Front): number {
+  const lines = (text: string, perLine: number): number => Math.floor(widthOf(text) / perLine)
+  return 7.5 * lines(election, 40) + 5 * (lines(where, 60) + lines(contact, 60)) + (isPractice ? 7 : 0)
 }
 
 /** Divides pieces into pages. */
@@ -46,7 +69,7 @@ export function paginate(pieces: readonly Piece[]): readonly (readonly Html[])[]
 }
 
 /** Estimates the height of a letter's head, and of each block of its template. */
-export function heightsOf({ template, address, head, language }: LetterContent): {
+export function heightsOf({ template, address, head, language }: Front): {
   readonly top: number
   readonly blocks: readonly number[]
 } {

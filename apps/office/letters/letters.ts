@@ -27,9 +27,10 @@ import { credentialsIn, type PrivateCredential, readCredentials } from '../voter
 import { isRollOf, rollParts } from '../voters/roll-forms.ts'
 import { letterAddress } from './address.ts'
 import { addressDoubts, isPlaced } from './address-doubts.ts'
+import { hasTelephone } from './back.ts'
 import { type AcceptedRoll, loadElection } from './election-file.ts'
 import { type Field, LATER_FIELDS } from './fields.ts'
-import { mayOverflow } from './fit.ts'
+import { hasOverlongBlock, mayOverflow } from './fit.ts'
 import { type Language, letterDate, readLanguage, timeWriter } from './language.ts'
 import type { Letterhead } from './letterhead.ts'
 import { loadOrganiser, type WrittenOrganiser } from './organiser.ts'
@@ -88,6 +89,8 @@ export async function readLetters(
   )
   const columns = Object.keys(voters[0]?.columns ?? {})
   const { acceptedRoll, assumedZone, digitsFor, ...content } = await readContent(directory, options, columns)
+  if (content.back && hasOverlongBlock(content))
+    throw usageError('a paragraph of the text is longer than a page; divide it with empty lines')
   const rollFile = join(directory, 'roll.json')
   const roll = await readAs(rollFile, limits.ROLL_BYTES_MAX, (text) => {
     if (acceptedRoll !== undefined && !isRollOf(text, acceptedRoll))
@@ -211,7 +214,7 @@ async function readContent(
   const writeTime = timeWriter(language, zone)
   const where = textOf(options, 'where') ?? ''
   const contact = textOf(options, 'contact')
-  if (back && !/\p{Nd}/u.test(contact ?? ''))
+  if (back && !hasTelephone(contact ?? ''))
     throw usageError(
       'voters with wrong check numbers must find a telephone number on the letter; add it, for example --contact "Town hall, 21 0555 0100"',
     )

@@ -13,7 +13,7 @@ import type { PrivateCredential } from '../voters/credentials-file.ts'
 import { type AddressColumns, addressLines } from './address.ts'
 import { BACK_STYLE, type Back, type Digits, pagedLetter } from './back.ts'
 import type { Field } from './fields.ts'
-import { heightsOf, paginate } from './fit.ts'
+import { heightsOf, paginate, surplusOf } from './fit.ts'
 import type { Language } from './language.ts'
 import { type Letterhead, letterheadHtml, letterheadStyle, logoSymbol } from './letterhead.ts'
 import type { Block, Part } from './template.ts'
@@ -140,7 +140,7 @@ function frontPages(content: LetterContent, top: Html, blocks: readonly Html[]):
   const heights = heightsOf(content)
   const pointer = html`<p><strong>${backTextsIn(content.language.tag).turn}</strong></p>\n`
   return paginate([
-    { html: top, mm: heights.top },
+    { html: top, mm: heights.top + surplusOf(content) },
     ...blocks.map((block, i) => ({ html: block, mm: heights.blocks[i]! })),
     { html: pointer, mm: 7 },
   ]).map((pieces) => html`${pieces}`)

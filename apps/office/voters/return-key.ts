@@ -80,7 +80,9 @@ export async function requirePrintersRoll(
   }
   const hasSigned = (now: ElectionRecord): boolean =>
     standingOf(now, roll)?.signers.some((signer) => isPrinter(now, signer)) === true
-  if (hasSigned(await lookUntil(async () => orFail(await client.election(uuid)).record, hasSigned))) return
+  const read = async (): Promise<ElectionRecord> => orFail(await client.election(uuid)).record
+  // The printer's signature follows its roll, and may not have reached these peers yet.
+  if (standingOf(record, roll) !== undefined && hasSigned(await lookUntil(read, hasSigned))) return
   const [printer] = namesOf(orFail(await client.genesis()), 'registrar', registrars)
   throw new OfficeError(
     'not-printer',
@@ -130,6 +132,7 @@ async function sendDueKeys(
   prompter: Prompter,
 ): Promise<readonly KeyStanding[]> {
   const standings: KeyStanding[] = []
+  const keyed: CertifiedElection[] = []
   for (const own of await returnSecretsIn(directory)) {
     const { election } = own
     const read = orFail(await connection.client.election(election))
@@ -139,9 +142,10 @@ async function sendDueKeys(
       prompter.progress(`sending the return key of "${oneLine(name)}"`)
       await sendKey(connection, read, own.secret, registrar, timeoutS)
     }
-    if (state === 'due' || state === 'sent') await testTrustees(connection.client, read, prompter)
+    if (state === 'due' || state === 'sent') keyed.push(read)
     standings.push({ election, name, state: state === 'due' ? 'sent' : state })
   }
+  await Promise.all(keyed.map((read) => testTrustees(connection.client, read, prompter)))
   return standings
 }
 

@@ -1,0 +1,268 @@
+/** What administrators and registrars do by commands in an election with return codes. */
+import { strict as assert } from 'node:assert'
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
+import { unzipSync } from 'fflate'
+import { Codes } from '../../../apps/office/mail/recipients.ts'
+import { returnSecretsIn } from '../../../apps/office/voters/return-secret.ts'
+import { isoTime, toHex } from '../../../core/base/index.ts'
+import { credentialSecret, publicCredential } from '../../../core/election/index.ts'
+import { digitsOf, isKeyOf } from '../../../core/election/return-codes/index.ts'
+import { draftBody, memberUuid, provisionsOf } from '../../../core/ledger/index.ts'
+import { type ChainCommands, withChainCommands } from '../../support/client/chain-commands.ts'
+import { succeeded } from '../../support/desk/ballot-papers.ts'
+import { codesIn } from '../../support/desk/spares.ts'
+import { aDraftWith } from '../../support/ledger/companions.ts'
+import {
+  aChain,
+  aGenesis,
+  aPreparation,
+  aRoll,
+  aTrustee,
+  extend,
+  keyOf,
+  recordOf,
+  signed,
+  type TestChain,
+} from '../../support/ledger/ledger-builders.ts'
+import { CONTACT, rowsIn, YES_NO } from '../../support/office/check-numbers.ts'
+import { type CommandRun, runCommand } from './command-line.ts'
+
+const TRUSTEES = [1, 2, 3].map((n) => aTrustee(`trustee ${n}`))
+const OUTSIDER = aTrustee('trustee 4')
+
+interface Scene extends ChainCommands {
+  readonly chain: TestChain
+  drafting(fields?: object): Promise<CommandRun>
+  /** Drafts an election or ballot papers, and returns the id. */
+  draft(fields?: object): Promise<string>
+  /** Saves the output of `election show --json`, and returns its path. */
+  show(id: string): Promise<string>
+  generate(id: string, out: string, ...args: readonly string[]): Promise<void>
+  as(registrar: 1 | 2, ...args: readonly string[]): Promise<CommandRun>
+  finishCeremony(uuid: string): void
+  letters(id: string, directory: string, ...args: readonly string[]): Promise<string>
+}
+
+function withScene(use: (scene: Scene) => Promise<void>): Promise<void> {
+  const chain = aChain(aGenesis({ trustees: TRUSTEES, registrars: 2, protocolVersion: 4 }))
+  extend(chain, [], Date.now())
+  return withChainCommands(chain, async (commands) => {
+    const { run, write, path, key } = commands
+    const keys = [await key('administrator 1'), await key('registrar 1'), await key('registrar 2')]
+    const times = { opensAt: isoTime(Date.now() + 3_600_000), closesAt: isoTime(Date.now() + 7_200_000) }
+    const usual = {
+      name: 'Bridge',
+      questions: [YES_NO],
+      returnCodes: true,
+      spares: 2,
+      trusteeThreshold: 2,
+      ...times,
+    }
+    const drafting: Scene['drafting'] = (fields) =>
+      run(
+        'election',
+        'draft',
+        write('draft.json', JSON.stringify({ ...usual, ...fields })),
+        '--key',
+        keys[0]!,
+        '--json',
+      )
+    const show: Scene['show'] = async (id) =>
+      write('show.json', succeeded(await run('election', 'show', id, '--json')))
+    const voters = ['--voters', write('voters.csv', 'Name,Ward\nAda,1\nBen,2\nCy,2\n')]
+    await use({
+      ...commands,
+      chain,
+      drafting,
+      show,
+      draft: async (fields) => JSON.parse(succeeded(await drafting(fields))).election,
+      generate: async (id, out, ...args) => {
+        succeeded(
+          await runCommand([
+            'credentials',
+            'generate',
+            ...voters,
+            '--election',
+            id,
+            '--out',
+            path(out),
+            ...args,
+          ]),
+        )
+      },
+      as: (registrar, ...args) => run(...args, '--key', keys[registrar]!),
+      finishCeremony: (uuid) => {
+        for (const step of aPreparation(chain.networkId, recordOf(chain, uuid).draft, aRoll(1)).keys)
+          extend(chain, [step])
+      },
+      letters: async (id, directory, ...args) => {
+        const out = path(`${directory}/letters${args.join('')}.html`)
+        const given = ['--draft', await show(id), '--page', 'https://vote.example/', ...CONTACT, '--out', out]
+        succeeded(await runCommand(['credentials', 'letters', path(directory), ...given, ...args]))
+        return readFileSync(out, 'utf8')
+      },
+    })
+  })
+}
+
+function assertRefused({ exitCode, stdout, stderr }: CommandRun, reason: RegExp): void {
+  assert.notEqual(exitCode, 0, stdout)
+  assert.match((stdout + stderr).replace(/\s+/g, ' '), reason)
+}
+
+describe('return codes by commands', () => {
+  it('are refused in a draft that could not keep their promise, with a remedy', () =>
+    withScene(async ({ drafting, draft, chain }) => {
+      const answers = (count: number): readonly string[] => Array.from({ length: count }, (_, i) => `${i}`)
+      const card = { name: OUTSIDER.name, publicKey: toHex(OUTSIDER.publicKey) }
+      const refusals: readonly (readonly [object, RegExp])[] = [
+        [{ spares: 0 }, /votingOnPaper/],
+        [{ oneBallot: false }, /one ballot only/],
+        [{ trusteeThreshold: 1 }, /Raise the threshold/],
+        [{ trustees: ['trustee 1', card] }, /not trustees of the network: trustee 4/],
+        [{ questions: [YES_NO, YES_NO] }, /occurs twice/],
+        [{ questions: [{ ...YES_NO, answers: answers(65) }] }, /at most 64 lines/],
+        [{ questions: [{ question: 'Who?', answers: answers(3), method: 'schulze' }] }, /crosses/],
+        [{ exchange: true }, /need printed letters/],
+        [{ registrars: ['registrar 1'], printer: 'registrar 2' }, /not a registrar of this election/],
+      ]
+      for (const [fields, reason] of refusals) assertRefused(await drafting(fields), reason)
+      const record = recordOf(chain, await draft({ spares: 0, votingOnPaper: true, printer: 'registrar 2' }))
+      assert.deepEqual(provisionsOf(record), { oneBallot: true, returnCodes: true })
+      assert.deepEqual(record.draft.registrars, [keyOf('registrar 2'), keyOf('registrar 1')])
+    }))
+
+  it('get no signature if an administrator has evaded these refusals', () =>
+    withScene(async ({ chain, generate, show, as, path }) => {
+      const opensAt = Date.now() + 3_600_000
+      const draft = aDraftWith(
+        { provisions: { oneBallot: true, returnCodes: true } },
+        {
+          questions: [{ ...YES_NO, answers: ['Yes', 'YES '] }],
+          registrars: [keyOf('registrar 1')],
+          registrarThreshold: 1,
+          mandatoryTrustees: [],
+          trustees: TRUSTEES,
+          trusteeThreshold: 2,
+          opensAt,
+          closesAt: opensAt + 60_000,
+        },
+      )
+      extend(chain, [signed(chain.networkId, draftBody(draft, keyOf('administrator 1')), 'administrator 1')])
+      await generate(draft.uuid, 'codes', '--draft', await show(draft.uuid))
+      assertRefused(
+        await as(1, 'roll', 'publish', draft.uuid, path('codes/roll.json')),
+        /do not sign.*occurs twice/,
+      )
+    }))
+
+  it('need a roll whose secret the printer has, and keep that secret until its key is on the chain @long', () =>
+    withScene(async ({ chain, draft, generate, show, as, run, path, finishCeremony }) => {
+      const uuid = await draft()
+      await generate(uuid, 'plain')
+      assertRefused(
+        await as(1, 'roll', 'publish', uuid, path('plain/roll.json')),
+        /lacks the secret.*--draft/,
+      )
+      await generate(uuid, 'codes', '--draft', await show(uuid), '--page', 'https://vote.example/')
+      const [codes, roll, secret] = [path('codes'), path('codes/roll.json'), path('codes/return-secret.json')]
+      assert.equal(statSync(secret).mode & 0o077, 0)
+      assert.ok(
+        !existsSync(path('codes/voters')) && !readFileSync(path('codes/credentials.csv')).includes('https'),
+      )
+      await assert.rejects(Codes.open(uuid, codes), { code: 'only-letters' })
+      assertRefused(await as(2, 'roll', 'publish', uuid, roll), /registrar 1 must make the codes/)
+      assert.match(succeeded(await as(1, 'roll', 'publish', uuid, roll)), /psephos roll return-key/)
+      assertRefused(await as(1, 'roll', 'return-key', codes), /no roll is accepted/)
+      succeeded(await as(2, 'roll', 'sign', uuid, roll))
+      assertRefused(await as(1, 'roll', 'return-key', codes), /have not made their key/)
+      finishCeremony(uuid)
+      assertRefused(await as(2, 'roll', 'return-key', codes), /only the first registrar/)
+      assertRefused(await runCommand(['credentials', 'forget', codes, '--yes']), /name the network/)
+      assertRefused(await run('credentials', 'forget', codes, '--yes'), /nothing was deleted/)
+      const sent = await as(1, 'roll', 'return-key', codes)
+      succeeded(sent)
+      assert.match(sent.stderr.replace(/\s+/g, ' '), /did not pass the test.*trustee 1, trustee 2, trustee 3/)
+      assert.ok(isKeyOf((await returnSecretsIn(codes))[0]!.secret, recordOf(chain, uuid).returnKey!))
+      succeeded(await run('credentials', 'forget', codes, '--yes'))
+      assert.deepEqual(readdirSync(codes), ['roll.json'])
+    }))
+
+  it('are not printed from a file in which the answers are swapped', () =>
+    withScene(async ({ draft, generate, show, run, path, write }) => {
+      const uuid = await draft()
+      await generate(uuid, 'codes', '--draft', await show(uuid))
+      const shown = JSON.parse(readFileSync(path('show.json'), 'utf8'))
+      const letters = (): Promise<CommandRun> => {
+        const given = ['--draft', write('show.json', JSON.stringify(shown)), '--where', 'here', ...CONTACT]
+        return run('credentials', 'letters', path('codes'), ...given, '--out', path('letters.html'))
+      }
+      shown.sheets.papers[0].questions[0].answers.reverse()
+      assertRefused(await letters(), /other questions or answers/)
+      shown.sheets.papers[0].questions[0].answers.reverse()
+      succeeded(await letters())
+    }))
+
+  it('give all voters of a corrected copy new codes, also if the copy has no return codes', () =>
+    withScene(async ({ draft, generate, show, as, run, path, letters }) => {
+      const uuid = await draft({ registrarThreshold: 1 })
+      await generate(uuid, 'codes', '--draft', await show(uuid))
+      succeeded(await as(1, 'roll', 'publish', uuid, path('codes/roll.json')))
+      succeeded(await as(1, 'change', 'cancel', uuid, '--reason', 'Typo', '--yes'))
+      assert.match(succeeded(await run('election', 'copy', uuid, '--out', path('copy.json'))), /new letters/)
+      const file = JSON.parse(readFileSync(path('copy.json'), 'utf8'))
+      const codesOf = (out: string): readonly string[] =>
+        ['credentials', 'spare-codes'].flatMap((name) => codesIn(path(`${out}/${name}.csv`)))
+      for (const [out, fields] of [
+        ['with', file],
+        ['without', { ...file, returnCodes: false }],
+      ] as const) {
+        const copy = await draft({ returnCodes: undefined, ...fields })
+        const given = ['--voters', path('voters.csv'), '--election', copy, '--out', path(out)]
+        assert.match(succeeded(await run('credentials', 'copy', path('codes'), ...given)), /NEED NEW LETTERS/)
+        assert.equal(new Set([...codesOf('codes'), ...codesOf(out)]).size, 10)
+        assert.equal(/replaces all earlier letters/.test(await letters(copy, out)), out === 'with')
+      }
+    }))
+
+  it("cover each of a voter's ballot papers, and all papers on a spare letter @long", () =>
+    withScene(async ({ chain, draft, generate, show, as, path, letters, finishCeremony }) => {
+      const papers = [
+        { name: 'Mayor', questions: [YES_NO] },
+        { name: 'North', for: { Ward: 1 }, questions: [YES_NO] },
+      ]
+      const id = await draft({ questions: undefined, papers, registrarThreshold: 1 })
+      const uuids = papers.map((_, i) => memberUuid(id, i))
+      await generate(id, 'codes', '--draft', await show(id))
+      const zip = path('codes/registers.zip')
+      for (const name of Object.keys(unzipSync(readFileSync(zip))))
+        assert.match(name, /(roll\.json|register\.csv)$/)
+      for (const uuid of uuids) finishCeremony(uuid)
+      assert.doesNotMatch(succeeded(await as(1, 'roll', 'publish', id, zip)), /return-key/)
+      const secrets = await returnSecretsIn(path('codes'))
+      const [code] = codesIn(path('codes/credentials.csv'))
+      const expected = uuids.flatMap((uuid, i) => {
+        const { secret } = secrets.find(({ election }) => election === uuid)!
+        assert.ok(isKeyOf(secret, recordOf(chain, uuid).returnKey!), 'signing has sent the key')
+        const credential = publicCredential(credentialSecret(uuid, code!))
+        return digitsOf(secret, { networkId: chain.networkId, uuid, ...papers[i]!, credential })
+      })
+      const [ada, ben] = rowsIn(await letters(id, 'codes'))
+      assert.deepEqual([ada!.map(([, digits]) => digits), ben!.length], [expected, 2])
+      const spares = await letters(id, 'codes', '--spares')
+      assert.deepEqual([rowsIn(spares)[0]!.length, spares.match(/class="box"/g)?.length], [4, 4])
+      const replaced = await as(
+        1,
+        'change',
+        'replace',
+        id,
+        'Ada',
+        '--register',
+        zip,
+        '--reason',
+        'Lost',
+        '--yes',
+      )
+      assert.match(succeeded(replaced) + replaced.stderr, /only in person/)
+    }))
+})

@@ -9,6 +9,8 @@ import { copyPage } from './changes/copy.ts'
 import { changesPage } from './changes/page.ts'
 import { requestPage } from './changes/request.ts'
 import { closePage } from './closing/page.ts'
+import { callsPage } from './digits/calls.ts'
+import { returnKeyPage } from './digits/key.ts'
 import { deleteDraftPage } from './draft/delete.ts'
 import { draftPage } from './draft/page.ts'
 import { publishPage } from './draft/publish.ts'
@@ -81,6 +83,7 @@ export const PAGES: readonly Page[] = [
   codesPage,
   rollPage,
   comparePage,
+  returnKeyPage,
   lettersPage,
   letterTextPage,
   lettersFilePage,
@@ -102,6 +105,7 @@ export const PAGES: readonly Page[] = [
   unreachedPage,
   mailServerPage,
   votingPage,
+  callsPage,
   sparesPage,
   paperPage,
   paperCodesPage,

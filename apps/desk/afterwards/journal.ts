@@ -21,12 +21,16 @@ export interface KeptRecord {
   readonly problem?: string | undefined
   /** The language of the report. */
   readonly language?: string | undefined
+  /** The number of calls that the report states. */
+  readonly calls?: number | undefined
 }
 
 /** The content of `afterwards.json`. Times are in milliseconds since 1970. */
 export interface Afterwards {
   readonly version: 1
   readonly record?: KeptRecord | undefined
+  /** How many voters have reported wrong or missing check numbers to this desk. */
+  readonly calls?: number | undefined
   /** The day until which the election can be contested, such as `2027-06-14`. */
   readonly contestUntil?: string | undefined
   /** When the clerk put the public files into the town's archive. */
@@ -45,8 +49,10 @@ const AFTERWARDS = z.looseObject({
       ballots: z.int(),
       problem: z.string().optional(),
       language: z.string().optional(),
+      calls: z.int().optional(),
     })
     .optional(),
+  calls: z.int().nonnegative().optional(),
   contestUntil: z.iso.date().optional(),
   archivedAt: z.int().optional(),
   destroyed: z.record(z.string(), z.int()).default({}),
@@ -69,6 +75,11 @@ export function stateOf(record: ElectionRecord): string {
   return `${state} ${weight}:${invalid}:${toHex(sha256(JSON.stringify(numbers)))}`
 }
 
+/** Whether the last recount and its report are up to date. */
+export function isCurrent({ record: kept, calls = 0 }: Afterwards, record: ElectionRecord): boolean {
+  return kept?.state === stateOf(record) && (kept.calls ?? 0) === calls
+}
+
 /** Whether this desk has recounted each result of these elections since it last changed. */
 export async function isRecounted(
   desk: DeskFolder,
@@ -77,7 +88,7 @@ export async function isRecounted(
   for (const { record } of elections) {
     if (record.result === undefined) continue
     const after = await afterwardsFile(new ElectionFolder(desk, record.draft.uuid)).read()
-    if (after.record?.state !== stateOf(record)) return false
+    if (!isCurrent(after, record)) return false
   }
   return true
 }

@@ -31,9 +31,10 @@ import { isPastMeeting } from '../meeting/entries.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
 import { paperLinks } from '../series/parts.ts'
 import { letters } from '../tasks/before.ts'
+import { hasDigits, withoutReturnKey } from '../tasks/digits.ts'
 import { CLOSED } from '../tasks/task.ts'
 import { sharedCodesHtml } from '../voters/shared-codes.ts'
-import { type Afterwards, afterwardsFile, contestDay, placesLeft, stateOf } from './journal.ts'
+import { type Afterwards, afterwardsFile, contestDay, isCurrent, placesLeft } from './journal.ts'
 import { KEPT, type KeptFile, type KeptId, keptFiles, zippedFiles, zipWith } from './kept.ts'
 import { PLACES, type PlaceId } from './places.ts'
 import { recordHtml } from './result.ts'
@@ -117,9 +118,13 @@ function isOver(record: ElectionRecord | undefined): record is ElectionRecord {
   return record !== undefined && (record.phase === 'abandoned' || CLOSED.includes(record.phase))
 }
 
-/** Whether a group of files may be deleted. The codes may go as soon as all voters have theirs. */
+/**
+ * Whether a group of files may be deleted. The codes may go as soon as all voters have theirs, and the
+ * trustees have the key of the return codes, which is deleted with them.
+ */
 function mayDelete({ reading, situation }: ElectionVisit, id: PlaceId): boolean {
-  return isOver(reading.value?.record) || (id === 'codes' && letters(situation)?.state === 'done')
+  if (isOver(reading.value?.record)) return true
+  return id === 'codes' && letters(situation)?.state === 'done' && withoutReturnKey(situation).length === 0
 }
 
 /** Whether people have voted or could vote, even if the election was cancelled afterwards. */
@@ -176,7 +181,7 @@ async function keeping(
   const { texts } = visit
   const { uuid } = election
   const t = texts.afterwards.putAway
-  if (after.record?.state !== stateOf(record))
+  if (!isCurrent(after, record))
     return stack([paragraph(t.recountFirst), recordHtml(visit, uuid, record, after)])
   const files = await keptFiles(visit, election)
   const zipped = zippedFiles(files)
@@ -270,7 +275,10 @@ async function asking(visit: Visit, election: ElectionVisit, id: PlaceId): Promi
   const record = reading.value?.record
   const back = [linkTo('put-away', { election: uuid }), t.title] as const
   const common = { title: place.name, ...(isOver(record) && { back }) }
-  if (!mayDelete(election, id)) return { ...common, body: panel(stillNeeded(visit, election)) }
+  if (!mayDelete(election, id)) {
+    const isKeyNeeded = id === 'codes' && withoutReturnKey(election.situation).length > 0
+    return { ...common, body: panel(isKeyNeeded ? texts.digits.key.first : stillNeeded(visit, election)) }
+  }
   const day = await dayOf(id, folder, record!)
   return {
     ...common,
@@ -279,6 +287,7 @@ async function asking(visit: Visit, election: ElectionVisit, id: PlaceId): Promi
       isOver(record)
         ? now < Date.parse(day) && panel(t.early({ day: formatOf(texts).day(day) }))
         : panel(texts.letters.beforeDeleting),
+      id === 'codes' && hasDigits(election.situation) && paragraph(texts.digits.deletion),
       id === 'codes' && (await sharedCodesHtml(visit, folder)),
       electionForm('destroy', uuid, [hidden('what', id), actions(button(place.destroy))]),
     ],

@@ -10,6 +10,7 @@ import { makePrivateDirectory } from '../../office/files.ts'
 import { type Html, html } from '../../office/html.ts'
 import { withNetwork } from '../../office/network.ts'
 import { keepRecord } from '../../office/report/certified.ts'
+import { callsOf } from '../digits/calls.ts'
 import { loneWarnings } from '../elections/custody.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { type ElectionVisit, whyNoRecord } from '../elections/situation.ts'
@@ -35,7 +36,7 @@ import { publicText, votersTexts } from '../languages.ts'
 import { type Answer, linkTo, type Page, type Visit } from '../page.ts'
 import { areTotalsDue } from '../tasks/after.ts'
 import { tasksOf } from '../tasks/index.ts'
-import { type Afterwards, afterwardsFile, checkedFigures, stateOf } from './journal.ts'
+import { type Afterwards, afterwardsFile, checkedFigures, isCurrent, stateOf } from './journal.ts'
 import { recordFiles } from './kept.ts'
 import { recountDownload, recountFilesHtml } from './recount-files.ts'
 import { noticeText, resultHtml } from './tables.ts'
@@ -101,7 +102,7 @@ export function recordHtml({ texts }: Visit, uuid: string, record: ElectionRecor
   const number = formatOf(texts).number(record.ballots - (record.paper?.leftOut ?? 0))
   const recounting = (text: string, kind?: 'secondary'): Html =>
     electionForm('result', uuid, actions(button(text, 'recount', kind)))
-  if (kept?.state !== stateOf(record))
+  if (kept === undefined || !isCurrent(after, record))
     return stack([
       paragraph(kept === undefined ? t.recountStory : t.recountAgain),
       recounting(t.recountNow({ ballots: number })),
@@ -151,18 +152,20 @@ async function take(visit: Visit, election: ElectionVisit): Promise<Answer> {
   await work.begin(goTo, async (prompter) => {
     // The election's folder does not exist yet if this desk was not involved in the election.
     await makePrivateDirectory(folder.path)
+    const calls = await callsOf(election)
     const { chain, board, problem } = await withNetwork(network!.options, prompter, (connection) =>
-      keepRecord(uuid, recordFiles(folder), connection, prompter, visit.texts.tag),
+      keepRecord(uuid, recordFiles(folder), connection, prompter, visit.texts.tag, calls),
     )
     const record = {
       state: stateOf(chain.records.read.record),
       ballots: board?.audit.ballots ?? 0,
       problem,
       language: visit.texts.tag,
+      calls,
     }
     await afterwardsFile(folder).change((after) => {
-      // After corrected paper totals, the files in the town's archive are out of date.
-      const archivedAt = after.record?.state === record.state ? after.archivedAt : undefined
+      // After corrected paper totals or further calls, the files in the town's archive are out of date.
+      const archivedAt = isCurrent(after, chain.records.read.record) ? after.archivedAt : undefined
       return { ...after, record, archivedAt }
     })
     // The recount may have fetched a newer record than the cached one.

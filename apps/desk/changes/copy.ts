@@ -17,6 +17,7 @@ import { ElectionFolder } from '../folder/election.ts'
 import { actions, linkButton, panel, paragraph, stack } from '../frame/components.ts'
 import { button, electionForm, form, hidden } from '../frame/fields.ts'
 import { linkTo, type Page, type Visit } from '../page.ts'
+import { hasDigits } from '../tasks/digits.ts'
 import { changeWords } from './parts.ts'
 import { scopeOf } from './scope.ts'
 
@@ -56,7 +57,7 @@ async function correctionOf(visit: Visit, election: ElectionVisit): Promise<Sour
 
 /** Draws the ways on from an election that is cancelled or abandoned. */
 export async function copyHtml(visit: Visit, election: ElectionVisit, record: ElectionRecord): Promise<Html> {
-  const { plans: t, elections } = visit.texts
+  const { plans: t, elections, digits } = visit.texts
   const { uuid, situation } = election
   const successor = record.course?.successor
   if (successor !== undefined)
@@ -70,11 +71,11 @@ export async function copyHtml(visit: Visit, election: ElectionVisit, record: El
   return stack([
     (mayCopy || situation.files.hasDraft) &&
       withdrawn.map((name) => panel(lineHtml(t.copyWithdrawn({ name })))),
-    hasCodes && paragraph(t.copyStory),
+    hasCodes && paragraph(hasDigits(situation) ? digits.copyStory : t.copyStory),
     mayCopy && electionForm('copy', uuid, [newId('copy'), actions(button(t.copy))]),
     !situation.files.hasDraft && draftLinks(visit.texts, uuid, record),
     situation.files.hasDraft && [
-      hasCodes && paragraph(t.againStory),
+      hasCodes && !hasDigits(situation) && paragraph(t.againStory),
       form('new', [
         newId(),
         hidden('from', from),

@@ -120,6 +120,9 @@ export type ProvisionFields = Readonly<
   Partial<Record<ClosingField | 'spares' | 'withdrawals' | 'oneBallot', unknown>>
 >
 
+/** The fields for return codes. `printer` is the name or the key of a registrar. */
+export type DigitFields = Readonly<Partial<Record<'returnCodes' | 'votingOnPaper' | 'printer', unknown>>>
+
 /** The ballot paper that a question begins. Without a name, the question stays on the paper before. */
 export interface PaperHead {
   readonly name: string
@@ -129,7 +132,7 @@ export interface PaperHead {
 }
 
 /** The content of `draft.json`. Other fields of the file, such as `trustees`, are kept. */
-export interface DraftContent extends ProvisionFields {
+export interface DraftContent extends ProvisionFields, DigitFields {
   readonly uuid: string
   /** The uuid of the election of which this is a corrected copy. */
   readonly corrects?: string | undefined
@@ -139,6 +142,8 @@ export interface DraftContent extends ProvisionFields {
   /** One for each question, if there are several ballot papers. */
   readonly paperHeads?: readonly PaperHead[] | undefined
   readonly organiser?: DraftOrganiser | undefined
+  /** The names or keys of the registrars; all of the network's if absent. */
+  readonly registrars?: readonly string[] | undefined
   readonly translations?: unknown
   readonly quorum?: unknown
   readonly eligible?: unknown
@@ -224,6 +229,7 @@ export const draftContent: z.ZodType<DraftContent> = z.looseObject({
   description: z.string().default(''),
   questions: z.array(z.union([QUESTION, COUNTED, LISTS])).default([]),
   organiser: ORGANISER.optional(),
+  registrars: z.array(z.string()).optional(),
   opensAt: z.string().default(''),
   closesAt: z.string().default(''),
   timeZone: z.string().default(machineTimeZone),

@@ -3,6 +3,7 @@
 import { randomUUID } from 'node:crypto'
 import type { Texts } from '../../locales/compiled/desk.ts'
 import type { Html } from '../../office/html.ts'
+import { type DigitsView, digitFields, digitsFrom } from '../digits/draft.ts'
 import type { Form } from '../forms.ts'
 import { actions, heading, paragraph, remark } from '../frame/components.ts'
 import { button, electionForm, field, hidden, selectField } from '../frame/fields.ts'
@@ -22,7 +23,7 @@ import type { DraftWarning } from './warnings.ts'
 
 const TIMES = ['opens', 'closes'] as const
 
-export interface DraftView extends QuestionsView {
+export interface DraftView extends QuestionsView, DigitsView {
   /** The version (`versionOf`) of the stored draft when the form was drawn. */
   readonly version: string
   readonly warnings: readonly DraftWarning[]
@@ -66,7 +67,7 @@ export function draftForm(texts: Texts, view: DraftView): Html {
     zoneField(texts, draft.timeZone),
     TIMES.map((name) => timeFields(texts, { name, label: t[name], value: draft[`${name}At`] }, mistakes)),
     warningsHtml(texts, warnings),
-    hasRules && provisionFields(texts, draft, mistakes),
+    hasRules && [provisionFields(texts, draft, mistakes), digitFields(texts, view)],
     actions(button(t.check, 'check'), button(texts.save, 'save', 'secondary')),
     remark(t.savedByItself),
     paragraph('', { role: 'status', id: 'saving', 'data-saved': t.saved, 'data-unsaved': t.unsaved }),
@@ -124,6 +125,7 @@ export function draftFrom(form: Form, before: DraftContent, texts: Texts, hasRul
     ...quorumFrom(form),
     ...times,
     ...provisionsFrom(form, times),
+    ...digitsFrom(form),
     ...(groups && { electorates: groups }),
     ...(exchange !== undefined && { exchange }),
   })

@@ -14,6 +14,7 @@ import {
 import type { Texts } from '../../locales/compiled/desk.ts'
 import { readTime } from '../../office/reading/times.ts'
 import { nameKey } from '../../office/voters/names.ts'
+import { mistakesInDigits } from '../digits/draft.ts'
 import { partsOf } from '../frame/time-fields.ts'
 import type { Mistakes } from '../page.ts'
 import { mistakesInPapers } from '../series/draft.ts'
@@ -63,6 +64,7 @@ export function mistakesOf(draft: DraftContent, now: number, texts: Texts): Mist
   }
   if (outdatedTexts(draft).length > 0) mistakes[DROP_TRANSLATIONS] = texts.editor.outdated
   return {
+    ...mistakesInDigits(draft, texts),
     ...mistakes,
     ...mistakesInTexts(draft, texts),
     ...mistakesInRules(draft, texts),

@@ -6,6 +6,7 @@
 import { foreign, html } from '../../office/html.ts'
 import { readTime } from '../../office/reading/times.ts'
 import { isChangeable } from '../changes/acts.ts'
+import { mistakeInTrustees, printersOf } from '../digits/draft.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
 import { ElectionFolder } from '../folder/election.ts'
@@ -99,6 +100,7 @@ async function writing(
           version,
           mistakes,
           hasRules,
+          printers: await printersOf(visit, draft),
           warnings: warningsOf(draft, now),
         }),
         previewFrame(texts, draft.uuid),
@@ -144,7 +146,9 @@ async function take(visit: Visit, election: ElectionVisit, sent: Form): Promise<
     )
   }
   const isChecked = form.text('does') === 'check'
-  const found = isChecked ? mistakesOf(saved, now, texts) : mistakes
+  const found = isChecked
+    ? { ...mistakesOf(saved, now, texts), ...(await mistakeInTrustees(visit, saved)) }
+    : mistakes
   if (Object.keys(found).length > 0) return writing(visit, saved, { form, mistakes: found })
   if (isChecked) return { goTo: linkTo('publish', { election: election.uuid }) }
   if (form.text('does') === 'look') return { goTo: linkTo('draft-look', { election: election.uuid }) }

@@ -14,6 +14,7 @@ import { foreign, type Html, html, listed } from '../../office/html.ts'
 import { type PlannedPapers, planPapers } from '../../office/series/papers-file.ts'
 import { nameKey } from '../../office/voters/names.ts'
 import { provisionsHtml } from '../changes/parts.ts'
+import { mistakeInTrustees } from '../digits/draft.ts'
 import { custodySection } from '../elections/custody.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
@@ -76,7 +77,8 @@ async function checking(
   const t = texts.publish
   const draft = await folder.draft.read()
   const address = linkTo('draft', { election: uuid })
-  if (Object.keys(mistakesOf(draft, now, texts)).length > 0) return { goTo: address }
+  const faults = { ...mistakesOf(draft, now, texts), ...(await mistakeInTrustees(visit, draft)) }
+  if (Object.keys(faults).length > 0) return { goTo: address }
   const read = planned(draft, await surroundingsWithFiles(visit, folder), await listedWeights(folder, draft))
   if (!read.ok)
     return {

@@ -14,12 +14,14 @@ export const TASK_PAGES: Readonly<Partial<Record<TaskId, string>>> = {
   voters: 'voters',
   codes: 'codes',
   compare: 'compare',
+  'return-key': 'return-key',
   letters: 'letters',
   enrolment: 'enrolment',
   exchanged: 'exchanged',
   requests: 'changes',
   hold: 'changes',
   voting: 'voting',
+  calls: 'calls',
   meeting: 'meeting',
   paper: 'paper',
   attendance: 'attendance',
@@ -39,7 +41,7 @@ export function deadlineHtml(texts: Texts, situation: Situation, task: Task): Ht
   const format = formatOf(texts)
   const time = kind === 'day' ? format.day(new Date(at).toISOString()) : format.time(at)
   return paragraph(texts.deadlines[kind]({ time }), {
-    class: kind === 'vital' ? 'deadline' : 'deadline quiet',
+    class: kind === 'vital' || kind === 'key' ? 'deadline' : 'deadline quiet',
   })
 }
 

@@ -31,6 +31,7 @@ import { linkTo, type Page, type Screen, type Visit } from '../page.ts'
 import { problemHtml } from '../problem.ts'
 import { paperLinks, seriesOfPaper } from '../series/parts.ts'
 import { TASKS_OF_PAPER } from '../series/routes.ts'
+import { hasDigits } from '../tasks/digits.ts'
 import { mayLogIn } from '../tasks/enrolment.ts'
 import { type Task, type TaskId, tasksOf } from '../tasks/index.ts'
 import { filesHtml } from '../voters/files.ts'
@@ -159,6 +160,7 @@ export function awaitedHtml(
     exchanged: t.signText({ election: name, until: time }),
     exchange: t.keyText({ election: name, until: time }),
     key: t.keyText({ election: name, until: time }),
+    'return-key': texts.digits.key.message({ election: name, until: time }),
     totals: texts.paperTotals.message({ election: name }),
   }
   // Include the id, because another administrator can draft an election with the same name.
@@ -182,9 +184,11 @@ async function abandoned(visit: Visit, election: ElectionVisit, record: Election
   const { uuid, situation, papers } = election
   const { reason, course } = record
   const t = texts.elections
+  // If roll and election key were ready, only the key of the return codes can have been missing.
+  const key = hasDigits(situation) && situation.election!.ceremony.step === 'done' ? 'returnKey' : 'key'
   const why = [
     paragraph(t.wasAbandoned),
-    reason?.startsWith('not ready') && paragraph(texts.lapsed[record.roll === undefined ? 'roll' : 'key']),
+    reason?.startsWith('not ready') && paragraph(texts.lapsed[record.roll === undefined ? 'roll' : key]),
     reason?.startsWith('not opened') && paragraph(texts.lapsed.opening),
     reason && details(texts.details, paragraph(reason, { lang: 'en', dir: 'ltr' })),
   ]

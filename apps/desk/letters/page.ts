@@ -34,6 +34,7 @@ import {
 } from '../frame/components.ts'
 import { button, electionForm, field, hidden } from '../frame/fields.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
+import { hasDigits, withoutReturnKey } from '../tasks/digits.ts'
 import { tasksOf } from '../tasks/index.ts'
 import { outdatedListHtml } from '../voters/outdated-list.ts'
 import { sharedCodesHtml } from '../voters/shared-codes.ts'
@@ -99,11 +100,15 @@ async function screenOf(
   const outdated = outdatedListHtml(texts, election)
   if (!isReady) return { ...common, body: [outdated, paragraph(t.settings), editing] }
   const ready = await lettersIfAny(visit, election)
+  const lacksKey = withoutReturnKey(situation).length > 0
+  const toKey = linkTo('return-key', { election: uuid })
   return {
     ...common,
     body: [
       outdated,
+      lacksKey && panel(withLink(texts.digits.key.first, toKey, texts.elections.tasks['return-key'])),
       paragraph(t.story),
+      hasDigits(situation) && panel(texts.digits.letters.bothSides),
       paragraph(t.zone({ zone: election.timeZone })),
       ready?.doubts.map((doubt) => panel(messageText(doubt, texts.tag))),
       paragraph(linkButton(linkTo('letter-text', { election: uuid }), t.text.title, 'secondary')),
@@ -121,6 +126,7 @@ async function screenOf(
       more.found,
       details(t.change, editing, more.sent !== undefined),
       task.state === 'done' &&
+        !lacksKey &&
         paragraph(
           withLink(
             t.posted,

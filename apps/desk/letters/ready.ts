@@ -13,6 +13,7 @@ import { toJson } from '../../office/text.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
 import type { LetterSettings } from '../folder/election.ts'
 import type { Download, Visit } from '../page.ts'
+import { hasDigits } from '../tasks/digits.ts'
 import { keptLetters } from './kept.ts'
 
 /** The file with the election's data for the letters, as `psephos election show --json` prints it. */
@@ -39,6 +40,7 @@ export async function lettersIn(
   const { timeZone } = election
   const { language, contact, page } = letters
   const isPage = letterKind(letters) === 'page'
+  const hasBack = hasDigits(election.situation)
   const ready = await keptLetters(folder.credentials, {
     draft: join(folder.path, ELECTION_FILE),
     language,
@@ -48,13 +50,13 @@ export async function lettersIn(
     date: letters.date || undefined,
     ...(letters.isPreprinted ? { letterhead: false } : { sender: letters.sender || undefined }),
     ...(isPage ? { page: [page] } : { where: page }),
-    // Only letters for voting on a web page have a line for the office's contact details.
-    ...(isPage && contact !== '' && { contact }),
+    // Only letters for a web page, and the back with check numbers, have the office's contact details.
+    ...((isPage || hasBack) && contact !== '' && { contact }),
   })
   const notice = {
     language: { tag: texts.tag, direction: LANGUAGES[texts.tag].direction },
     heading: texts.letters.private,
-    text: texts.letters.privateStory,
+    text: ready.content.back ? texts.digits.letters.privateStory : texts.letters.privateStory,
   }
   return { ...ready, content: { ...ready.content, notice } }
 }

@@ -7,6 +7,7 @@ import { replaceFile } from '../../office/files.ts'
 import { type Html, html } from '../../office/html.ts'
 import { isDay } from '../../office/letters/language.ts'
 import { organiserField } from '../../office/letters/organiser.ts'
+import { sheetsField } from '../../office/letters/sheets.ts'
 import { CONTACT_LENGTH_MAX, SENDER_LENGTH_MAX } from '../../office/limits.ts'
 import { electionJson } from '../../office/records/election-text.ts'
 import { oneBallotField } from '../../office/series/papers.ts'
@@ -18,6 +19,8 @@ import { type Form, isOutdated } from '../forms.ts'
 import { actions } from '../frame/components.ts'
 import { button, checkbox, choices, electionForm, field, hidden } from '../frame/fields.ts'
 import type { Mistakes, Visit } from '../page.ts'
+import { recordsOf } from '../spares/registers.ts'
+import { hasDigits } from '../tasks/digits.ts'
 import { ELECTION_FILE } from './ready.ts'
 
 export function settingsForm(
@@ -95,6 +98,8 @@ export async function takeSettings(
   if (page === '') return { page: t.noPage }
   if (/^http/i.test(page) && !parsePageAddress(page).ok)
     return { page: texts.network.siteErrors['page-invalid']! }
+  if (hasDigits(election.situation) && !/\p{Nd}/u.test(letters.contact))
+    return { contact: texts.digits.letters.telephone }
   if (sender.length > SENDER_LENGTH_MAX) return { sender: t.tooLong({ most: SENDER_LENGTH_MAX }) }
   if (date !== '' && !isDay(date)) return { date: t.noDate }
   if (isOutdated(sent, journal.letters ?? null, letters)) return { '': texts.changedElsewhere }
@@ -107,7 +112,12 @@ export async function takeSettings(
   if (warnings.length > 0 && !letters.isPreprinted) return { '': t.noLogo }
   await replaceFile(
     join(folder.path, ELECTION_FILE),
-    toJson({ ...electionJson(reading.value, genesis), ...(papers && oneBallotField(papers)), ...organiser }),
+    toJson({
+      ...electionJson(reading.value, genesis),
+      ...(papers && oneBallotField(papers)),
+      ...sheetsField(network!.trust.networkId, recordsOf(election)),
+      ...organiser,
+    }),
   )
   await folder.journal.change((now) => ({ ...now, letters }))
   return undefined

@@ -121,7 +121,7 @@ function screenOf(
         heading(t.sample, { id: 'sample' }),
         ready.doubts.map((doubt) => panel(textOf(doubt, texts.tag))),
         html`<iframe class="letter" title="${t.sample}" src="${sample}"></iframe>`,
-        remark(t.test),
+        remark(ready.content.back ? texts.digits.letters.test : t.test),
         actions(
           button(texts.continue, 'continue', undefined, { form: PATH }),
           linkButton(sample, texts.trial.print, 'secondary', NEW_TAB),

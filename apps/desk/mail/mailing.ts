@@ -61,7 +61,7 @@ import {
 export const mailingPage: Page = electionPage({
   path: 'mailing',
   show: async (visit, election) => {
-    const mailing = mailingOf(visit.query.mailing ?? '')
+    const mailing = mailingOf(election, visit.query.mailing ?? '')
     if (mailing === undefined) return unknownElection(visit)
     const mails = await visitMail(visit, election)
     return progressScreen(visit, mails, mailing) ?? screenOf(visit, mails, mailing)
@@ -222,7 +222,7 @@ async function example(
 
 async function take(visit: Visit, election: ElectionVisit, sent: Form): Promise<Answer> {
   const { work } = visit
-  const mailing = mailingOf(sent.text('mailing'))
+  const mailing = mailingOf(election, sent.text('mailing'))
   if (mailing === undefined) return unknownElection(visit)
   const mails = await visitMail(visit, election)
   const file = mailFile(mails.election.folder)

@@ -1,7 +1,8 @@
 /** The overview of an election's e-mails: the voters without an address, and the state of each mailing. */
 
 import { foreign, type Html, html } from '../../office/html.ts'
-import { MAILINGS, type Mailing } from '../../office/mail/text.ts'
+import type { Mailing } from '../../office/mail/text.ts'
+import { textOf } from '../../office/message.ts'
 import { electionPage } from '../elections/election-page.ts'
 import {
   details,
@@ -19,11 +20,12 @@ import {
 } from '../frame/components.ts'
 import { electionForm, hidden, rowButton } from '../frame/fields.ts'
 import { linkTo, type Page, type Screen, type Visit } from '../page.ts'
+import { hasDigits } from '../tasks/digits.ts'
 import { outdatedListHtml } from '../voters/outdated-list.ts'
 import { serverFirst } from './parts.ts'
 import { placeOf } from './sending.ts'
 import { bookOf } from './store.ts'
-import { isEarly, isInTime, type MailVisit, obstacleText, visitMail } from './view.ts'
+import { isEarly, isInTime, type MailVisit, mailingsOf, obstacleText, visitMail } from './view.ts'
 
 export const mailPage: Page = electionPage({
   path: 'mail',
@@ -56,6 +58,7 @@ function screenOf(visit: Visit, mails: MailVisit): Screen {
     body: [
       outdatedListHtml(texts, election),
       paragraph(t.story),
+      hasDigits(election.situation) && paragraph(textOf((all) => all.returnCodes.onlyLetters, texts.tag)),
       server.isTested
         ? paragraph(
             withLink(
@@ -79,7 +82,7 @@ function screenOf(visit: Visit, mails: MailVisit): Screen {
           without.length > NAMES_SHOWN && paragraph(t.more({ count: without.length - NAMES_SHOWN })),
         ]),
       list(
-        MAILINGS.map((mailing) =>
+        mailingsOf(election).map((mailing) =>
           stack([
             rowLink(placeOf(mails, mailing), t.mailings[mailing].name, standing(mailing)),
             remark(t.mailings[mailing].about),

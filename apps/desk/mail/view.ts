@@ -23,6 +23,7 @@ import { votersTexts } from '../languages.ts'
 import type { Visit } from '../page.ts'
 import { peopleOf } from '../polling/people.ts'
 import { recordsOf } from '../spares/registers.ts'
+import { hasDigits } from '../tasks/digits.ts'
 import { type Obstacle, tasksOf } from '../tasks/index.ts'
 import { bookOf, type MailSettings, mailFile, type ServerSettings, serverFile } from './store.ts'
 
@@ -77,9 +78,14 @@ async function withValidCodes(
   return all.filter(({ voter }) => !gone.has(voter))
 }
 
-/** Returns the mailing with this name, or undefined if there is none. */
-export function mailingOf(name: string): Mailing | undefined {
-  return MAILINGS.find((one) => one === name)
+/** Returns an election's mailings. A voter who got the code by e-mail would have no check numbers. */
+export function mailingsOf({ situation }: ElectionVisit): readonly Mailing[] {
+  return MAILINGS.filter((one) => one !== 'codes' || !hasDigits(situation))
+}
+
+/** Returns the election's mailing with this name, or undefined if there is none. */
+export function mailingOf(election: ElectionVisit, name: string): Mailing | undefined {
+  return mailingsOf(election).find((one) => one === name)
 }
 
 /** Whether voting has not opened yet. */

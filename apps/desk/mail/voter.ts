@@ -47,7 +47,7 @@ async function find(
   name: string,
   voter: string,
 ): Promise<Found | undefined> {
-  const [mails, mailing] = [await visitMail(visit, election), mailingOf(name)]
+  const [mails, mailing] = [await visitMail(visit, election), mailingOf(election, name)]
   const recipient = mails.recipients.find((one) => one.voter === voter)
   return mailing === undefined || recipient === undefined ? undefined : { mails, mailing, recipient }
 }

@@ -9,6 +9,7 @@
 import { fromHex } from '../../../core/base/index.ts'
 import { currentCredential, type ElectionRecord, issueOf, provisionsOf } from '../../../core/ledger/index.ts'
 import { foreign, type Html } from '../../office/html.ts'
+import { callsLink } from '../digits/calls.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
 import type { Form } from '../forms.ts'
 import {
@@ -133,7 +134,7 @@ async function standingHtml(visit: Visit, election: ElectionVisit, voter: KnownV
   for (const box of await boxesOf(visit, election))
     if (box.credentialOf(voter.credential) !== undefined)
       parts.push(await standingIn(box, visit, election, voter))
-  return stack([parts, sparesLink(visit, election)])
+  return stack([parts, callsLink(visit.texts, election) ?? sparesLink(visit, election)])
 }
 
 /** Links to the spare codes, if any are left. */
@@ -166,6 +167,7 @@ async function standingIn(
   return stack([
     top,
     lead(t.cases[standing]),
+    standing === 'voted' && provisionsOf(record).returnCodes && paragraph(texts.digits.lookUp.unknown),
     hasSpare && paragraph(texts.spares.hasSpare),
     sayHtml(visit, adviceFor(visit, standing, record, hasSpare)),
     standing === 'not-voted' &&
@@ -185,10 +187,17 @@ function adviceFor(
 ): readonly string[] {
   const usual = texts.voting.say[standing]
   const offer = record.changes?.unusedSpares.length ? [texts.spares.sayReplace] : []
-  if (standing === 'not-voted') return [...usual.filter((_, i) => !hasSpare || i !== REPRINT), ...offer]
+  const { returnCodes, oneBallot } = provisionsOf(record)
+  // With return codes, a ballot that has arrived may be a cheating page's, and a call must change nothing.
+  const { sayArrived, sayNothing, sayInPerson } = texts.digits.lookUp
+  if (standing === 'not-voted') {
+    const checks = usual.filter((_, i) => !hasSpare || i !== REPRINT)
+    return returnCodes ? [sayNothing, sayInPerson, ...checks] : [...checks, ...offer]
+  }
   if (standing !== 'voted') return usual
+  if (returnCodes) return [sayArrived, sayInPerson]
   const [again = '', onPaper = '', late = ''] = usual
-  if (provisionsOf(record).oneBallot) return [texts.spares.sayFinal, ...offer, onPaper]
+  if (oneBallot) return [texts.spares.sayFinal, ...offer, onPaper]
   return offer.length > 0 ? [again, ...offer, onPaper] : [again, onPaper, late]
 }
 

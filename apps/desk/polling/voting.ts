@@ -5,6 +5,7 @@
 
 import { closingOf, openingOf } from '../../../core/ledger/index.ts'
 import { type Html, html } from '../../office/html.ts'
+import { callsLink } from '../digits/calls.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
 import { formatOf } from '../format.ts'
@@ -14,6 +15,7 @@ import { textLanguageForm } from '../frame/language.ts'
 import { publicText, votersTexts } from '../languages.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Visit } from '../page.ts'
 import { paperLinks, seriesOfPaper } from '../series/parts.ts'
+import { isReturnKeyDue } from '../tasks/digits.ts'
 import { CLOSED, isRegistrar } from '../tasks/task.ts'
 import { helpHtml, takeHelp } from './look-up.ts'
 import { registerOf } from './people.ts'
@@ -40,7 +42,10 @@ async function screenOf(
   const { cancelledAt, heldUntil } = value.record.course ?? {}
   if ((cancelledAt ?? heldUntil) !== undefined) return { goTo: linkTo('election', { election: uuid }) }
   if (phase === 'draft' || phase === 'abandoned')
-    return { ...common, body: panel(texts.elections.obstacles['not-ready']) }
+    return {
+      ...common,
+      body: panel(texts.elections.obstacles[isReturnKeyDue(situation) ? 'no-return-key' : 'not-ready']),
+    }
   const isOver = CLOSED.includes(phase)
   const mayList = isOver && isRegistrar(situation) && (await registerOf(election)) !== undefined
   return {
@@ -52,6 +57,7 @@ async function screenOf(
       election.papers
         ? paperLinks(texts, election.papers, 'voting', (one) => turnoutText(texts, turnoutOf(one)))
         : await turnoutHtml(visit, election, value),
+      callsLink(texts, election),
       !isOver && seriesOfPaper(value.record) === undefined && (await helpHtml(visit, election, help)),
       (mayList || situation.files.attendance !== undefined) &&
         paragraph(link(linkTo('attendance', { election: uuid }), texts.attendance.title)),

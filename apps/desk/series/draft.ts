@@ -64,9 +64,14 @@ export function mistakesInPapers(draft: DraftContent, { papers: { mistakes: t } 
   return mistakes
 }
 
+/** Returns the index of each ballot paper's first question. */
+export function paperStarts({ paperHeads = [NO_HEAD] }: Pick<DraftContent, 'paperHeads'>): readonly number[] {
+  return paperHeads.flatMap(({ name }, i) => (name === '' && i > 0 ? [] : [i]))
+}
+
 /** Returns the draft as `psephos election draft` reads it. */
 export function papersFile({ uuid, questions, paperHeads = [], ...common }: DraftContent): object {
-  const starts = paperHeads.flatMap(({ name }, i) => (name === '' && i > 0 ? [] : [i]))
+  const starts = paperStarts({ paperHeads })
   const papers = starts.map((start, i) => {
     const { name, column, values } = paperHeads[start]!
     return {

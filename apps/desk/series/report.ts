@@ -9,6 +9,7 @@ import { withNetwork } from '../../office/network.ts'
 import { wholeSeries } from '../../office/records/series.ts'
 import { seriesReport } from '../../office/report/certified.ts'
 import { REPORT_POLICY } from '../afterwards/put-away.ts'
+import { callsOf } from '../digits/calls.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
 import { formatOf } from '../format.ts'
@@ -45,13 +46,15 @@ async function show(visit: Visit, { uuid, folder }: ElectionVisit): Promise<Answ
   }
 }
 
-async function take({ network, work, texts }: Visit, { uuid, folder }: ElectionVisit): Promise<Answer> {
+async function take({ network, work, texts }: Visit, election: ElectionVisit): Promise<Answer> {
+  const { uuid, folder } = election
+  const calls = await callsOf(election)
   const goTo = linkTo(PATH, { election: uuid })
   await work.begin(goTo, (prompter) =>
     withNetwork(network!.options, prompter, async (connection) => {
       const series = await wholeSeries(connection.client, seriesIdIn(uuid) ?? uuid)
       if (series === undefined) return
-      const { page, problem } = await seriesReport(series, connection, prompter, texts.tag)
+      const { page, problem } = await seriesReport(series, connection, prompter, texts.tag, calls)
       await makePrivateDirectory(folder.path)
       await replaceFile(join(folder.path, FILE), page)
       if (problem !== undefined) throw auditFailure(problem)

@@ -10,11 +10,13 @@ const OF_ALL: readonly string[] = [
   'all-voters',
   'codes',
   'compare',
+  'return-key',
   'letters',
   'mail',
   'paper',
   'strike',
   'spares',
+  'calls',
 ]
 
 /** The tasks that each paper has for itself. */

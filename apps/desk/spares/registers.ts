@@ -7,7 +7,7 @@ import { OfficeError } from '../../office/error.ts'
 import { readText } from '../../office/files.ts'
 import { ROLL_BYTES_MAX } from '../../office/limits.ts'
 import type { Paper, Registers } from '../../office/spares/added.ts'
-import type { CopyOptions } from '../../office/spares/copy.ts'
+import { type CopyOptions, keepsCodes } from '../../office/spares/copy.ts'
 import { isRollOf } from '../../office/voters/roll-forms.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
 import type { Visit } from '../page.ts'
@@ -59,5 +59,6 @@ export async function oldFilesOf(
   const oldRegister = await registerFor(election, value.record)
   if (oldRegister === undefined) return undefined
   const oldCodes = join(oldRegister, '..')
-  return { oldRegister, ...((await exists(join(oldCodes, 'credentials.csv'))) && { oldCodes }) }
+  const hasCodes = keepsCodes(value.record, copy!) && (await exists(join(oldCodes, 'credentials.csv')))
+  return { oldRegister, ...(hasCodes && { oldCodes }) }
 }

@@ -4,6 +4,7 @@ import { missingNames } from '../../../client/index.ts'
 import { equalBytes, toHex } from '../../../core/base/index.ts'
 import type { ElectionRecord } from '../../../core/ledger/index.ts'
 import { missingPieces } from '../../../core/ledger/index.ts'
+import { hasDigits, hasOtherPrinter, isReturnKeyDue, printsDigits, withoutReturnKey } from './digits.ts'
 import { ENROLMENT, logsIn, onlyWithCodes } from './enrolment.ts'
 import {
   blocked,
@@ -64,8 +65,10 @@ export function rollsOf({ roll, rolls }: ElectionRecord): readonly SignedRoll[] 
  * the clerk has already signed every such roll, returns the signed ones instead. Only one roll can be
  * accepted, so the clerk might have to give up this desk's own roll in favour of one of these.
  */
-export function foreignRolls({ election, registrar }: Situation): readonly SignedRoll[] {
-  if (election === undefined || registrar === undefined) return []
+export function foreignRolls(situation: Situation): readonly SignedRoll[] {
+  const { election, registrar } = situation
+  // Return codes work only with the printer's own codes.
+  if (election === undefined || registrar === undefined || printsDigits(situation)) return []
   const rolls = rollsOf(election.record).filter(
     ({ publisher, isComplete }) => isComplete && !equalBytes(publisher, registrar),
   )
@@ -131,7 +134,7 @@ export function mayMakeCodes(situation: Situation): boolean {
   const { election, files } = situation
   const isOpen = election?.record.phase === 'draft' && election.record.roll === undefined
   if (!isOpen || !isRegistrar(situation) || logsIn(situation) || files.voters === undefined) return false
-  return hasOthersCodes(situation) && !hasCodesElsewhere(situation)
+  return hasOthersCodes(situation) && !hasCodesElsewhere(situation) && !hasOtherPrinter(situation)
 }
 
 /**
@@ -161,6 +164,7 @@ const codes: Rule = (situation) => {
   if (election === undefined) return blocked('codes', 'not-published')
   if (!isRegistrar(situation)) return codesOfOthers(situation, election.record)
   if (hasOthersCodes(situation)) return undefined
+  if (hasOtherPrinter(situation)) return codesOfOthers(situation, election.record)
   if (hasCodesElsewhere(situation)) return blocked('codes', 'other-desk')
   const own = rollsOf(election.record).find(({ hash, isComplete }) => isComplete && hash === files.roll)
   if (own?.signers.some((one) => equalBytes(one, registrar!))) return done('codes')
@@ -169,17 +173,14 @@ const codes: Rule = (situation) => {
 }
 
 /**
- * Returns the task of making voting codes, as shown to a clerk who is not a registrar. The task waits until
- * at least one registrar has published a roll.
+ * Returns the task of making voting codes, as shown to a clerk who cannot make them. The task waits until at
+ * least one registrar has published a roll.
  */
-function codesOfOthers({ nameOf }: Situation, record: ElectionRecord): Omit<Task, 'part'> {
+function codesOfOthers(situation: Situation, record: ElectionRecord): Omit<Task, 'part'> {
   if (rollsOf(record).some(({ isComplete }) => isComplete)) return done('codes')
   const { registrars, opensAt } = record.draft
-  return {
-    id: 'codes',
-    state: 'awaited',
-    awaited: { names: registrars.map(nameOf), needed: 1, until: opensAt },
-  }
+  const names = (hasDigits(situation) ? registrars.slice(0, 1) : registrars).map(situation.nameOf)
+  return { id: 'codes', state: 'awaited', awaited: { names, needed: 1, until: opensAt } }
 }
 
 const compare: Rule = (situation) => {
@@ -233,7 +234,7 @@ const key: Rule = ({ election, exchanges = [] }) => {
 
 export const letters: Rule = onlyWithCodes((situation) => {
   const { election, files } = situation
-  if (!isRegistrar(situation) || hasOthersCodes(situation)) return undefined
+  if (!isRegistrar(situation) || hasOthersCodes(situation) || hasOtherPrinter(situation)) return undefined
   if (hasCodesElsewhere(situation)) return blocked('letters', 'other-desk')
   if (files.roll === undefined) return blocked('letters', 'no-codes')
   const isSent = files.isPrinted || files.mails?.hasReplacedLetters === true
@@ -245,6 +246,20 @@ export const letters: Rule = onlyWithCodes((situation) => {
   return isSent ? done('letters') : todo('letters')
 })
 
+/** The task of sending the key of the return codes. The letters do not wait for it. */
+const returnKey: Rule = (situation) => {
+  if (!hasDigits(situation) || situation.election!.record.phase === 'abandoned') return undefined
+  if (withoutReturnKey(situation).length === 0) return done('return-key')
+  if (!isReturnKeyDue(situation)) return blocked('return-key', 'not-ready')
+  if (printsDigits(situation)) {
+    const obstacle = letters(situation)?.obstacle
+    return obstacle === undefined ? todo('return-key') : blocked('return-key', obstacle)
+  }
+  const { registrars, opensAt } = situation.election!.record.draft
+  const awaited = { names: [situation.nameOf(registrars[0]!)], needed: 1, until: opensAt }
+  return { id: 'return-key', state: 'awaited', awaited }
+}
+
 export const BEFORE: readonly Rule[] = [
   draft,
   trial,
@@ -255,5 +270,6 @@ export const BEFORE: readonly Rule[] = [
   ...ENROLMENT,
   signatures,
   key,
+  returnKey,
   letters,
 ]

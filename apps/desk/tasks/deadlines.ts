@@ -5,8 +5,11 @@ import { enrolledIn } from './enrolment.ts'
 import type { Situation, Task, TaskId } from './task.ts'
 
 export interface Deadline {
-  /** `vital`: the election is abandoned without the task. `post`: letters must arrive. `day`: a whole day. */
-  readonly kind: 'vital' | 'plain' | 'post' | 'day'
+  /**
+   * `vital` and `key`: the election is abandoned without its roll, or without the key of its return codes.
+   * `post`: letters must arrive. `day`: a whole day.
+   */
+  readonly kind: 'vital' | 'key' | 'plain' | 'post' | 'day'
   /** In milliseconds since 1970. */
   readonly at: number
 }
@@ -47,6 +50,7 @@ const FINDERS: Readonly<Record<TaskId, Finder | undefined>> = {
   compare: roll,
   enrolment: firstRoll,
   exchanged: roll,
+  'return-key': ({ now }, records) => next('key', now, records.map(openingOf)),
   letters: ({ now }, records) => next('post', now, [...records.map(openingOf), ...records.map(closingOf)]),
   mail: closing,
   remind: closing,
@@ -67,6 +71,7 @@ const FINDERS: Readonly<Record<TaskId, Finder | undefined>> = {
     ),
   attendance: ({ now, files }) => next('day', now, [Date.parse(files.attendance ?? '')]),
   'put-away': undefined,
+  calls: undefined,
   // These tasks wait for others, and have their time in `awaited`.
   signatures: undefined,
   key: undefined,

@@ -1,12 +1,14 @@
 /** The tasks while people vote. */
 import { closingOf, companionOf, undecidedStrikes } from '../../../core/ledger/index.ts'
+import { hasDigits, isReturnKeyDue } from './digits.ts'
 import { blocked, CLOSED, done, isRegistrar, type Rule, type Situation, todo } from './task.ts'
 
-const voting: Rule = ({ election, now }) => {
+const voting: Rule = (situation) => {
+  const { election, now } = situation
   if (election === undefined) return blocked('voting', 'not-published')
   const { phase, draft, course } = election.record
   if (CLOSED.includes(phase)) return done('voting')
-  if (phase === 'draft') return blocked('voting', 'not-ready')
+  if (phase === 'draft') return blocked('voting', isReturnKeyDue(situation) ? 'no-return-key' : 'not-ready')
   if (course?.heldUntil !== undefined) return { id: 'voting', state: 'awaited', obstacle: 'held' }
   if (course?.awaitsOpening) return { id: 'voting', state: 'awaited' }
   const until = phase === 'frozen' && now < draft.opensAt ? draft.opensAt : closingOf(election.record)
@@ -46,4 +48,10 @@ const paper: Rule = (situation) => {
   return { ...todo('paper'), isOptional: waiting === 0 && !isAwaited }
 }
 
-export const DURING: readonly Rule[] = [voting, paper]
+/** The task of helping voters with wrong check numbers. Voters can also call after the closing. */
+const calls: Rule = (situation) =>
+  hasDigits(situation) && situation.election!.record.board !== undefined
+    ? { ...todo('calls'), isOptional: true }
+    : undefined
+
+export const DURING: readonly Rule[] = [voting, calls, paper]

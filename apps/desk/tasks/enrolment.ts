@@ -8,6 +8,7 @@ import { equalBytes, toHex } from '../../../core/base/index.ts'
 import { exchangeIn, isReserveOf } from '../../../core/election/internal.ts'
 import { companionOf, type ElectionRecord } from '../../../core/ledger/index.ts'
 import { awaitedForResult } from './after.ts'
+import { hasDigits } from './digits.ts'
 import { blocked, done, isRegistrar, type Rule, type Situation, type Task, todo } from './task.ts'
 
 /** Whether voters log in instead of getting voting codes. */
@@ -23,6 +24,7 @@ export function logsIn({ files, exchanges = [] }: Situation): boolean {
 export function mayLogIn(situation: Situation): boolean {
   const { election, files } = situation
   if (election !== undefined && companionOf(election.record).series !== undefined) return false
+  if (hasDigits(situation)) return false
   const isOpen = election?.record.phase === 'draft' && election.record.roll === undefined
   return isOpen && isRegistrar(situation) && !logsIn(situation) && !files.hasDraft && files.roll === undefined
 }

@@ -4,7 +4,9 @@
  */
 import { methodOf, shownQuestion } from '../../../client/index.ts'
 import type { AnyQuestion } from '../../../core/election/index.ts'
+import { faultOfLines } from '../../../core/election/return-codes/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
+import { isYes } from '../../office/drafts/provisions.ts'
 import { type RuledQuestions, splitRule } from '../../office/drafts/rules.ts'
 import { readTime } from '../../office/reading/times.ts'
 import type { TrialElection, TrialQuestion } from '../../pages/index.ts'
@@ -39,15 +41,19 @@ export function trialElection(draft: DraftContent, now: number, texts: Texts): T
     return time.ok ? time.value : (Math.floor(now / DAY_MS) + 7) * DAY_MS
   }
   const read = questions.map((one, i) => readUnfinished(one, i, texts))
+  const asked = read.flatMap((one) => one.questions)
+  // The trial can show check numbers only for questions that can have them.
+  const hasDigits = isYes(draft.returnCodes) && faultOfLines(asked) === undefined
   return {
     uuid,
     description,
     name: group === undefined ? title : `${title}: ${group}`,
-    questions: read.flatMap((one) => one.questions).map(trialQuestion),
+    questions: asked.map(trialQuestion),
     ...trialRules(draft, read),
     opensAt: timeOf(opensAt),
     closesAt: timeOf(closesAt),
     ...(draft.oneBallot === true && { provisions: { oneBallot: true } }),
+    ...(hasDigits && { provisions: { oneBallot: true, returnCodes: true } }),
     hasKeys: accessOf(draft) !== 'letters',
   }
 }

@@ -3,6 +3,7 @@
  * the voters' page that this desk serves.
  */
 
+import type { Question } from '../../../core/election/index.ts'
 import { orFail } from '../../office/error.ts'
 import { letterDate, readLanguage, timeWriter } from '../../office/letters/language.ts'
 import { templateIn } from '../../office/letters/letters.ts'
@@ -41,7 +42,7 @@ export const trialLetterPage: Page = electionPage({
 async function contentOf(
   { texts, folder, address }: Visit,
   { letters }: Journal,
-  { uuid, name, opensAt, closesAt, provisions }: ReturnType<typeof trialElection>,
+  { uuid, name, questions, opensAt, closesAt, provisions }: ReturnType<typeof trialElection>,
   timeZone: string,
 ): Promise<LetterContent> {
   const language = readLanguage(texts.tag, provisions?.oneBallot)
@@ -58,6 +59,9 @@ async function contentOf(
     closes: writeTime(announcedEnd(closesAt, timeZone)),
     pages: readPages([`${address}${VOTERS_PAGE}`]),
     ...(contact !== '' && { contact }),
+    ...(provisions?.returnCodes && {
+      back: { papers: [{ name, questions: questions as readonly Question[] }] },
+    }),
     trial: texts.trial.mark,
   }
 }

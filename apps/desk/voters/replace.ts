@@ -107,8 +107,8 @@ async function generate(
   if (papers !== undefined) return generatePapers(papers, options, quiet)
   const old = await oldFilesOf(visit, election)
   const record = situation.election?.record
-  if (old === undefined)
-    return generateCredentials({ ...options, spares: (record && provisionsOf(record).spares) ?? 0 }, quiet)
+  const { spares = 0, returnCodes = false } = record ? provisionsOf(record) : {}
+  if (old === undefined) return generateCredentials({ ...options, spares, returnCodes }, quiet)
   const { client } = await visit.network!.connection()
   const { newLetters } = await copyCodes(client, { ...options, ...old }, prompter)
   const names = newLetters.join(', ')
@@ -118,6 +118,6 @@ async function generate(
   }
   // The batches that were printed for the cancelled election serve the copy, too.
   const before = await new ElectionFolder(visit.folder, companionOf(record!).corrects!).journal.read()
-  const printed = names === '' ? before.printed : []
+  const printed = old.oldCodes !== undefined && names === '' ? before.printed : []
   return folder.journal.change((journal) => ({ ...journal, printed }))
 }

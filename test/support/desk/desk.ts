@@ -145,6 +145,8 @@ export interface SceneOptions {
   /** The number of registrars in the network. Default: 2. */
   readonly registrars?: number
   readonly validators?: number
+  /** The number of trustees in the network. Default: 1. */
+  readonly trustees?: number
   /** Called with each batch that the desk sends, before the network checks it. */
   readonly sent?: (batch: readonly Transaction[], chain: TestChain) => void
   /** Called when the network has taken transactions, before the desk gets the answer. */
@@ -163,6 +165,7 @@ export function atADesk(
     administrators = 1,
     registrars = 2,
     validators = 2,
+    trustees = 1,
     sent,
     taken,
     lies,
@@ -170,9 +173,8 @@ export function atADesk(
 ): Promise<void> {
   return inTemporaryDirectory(async (directory) => {
     const version = protocolVersion === undefined ? {} : { protocolVersion }
-    const chain = aChain(
-      aGenesis({ trustees: [aTrustee('trustee 1')], validators, registrars, administrators, ...version }),
-    )
+    const parties = Array.from({ length: trustees }, (_, i) => aTrustee(`trustee ${i + 1}`))
+    const chain = aChain(aGenesis({ trustees: parties, validators, registrars, administrators, ...version }))
     extend(chain, [])
     const submit: Lies['submit'] = (batch) => {
       sent?.(batch, chain)

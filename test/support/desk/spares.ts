@@ -14,6 +14,7 @@ import {
   seededRandom,
 } from '../ledger/ledger-builders.ts'
 import { openPapers, type PapersScene, succeeded, withPapers } from './ballot-papers.ts'
+import type { SceneOptions } from './desk.ts'
 
 /** Spare 2 has Cy's weight. */
 export const LIST = 'Name,Number,Weight\nAda,11,1\nBen,12,1\nCy,13,2\nDora,14,1\nFay,16,1\n'
@@ -28,67 +29,76 @@ export interface SparesScene extends PapersScene {
   cosign(roll: string): Promise<CommandRun>
   open(): void
   vote(code: string): void
-  /** Cancels the election, and returns the uuid of its corrected copy. */
-  correct(): Promise<string>
+  /** Cancels the election, and returns the uuid of its corrected copy. `more` has further fields. */
+  correct(more?: object): Promise<string>
 }
 
 export function codesIn(file: string): readonly string[] {
   return readFileSync(file, 'utf8').match(/\b\w{5}-\w{6}-\w{5}-\w{6}\b/g) ?? []
 }
 
-export function withSpares(use: (scene: SparesScene) => Promise<void>, file: object = {}): Promise<void> {
-  return withPapers(async (scene) => {
-    const { as, save, chain } = scene
-    const path = (name: string): string => join(dirname(scene.folder), name)
-    const draft = async (inMs: number, more: object): Promise<string> => {
-      const times = { opensAt: isoTime(Date.now() + inMs), closesAt: isoTime(Date.now() + inMs + 600_000) }
-      const saved = await save(
-        'one.json',
-        JSON.stringify({ name: 'Club', questions, spares: 4, ...times, ...more }),
-      )
-      return JSON.parse(succeeded(await as('administrator 1', 'election', 'draft', saved, '--json'))).election
-    }
-    const uuid = await draft(200_000, file)
-    const record = (): ElectionRecord => recordOf(chain, uuid)
-    const list = ['--voters', await save('list.csv', LIST)]
-    await use({
-      ...scene,
-      uuid,
-      path,
-      record,
-      publish: async (registrar) => {
-        succeeded(
-          await runCommand([
-            'credentials',
-            'generate',
-            ...list,
-            '--election',
-            uuid,
-            '--spares',
-            '4',
-            '--out',
-            path('codes'),
-          ]),
+export function withSpares(
+  use: (scene: SparesScene) => Promise<void>,
+  file: object = {},
+  options: SceneOptions = {},
+): Promise<void> {
+  return withPapers(
+    async (scene) => {
+      const { as, save, chain } = scene
+      const path = (name: string): string => join(dirname(scene.folder), name)
+      const draft = async (inMs: number, more: object): Promise<string> => {
+        const times = { opensAt: isoTime(Date.now() + inMs), closesAt: isoTime(Date.now() + inMs + 600_000) }
+        const saved = await save(
+          'one.json',
+          JSON.stringify({ name: 'Club', questions, spares: 4, ...times, ...more }),
         )
-        succeeded(await as(registrar, 'roll', 'publish', uuid, path('codes/roll.json')))
-      },
-      cosign: (roll) =>
-        as('registrar 2', 'roll', 'sign', uuid, roll, ...list, '--register', path('register.csv')),
-      open: () => openPapers({ ...scene, records: () => [record()] }),
-      vote: (code) => {
-        const ballot = createBallot(
-          beleniosOf(chain, uuid),
-          credentialSecret(uuid, code),
-          [[1, 0]],
-          seededRandom(code),
-        )
-        extend(chain, [cast(unwrap(ballot))])
-      },
-      correct: async () => {
-        for (const one of [1, 2])
-          succeeded(await as(`registrar ${one}`, 'change', 'cancel', uuid, '--reason', 'Typo', '--yes'))
-        return draft(900_000, { corrects: uuid })
-      },
-    })
-  })
+        return JSON.parse(succeeded(await as('administrator 1', 'election', 'draft', saved, '--json')))
+          .election
+      }
+      const uuid = await draft(200_000, file)
+      const record = (): ElectionRecord => recordOf(chain, uuid)
+      const list = ['--voters', await save('list.csv', LIST)]
+      await use({
+        ...scene,
+        uuid,
+        path,
+        record,
+        publish: async (registrar) => {
+          succeeded(
+            await runCommand([
+              'credentials',
+              'generate',
+              ...list,
+              '--election',
+              uuid,
+              '--spares',
+              '4',
+              '--out',
+              path('codes'),
+            ]),
+          )
+          succeeded(await as(registrar, 'roll', 'publish', uuid, path('codes/roll.json')))
+        },
+        cosign: (roll) =>
+          as('registrar 2', 'roll', 'sign', uuid, roll, ...list, '--register', path('register.csv')),
+        open: () => openPapers({ ...scene, records: () => [record()] }),
+        vote: (code) => {
+          const ballot = createBallot(
+            beleniosOf(chain, uuid),
+            credentialSecret(uuid, code),
+            [[1, 0]],
+            seededRandom(code),
+          )
+          extend(chain, [cast(unwrap(ballot))])
+        },
+        correct: async (more = {}) => {
+          for (const one of [1, 2])
+            succeeded(await as(`registrar ${one}`, 'change', 'cancel', uuid, '--reason', 'Typo', '--yes'))
+          return draft(900_000, { ...more, corrects: uuid })
+        },
+      })
+    },
+    {},
+    options,
+  )
 }

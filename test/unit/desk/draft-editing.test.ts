@@ -34,7 +34,14 @@ const draftWith = (questions: readonly object[], more: Partial<DraftContent> = {
   draftContent.parse({ ...DRAFT, questions, ...more })
 
 function formFor(draft: DraftContent, typed: Typed): Form {
-  const { text } = draftForm(TEXTS, { draft, version: '', mistakes: {}, warnings: [], hasRules: true })
+  const { text } = draftForm(TEXTS, {
+    draft,
+    version: '',
+    mistakes: {},
+    warnings: [],
+    hasRules: true,
+    printers: { chosen: '', options: [] },
+  })
   return withFields(formOf(new FormData()), { ...allFields(text), ...typed })
 }
 

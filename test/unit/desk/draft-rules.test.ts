@@ -30,7 +30,14 @@ const draftWith = (rule: RuleFields, more: Partial<DraftContent> = {}): DraftCon
 
 /** Draws a draft's form, and submits it with these changes. */
 function edited(draft: DraftContent, changes: Typed = {}): DraftContent {
-  const page = draftForm(TEXTS, { draft, version: '', mistakes: {}, warnings: [], hasRules: true }).text
+  const page = draftForm(TEXTS, {
+    draft,
+    version: '',
+    mistakes: {},
+    warnings: [],
+    hasRules: true,
+    printers: { chosen: '', options: [] },
+  }).text
   const fields = { ...allFields(page), ...changes }
   const form: Partial<Form> = { names: Object.keys(fields), text: (name) => fields[name] ?? '' }
   return draftFrom(form as Form, draft, TEXTS, true)

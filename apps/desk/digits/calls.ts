@@ -1,0 +1,98 @@
+/**
+ * The page for a voter whose check numbers are wrong or missing: what to say on the telephone, what to do at
+ * the counter, and the count of such calls.
+ *
+ * A call changes nothing, because the author of a cheating page could call in the name of the voters whom it
+ * dislikes. The count has no names and no times, because a complaint can depend on the vote.
+ */
+import { closingOf, type ElectionRecord } from '../../../core/ledger/index.ts'
+import type { Texts } from '../../locales/compiled/desk.ts'
+import type { Html } from '../../office/html.ts'
+import { afterwardsFile } from '../afterwards/journal.ts'
+import { type Action, electionPage } from '../elections/election-page.ts'
+import type { ElectionVisit } from '../elections/situation.ts'
+import { formatOf } from '../format.ts'
+import { actions, heading, lead, linkButton, list, panel, paragraph, stack } from '../frame/components.ts'
+import { button, electionForm } from '../frame/fields.ts'
+import { type Answer, linkTo, type Page, type Visit } from '../page.ts'
+import { seriesOfPaper } from '../series/parts.ts'
+import { recordsOf } from '../spares/registers.ts'
+import { hasDigits, printsDigits } from '../tasks/digits.ts'
+
+const PATH = 'calls'
+
+export const callsPage: Page = electionPage({
+  path: PATH,
+  show,
+  actions: { count: counting(1), undo: counting(-1) },
+})
+
+/** Links to this page; undefined if the election has no return codes. */
+export function callsLink({ digits }: Texts, { uuid, situation }: ElectionVisit): Html | undefined {
+  if (!hasDigits(situation)) return undefined
+  return paragraph(linkButton(linkTo(PATH, { election: uuid }), digits.calls.title, 'secondary'))
+}
+
+/**
+ * Returns the number of calls for the report. Voters call the printer, so another desk that has counted none
+ * states no number. Calls about several ballot papers are only in their joint report.
+ */
+export async function callsOf({ folder, situation }: ElectionVisit): Promise<number | undefined> {
+  if (seriesOfPaper(situation.election?.record) !== undefined) return undefined
+  const { calls } = await afterwardsFile(folder).read()
+  return calls ?? (printsDigits(situation) ? 0 : undefined)
+}
+
+async function show({ texts }: Visit, election: ElectionVisit): Promise<Answer> {
+  const { uuid, folder, situation } = election
+  if (!hasDigits(situation)) return { goTo: linkTo('election', { election: uuid }) }
+  const t = texts.digits.calls
+  const { calls = 0 } = await afterwardsFile(folder).read()
+  const running = recordsOf(election).filter(takesChanges)
+  const until = running.length > 0 && formatOf(texts).time(Math.min(...running.map(closingOf)))
+  return {
+    title: t.title,
+    body: [
+      panel(t.rule),
+      paragraph(texts.voting.whatToSay),
+      list([...t.say, until ? t.sayCome({ until }) : t.sayOver]),
+      heading(t.counting, { id: 'count' }),
+      lead(t.counted({ count: formatOf(texts).number(calls) })),
+      electionForm(
+        PATH,
+        uuid,
+        actions(button(t.count, 'count'), calls > 0 && button(t.undo, 'undo', 'plain')),
+      ),
+      paragraph(t.countStory),
+      until && counterHtml(texts, uuid, running),
+    ],
+  }
+}
+
+/** Whether a voter can still get a spare code or vote on paper. */
+function takesChanges({ phase, course }: ElectionRecord): boolean {
+  return ['draft', 'frozen', 'open'].includes(phase) && course?.heldUntil === undefined
+}
+
+function counterHtml(texts: Texts, uuid: string, records: readonly ElectionRecord[]): Html {
+  const t = texts.digits.calls
+  const hasSpares = records.some(({ changes }) => changes?.unusedSpares.length)
+  const to = (path: string, text: string): Html =>
+    linkButton(linkTo(path, { election: uuid }), text, 'secondary')
+  return stack([
+    heading(t.counter),
+    list([t.identity, hasSpares ? t.spare : t.noSpare, t.paper]),
+    actions(hasSpares && to('spares', texts.spares.title), to('paper', texts.paper.title)),
+  ])
+}
+
+function counting(step: 1 | -1): Action {
+  return async (_, { uuid, folder, situation }) => {
+    if (!hasDigits(situation)) return undefined
+    await afterwardsFile(folder).change((after) => ({
+      ...after,
+      calls: Math.max(0, (after.calls ?? 0) + step),
+    }))
+    return { goTo: `${linkTo(PATH, { election: uuid })}#count` }
+  }
+}

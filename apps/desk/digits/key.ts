@@ -1,0 +1,87 @@
+/**
+ * The page on which the printer sends the key of the return codes to the trustees. The desk keeps no
+ * passphrase, so it needs this page unless the key was already due when the printer signed the roll.
+ */
+import { sendReturnKeys, testTrustees } from '../../office/voters/return-key.ts'
+import { electionPage } from '../elections/election-page.ts'
+import type { ElectionVisit } from '../elections/situation.ts'
+import { awaitedHtml } from '../elections/tasks-page.ts'
+import type { Form } from '../forms.ts'
+import { actions, linkButton, panel, paragraph } from '../frame/components.ts'
+import { button, electionForm, passphraseField } from '../frame/fields.ts'
+import { workReport } from '../frame/working.ts'
+import { isPassphrase, signingOptions } from '../keys/offices.ts'
+import { type Answer, linkTo, type Mistakes, type Page, type Visit } from '../page.ts'
+import { type Task, tasksOf } from '../tasks/index.ts'
+
+const PATH = 'return-key'
+
+export const returnKeyPage: Page = electionPage({
+  path: PATH,
+  show,
+  actions: { test },
+  take,
+  readsAnew: true,
+})
+
+function taskOf({ situation }: ElectionVisit): Task | undefined {
+  return tasksOf(situation).find(({ id }) => id === 'return-key')
+}
+
+function show(visit: Visit, election: ElectionVisit, mistakes: Mistakes = {}): Answer {
+  const { texts } = visit
+  const { uuid } = election
+  const t = texts.digits.key
+  const tasks = linkTo('election', { election: uuid })
+  const task = taskOf(election)
+  if (task === undefined) return { goTo: tasks }
+  const place = linkTo(PATH, { election: uuid })
+  const last = visit.work.at(place)
+  return {
+    title: texts.elections.tasks['return-key'],
+    mistakes,
+    body: [
+      workReport(visit, place),
+      paragraph(t.story),
+      task.state === 'done' && [
+        panel(t.done),
+        last?.state === 'done' && last.warnings.length === 0 && paragraph(t.passed),
+        electionForm(PATH, uuid, actions(button(t.test, 'test', 'secondary'))),
+      ],
+      task.obstacle && panel(texts.elections.obstacles[task.obstacle]),
+      awaitedHtml(visit, election, task),
+      task.state === 'todo'
+        ? electionForm(PATH, uuid, [passphraseField(texts, 'registrar', mistakes), actions(button(t.send))])
+        : paragraph(linkButton(tasks, texts.continue)),
+    ],
+  }
+}
+
+/** Asks each trustee to prove that it has its part of the key. */
+async function test({ network, work }: Visit, election: ElectionVisit): Promise<undefined> {
+  const { uuid, papers, reading } = election
+  if (taskOf(election)?.state !== 'done') return
+  const keyed = (papers?.papers ?? [reading.value!]).filter(
+    ({ record }) => record.returnKey !== undefined && record.phase !== 'abandoned',
+  )
+  await work.begin(linkTo(PATH, { election: uuid }), async (prompter) => {
+    const { client } = await network!.connection()
+    for (const read of keyed) await testTrustees(client, read, prompter)
+  })
+}
+
+async function take(visit: Visit, election: ElectionVisit, sent: Form): Promise<Answer | undefined> {
+  const { texts, network, work } = visit
+  const { uuid, folder } = election
+  if (taskOf(election)?.state !== 'todo') return undefined
+  const passphrase = sent.exact('passphrase')
+  if (!(await isPassphrase(visit.folder, 'registrar', passphrase)))
+    return show(visit, election, { passphrase: texts.errors['passphrase-wrong'] })
+  const options = signingOptions(visit, 'registrar')
+  await work.begin(
+    linkTo(PATH, { election: uuid }),
+    (prompter) => sendReturnKeys(folder.credentials, options, prompter).finally(() => network!.forget(uuid)),
+    passphrase,
+  )
+  return undefined
+}

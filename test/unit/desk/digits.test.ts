@@ -1,0 +1,308 @@
+/** Return codes at the desk: the draft, the key, the letters, a voter's call and the report. */
+import { strict as assert } from 'node:assert'
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import type { DraftContent } from '../../../apps/desk/draft/content.ts'
+import { mistakesOf } from '../../../apps/desk/draft/mistakes.ts'
+import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
+import { saveOfficeKey } from '../../../apps/office/keys.ts'
+import { toHex, unwrap, utf8 } from '../../../core/base/index.ts'
+import {
+  createBallot,
+  credentialSecret,
+  publicCredential,
+  type Question,
+} from '../../../core/election/index.ts'
+import { digitsOf, isKeyOf } from '../../../core/election/return-codes/index.ts'
+import { provisionsOf } from '../../../core/ledger/index.ts'
+import { succeeded, WARD_LIST, withPapers } from '../../support/desk/ballot-papers.ts'
+import { atADesk, type Browser, type DeskScene, PASSPHRASE as passphrase } from '../../support/desk/desk.ts'
+import { aDraftAtTheDesk, beginDraft, DRAFT, formFields, WRITTEN } from '../../support/desk/desk-drafts.ts'
+import { codesIn, LIST, withSpares } from '../../support/desk/spares.ts'
+import {
+  aDecryption,
+  aPreparation,
+  aRoll,
+  beleniosOf,
+  cast,
+  closeElection,
+  extend,
+  keyOf,
+  privateKeyOf,
+  recordOf,
+  seededRandom,
+  type TestChain,
+} from '../../support/ledger/ledger-builders.ts'
+import { runCommand } from '../cli/command-line.ts'
+
+type Shown = { readonly text: string }
+const words = ({ text }: Shown): string => text.replace(/(<[^>]+>|\s)+/g, ' ')
+const digitsIn = ({ text }: Shown): readonly string[] => text.match(/(?<=<b>)\d{4}(?=<\/b>)/g) ?? []
+const SETTINGS = { language: 'en', page: 'https://vote.example/', contact: 'Town hall, 21 0555 0100' }
+
+async function bring(browser: Browser, election: string, list = LIST): Promise<void> {
+  const page = await browser.send('voters', { election, does: 'bring', list: utf8(list) })
+  await browser.send('voters', { election, does: 'take', seen: formFields(page.text).seen ?? '' })
+}
+
+async function setLetters(browser: Browser, election: string, more = {}): Promise<Shown> {
+  const fields = formFields((await browser.open(`letters?election=${election}`)).text)
+  return browser.send('letters', { ...fields, ...SETTINGS, ...more })
+}
+
+function runCeremony(chain: TestChain, uuid: string): void {
+  extend(chain, aPreparation(chain.networkId, recordOf(chain, uuid).draft, aRoll(1)).keys)
+}
+
+/** Signs a roll with the command. By default, the roll is the desk's own. */
+async function cosign(
+  { folder, peer }: Pick<DeskScene, 'folder' | 'peer'>,
+  uuid: string,
+  name: string,
+  codes = join(folder, 'elections', uuid, 'credentials'),
+): Promise<void> {
+  const [key, list] = [join(folder, '..', `${uuid}.key`), join(folder, '..', 'own.csv')]
+  await saveOfficeKey(key, privateKeyOf(name), { office: 'registrar', name }, undefined)
+  writeFileSync(list, LIST)
+  const files = [join(codes, 'roll.json'), '--register', join(codes, 'register.csv'), '--voters', list]
+  const network = ['--genesis', join(folder, 'genesis.json'), '--peer', peer]
+  succeeded(await runCommand(['roll', 'sign', uuid, ...files, '--key', key, ...network]))
+}
+
+/** Returns the fields of a time some minutes ahead. Clients believe a block that is a little ahead. */
+function timeIn(name: string, minutes: number): Record<string, string> {
+  const [date, time] = new Date(Date.now() + minutes * 60_000).toISOString().slice(0, 16).split('T')
+  return { [`${name}-date`]: date!, [`${name}-time`]: time!, zone: 'UTC' }
+}
+
+describe('a draft with return codes', () => {
+  const [question] = DRAFT.questions
+  const wrongIn = (changes: Partial<DraftContent>): readonly string[] =>
+    Object.keys(mistakesOf({ ...DRAFT, returnCodes: true, spares: 2, ...changes }, 0, TEXTS))
+  const withAnswers = (count: number): DraftContent['questions'][number] => ({
+    ...question!,
+    question: `${count} names`,
+    answers: Array.from({ length: count }, (_, i) => `Name ${i}`),
+  })
+
+  it('needs letters, and spare codes or paper', () => {
+    assert.deepEqual(wrongIn({}), [])
+    assert.deepEqual(wrongIn({ spares: undefined }), ['votingOnPaper'])
+    assert.deepEqual(wrongIn({ spares: undefined, votingOnPaper: true }), [])
+    assert.deepEqual(wrongIn({ spares: undefined, votingOnPaper: true, exchange: false }), ['access'])
+    assert.deepEqual(wrongIn({ spares: undefined, returnCodes: undefined }), [])
+  })
+
+  it('is refused at the question that cannot have check numbers', () => {
+    const ranking = { question: 'Order?', answers: ['A', 'B'], method: 'instant-runoff' }
+    assert.deepEqual(wrongIn({ questions: [question!, ranking] }), ['question-2'])
+    assert.deepEqual(wrongIn({ questions: [question!, withAnswers(2), question!] }), ['question-3'])
+    assert.deepEqual(wrongIn({ questions: [question!, withAnswers(60)] }), [])
+    assert.deepEqual(wrongIn({ questions: [question!, withAnswers(61)] }), ['question-2'])
+  })
+
+  it('has its limits for each ballot paper', () => {
+    const paperHeads = ['North', 'South', ''].map((name) => ({ name, column: '', values: [] }))
+    assert.deepEqual(wrongIn({ paperHeads, questions: [withAnswers(60), withAnswers(60), question!] }), [])
+    assert.deepEqual(wrongIn({ paperHeads, questions: [question!, question!, question!] }), ['question-3'])
+  })
+
+  it('is explained, and refused in the language of the clerk if one trustee could make all numbers', () =>
+    atADesk(
+      async ({ browser }) => {
+        const fields = await beginDraft(browser)
+        assert.match(
+          words(await browser.open(`draft?election=${fields.election}`)),
+          /The price is.*optional, and no cryptographer outside.*who prints.*do not compare.*under pressure/,
+        )
+        await browser.send('language', { language: 'de', place: 'network' })
+        const ticked = { returnCodes: 'yes', votingOnPaper: 'yes', does: 'check' }
+        const { text } = await browser.send('draft', { ...fields, ...WRITTEN, ...ticked })
+        assert.match(text, /href="#returnCodes">[^<]*Treuhänder.*id="returnCodes"><span class="mistake"/s)
+        assert.match((await browser.open(`publish?election=${fields.election}`)).page, /^draft/)
+      },
+      { protocolVersion: 4 },
+    ))
+})
+
+describe('return codes at the desk', () => {
+  it('lead from the draft to the key, the letters, a call and the report @long', () =>
+    atADesk(
+      async ({ browser: first, chain, folder, peer, restart }) => {
+        let browser = first
+        extend(chain, [], Date.now())
+        const printer = toHex(keyOf('registrar 2'))
+        const ticked = { returnCodes: 'yes', printer, 'has-spares': 'yes', spares: '2' }
+        const election = await aDraftAtTheDesk(browser, {
+          ...ticked,
+          ...timeIn('opens', 3),
+          ...timeIn('closes', 4),
+        })
+        const open = async (page: string): Promise<string> =>
+          words(await browser.open(`${page}election=${election}`))
+        assert.deepEqual(digitsIn(await browser.open(`trial-letter?election=${election}`)), ['0000', '0000'])
+        await browser.send('publish', { election, name: WRITTEN.name, passphrase })
+        const { draft } = recordOf(chain, election)
+        assert.equal(toHex(draft.registrars[0]!), printer)
+        assert.deepEqual(provisionsOf(recordOf(chain, election)), {
+          spares: 2,
+          oneBallot: true,
+          returnCodes: true,
+        })
+
+        await bring(browser, election)
+        await browser.send('codes', { election, passphrase })
+        await cosign({ folder, peer }, election, 'registrar 1')
+        browser = await restart()
+        assert.match(words(await setLetters(browser, election, { contact: 'Town hall' })), /Add a telephone/)
+        assert.match(
+          words(await setLetters(browser, election)),
+          /key .* is not sent yet.*Print on both sides/,
+        )
+        const codes = join(folder, 'elections', election, 'credentials')
+        const secret = BigInt(JSON.parse(readFileSync(join(codes, 'return-secret.json'), 'utf8')).secret)
+        const ada = credentialSecret(election, codesIn(join(codes, 'credentials.csv'))[0]!)
+        const sheet = {
+          ...draft,
+          networkId: chain.networkId,
+          questions: draft.questions as readonly Question[],
+        }
+        assert.deepEqual(
+          digitsIn(await browser.open(`letters-file?election=${election}&letter=0`)),
+          digitsOf(secret, { ...sheet, credential: publicCredential(ada) }),
+        )
+        assert.deepEqual(
+          new Set(digitsIn(await browser.open(`letters-file?election=${election}&sample=1`))),
+          new Set(['0000']),
+        )
+        assert.match(await open('mailing?mailing=codes&'), /not found/)
+        await browser.send('letters', { election, does: 'printed', batch: '1' })
+        assert.match(
+          words(await browser.send('destroy', { election, what: 'codes' })),
+          /cannot delete the codes yet/,
+        )
+
+        runCeremony(chain, election)
+        browser = await restart()
+        assert.match(await open('election?'), /Next: Send the key.*Without this key by then/)
+        assert.match(
+          words(await browser.send('return-key', { election, passphrase: 'x' })),
+          /passphrase is wrong/,
+        )
+        // This network's node gives no envelopes.
+        assert.match(
+          words(await browser.send('return-key', { election, passphrase })),
+          /did not pass.*is sent/,
+        )
+        assert.ok(isKeyOf(secret, recordOf(chain, election).returnKey!))
+        assert.doesNotMatch(
+          words(await browser.send('return-key', { election, does: 'test' })),
+          /have passed/,
+        )
+        await browser.send('destroy', { election, what: 'codes' })
+        assert.deepEqual(readdirSync(codes).sort(), ['register.csv', 'roll.json'])
+
+        extend(chain, [], draft.opensAt)
+        extend(chain, [
+          cast(unwrap(createBallot(beleniosOf(chain, election), ada, [[1, 0]], seededRandom('Ada')))),
+        ])
+        browser = await restart()
+        const found = await browser.send('voting', { election, name: 'Ada' })
+        const voter = /name="voter" value="(\w+)"/.exec(found.text)![1]!
+        const standing = words(await browser.send('voting', { election, voter }))
+        assert.match(standing, /I cannot see what it says.*cannot change anything by telephone/)
+        assert.doesNotMatch(standing, /you have voted, all is well|we can replace it/)
+        assert.match(
+          await open('calls?'),
+          /Never ask for the choice.*Please come to us.*against the old letter/,
+        )
+        for (const does of ['undo', 'count', 'count', 'count', 'undo'])
+          await browser.send('calls', { election, does })
+        const change = await browser.send('spares', { election, voter, cause: 'digits', does: 'check' })
+        assert.match(words(change), /only in person.*could not confirm the ballot/)
+
+        closeElection(chain, election)
+        for (const { name } of draft.trustees) extend(chain, [aDecryption(chain, election, name)])
+        browser = await restart()
+        await browser.send('result', { election })
+        assert.match(await open('kept?file=report&open=yes&'), /missing check numbers: 2\./)
+        const late = words(await browser.send('calls', { election, does: 'count' }))
+        assert.match(late, /Voting is closed.*at this desk: 3/)
+        assert.doesNotMatch(late, /When the voter comes/)
+        assert.match(await open('result?'), /Something has changed since the last recount/)
+      },
+      { protocolVersion: 4, trustees: 2, registrar: 'registrar 2' },
+    ))
+
+  it('leave codes and key to the printer, and name the missing key of a lapsed election @long', () =>
+    withSpares(
+      async ({ uuid: election, browser, chain, folder, peer, record, restart, as, save, path }) => {
+        const tasks = async (): Promise<string> =>
+          words(await (await restart()).open(`election?election=${election}`))
+        await bring(browser, election)
+        assert.match(words(await browser.send('codes', { election, passphrase })), /at another desk/)
+        assert.match(await tasks(), /a voting code Waiting.*?Waiting for registrar 2 to act/)
+        const shown = await save('show.json', succeeded(await as('', 'election', 'show', election, '--json')))
+        const files = ['--voters', path('list.csv'), '--draft', shown, '--out', path('codes')]
+        succeeded(await runCommand(['credentials', 'generate', '--election', election, ...files]))
+        succeeded(await as('registrar 2', 'roll', 'publish', election, path('codes/roll.json')))
+        const compare = await (await restart()).open(`compare?election=${election}`)
+        assert.doesNotMatch(compare.text, /href="codes\?/)
+        await cosign({ folder, peer }, election, 'registrar 1', path('codes'))
+        runCeremony(chain, election)
+        assert.match(
+          await tasks(),
+          /check numbers Waiting.*?Waiting for registrar 2 to act.*must be sent first/,
+        )
+        extend(chain, [], record().draft.opensAt)
+        assert.match(await tasks(), /key for the check numbers was not sent in time/)
+      },
+      { returnCodes: true, printer: 'registrar 2' },
+      { trustees: 2 },
+    ))
+
+  it('are new in a corrected copy, whose letters must be printed again @long', () =>
+    withSpares(
+      async ({ uuid: election, browser: first, folder, peer, restart, correct }) => {
+        await bring(first, election)
+        await first.send('codes', { election, passphrase })
+        await cosign({ folder, peer }, election, 'registrar 2')
+        await first.send('letters', { election, does: 'printed', batch: '1' })
+        const copy = await correct({ returnCodes: true })
+        const browser = await restart()
+        assert.doesNotMatch(words(await browser.open(`codes?election=${copy}`)), /keep their codes/)
+        await browser.send('codes', { election: copy, passphrase })
+        const codes = [election, copy].flatMap((uuid) =>
+          codesIn(join(folder, 'elections', uuid, 'credentials', 'credentials.csv')),
+        )
+        assert.equal(new Set(codes).size, 10)
+        await cosign({ folder, peer }, copy, 'registrar 2')
+        assert.match(words(await setLetters(await restart(), copy)), /Not printed yet/)
+      },
+      { returnCodes: true },
+      { trustees: 2 },
+    ))
+
+  it('get their keys with the signature if these are due, and count calls for all ballot papers @long', () =>
+    withPapers(
+      async ({ id: election, browser: first, chain, records, restart }) => {
+        for (const { draft } of records()) runCeremony(chain, draft.uuid)
+        await bring(first, election, WARD_LIST)
+        await first.send('codes', { election, passphrase })
+        assert.ok(records().every(({ phase }) => phase === 'frozen'))
+        await setLetters(first, election)
+        assert.equal(digitsIn(await first.open(`letters-file?election=${election}&letter=0`)).length, 4)
+        await first.send('calls', { election, does: 'count' })
+        extend(chain, [], records()[0]!.draft.opensAt)
+        closeElection(chain, records()[0]!.draft.uuid)
+        for (const { draft } of records())
+          for (const { name } of draft.trustees) extend(chain, [aDecryption(chain, draft.uuid, name)])
+        const browser = await restart()
+        await browser.send('series-report', { election })
+        const report = await browser.open(`series-report?election=${election}&open=yes`)
+        assert.match(words(report), /missing check numbers: 1\./)
+      },
+      { returnCodes: true, votingOnPaper: true },
+      { trustees: 2, registrars: 1 },
+    ))
+})

@@ -83,7 +83,7 @@ export async function loadDigits(visit: Visit): Promise<Digits> {
       const outcome = outcomeOf(own, tracker)
       return digitsScreen(visit, texts(), { election, outcome, isEarlier, again, leave })
     },
-    reminder: () => hasDigits(visit) && panel(paragraph(texts().reminder), paragraph(texts().call)),
+    reminder: () => hasDigits(visit) && panel(paragraph(texts().reminder, ' ', texts().call)),
   }
 }
 

@@ -35,7 +35,7 @@ export function digitsScreen(visit: Visit, texts: Texts, check: Check): Screen {
     above: [element('p', { class: 'paper' }, element('strong', {}, foreign(election.name)))],
     body,
   })
-  const call = (when: string): HTMLElement => panel(paragraph(when), paragraph(texts.call))
+  const call = (when: string): HTMLElement => panel(paragraph(when, ' ', texts.call))
   switch (outcome.kind) {
     case 'asking':
       return screen(texts.arrived, element('p', { class: 'waiting lead' }, texts.asking), call(texts.ifNone))

@@ -94,8 +94,8 @@ export function overviewScreen(way: Way, turn: Turn): Screen {
       trouble !== undefined &&
         element('p', { class: 'mistakes', role: 'alert' }, errorText(trouble, visit.common())),
       ...(isMeeting ? meetingState(way, turn) : papersState(way, turn)),
-      ...(isMeeting ? latestFirst(papers) : papers).map((paper) => paperSection(way, turn, paper)),
       papers.some(({ status }) => status.tracker !== undefined) && visit.digits?.reminder(),
+      ...(isMeeting ? latestFirst(papers) : papers).map((paper) => paperSection(way, turn, paper)),
       hasReceipts && element('p', { class: 'unprinted' }, common.receiptWhy),
       papers.some((paper) => canVote(paper) && !isDue(paper)) && paragraph(common.againIsSeen),
       code === undefined && paragraph(texts.forgotten),

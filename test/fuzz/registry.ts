@@ -160,6 +160,7 @@ export const READERS: Readonly<Record<string, string>> = {
   'apps/pages/results/recount/page.ts openRecount': 'auditArchive',
   'apps/pages/vote/network.ts openVoter': 'parseGenesis, openLightStore',
   'apps/pages/vote/receipts.ts openOwnBallots': 'nothing: what the page itself has stored in this browser',
+  'apps/pages/vote/digits/tab.ts openTabBallots': 'nothing: what the page itself has stored in this tab',
   'apps/pages/vote/enrolment/enrolment.ts openEnrolment': "nothing: the page's own texts",
   'apps/pages/vote/enrolment/keys.ts openKeys': 'nothing: what the page itself has stored in this browser',
   'apps/pages/vote/reading.ts readElection': 'readElection of client/reads.ts',

@@ -37,8 +37,8 @@ export function digitFields(texts: Texts, { draft, mistakes, printers }: DigitsV
     block({ class: 'option' }, [
       tick('returnCodes', t.tick),
       block({ class: 'if-ticked' }, [
-        selectField({ name: 'printer', label: t.printer, ...printers }),
         tick('votingOnPaper', t.onPaper),
+        selectField({ name: 'printer', label: t.printer, ...printers }),
       ]),
     ]),
   ])

@@ -66,7 +66,7 @@ async function test({ network, work }: Visit, election: ElectionVisit): Promise<
   )
   await work.begin(linkTo(PATH, { election: uuid }), async (prompter) => {
     const { client } = await network!.connection()
-    for (const read of keyed) await testTrustees(client, read, prompter)
+    await Promise.all(keyed.map((read) => testTrustees(client, read, prompter)))
   })
 }
 

@@ -113,7 +113,7 @@ async function checking(
       (await takesRules(visit)) &&
         (await provisionsHtml(texts, { ...read.value.draft, draft: read.value.draft })),
       await custodySection(visit, {
-        record: { draft: read.value.draft, administrator: situation.administrator },
+        record: { ...read.value.draft, draft: read.value.draft, administrator: situation.administrator },
       }),
       warningsHtml(texts, warnings),
       await risksHtml(texts, network!),

@@ -5,6 +5,7 @@ import { parsePageAddress } from '../../../client/index.ts'
 import { LANGUAGES } from '../../locales/index.ts'
 import { replaceFile } from '../../office/files.ts'
 import { type Html, html } from '../../office/html.ts'
+import { hasTelephone } from '../../office/letters/back.ts'
 import { isDay } from '../../office/letters/language.ts'
 import { organiserField } from '../../office/letters/organiser.ts'
 import { sheetsField } from '../../office/letters/sheets.ts'
@@ -98,7 +99,7 @@ export async function takeSettings(
   if (page === '') return { page: t.noPage }
   if (/^http/i.test(page) && !parsePageAddress(page).ok)
     return { page: texts.network.siteErrors['page-invalid']! }
-  if (hasDigits(election.situation) && !/\p{Nd}/u.test(letters.contact))
+  if (hasDigits(election.situation) && !hasTelephone(letters.contact))
     return { contact: texts.digits.letters.telephone }
   if (sender.length > SENDER_LENGTH_MAX) return { sender: t.tooLong({ most: SENDER_LENGTH_MAX }) }
   if (date !== '' && !isDay(date)) return { date: t.noDate }

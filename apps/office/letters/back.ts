@@ -178,5 +178,5 @@ export const BACK_STYLE: string = `.side { position: relative; padding-bottom: 6
 .box { display: inline-block; width: 3.5mm; height: 3.5mm; margin-inline-end: 2mm; border: 1pt solid #111 }
 @media print { .side { height: ${PAGE_MM}mm; overflow: hidden; break-inside: avoid }
   .side + .side { margin: 0; break-before: page }
-  .side > .window ~ p, .side > address ~ p { margin: .4em 0; font-size: 9pt; line-height: 1.3 } }
+  section .side > p { margin: .4em 0; font-size: 9pt; line-height: 1.3 } }
 `

@@ -87,6 +87,11 @@ describe('the report of an election', () => {
       assert.deepEqual(await htmlFaults(reportPage(one)), [])
   })
 
+  it('states the calls about check numbers as uncertified, and only if they were counted', () => {
+    assert.match(reportPage({ ...content, calls: 0 }), /check numbers: 0\. .*does not certify/)
+    assert.doesNotMatch(reportPage(content), /check numbers/)
+  })
+
   it('T37 loads nothing, and says so to the browser', () => {
     const page = reportPage(content)
     assert.match(

@@ -3,7 +3,7 @@ import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { aPrinter, CONTACT } from '../support/office/check-numbers.ts'
 import type { Options, Report } from './report.ts'
 
-/** Prints `letters.codes` and `letters.write`. */
+/** Prints `letters.codes` and `letters.write*`. */
 export function run(report: Report, { voters }: Options): Promise<void> {
   return inTemporaryDirectory(async (directory) => {
     const lines = Array.from({ length: voters }, (_, i) => `Voter ${i},Long Road ${i},10557,Athens\n`)
@@ -11,8 +11,11 @@ export function run(report: Report, { voters }: Options): Promise<void> {
     const letters = await aPrinter(directory, `name,street,postcode,city\n${lines.join('')}`)
     const made = performance.now()
     report('letters.codes', (made - start) / 1000, 's', { note: `${voters} voters` })
+    const before = process.cpuUsage()
     await letters('letters.html', '--page', 'https://vote.athens.example/', ...CONTACT)
     const note = `${voters} letters with an address, a QR code and check numbers`
     report('letters.write', (performance.now() - made) / 1000, 's', { note })
+    const { user, system } = process.cpuUsage(before)
+    report('letters.write.processor', (user + system) / 1e6, 's')
   })
 }

@@ -35,7 +35,7 @@ import { type Language, letterDate, readLanguage, timeWriter } from './language.
 import type { Letterhead } from './letterhead.ts'
 import { loadOrganiser, type WrittenOrganiser } from './organiser.ts'
 import { LETTERS_END, type LetterContent, letter, lettersHead } from './page.ts'
-import { type ReadyBack, readBack } from './sheets.ts'
+import { loadBack, type ReadyBack } from './sheets.ts'
 import { type Block, columnsIn, hasField, readTemplate, withoutLinesOf } from './template.ts'
 import { phrasesIn } from './texts.ts'
 import { readPages } from './voters-page.ts'
@@ -206,7 +206,7 @@ async function readContent(
   const { opensAt, closesAt, timeZone, isExchange, isOneBallot, canMove, organiser, ...more } =
     await loadElection(options.draft)
   const { hasReturnCodes, sheets, spares: _, ...election } = more
-  const back = await readBack(directory, sheets, hasReturnCodes)
+  const back = await loadBack(directory, sheets, hasReturnCodes)
   const language = readLanguage(options.language, isOneBallot)
   const template = await templateFor(options, language, columns, isExchange)
   const knownZone = options.timeZone ?? timeZone

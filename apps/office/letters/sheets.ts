@@ -78,7 +78,7 @@ export interface ReadyBack {
 }
 
 /** Joins the texts with the secrets in a directory of codes. Returns undefined without return codes. */
-export async function readBack(
+export async function loadBack(
   directory: string,
   sheets: Sheets | undefined,
   hasReturnCodes: boolean,

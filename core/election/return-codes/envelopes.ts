@@ -164,6 +164,9 @@ export function verifyEnvelopes(
 /**
  * Opens the verified answers of as many different members as the threshold. Returns the digits to show for
  * each question. They are sorted, so that their order does not reveal the choices.
+ *
+ * False lines are opened too, and their meaningless digits are dropped. Otherwise the time would reveal the
+ * number of crosses to a node that sees when the device closes its connection.
  */
 export function openEnvelopes(
   { election: { questions }, key }: Asked,
@@ -175,11 +178,9 @@ export function openEnvelopes(
   assert(new Set(indexes).size === indexes.length, 'each member has answered once')
   const weights = indexes.map((index) => lagrange(indexes, index).coefficient)
   const randomness = choiceRandomness(questions, opening.randomness)
-  const shown = [...linesOf(questions).entries()].filter(([, line]) =>
-    isShown(line, questions, opening.answers),
-  )
+  const all = linesOf(questions)
   // P^k is the product of (E / Z^r)^weight over the members.
-  const sums = shown.map(([at, { question, kind, value }]): SecretSum => {
+  const sums = all.map(({ question, kind, value }, at): SecretSum => {
     const row = randomness[question]!
     const r = kind === 'choice' ? row[value]! : row.reduce((sum, one) => sum + one)
     return verified.flatMap(({ lines }, i) => [
@@ -188,7 +189,10 @@ export function openEnvelopes(
     ])
   })
   const digits = digitsIn(multiplySecrets(sums))
-  return questions.map((_, question) => digits.filter((_, i) => shown[i]![1].question === question).sort())
+  const shown = questions.map((): string[] => [])
+  for (const [at, line] of all.entries())
+    if (isShown(line, questions, opening.answers)) shown[line.question]!.push(digits[at]!)
+  return shown.map((row) => row.sort())
 }
 
 /** Computes P, alpha and B of each line. A count line is about the product of its question's ciphertexts. */

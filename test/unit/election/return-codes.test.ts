@@ -2,6 +2,9 @@
 import { strict as assert } from 'node:assert'
 import { concat, toBigEndian, unwrap } from '../../../core/base/index.ts'
 import { encodePoint, IDENTITY, ORDER } from '../../../core/crypto/index.ts'
+import { startSecretSums } from '../../../core/crypto/kernel/start.ts'
+import { plainSecretSums } from '../../../core/crypto/plain-secrets.ts'
+import { provideSecrets } from '../../../core/crypto/secrets.ts'
 import type { AnyQuestion } from '../../../core/election/index.ts'
 import {
   digitsOf,
@@ -125,6 +128,28 @@ describe('envelopes', () => {
       )
       assert.throws(() => openEnvelopes(asked, verified.slice(-2), opening), /threshold/)
     }
+  })
+
+  it('take the same multiplications to open, whatever the number of crosses', () => {
+    const { key, shares } = aDealtKey(election.uuid, 2, 2)
+    const multiplicationsFor = (second: readonly number[]): number => {
+      const { asked, opening } = anAskedBallot(election, key, [[1, 0], second])
+      const verified = shares.map((share, i) =>
+        unwrap(verifyEnvelopes(asked, sealEnvelopes(asked, i + 1, share, seeded(`answer ${i}`)))),
+      )
+      let count = 0
+      provideSecrets(() => (sums) => {
+        count += sums.flat().length
+        return plainSecretSums(sums)
+      })
+      try {
+        openEnvelopes(asked, verified, opening)
+      } finally {
+        provideSecrets(startSecretSums)
+      }
+      return count
+    }
+    assert.equal(multiplicationsFor([1, 0, 0, 0]), multiplicationsFor([0, 1, 1, 1]))
   })
 
   it('are refused for another ballot, network, member or share, and in a second encoding', () => {

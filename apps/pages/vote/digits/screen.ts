@@ -1,6 +1,7 @@
 /**
- * The screen with the check numbers. It names no answer, so that the voter must look at the letter and the
- * screen alone shows no vote. It never advises waiting, because a cheating page would do that until the closing.
+ * The screen with the check numbers. It names no answer, so that the voter must look at the letter, and an
+ * onlooker sees only how many numbers there are. It never advises waiting, because a cheating page would do
+ * that until the closing.
  */
 import type { Election, QuestionDigits } from '../../../../client/pages.ts'
 import type { Texts } from '../../../locales/compiled/vote-digits.ts'

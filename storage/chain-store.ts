@@ -93,18 +93,22 @@ class DatabaseChainStore implements ChainStore {
     return this.#height
   }
 
-  async append(finalised: FinalisedHeight): Promise<void> {
+  async append(...heights: readonly FinalisedHeight[]): Promise<void> {
     assert(!this.#isAppending, 'heights are appended one after the other')
-    assert(finalised.height === this.#height + 1, 'a height is appended directly after the last one')
-    const { height, areProofsDeferred = false } = finalised
-    const isVerified = !areProofsDeferred && this.#verifiedTo === this.#height
+    let [last, verifiedTo] = [this.#height, this.#verifiedTo]
+    for (const { height, areProofsDeferred = false } of heights) {
+      assert(height === last + 1, 'a height is appended directly after the last one')
+      if (!areProofsDeferred && verifiedTo === last) verifiedTo = height
+      last = height
+    }
+    const isVerifiedFurther = verifiedTo > this.#verifiedTo
     this.#isAppending = true
     try {
-      const operations = operationsOf(finalised)
-      if (isVerified) operations.push(verifiedUpTo(height))
+      const operations = heights.flatMap(operationsOf)
+      if (isVerifiedFurther) operations.push(verifiedUpTo(verifiedTo))
       await this.#database.write(operations)
-      this.#height = height
-      if (isVerified) this.#verifiedTo = height
+      this.#height = last
+      if (isVerifiedFurther) this.#verifiedTo = verifiedTo
     } finally {
       this.#isAppending = false
     }

@@ -90,8 +90,8 @@ export interface Place {
 export interface ChainStore {
   /** Returns the last height, or 0 before the first block. */
   height(): number
-  /** Stores the data of the next height atomically and durably. Calls must not overlap. */
-  append(finalised: FinalisedHeight): Promise<void>
+  /** Stores the data of the next heights in one atomic and durable write. Calls must not overlap. */
+  append(...heights: readonly FinalisedHeight[]): Promise<void>
   /**
    * Returns the height up to which this node has verified the proofs of all ballots. `append` raises that
    * height only if the proofs of the new block and of all earlier blocks are verified.

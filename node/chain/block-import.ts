@@ -2,7 +2,13 @@
 
 import { type Certificate, decodeCertificate, verifyCertificate } from '../../consensus/index.ts'
 import { equalBytes, ok, type Refusal, type Result, refuse, toHex } from '../../core/base/index.ts'
-import type { BlockHeader, BlockRejection, ReferringBlock, WholeBlock } from '../../core/ledger/index.ts'
+import type {
+  BlockHeader,
+  BlockRejection,
+  ReferringBlock,
+  State,
+  WholeBlock,
+} from '../../core/ledger/index.ts'
 import {
   beleniosElection,
   blockId,
@@ -11,13 +17,15 @@ import {
   decodeReferring,
   decodeSparingWithId,
   decodeWholeBlock,
+  executeWholeBlock,
   validatorsRoot,
 } from '../../core/ledger/index.ts'
 import type { CertifiedBlock } from '../../network/index.ts'
 import type { ValidatorSets } from '../agreement/validator-sets.ts'
 import type { Logger } from '../log.ts'
-import { type Chain, isWhole, type ProofsBy } from './chain.ts'
+import { type Chain, type FinalBlock, isWhole, type ProofsBy } from './chain.ts'
 import { divergence, fork } from './divergence.ts'
+import { knowsNextVersion } from './protocol-upgrade.ts'
 
 /**
  * Why a block's certificate could not be verified. `unknown-set` means that this node does not know the
@@ -39,6 +47,8 @@ export interface ProvenBlock {
   readonly id: string
   readonly bytes: Uint8Array
   readonly certificate: Certificate
+  /** Whether the block has no transactions. */
+  readonly isEmpty: boolean
 }
 
 /**
@@ -57,7 +67,8 @@ export function proveBlock(
   if (!block.ok) return block
   if (!isWhole(block.value)) return refuse('malformed', 'the transactions do not match the header')
   const { height, blockId: id } = certificate.value
-  return ok({ height, id, bytes: certified.block, certificate: certificate.value })
+  const isEmpty = block.value.transactions.length === 0
+  return ok({ height, id, bytes: certified.block, certificate: certificate.value, isEmpty })
 }
 
 function proveHeader(
@@ -97,6 +108,46 @@ export async function commitProven(
   if (height !== chain.height() + 1) return
   const block = decodeWholeBlock(bytes, (uuid) => beleniosElection(chain.state(), uuid), decodeSparingWithId)
   await commitNext(block, certificate, proofsBy, dependencies)
+}
+
+/**
+ * Commits at least the first of these consecutive blocks, which directly follow this node's last block. Empty
+ * blocks share one write, because a write takes longer than executing an empty block. Rejects like
+ * {@link commitProven}.
+ */
+export async function commitFetched(
+  blocks: readonly ProvenBlock[],
+  dependencies: { readonly chain: Chain; readonly logger: Logger },
+): Promise<void> {
+  const { chain } = dependencies
+  const empty = executeEmpty(chain.state(), blocks)
+  if (empty.length > 0) await chain.commitAll(empty)
+  else await commitProven(blocks[0]!, 'certificate', dependencies)
+}
+
+const NO_INPUTS = { isVerified: () => false, ballots: new Map() }
+
+/**
+ * Executes blocks until one has transactions or cannot be executed. Also stops after a block that changes
+ * more than the head, because such a block can take long.
+ */
+function executeEmpty(parent: State, blocks: readonly ProvenBlock[]): readonly FinalBlock[] {
+  const executed: FinalBlock[] = []
+  let state = parent
+  for (const { bytes, certificate, isEmpty } of blocks) {
+    if (!isEmpty || !knowsNextVersion(state)) break
+    const whole = decodeWholeBlock(bytes)
+    if (!whole.ok) break
+    const execution = executeWholeBlock(state, whole.value, NO_INPUTS)
+    if (!execution.ok) break
+    executed.push({
+      block: { ...whole.value, execution: execution.value, areProofsDeferred: false },
+      certificate,
+    })
+    if (execution.value.changes.length > 1) break
+    state = execution.value.state
+  }
+  return executed
 }
 
 async function commitNext(

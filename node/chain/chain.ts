@@ -1,7 +1,7 @@
 /**
  * The chain of finalised blocks. It holds the state after the last block (the head), executes each new block
- * once, and commits each block in one durable write. A commit is never undone, because every committed block
- * has a quorum's certificate.
+ * once, and stores each block durably before it becomes the head. A commit is never undone, because every
+ * committed block has a quorum's certificate.
  */
 
 import type { Certificate } from '../../consensus/index.ts'
@@ -41,7 +41,7 @@ import {
   type WholeBlock,
 } from '../../core/ledger/index.ts'
 import type { Transport } from '../../network/index.ts'
-import type { ChainStore } from '../../storage/index.ts'
+import type { ChainStore, FinalisedHeight } from '../../storage/index.ts'
 import type { Clock } from '../clock.ts'
 import { NodeError } from '../error.ts'
 import type { Logger } from '../log.ts'
@@ -56,6 +56,12 @@ export interface ExecutedBlock extends WholeBlock {
   readonly execution: Execution
   /** Whether some ballots' proofs were skipped because the block is certified. They are verified later. */
   readonly areProofsDeferred: boolean
+}
+
+/** An executed block and its verified certificate. */
+export interface FinalBlock {
+  readonly block: ExecutedBlock
+  readonly certificate: Certificate
 }
 
 /**
@@ -272,7 +278,12 @@ export class Chain {
    * already. Fails with `fork` if the last final block is a different block of the same height.
    */
   commit(block: ExecutedBlock, certificate: Certificate): Promise<boolean> {
-    return this.#commits.take(() => this.#commit(block, certificate))
+    return this.commitAll([{ block, certificate }])
+  }
+
+  /** Like `commit`, for consecutive blocks. Stores all in one write, then makes each the head in turn. */
+  commitAll(blocks: readonly FinalBlock[]): Promise<boolean> {
+    return this.#commits.take(() => this.#commit(blocks))
   }
 
   /** Waits for the running commit to end, and refuses further commits. */
@@ -281,42 +292,48 @@ export class Chain {
     await this.#commits.take(async () => {})
   }
 
-  async #commit(block: ExecutedBlock, certificate: Certificate): Promise<boolean> {
-    assert(certificate.blockId === block.id, 'a block is committed under its own certificate')
-    const height = block.header.height
+  async #commit(blocks: readonly FinalBlock[]): Promise<boolean> {
     if (this.#isStopped) return false
-    if (height <= this.height()) {
-      if (height === this.height() && toHex(this.#state.head.id) !== block.id) throw fork(height)
-      return false
+    const added: Committed[] = []
+    let { head } = this.#state
+    for (const { block, certificate } of blocks) {
+      assert(certificate.blockId === block.id, 'a block is committed under its own certificate')
+      const { height, parent } = block.header
+      if (height === head.height && toHex(head.id) !== block.id) throw fork(height)
+      if (height <= head.height) continue
+      assert(height === head.height + 1, 'blocks are committed in order')
+      assert(equalBytes(parent, head.id), 'a committed block extends the head')
+      const { state } = block.execution
+      added.push({
+        height,
+        block,
+        certificate: encodeCertificate(certificate),
+        round: certificate.round,
+        state,
+      })
+      head = state.head
     }
-    assert(height === this.height() + 1, 'blocks are committed in order')
-    assert(equalBytes(block.header.parent, this.#state.head.id), 'a committed block extends the head')
-    const encoded = encodeCertificate(certificate)
-    await this.#dependencies.store.append({
-      height,
-      block: block.bytes,
-      certificate: encoded,
-      transactionIds: block.transactions.map(({ hash }) => hash),
-      subjects: subjectsOf(block.transactions.map(({ transaction }) => transaction)),
-      changes: block.execution.changes,
-      areProofsDeferred: block.areProofsDeferred,
-    })
-    this.#state = block.execution.state
+    if (added.length === 0) return false
+    await this.#dependencies.store.append(...added.map(finalisedHeight))
+    for (const committed of added) this.#advance(committed)
+    return true
+  }
+
+  /** Makes a stored block the head, and tells the listeners. */
+  #advance(committed: Committed): void {
+    const { height, block, certificate } = committed
+    this.#state = committed.state
     assert(this.#state.head.height === height, 'the state follows the chain')
-    this.#head = { header: block.header, certificate: encoded }
+    this.#head = { header: block.header, certificate }
     this.#committedAt = this.#dependencies.clock.monotonic()
     this.#executed.clear()
     // Forget that these transactions are verified, because no later block can contain them. But keep the ids
     // while `recheck.ts` has blocks left to verify, so that it does not verify these ballots again.
-    const isChecked = this.proofsVerifiedTo() === height
+    const isChecked = this.proofsVerifiedTo() >= height
     for (const { id } of block.transactions)
       if (isChecked) this.#verified.delete(id)
       else if (this.isVerified(id)) this.rememberVerified(id)
-    const state = this.#state
-    for (const listener of this.#listeners) {
-      listener({ height, block, certificate: encoded, round: certificate.round, state })
-    }
-    return true
+    for (const listener of this.#listeners) listener(committed)
   }
 
   #remember(executed: ExecutedBlock): ExecutedBlock {
@@ -358,6 +375,18 @@ export class Chain {
       ballots.set(toHex(id), await this.#dependencies.ballots.ballot(id))
     }
     return { isVerified: (id) => this.isVerified(id) || deferred.has(id), ballots }
+  }
+}
+
+function finalisedHeight({ height, block, certificate }: Committed): FinalisedHeight {
+  return {
+    height,
+    block: block.bytes,
+    certificate,
+    transactionIds: block.transactions.map(({ hash }) => hash),
+    subjects: subjectsOf(block.transactions.map(({ transaction }) => transaction)),
+    changes: block.execution.changes,
+    areProofsDeferred: block.areProofsDeferred,
   }
 }
 

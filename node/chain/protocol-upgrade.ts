@@ -87,11 +87,16 @@ export class UpgradeWatch {
   }
 }
 
+/** Whether this release knows the protocol version of the next block. */
+export function knowsNextVersion(state: State): boolean {
+  return rulesOf(state.release, protocolVersionAt(state, state.head.height + 1)) !== undefined
+}
+
 /** Throws `upgrade-needed` if this release does not know the protocol version of the next block. */
 export function demandKnownVersion(state: State): void {
+  if (knowsNextVersion(state)) return
   const height = state.head.height + 1
   const version = protocolVersionAt(state, height)
-  if (rulesOf(state.release, version) !== undefined) return
   const { oldest } = state.release
   const advice =
     version < oldest

@@ -20,7 +20,13 @@ import {
   MAX_BLOCK_BYTES,
   NetworkError,
 } from '../../network/index.ts'
-import { commitProven, type ImportOptions, type ProvenBlock, proveBlock } from '../chain/block-import.ts'
+import {
+  commitFetched,
+  commitProven,
+  type ImportOptions,
+  type ProvenBlock,
+  proveBlock,
+} from '../chain/block-import.ts'
 import type { CommonParts } from '../chain/chain.ts'
 import { sleep, type Timer } from '../clock.ts'
 import { linkedTo } from '../linked.ts'
@@ -29,6 +35,7 @@ import {
   BLOCKS_TIMEOUT_MS,
   PENALTY_BAD_BLOCK,
   SYNC_AVOID_MS,
+  SYNC_BATCH_BLOCKS,
   SYNC_GRACE_MS,
   SYNC_HEDGE_MS,
   SYNC_PATIENCE_MS,
@@ -83,7 +90,8 @@ export class Fetching {
 
   /** Makes `run` plan its requests again. Call when the chain has grown or a peer claims a higher block. */
   wake(): void {
-    this.#news.abort()
+    // Each call of `abort` creates an error with a stack trace, even if the signal is aborted already.
+    if (!this.#news.signal.aborted) this.#news.abort()
   }
 
   /**
@@ -110,7 +118,7 @@ export class Fetching {
    * block. Rejects with a `NodeError` if the node must stop. Only one call may run at a time.
    */
   async run(signal: AbortSignal): Promise<void> {
-    const { chain, clock, onChange } = this.#dependencies
+    const { clock, onChange } = this.#dependencies
     const progress = this.#createProgress()
     const tasks = new Set<Promise<void>>()
     try {
@@ -123,10 +131,10 @@ export class Fetching {
           tasks.add(task)
           void task.then(() => tasks.delete(task))
         }
-        const next = this.#arrived.get(chain.height() + 1)
-        if (next !== undefined) {
-          await commitProven(next, 'certificate', this.#dependencies)
-          this.#noteProgress()
+        const next = this.#nextBlocks()
+        if (next[0] !== undefined) {
+          await commitFetched(next, this.#dependencies)
+          this.#noteProgress(next[0].height)
           onChange()
           progress()
           await clock.pause()
@@ -147,6 +155,15 @@ export class Fetching {
     onChange()
   }
 
+  /** Returns the arrived blocks that follow the chain's last block without a gap, but at most one batch. */
+  #nextBlocks(): readonly ProvenBlock[] {
+    const first = this.#dependencies.chain.height() + 1
+    const blocks: ProvenBlock[] = []
+    for (let height = first; height < first + SYNC_BATCH_BLOCKS && this.#arrived.has(height); height++)
+      blocks.push(this.#arrived.get(height)!)
+    return blocks
+  }
+
   #hasAllProven(): boolean {
     return this.#highestProven <= this.#dependencies.chain.height()
   }
@@ -161,9 +178,9 @@ export class Fetching {
    * block does not count as behind. Otherwise a peer could stop the node from voting just by relaying each
    * new block to it.
    */
-  #noteProgress(): void {
-    const { chain, clock } = this.#dependencies
-    const isBehind = this.#highestProven > chain.height() + 1
+  #noteProgress(imported: number): void {
+    const { clock } = this.#dependencies
+    const isBehind = this.#highestProven > imported + 1
     if (isBehind) this.#isBehind = true
     if (isBehind || this.#isHeadOld()) this.#behindAt = clock.monotonic()
   }

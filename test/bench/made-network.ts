@@ -13,9 +13,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { purposeOf } from '../../apps/cli/load/prepare.ts'
 import { freePorts } from '../../apps/cli/ports.ts'
-import { statementBytes } from '../../consensus/index.ts'
+import { type Certificate, statementBytes } from '../../consensus/index.ts'
 import { assert, fromHex, unwrap } from '../../core/base/index.ts'
-import { GENERATOR, type Point, pointsToHex, sign } from '../../core/crypto/index.ts'
+import { createSigner, GENERATOR, type Point, pointsToHex } from '../../core/crypto/index.ts'
 import type { Ballot, Election, Question } from '../../core/election/index.ts'
 import {
   accelerateBallot,
@@ -27,6 +27,7 @@ import {
 } from '../../core/election/index.ts'
 import {
   type AccompaniedDraft,
+  buildWholeBlock,
   choiceElectionOf,
   DEFAULT_PARAMETERS,
   electionRecord,
@@ -38,10 +39,11 @@ import {
   type Parameters,
   parseGenesis,
   type Transaction,
+  type WholeBlock,
 } from '../../core/ledger/index.ts'
 import { type OfferedTransaction, peerNameOf } from '../../network/index.ts'
 import { createBallotArchive } from '../../node/chain/ballot-archive.ts'
-import { Chain } from '../../node/chain/chain.ts'
+import { Chain, type FinalBlock } from '../../node/chain/chain.ts'
 import { dataPaths } from '../../node/home/home.ts'
 import type { NodeSettings } from '../../node/home/settings.ts'
 import { createHome, systemClock, systemRandom, trusteePublicKey } from '../../node/index.ts'
@@ -123,6 +125,7 @@ const BLOCK_MS = 200
 /** As many as fit, because a block has at most 1,024 points. */
 const CHUNKS_A_BLOCK = 2
 const ELECTIONS_A_BLOCK = 10
+const RESTS_A_WRITE = 256
 const PROGRESS_MS = 5000
 
 /**
@@ -208,27 +211,23 @@ async function makeChain(
     draft: own,
   }: Plan,
 ): Promise<Pick<MadeNetwork, keyof typeof NO_CHAIN>> {
-  const { genesis, networkId } = trust
+  const { networkId } = trust
   const store = await openChainStore(await openLevelDatabase(dataPaths(nodes[0]!.home).database), networkId)
   try {
     const verifier = createInlineVerifier({ clock: systemClock })
     const dependencies = { store, verifier, ballots: createBallotArchive(store), clock: systemClock }
     const chain = await Chain.open(trust, dependencies)
+    const certify = certifier(networkId, nodes)
     const extend = async (transactions: readonly Transaction[], time?: number): Promise<void> => {
       const all = transactions.map(identified)
       for (const { id } of all) chain.rememberVerified(id)
       const { block, rejected } = await chain.build(all, time ?? chain.state().head.time + BLOCK_MS)
       assert(rejected.size === 0, `the ledger takes what was made: ${[...rejected.values()][0]?.code}`)
       assert(block.transactions.length === all.length, 'all of them fit into a block')
-      const { height } = block.header
-      const signed = statementBytes(networkId, { kind: 'commit', height, round: 0, blockId: block.id })
-      const signatures = nodes.map(({ name }, validator) => {
-        return { validator, signature: sign(signed, privateKeyOf(name)) }
-      })
-      await chain.commit(block, { height, round: 0, blockId: block.id, signatures })
+      await chain.commit(block, certify(block))
     }
-    for (let rest = 1; rest <= rests; rest++)
-      await extend([], genesis.time + rest * longestRestMs(genesis.protocolVersion))
+    for (let made = 0; made < rests; made += RESTS_A_WRITE)
+      await chain.commitAll(restsAfter(chain, Math.min(RESTS_A_WRITE, rests - made), certify))
     const credentials = fillingCredentials(ballots + spare + abstaining)
     const opensAt = chain.state().head.time + DAY_MS / 2
     const aNewDraft = () =>
@@ -286,6 +285,30 @@ async function makeChain(
   } finally {
     await store.close()
   }
+}
+
+type Certify = (block: WholeBlock) => Certificate
+
+/** Returns a function that signs a block with the keys of all validators. */
+function certifier(networkId: Uint8Array, nodes: Homes['nodes']): Certify {
+  const signers = nodes.map(({ name }) => createSigner(privateKeyOf(name)))
+  return ({ header: { height }, id: blockId }) => {
+    const signed = statementBytes(networkId, { kind: 'commit', height, round: 0, blockId })
+    const signatures = signers.map(({ sign }, validator) => ({ validator, signature: sign(signed) }))
+    return { height, round: 0, blockId, signatures }
+  }
+}
+
+/** Builds empty blocks that follow the chain's last block, each after the longest rest. */
+function restsAfter(chain: Chain, count: number, certify: Certify): readonly FinalBlock[] {
+  let state = chain.state()
+  const inputs = { isVerified: () => false, ballots: new Map() }
+  return Array.from({ length: count }, () => {
+    const time = state.head.time + longestRestMs(state.genesis.protocolVersion)
+    const { block, execution } = buildWholeBlock(state, [], time, inputs)
+    state = execution.state
+    return { block: { ...block, execution, areProofsDeferred: false }, certificate: certify(block) }
+  })
 }
 
 /** Adds a ballot's accelerator, as voters' devices do. */

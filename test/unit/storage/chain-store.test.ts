@@ -121,6 +121,17 @@ describe('the chain store', () => {
     assert.equal(batches[0]?.length, 6)
   })
 
+  it('writes several heights in one batch', async () => {
+    const [database, batches] = [memoryDatabase(), [] as (readonly Operation[])[]]
+    const store = await openChainStore(recording(database, batches), NETWORK)
+    batches.length = 0
+    await store.append(aHeight(1), aHeight(2, { areProofsDeferred: true }), aHeight(3))
+    assert.equal(batches.length, 1)
+    for (const one of [store, await openChainStore(database, NETWORK)])
+      assert.deepEqual([one.height(), one.proofsVerifiedTo()], [3, 1])
+    await assert.rejects(store.append(aHeight(4), aHeight(6)), AssertionFailure)
+  })
+
   it('stays at its height when a write fails, and takes that height again', async () => {
     const database = memoryDatabase()
     let fails = true

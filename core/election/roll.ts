@@ -13,6 +13,7 @@
  */
 import {
   assert,
+  concat,
   concatAll,
   equalBytes,
   ok,
@@ -22,7 +23,7 @@ import {
   toHex,
   utf8,
 } from '../base/index.ts'
-import { encodePoint, IDENTITY, POINT_BYTES, pointRefusals } from '../crypto/index.ts'
+import { bulkFor, encodePoint, IDENTITY, POINT_BYTES, pointRefusals } from '../crypto/index.ts'
 import { MAX_ROLL_ENTRIES, MAX_TOTAL_WEIGHT } from './limits.ts'
 import { type FlatRoll, PIECE_VOTERS, type RollRefusal, rollPieces } from './roll-pieces.ts'
 import type { ByteSource } from './tar.ts'
@@ -175,7 +176,7 @@ export function credentialsRefusal(
   const some = Array.from({ length: credentials.length / POINT_BYTES }, (_, i) =>
     credentials.subarray(i * POINT_BYTES, (i + 1) * POINT_BYTES),
   )
-  const refusals = pointRefusals(some)
+  const refusals = areInSubgroup(credentials) ? [] : pointRefusals(some)
   let before = last
   for (const [i, credential] of some.entries()) {
     const place = `line ${line + i + 1}`
@@ -188,6 +189,15 @@ export function credentialsRefusal(
     before = credential
   }
   return undefined
+}
+
+/**
+ * Whether all points are in the subgroup. For thousands of points, this takes half the time of checking each
+ * point (docs/accelerators.md).
+ */
+function areInSubgroup(points: Uint8Array): boolean {
+  const pairs = points.length % (2 * POINT_BYTES) === 0 ? points : concat(points, NEUTRAL)
+  return bulkFor(pairs.length / (2 * POINT_BYTES)).sumsOfPairs(pairs, [], 'subgroup') !== undefined
 }
 
 /**

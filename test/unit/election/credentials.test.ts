@@ -176,6 +176,27 @@ describe('the roll', () => {
     assert.equal(refusalOf(`["${'0'.repeat(63)}2"]`), 'point-malformed')
   })
 
+  it('T06 names the first credential outside the subgroup in a long list, also if two of them cancel', () => {
+    const encoded = (points: readonly Uint8Array[]): string =>
+      publicCredentialsJson(
+        points.map((credential) => ({ credential, weight: 1n })),
+        false,
+      )
+    let point = IDENTITY
+    const good = Array.from({ length: 1025 }, () => {
+      point = point.add(GENERATOR)
+      return encodePoint(point)
+    })
+    assert.ok(parseRoll(encoded(good)).ok)
+    for (const torsion of TORSION_POINTS.slice(1)) {
+      const bad = good.slice(0, 2).map((credential) => withTorsion(credential, torsion))
+      const all = [...bad, ...good.slice(2)].sort(compareCredentials)
+      const parsed = parseRoll(encoded(all))
+      assert.ok(!parsed.ok && parsed.error.code === 'point-outside-subgroup')
+      assert.ok(parsed.error.detail.startsWith(`line ${1 + all.findIndex((one) => bad.includes(one))}:`))
+    }
+  })
+
   it('T05 has one JSON', () => {
     const text = toHex(publicCredential(5n))
     for (const bad of [

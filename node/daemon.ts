@@ -46,6 +46,7 @@ import { validatorsForGossip } from './peers/validator-peer.ts'
 import { portableFiles } from './portable-files.ts'
 import { systemRandom } from './random.ts'
 import { isRestored, restoredGuards } from './repair/restored-home.ts'
+import { fileScratch } from './scratch.ts'
 import { startThread } from './thread.ts'
 import { createVerifierPool } from './verifier/verifier-pool.ts'
 import { otherHosts } from './web/hosts.ts'
@@ -220,7 +221,12 @@ async function openPorts(
     const verifier = createVerifierPool({ threads, logger, onFailure, meter })
     const machine = await watchMachine(home.directory, systemClock, isResting)
     const decryptions = openDecryptions(home.directory, files)
-    const system = { clock: systemClock, random: systemRandom, decryptions }
+    const system = {
+      clock: systemClock,
+      random: systemRandom,
+      decryptions,
+      ...(!isPractice && { scratch: fileScratch(paths.scratch) }),
+    }
     const guards = { journal, lastSigned, ...(locked && { locked }) }
     const ports = { ...system, ...guards, database, transport, logger, verifier, machine }
     return { ...ports, ...metrics?.over(ports), keep: (peers) => transport.keep(peers), answer }

@@ -34,6 +34,7 @@ import { Pool } from './pool/pool.ts'
 import { Recovery } from './repair/recovery.ts'
 import type { LockedGuards } from './repair/restored-home.ts'
 import { Rest } from './rest/rest.ts'
+import { memoryScratch, type Scratch } from './scratch.ts'
 import { Sync } from './sync/sync.ts'
 import { createChainBoard } from './trustee/board.ts'
 import { type Mixer, mixOnThread } from './trustee/mixer.ts'
@@ -73,6 +74,8 @@ export interface NodePorts {
   readonly decryptions?: Decryptions
   /** Shuffles and decrypts ballots and verifies large counts. Default: worker threads. */
   readonly mixer?: Mixer
+  /** Holds the shuffle or decryption that the node verifies. By default, it is in memory. */
+  readonly scratch?: Scratch
   readonly verifier: BallotVerifier
   /** Measures this machine's free disk space and event loop delay. Without it, these values are unknown. */
   readonly machine?: Machine
@@ -320,10 +323,15 @@ function queuesOf({ pool, verifier, ownTransactions, agreement, journal }: Parts
 /** Creates the parts that count elections. A node has a trustee only if it has a trustee's seed. */
 function createCounting(
   { networkId, keys: { validator, trusteeSeed: seed }, trusteeMinVoters: minVoters = 0 }: NodeOptions,
-  { random, decryptions = memoryDecryptions(), mixer = mixOnThread }: NodePorts,
+  { random, decryptions = memoryDecryptions(), mixer = mixOnThread, scratch = memoryScratch }: NodePorts,
   dependencies: CommonParts & { readonly pool: Pool; readonly ballots: BoardArchive },
 ): { readonly reviewer: Reviewer; readonly trustee: Trustee | undefined } {
-  const reviewer = new Reviewer(validator, { ...dependencies, mixer, onChange: () => trustee?.look() })
+  const reviewer = new Reviewer(validator, {
+    ...dependencies,
+    mixer,
+    scratch,
+    onChange: () => trustee?.look(),
+  })
   const board = createChainBoard({ ...dependencies, reviewer })
   const trustee: Trustee | undefined =
     seed &&

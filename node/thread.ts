@@ -5,13 +5,13 @@ const IS_SOURCE = import.meta.url.endsWith('.ts')
 
 /**
  * Starts a thread. `program` is either a URL, or the name (without extension) of a file in the same directory
- * as the module `from`. The buffers in `transferList` move to the thread without a copy.
+ * as the module `from`.
  */
 export function startThread(
   program: string | URL,
   from: string,
   workerData?: unknown,
-  options: Pick<WorkerOptions, 'transferList' | 'resourceLimits'> = {},
+  options: Pick<WorkerOptions, 'resourceLimits'> = {},
 ): Worker {
   const url = typeof program === 'string' ? new URL(`./${program}.${IS_SOURCE ? 'ts' : 'js'}`, from) : program
   if (!IS_SOURCE) return new Worker(url, { ...options, workerData })

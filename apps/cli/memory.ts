@@ -10,11 +10,13 @@ export function collectWithoutHelpers(): void {
 }
 
 /**
- * Makes the GNU C library return freed buffers of 2 MB or more to the system. By default, it raises that size
- * up to 32 MB, and keeps twice as much for each thread. The library reads this value only when a process
+ * Makes the GNU C library return freed buffers of 128 kB or more to the system, such as full blocks and the
+ * pieces of a count. By default, it raises that size up to 32 MB. All threads also share one arena, so that a
+ * count's threads reuse the memory that others have freed. The library reads this value only when a process
  * starts, so the systemd unit and the container image have it too.
  */
-export const GLIBC_TUNABLES = 'glibc.malloc.mmap_threshold=2097152:glibc.malloc.trim_threshold=2097152'
+export const GLIBC_TUNABLES =
+  'glibc.malloc.mmap_threshold=131072:glibc.malloc.trim_threshold=2097152:glibc.malloc.arena_max=1'
 
 /** Returns the environment in which to start a daemon. A value that the user has set stays. */
 export function daemonEnvironment(): NodeJS.ProcessEnv {

@@ -48,7 +48,7 @@ export {
 } from './mixnet/proved-decryption.ts'
 export { type FlatTally, flatRow, flatTally, sortRow } from './mixnet/rows.ts'
 export { parseShuffle, type Shuffle, type ShuffleProof, shuffleJson } from './mixnet/shuffle.ts'
-export { equalParts, joined, type Stored, wholeOf } from './mixnet/stored.ts'
+export { allPiecesIn, equalParts, joined, type Stored, sliceOf, wholeOf } from './mixnet/stored.ts'
 export { decryptionText, resultText, shuffleText, tallyText } from './mixnet/texts.ts'
 export { shuffleFault, shuffleProblem } from './mixnet/verify-shuffle.ts'
 export { methodExtra, type StatedMethod, statedMethod } from './numbers/stated-method.ts'

@@ -145,6 +145,7 @@ export {
   type Reviewed,
   type ReviewJob,
   reviewedBy,
+  reviewInput,
   reviewJob,
   rowsAfter,
 } from './mixing/review-job.ts'

@@ -23,6 +23,7 @@ import {
   type Reviewed,
   type ReviewedWork,
   reviewedBy,
+  reviewInput,
   reviewJob,
   signTransaction,
   type Transaction,
@@ -30,6 +31,7 @@ import {
 import type { Timer } from '../clock.ts'
 import { NodeError } from '../error.ts'
 import type { Pool } from '../pool/pool.ts'
+import type { Scratch } from '../scratch.ts'
 import type { Mixer } from '../trustee/mixer.ts'
 import type { BoardArchive } from './ballot-archive.ts'
 import type { CommonParts } from './chain.ts'
@@ -40,6 +42,7 @@ interface Dependencies extends Omit<CommonParts, 'transport'> {
   readonly pool: { add(...offer: Parameters<Pool['add']>): Promise<unknown> }
   readonly ballots: Pick<BoardArchive, 'piece'>
   readonly mixer: Mixer
+  readonly scratch: Scratch
   /** Called when {@link Reviewer.rows} may have a new answer. */
   readonly onChange: () => void
 }
@@ -151,17 +154,21 @@ export class Reviewer {
     pool.add(encodeTransaction(transaction), undefined, true).catch(onFailure)
   }
 
-  async #verify({ draft, voted }: ElectionRecord, count: Progress, work: ReviewedWork): Promise<void> {
-    const { chain, clock, ballots, mixer, logger } = this.#dependencies
+  async #verify(record: ElectionRecord, count: Progress, work: ReviewedWork): Promise<void> {
+    const { draft, voted } = record
+    const { chain, clock, ballots, mixer, scratch, logger } = this.#dependencies
     const { signal } = this.#abort
     const fields = { election: draft.uuid, work: work.kind, owner: work.owner, ballots: voted }
     const began = clock.monotonic()
     this.#counts.delete(draft.uuid)
     this.#counts.set(draft.uuid, count)
     try {
+      const state = chain.state()
       await clock.pause()
-      const job = await reviewJob(chain.state(), draft.uuid, work, count.rows, ballots.piece)
-      count.latest = { work, ...reviewedBy(await mixer(job, signal)) }
+      const answer = await scratch(reviewInput(record, work, ballots.piece), (input) =>
+        mixer(reviewJob(state, draft.uuid, work, count.rows, input), signal),
+      )
+      count.latest = { work, ...reviewedBy(answer) }
       const isValid = count.latest.outcome !== undefined
       logger.info('verified a step of a count', {
         ...fields,

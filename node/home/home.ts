@@ -67,10 +67,10 @@ export const BACKUP_MANIFEST = 'backup.json'
 
 /**
  * Paths of a node's stored data. `restored` and `goesFirst` exist only in a restored home
- * (`repair/restored-home.ts`).
+ * (`repair/restored-home.ts`). `scratch` exists only for a moment (`scratch.ts`).
  */
 export type DataPaths = Readonly<
-  Record<'data' | 'database' | 'journal' | 'lastSigned' | 'restored' | 'goesFirst', string>
+  Record<'data' | 'database' | 'journal' | 'lastSigned' | 'restored' | 'goesFirst' | 'scratch', string>
 >
 
 export function dataPaths(directory: string): DataPaths {
@@ -82,6 +82,7 @@ export function dataPaths(directory: string): DataPaths {
     lastSigned: join(data, 'last-signed'),
     restored: join(data, 'restored'),
     goesFirst: join(data, 'goes-first'),
+    scratch: join(data, 'scratch'),
   }
 }
 

@@ -4,6 +4,7 @@ import { parentPort, workerData } from 'node:worker_threads'
 import { adoptGenerators, knownGenerators } from '../../core/election/internal.ts'
 import { type MixJob, mix } from '../../core/ledger/index.ts'
 import { systemRandom } from '../random.ts'
+import { restoreScratch } from '../scratch.ts'
 import { WORKER_NICENESS } from '../verifier/limits.ts'
 
 export interface MixerInput {
@@ -23,13 +24,10 @@ if (process.platform === 'linux') setPriority(Math.min(getPriority() + WORKER_NI
 
 const { job, generators } = workerData as MixerInput
 adoptGenerators(generators)
-const made = mix(job, systemRandom)
-const output: MixerOutput = { made, generators: inSharedMemory(knownGenerators()) }
-parentPort?.postMessage(output, [made.buffer as ArrayBuffer])
-
-function inSharedMemory(bytes: Uint8Array): Uint8Array {
-  if (bytes.buffer instanceof SharedArrayBuffer) return bytes
-  const copy = new Uint8Array(new SharedArrayBuffer(bytes.length))
-  copy.set(bytes)
-  return copy
-}
+const made = mix(job.kind === 'review' ? { ...job, input: restoreScratch(job.input) } : job, systemRandom)
+const output: MixerOutput = { made, generators: knownGenerators() }
+const moved = [made, output.generators].map(({ buffer }) => buffer)
+parentPort?.postMessage(
+  output,
+  moved.filter((buffer) => buffer instanceof ArrayBuffer),
+)

@@ -3,6 +3,8 @@
  * ends after one job, which frees the memory that held the job's secrets: the order of the ballots, all
  * randomness and the key.
  */
+import { once } from 'node:events'
+import type { Worker } from 'node:worker_threads'
 import type { CheckShuffle } from '../../client/index.ts'
 import { CIPHERTEXT_BYTES, flatRows, type MixJob } from '../../core/ledger/index.ts'
 import { collectGarbageBefore } from '../garbage.ts'
@@ -22,25 +24,38 @@ let generators: Uint8Array = new Uint8Array()
 export const mixOnThread: Mixer = async (job, signal) => {
   signal.throwIfAborted()
   collectGarbageBefore(flatRows(job.rows).reduce((sum, { length }) => sum + length, 0) / CIPHERTEXT_BYTES)
-  const owned = job.kind === 'review' ? job.inputs.map(({ buffer }) => buffer as ArrayBuffer) : []
   const worker = startThread('mixer-worker', import.meta.url, { job, generators } satisfies MixerInput, {
-    transferList: owned,
     resourceLimits: { maxYoungGenerationSizeMb: MIXER_YOUNG_MIB },
   })
   if ('key' in job) job.key.fill(0)
   const stop = (): void => void worker.terminate()
   signal.addEventListener('abort', stop)
   try {
-    const output = await new Promise<MixerOutput>((resolve, reject) => {
-      worker.once('message', resolve)
-      worker.once('error', reject)
-      worker.once('exit', () => reject(new Error('the thread ended without a result')))
-    })
-    if (output.generators.length > generators.length) generators = output.generators
-    return output.made
+    const output = await outputOf(worker)
+    if (output.generators.length > generators.length) generators = inSharedMemory(output.generators)
+    // A review returns the ciphertexts for the next jobs.
+    return job.kind === 'review' ? inSharedMemory(output.made) : output.made
   } finally {
     signal.removeEventListener('abort', stop)
   }
+}
+
+/** Resolves only when the thread has ended, so that its memory is free for the next job. */
+async function outputOf(worker: Worker): Promise<MixerOutput> {
+  let output: MixerOutput | undefined
+  worker.once('message', (message: MixerOutput) => {
+    output = message
+  })
+  await once(worker, 'exit')
+  if (output === undefined) throw new Error('the thread ended without a result')
+  return output
+}
+
+/** Copies bytes to memory that other threads read without a copy of their own. */
+function inSharedMemory(bytes: Uint8Array): Uint8Array {
+  const copy = new Uint8Array(new SharedArrayBuffer(bytes.length))
+  copy.set(bytes)
+  return copy
 }
 
 /** Returns a function that verifies shuffles with the given mixer. */

@@ -46,6 +46,8 @@ export const MAX_OVERTAKING_BATCHES = 8
  * with 25 answers. Parsing an evicted election again takes 0.7 ms.
  */
 export const MAX_WORKER_ELECTIONS_BYTES: number = 64 * MIB
+/** Maximum size of a thread's young generation. With V8's default, each thread keeps 25 MB more. */
+export const WORKER_YOUNG_MIB = 12
 /** Maximum number of attempts to verify a ballot if its thread dies: once in a batch, then twice alone. */
 export const MAX_BALLOT_TRIES = 3
 /** The node stops if this many verifier threads die in a row without returning any result. */

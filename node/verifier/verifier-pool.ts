@@ -28,6 +28,7 @@ import {
   MAX_VERIFIER_JOBS,
   VERIFIER_BATCH_MS,
   WORKER_BATCHES,
+  WORKER_YOUNG_MIB,
 } from './limits.ts'
 import type { BallotJob, BallotVerifier, Urgency } from './verifier.ts'
 import type { Batch, BatchElection, Verdicts } from './verifier-worker.ts'
@@ -248,7 +249,9 @@ class VerifierPool implements BallotVerifier {
   }
 
   #start(): void {
-    const worker = startThread(this.#options.program ?? 'verifier-worker', import.meta.url)
+    const worker = startThread(this.#options.program ?? 'verifier-worker', import.meta.url, undefined, {
+      resourceLimits: { maxYoungGenerationSizeMb: WORKER_YOUNG_MIB },
+    })
     const thread: Thread = { worker, known: new KnownElections(), batches: new Map(), since: 0 }
     this.#threads.add(thread)
     worker.on('message', (verdicts: Verdicts) => this.#take(thread, verdicts))

@@ -67,14 +67,7 @@ export function makeShuffle(election: ShuffledElection, rows: readonly Stored[],
     assert(countOf(before) === count, 'the rows of a shuffle have equal lengths')
     const bytes = shuffle.subarray(shuffleBytes(i, count), shuffleBytes(i + 1, count))
     const [head, records] = [pieceIn(bytes, [0, HEAD_WORDS]), bytes.subarray(HEAD_WORDS * WORD_BYTES)]
-    const row = { election, before, count, head, records }
-    const secrets = drawSecrets(count, random)
-    try {
-      permute(row, secrets)
-      prove(row, secrets)
-    } finally {
-      for (const list of Object.values(secrets)) list.fill(0)
-    }
+    shuffleRow({ election, before, count, head, records }, random)
   }
   return shuffle
 }
@@ -103,8 +96,8 @@ interface Row {
   readonly records: Uint8Array
 }
 
-/** The secrets of a row. Lists of scalars are held as words. */
-interface Secrets {
+/** The secrets of the permutation. Lists of scalars are held as words. */
+interface Permutation {
   /** The old place of the ciphertext in each new place. */
   readonly order: Uint32Array
   /** The new place of the ciphertext in each old place. */
@@ -113,6 +106,13 @@ interface Secrets {
   readonly fresh: Uint8Array
   /** The randomness of the commitments c, by old place. */
   readonly r: Uint8Array
+}
+
+/** The secrets of the proof. */
+interface Secrets {
+  readonly order: Uint32Array
+  /** The sum of r, the sum of r weighted by the challenges u, and the sum of r' weighted by them. */
+  readonly sums: readonly [bigint, bigint, bigint]
   /** r^, the randomness of the commitment chain. */
   readonly chain: Uint8Array
   /** w1 to w4. */
@@ -127,29 +127,34 @@ interface Secrets {
  */
 const drawnAtOnce = (count: number): number => (count > 2 * SHUFFLED_AT_ONCE ? 64 : 1)
 
-function drawSecrets(count: number, random: Random): Secrets {
+function shuffleRow(row: Row, random: Random): void {
+  const { count } = row
   const order = randomOrder(count, random)
   const places = new Uint32Array(count)
   for (const [to, from] of order.entries()) places[from] = to
-  const draw = (length = count): Uint8Array => {
-    const list = new Uint8Array(length * WORD_BYTES)
-    for (const [from, to] of piecesOf(length, drawnAtOnce(count))) {
-      const words = scalarWords(randomScalars(random, to - from))
-      list.set(words, from * WORD_BYTES)
-      words.fill(0)
-    }
-    return list
+  const newList = (length = count): Uint8Array => new Uint8Array(length * WORD_BYTES)
+  const [first, second, third, w] = [newList(), newList(), newList(), newList(4)]
+  const draw = (list: Uint8Array): Uint8Array => fillRandomly(list, drawnAtOnce(count), random)
+  try {
+    const permutation = { order, places, fresh: draw(first), r: draw(second) }
+    permute(row, permutation)
+    const u = challengeWords(row)
+    const sums = sumsOf(permutation, u)
+    // The proof needs only these sums of r and r', so new scalars overwrite their lists.
+    prove(row, { order, sums, chain: draw(first), w: draw(w), wHats: draw(second), wPrimes: draw(third) }, u)
+  } finally {
+    for (const list of [order, places, first, second, third, w]) list.fill(0)
   }
-  return {
-    order,
-    places,
-    fresh: draw(),
-    r: draw(),
-    chain: draw(),
-    w: draw(4),
-    wHats: draw(),
-    wPrimes: draw(),
+}
+
+/** Overwrites a list with new random scalars, and returns it. */
+function fillRandomly(list: Uint8Array, atOnce: number, random: Random): Uint8Array {
+  for (const [from, to] of piecesOf(list.length / WORD_BYTES, atOnce)) {
+    const words = scalarWords(randomScalars(random, to - from))
+    list.set(words, from * WORD_BYTES)
+    words.fill(0)
   }
+  return list
 }
 
 /**
@@ -177,7 +182,7 @@ const permuted = (list: Uint8Array, order: Uint32Array, piece: Piece): readonly 
  * Writes the new ciphertexts e' and the commitments c. The inputs are read in their public order, because the
  * time to decode a point depends on the point.
  */
-function permute({ election, before, count, records }: Row, { order, places, fresh, r }: Secrets): void {
+function permute({ election, before, count, records }: Row, { order, places, fresh, r }: Permutation): void {
   const bulk = bulkSecretsFor(count)
   for (const piece of piecesOf(count, SHUFFLED_AT_ONCE)) {
     const [old, masks] = [pieceIn(before, piece, 2), scalarsOf(fresh, piece)]
@@ -193,19 +198,30 @@ function permute({ election, before, count, records }: Row, { order, places, fre
   }
 }
 
-function prove(row: Row, secrets: Secrets): void {
-  const { election, before, count, head, records } = row
-  const { order, fresh, r, chain, w, wHats, wPrimes } = secrets
-  const challenges = challengesOf(election, before, row)
-  const u = new Uint8Array(count * WORD_BYTES)
+/** Derives the challenges u from the permuted ciphertexts and the commitments c. */
+function challengeWords(row: Row): Uint8Array {
+  const challenges = challengesOf(row.election, row.before, row)
+  const u = new Uint8Array(row.count * WORD_BYTES)
+  for (const piece of piecesOf(row.count, SHUFFLED_AT_ONCE))
+    pieceIn(u, piece).set(scalarWords(challenges(piece)))
+  return u
+}
+
+function sumsOf({ order, fresh, r }: Permutation, u: Uint8Array): Secrets['sums'] {
   let [sumOfR, weightedR, weightedFresh] = [0n, 0n, 0n]
-  for (const piece of piecesOf(count, SHUFFLED_AT_ONCE)) {
-    const [someU, someR] = [challenges(piece), scalarsOf(r, piece)]
-    pieceIn(u, piece).set(scalarWords(someU))
+  for (const piece of piecesOf(order.length, SHUFFLED_AT_ONCE)) {
+    const [someU, someR] = [scalarsOf(u, piece), scalarsOf(r, piece)]
     sumOfR = someR.reduce((sum, value) => sum + value, sumOfR)
     weightedR += innerProduct(someR, someU)
     weightedFresh += innerProduct(scalarsOf(fresh, piece), someU)
   }
+  return [sumOfR, weightedR, weightedFresh]
+}
+
+function prove(row: Row, secrets: Secrets, u: Uint8Array): void {
+  const { election, before, count, head, records } = row
+  const { order, sums, chain, w, wHats, wPrimes } = secrets
+  const [sumOfR, weightedR, weightedFresh] = sums
   const lastExponent = commitToChain(row, secrets, u)
   commitToProducts(row, secrets)
   const challenge = challengeOf(election, before, row)

@@ -30,13 +30,16 @@ export function pieceIn(list: Stored, [from, to]: Piece, words = 1): Uint8Array 
   return list.subarray(from * words * WORD_BYTES, to * words * WORD_BYTES)
 }
 
+/** Number of words that are read at a time to be copied or hashed. Longer pieces need new memory pages. */
+const READ_AT_ONCE = 512
+
 /** Reads a list of words piece by piece, for example to hash it. */
 export function* allPiecesIn(list: Stored): Generator<Uint8Array> {
-  for (const piece of piecesOf(list.length / WORD_BYTES)) yield pieceIn(list, piece)
+  for (const piece of piecesOf(list.length / WORD_BYTES, READ_AT_ONCE)) yield pieceIn(list, piece)
 }
 
 /** Number of bytes that {@link wholeOf} reads at a time. */
-const COPIED_AT_ONCE: number = MAX_BULK_PAIRS * WORD_BYTES
+const COPIED_AT_ONCE: number = READ_AT_ONCE * WORD_BYTES
 
 /** Reads all bytes into a new array. It reads piece by piece, so that no second copy exists meanwhile. */
 export function wholeOf(stored: Stored): Uint8Array {

@@ -1,19 +1,17 @@
 /**
- * Computes what a validator states in a finding (review.ts). `reviewJob` gathers the input, `runReview` does
- * the slow work on another thread, and `reviewedBy` reads its answer.
+ * Computes what a validator states in a finding (review.ts). `reviewInput` and `reviewJob` gather the input,
+ * `runReview` does the slow work on another thread, and `reviewedBy` reads its answer.
  */
 import {
   assert,
   bigEndian,
-  concatAll,
-  equalBytes,
   fromHex,
   present,
   sha256HexOf,
   toBigEndian,
+  toHex,
   unwrap,
 } from '../../base/index.ts'
-import { sha256 } from '../../crypto/index.ts'
 import { type AnyElection, decodeTally, FACTOR_PROOF_BYTES } from '../../election/index.ts'
 import * as belenios from '../../election/internal.ts'
 import { trusteesOf, verificationKeyOf } from '../elections/trustees.ts'
@@ -39,8 +37,8 @@ export interface ReviewJob {
   readonly work: ReviewedWork
   /** The ciphertexts before the work. */
   readonly rows: FlatRows
-  /** The shuffle or decryption, or each decryption's factors for the result. The job owns their buffers. */
-  readonly inputs: readonly Uint8Array[]
+  /** The joined parts of {@link reviewInput}. */
+  readonly input: belenios.Stored
 }
 
 export interface Reviewed<Bytes = Uint8Array> {
@@ -63,29 +61,35 @@ export async function loadWork({ pieces, announced }: ReviewedWork, load: LoadPi
   return whole.subarray(0, length)
 }
 
-/** Loads a valid decryption without its proofs, which take three quarters of it. */
-async function loadFactors({ pieces }: ReviewedWork, load: LoadPiece): Promise<Uint8Array> {
-  const factors: Uint8Array[] = []
-  for (const id of pieces) factors.push(belenios.factorsOfPiece(await load(id)))
-  return concatAll(factors)
+/**
+ * Yields the input of a work's review in parts: the shuffle or decryption, or the factors of each decryption
+ * for the result.
+ */
+export async function* reviewInput(
+  { review }: ElectionRecord,
+  work: ReviewedWork,
+  load: LoadPiece,
+): AsyncGenerator<Uint8Array> {
+  if (work.kind === 'result') {
+    for (const { kind, pieces } of review!.accepted)
+      if (kind === 'decryption') for (const id of pieces) yield belenios.factorsOfPiece(await load(id))
+    return
+  }
+  for (const id of work.pieces) yield await load(id)
+  if (work.announced?.factorProof !== undefined) yield work.announced.factorProof
 }
 
 /** Creates the job that verifies a work. `rows` is the output of the tally or shuffle before it. */
-export async function reviewJob(
+export function reviewJob(
   state: State,
   uuid: string,
   work: ReviewedWork,
   rows: FlatRows,
-  load: LoadPiece,
-): Promise<ReviewJob> {
+  input: belenios.Stored,
+): ReviewJob {
   const found = findElection(state, uuid)
   assert(found?.election !== undefined, 'an election under review was opened')
-  const { draft, decryptions, votedWeight, tally, review } = found.record
-  const inputs: Uint8Array[] = []
-  if (work.kind !== 'result') inputs.push(await loadWork(work, load))
-  else
-    for (const one of review!.accepted)
-      if (one.kind === 'decryption') inputs.push(await loadFactors(one, load))
+  const { draft, decryptions, votedWeight, tally } = found.record
   return {
     kind: 'review',
     election: found.election.json,
@@ -94,20 +98,21 @@ export async function reviewJob(
     tally: tally!,
     work,
     rows: work.kind === 'tally' ? unsortedRows(found) : rows,
-    inputs,
+    input,
   }
 }
 
 const INVALID: Reviewed = { output: [] }
 
 function reviewed(election: AnyElection, job: ReviewJob): Reviewed<belenios.Stored> {
-  const { record, ceremony, work, inputs } = job
+  const { record, ceremony, work, input } = job
   const { questions } = election
   const rows = work.kind === 'tally' ? job.rows.map((row) => belenios.sortRow(row)) : job.rows
   const tally = belenios.flatTally(questions, unwrap(decodeTally(questions, job.tally)), rows)
   if (work.kind === 'tally') return { outcome: outcomeOf(belenios.tallyText(questions, tally)), output: rows }
   if (work.kind === 'result') {
-    const owned = record.decryptions.map(({ owner }, i) => ({ owner, decryption: inputs[i]! }))
+    const factors = belenios.equalParts(input, record.decryptions.length)
+    const owned = record.decryptions.map(({ owner }, i) => ({ owner, decryption: factors[i]! }))
     const trustees = trusteesOf(record.draft, ceremony)
     const result = belenios.flatResult(questions, trustees, tally, owned, record.votedWeight)
     if (!result.ok) return INVALID
@@ -116,19 +121,19 @@ function reviewed(election: AnyElection, job: ReviewJob): Reviewed<belenios.Stor
     const outcome = { ...outcomeOf(belenios.resultText(questions, result.value)), counts, pieces }
     return { outcome, output: [votes] }
   }
-  const whole = inputs[0]!
-  const hashed = work.kind === 'shuffle' ? whole : whole.subarray(0, -FACTOR_PROOF_BYTES)
-  if (!equalBytes(sha256(hashed), work.announced!.hash)) return INVALID
+  const hashed =
+    work.kind === 'shuffle' ? input : belenios.sliceOf(input, 0, input.length - FACTOR_PROOF_BYTES)
+  if (sha256HexOf(belenios.allPiecesIn(hashed)) !== toHex(work.announced!.hash)) return INVALID
   if (work.kind === 'shuffle') {
-    if (belenios.shuffleFault(election, rows, whole) !== undefined) return INVALID
+    if (belenios.shuffleFault(election, rows, input) !== undefined) return INVALID
     return {
-      outcome: outcomeOf(belenios.shuffleText(whole, rows.length)),
-      output: belenios.shuffledRows(whole, rows.length),
+      outcome: outcomeOf(belenios.shuffleText(input, rows.length)),
+      output: belenios.shuffledRows(input, rows.length),
     }
   }
   const key = verificationKeyOf(record.draft, ceremony, work.owner)
-  if (belenios.decryptionFault(election, tally, key, whole) !== undefined) return INVALID
-  const compact = belenios.compactDecryption(election, key, whole)
+  if (belenios.decryptionFault(election, tally, key, input) !== undefined) return INVALID
+  const compact = belenios.compactDecryption(election, key, input)
   return { outcome: outcomeOf(belenios.decryptionText(questions, tally, compact)), output: [] }
 }
 

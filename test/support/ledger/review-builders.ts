@@ -2,6 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { equalBytes, present, toBigEndian, unwrap } from '../../../core/base/index.ts'
 import * as ledger from '../../../core/ledger/index.ts'
+import { memoryScratch } from '../../../node/scratch.ts'
 import { shareOf } from './ceremony-builders.ts'
 import {
   aChain,
@@ -57,8 +58,10 @@ export function aClosedCount(): Count {
 }
 
 async function run({ chain, uuid }: Count, work: ledger.ReviewedWork, rows: ledger.FlatRows) {
-  const job = await ledger.reviewJob(chain.state, uuid, work, rows, pieceLoader(chain))
-  return ledger.reviewedBy(ledger.mix(job, seededRandom('review')))
+  return memoryScratch(ledger.reviewInput(recordOf(chain, uuid), work, pieceLoader(chain)), async (input) => {
+    const job = ledger.reviewJob(chain.state, uuid, work, rows, input)
+    return ledger.reviewedBy(ledger.mix(job, seededRandom('review')))
+  })
 }
 
 export async function rowsOf(count: Count): Promise<ledger.FlatRows> {

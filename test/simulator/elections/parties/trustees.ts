@@ -8,6 +8,7 @@ import type { Answerer } from '../../../../network/index.ts'
 import { Reviewer } from '../../../../node/chain/reviewer.ts'
 import { memoryDecryptions } from '../../../../node/home/trustee-decryptions.ts'
 import { SILENT } from '../../../../node/index.ts'
+import { memoryScratch } from '../../../../node/scratch.ts'
 import type { Actor } from '../../../../node/trustee/acts.ts'
 import { createChainBoard, type TrusteeBoard } from '../../../../node/trustee/board.ts'
 import { shuffleCheck } from '../../../../node/trustee/mixer.ts'
@@ -44,6 +45,7 @@ function startReviewer(world: World, name: string): Reviewer {
     chain: node.chain,
     pool: { add: (bytes) => world.send(name, unwrap(decodeTransaction(bytes))) },
     ballots: { piece },
+    scratch: memoryScratch,
     mixer: createInlineMixer(name),
     logger: SILENT,
     onChange: () => undefined,

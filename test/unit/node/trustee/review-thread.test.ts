@@ -1,24 +1,33 @@
 /** The jobs of a reviewed count survive the way to a real thread and back. */
 import { strict as assert } from 'node:assert'
+import { readdirSync } from 'node:fs'
+import { join } from 'node:path'
 import { shuffleFault } from '../../../../core/election/internal.ts'
-import { reviewedBy, reviewJob } from '../../../../core/ledger/index.ts'
+import { type FlatRows, reviewedBy, reviewInput, reviewJob } from '../../../../core/ledger/index.ts'
+import { fileScratch, memoryScratch } from '../../../../node/scratch.ts'
 import { mixOnThread } from '../../../../node/trustee/mixer.ts'
+import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { aFlatRow } from '../../../support/election/flat-rows.ts'
 import { anyBeleniosOf, recordOf } from '../../../support/ledger/ledger-builders.ts'
-import { aClosedCount, pieceLoader, rowsOf, workInTurn } from '../../../support/ledger/review-builders.ts'
+import { aClosedCount, pieceLoader, workInTurn } from '../../../support/ledger/review-builders.ts'
 
 describe('a thread that reviews a count', () => {
-  it('finds the accepted result, and takes over the buffers of its input @long', async () => {
-    const count = await workInTurn(aClosedCount(), [1, 2])
-    const rows = await rowsOf(count)
-    const { chain, uuid } = await workInTurn(count, [3, 1])
-    const work = recordOf(chain, uuid).review!.accepted.at(-1)!
-    const job = await reviewJob(chain.state, uuid, work, rows, pieceLoader(chain))
-    assert.deepEqual(reviewedBy(await mixOnThread(job, new AbortController().signal)).outcome, work.outcome)
-    assert.deepEqual(
-      [...job.inputs, ...rows].map(({ length }) => length),
-      [0, 0, 3 * 64],
-    )
+  it('finds the accepted outcome of each work, with its input in a file or in memory @long', async () => {
+    const { chain, uuid } = await workInTurn(aClosedCount(), [1, 2, 3, 1])
+    const record = recordOf(chain, uuid)
+    await inTemporaryDirectory(async (directory) => {
+      let rows: FlatRows = []
+      for (const [i, work] of record.review!.accepted.entries()) {
+        const scratch = i === 1 ? memoryScratch : fileScratch(join(directory, 'scratch'))
+        const answer = await scratch(reviewInput(record, work, pieceLoader(chain)), (input) => {
+          assert.deepEqual(readdirSync(directory), [])
+          return mixOnThread(reviewJob(chain.state, uuid, work, rows, input), new AbortController().signal)
+        })
+        const { outcome, output } = reviewedBy(answer)
+        assert.deepEqual(outcome, work.outcome)
+        if (work.kind !== 'decryption') rows = output
+      }
+    })
   })
 
   it('shuffles with the generators of earlier threads, if it needs more or fewer @long', async () => {

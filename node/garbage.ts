@@ -2,17 +2,19 @@
  * Limits the garbage that a process holds. On a machine with much memory, V8 lets a heap grow to four times its
  * live objects. The C library then keeps the memory of that garbage's buffers, too.
  */
+import type { Session } from 'node:inspector/promises'
 import { setFlagsFromString } from 'node:v8'
-import { runInNewContext } from 'node:vm'
 import { liveElections, type State } from '../core/ledger/index.ts'
 
 /** How much a small heap may grow beyond its live objects before V8 collects it. */
 const GROWTH_PERCENT = 50
 /** Minimum number of voters or ciphertexts of a count for which a node saves memory. */
 const LARGE = 32_768
+/** Maximum resident memory with which a large step of a count begins without a collection. */
+const ROOMY_BYTES = 350_000_000
 
 let isHeapSmall = false
-let collect: (() => void) | undefined
+let session: Promise<Session> | undefined
 
 /** Makes V8 collect garbage sooner in all threads, or as usual again. */
 export function keepHeapSmall(isWanted = true): void {
@@ -29,14 +31,18 @@ export function fitHeapTo(state: State): void {
 }
 
 /**
- * Frees the buffers of a count's previous step, if the next step is large. This stops the thread for some
- * tenths of a second.
+ * Frees all garbage and compacts the heap, if the next step of a count is large and the process is large
+ * already. After 200,000 ballots, this returns 100 MB and stops the thread for half a second.
  */
-export function collectGarbageBefore(ciphertexts: number): void {
-  if (ciphertexts < LARGE) return
-  if (collect === undefined) {
-    setFlagsFromString('--expose-gc')
-    collect = runInNewContext('gc') as () => void
-  }
-  collect()
+export async function collectGarbageBefore(ciphertexts: number): Promise<void> {
+  if (ciphertexts < LARGE || process.memoryUsage.rss() <= ROOMY_BYTES) return
+  session ??= ownInspector()
+  await (await session).post('HeapProfiler.collectGarbage')
+}
+
+/** Connects to this thread's inspector, which opens no port. Unlike `gc()`, it can make the heap shrink. */
+async function ownInspector(): Promise<Session> {
+  const own = new (await import('node:inspector/promises')).Session()
+  own.connect()
+  return own
 }

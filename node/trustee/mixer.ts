@@ -22,8 +22,9 @@ export type Mixer = (job: MixJob, signal: AbortSignal) => Promise<Uint8Array>
 let generators: Uint8Array = new Uint8Array()
 
 export const mixOnThread: Mixer = async (job, signal) => {
+  const bytes = flatRows(job.rows).reduce((sum, { length }) => sum + length, 0)
+  await collectGarbageBefore(bytes / CIPHERTEXT_BYTES)
   signal.throwIfAborted()
-  collectGarbageBefore(flatRows(job.rows).reduce((sum, { length }) => sum + length, 0) / CIPHERTEXT_BYTES)
   const worker = startThread('mixer-worker', import.meta.url, { job, generators } satisfies MixerInput, {
     resourceLimits: { maxYoungGenerationSizeMb: MIXER_YOUNG_MIB },
   })

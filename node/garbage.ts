@@ -37,7 +37,8 @@ export function fitHeapTo(state: State): void {
 export async function collectGarbageBefore(ciphertexts: number): Promise<void> {
   if (ciphertexts < LARGE || process.memoryUsage.rss() <= ROOMY_BYTES) return
   session ??= ownInspector()
-  await (await session).post('HeapProfiler.collectGarbage')
+  // The collection only saves memory, so a count goes on if Node.js has no inspector or forbids its use.
+  await session.then((own) => own.post('HeapProfiler.collectGarbage')).catch(() => undefined)
 }
 
 /** Connects to this thread's inspector, which opens no port. Unlike `gc()`, it can make the heap shrink. */

@@ -31,6 +31,8 @@ export interface Afterwards {
   readonly record?: KeptRecord | undefined
   /** How many voters have reported wrong or missing check numbers to this desk. */
   readonly calls?: number | undefined
+  /** The number of calls that the joint report of several ballot papers states. */
+  readonly callsInJointReport?: number | undefined
   /** The day until which the election can be contested, such as `2027-06-14`. */
   readonly contestUntil?: string | undefined
   /** When the clerk put the public files into the town's archive. */
@@ -53,6 +55,7 @@ const AFTERWARDS = z.looseObject({
     })
     .optional(),
   calls: z.int().nonnegative().optional(),
+  callsInJointReport: z.int().optional(),
   contestUntil: z.iso.date().optional(),
   archivedAt: z.int().optional(),
   destroyed: z.record(z.string(), z.int()).default({}),

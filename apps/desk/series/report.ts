@@ -8,6 +8,7 @@ import { makePrivateDirectory, replaceFile } from '../../office/files.ts'
 import { withNetwork } from '../../office/network.ts'
 import { wholeSeries } from '../../office/records/series.ts'
 import { seriesReport } from '../../office/report/certified.ts'
+import { afterwardsFile } from '../afterwards/journal.ts'
 import { REPORT_POLICY } from '../afterwards/put-away.ts'
 import { callsOf } from '../digits/calls.ts'
 import { electionPage } from '../elections/election-page.ts'
@@ -30,18 +31,21 @@ async function show(visit: Visit, { uuid, folder }: ElectionVisit): Promise<Answ
   const written = await stat(file).catch(() => undefined)
   if (written !== undefined && query.open !== undefined)
     return { content: createReadStream(file), type: 'text/html; charset=utf-8', policy: REPORT_POLICY }
+  const { calls = 0, callsInJointReport = 0 } = await afterwardsFile(folder).read()
+  const isOutdated = written !== undefined && calls !== callsInJointReport
   return {
     title: t.wholeReport,
     body: [
       workReport(visit, linkTo(PATH, { election: uuid })),
-      paragraph(t.recountStory),
+      paragraph(isOutdated ? t.recountAgain : t.recountStory),
       electionForm(PATH, uuid, actions(button(t.inThisLanguage, 'recount'))),
-      written && [
-        paragraph(t.reportWritten({ time: formatOf(texts).time(written.mtimeMs) })),
-        paragraph(
-          linkButton(linkTo(PATH, { election: uuid, open: 'yes' }), t.openReport, 'secondary', NEW_TAB),
-        ),
-      ],
+      written &&
+        !isOutdated && [
+          paragraph(t.reportWritten({ time: formatOf(texts).time(written.mtimeMs) })),
+          paragraph(
+            linkButton(linkTo(PATH, { election: uuid, open: 'yes' }), t.openReport, 'secondary', NEW_TAB),
+          ),
+        ],
     ],
   }
 }
@@ -57,6 +61,8 @@ async function take({ network, work, texts }: Visit, election: ElectionVisit): P
       const { page, problem } = await seriesReport(series, connection, prompter, texts.tag, calls)
       await makePrivateDirectory(folder.path)
       await replaceFile(join(folder.path, FILE), page)
+      if (calls !== undefined)
+        await afterwardsFile(folder).change((after) => ({ ...after, callsInJointReport: calls }))
       if (problem !== undefined) throw auditFailure(problem)
     }),
   )

@@ -20,7 +20,6 @@ import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit 
 import { FOUND_MAX } from '../polling/look-up.ts'
 import { paperPeopleOf } from '../polling/people.ts'
 import { findPeople, looksLikeCode } from '../polling/search.ts'
-import { hasDigits } from '../tasks/digits.ts'
 import { recordsOf } from './registers.ts'
 import { bookOf, type Cause, takeDecision } from './sign.ts'
 
@@ -130,8 +129,7 @@ async function find(visit: Visit, election: ElectionVisit, sent: Form): Promise<
   const found = findPeople((await paperPeopleOf(election)) ?? [], name)
   const count = found.length
   if (count === 0) return screenOf(visit, election, { name: name === '' ? voting.noName : voting.nobody })
-  const digits = hasDigits(election.situation) ? (['digits'] as const) : []
-  const causes: readonly Cause[] = ['lost', 'stolen', ...digits, 'proxy', 'remove']
+  const causes: readonly Cause[] = ['lost', 'stolen', 'proxy', 'remove']
   return {
     title: t.change,
     back: [linkTo('spares', { election: election.uuid }), t.title],

@@ -31,15 +31,11 @@ import { isRegistrar } from '../tasks/task.ts'
 import { keptRegister } from '../voters/kept-register.ts'
 import { knownRegisters } from './registers.ts'
 
-/** The fixed public reasons, and the change that each calls for. Free text could reveal a name for ever. */
-const KINDS = {
-  lost: 'replace',
-  stolen: 'replace',
-  digits: 'replace',
-  proxy: 'proxy',
-  add: 'add',
-  remove: 'remove',
-} as const
+/**
+ * The fixed public reasons, and the change that each calls for. Free text could reveal a name for ever. Wrong
+ * check numbers have no reason of their own, because a complaint can depend on the vote.
+ */
+const KINDS = { lost: 'replace', stolen: 'replace', proxy: 'proxy', add: 'add', remove: 'remove' } as const
 export type Cause = keyof typeof KINDS
 
 /** Loads the book of this desk's registers; undefined if it has none, or is no registrar. */

@@ -219,8 +219,10 @@ describe('return codes at the desk', () => {
         )
         for (const does of ['undo', 'count', 'count', 'count', 'undo'])
           await browser.send('calls', { election, does })
-        const change = await browser.send('spares', { election, voter, cause: 'digits', does: 'check' })
-        assert.match(words(change), /only in person.*could not confirm the ballot/)
+        const change = await browser.send('spares', { election, voter, cause: 'lost', does: 'check' })
+        assert.match(words(change), /only in person.*sealed.*must not mention check numbers.*is lost/)
+        const reasons = await browser.send('spares', { election, name: 'Ada', does: 'find' })
+        assert.equal(reasons.text.match(/name="cause"/g)?.length, 4, 'no public reason reveals a complaint')
 
         closeElection(chain, election)
         for (const { name } of draft.trustees) extend(chain, [aDecryption(chain, election, name)])
@@ -302,6 +304,11 @@ describe('return codes at the desk', () => {
         await browser.send('series-report', { election })
         const report = await browser.open(`series-report?election=${election}&open=yes`)
         assert.match(words(report), /missing check numbers: 1\./)
+        const offer = async (): Promise<string> =>
+          words(await browser.open(`series-report?election=${election}`))
+        assert.doesNotMatch(await offer(), /Something has changed/)
+        await browser.send('calls', { election, does: 'count' })
+        assert.match(await offer(), /Something has changed/)
       },
       { returnCodes: true, votingOnPaper: true },
       { trustees: 2, registrars: 1 },

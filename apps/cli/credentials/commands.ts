@@ -184,6 +184,7 @@ language, change the output of \`psephos credentials template\`, and give the fi
     .option('--page', "the text for `letters --page`, which leads to your voters' page")
     .option('--exchange', 'the text for letters of an exchange')
     .option('--one-ballot', 'the text for an election in which voters cannot vote again')
+    .option('--return-codes', 'the text for an election with check numbers')
     .explain(`
 A template is plain text. A line that begins with "# " is a heading, and an empty line ends a paragraph. The \
 letters

@@ -12,6 +12,7 @@ import { type LettersOptions, templateIn, writeLetters } from '../../office/lett
 import type { LetterContent } from '../../office/letters/page.ts'
 import { certifiedSheets } from '../../office/letters/sheets.ts'
 import { hasField } from '../../office/letters/template.ts'
+import type { LetterRules } from '../../office/letters/texts.ts'
 import { ENROLMENT_FAULTS_MAX, LETTERS_IN_FILE_MAX } from '../../office/limits.ts'
 import { type NetworkOptions, withNetwork } from '../../office/network.ts'
 import { requireAcceptedCodes } from '../../office/series/codes.ts'
@@ -154,7 +155,7 @@ export async function runLetters(
 ): Promise<void> {
   const { out } = options
   await requireAcceptedCodes(directory, options.draft)
-  await compareSheets(options, context)
+  await compareSheets(directory, options, context)
   const written = await writeLetters(directory, options, context)
   warnOfUnchecked(options.draft, context)
   const { letters, files, uuid, language, opens, closes, pages, back } = written
@@ -188,7 +189,11 @@ export async function runLetters(
 }
 
 /** Compares the texts beside the check numbers with the network, if the options name one. */
-async function compareSheets(options: LettersOptions & NetworkOptions, context: Context): Promise<void> {
+async function compareSheets(
+  directory: string,
+  options: LettersOptions & NetworkOptions,
+  context: Context,
+): Promise<void> {
   const { sheets } = await loadElection(options.draft)
   if (sheets === undefined) return
   if ((options.home ?? options.genesis) === undefined)
@@ -197,7 +202,7 @@ async function compareSheets(options: LettersOptions & NetworkOptions, context: 
         'no voter sees the right check numbers. To check them, add --home DIR or --genesis FILE',
     )
   await withNetwork(options, context, async ({ client, trust: { networkId } }) => {
-    for (const read of await certifiedSheets({ client, networkId }, sheets))
+    for (const read of await certifiedSheets({ client, networkId }, sheets, directory))
       if (read.record.returnKey) await testTrustees(client, read, context)
   })
 }
@@ -213,19 +218,18 @@ function codesText({ template, pages }: LetterContent): readonly string[] {
   ]
 }
 
-interface TemplateOptions {
+interface TemplateOptions extends LetterRules {
   readonly language: string
   readonly page?: boolean
   readonly exchange?: boolean
-  readonly oneBallot?: boolean
 }
 
 /** Prints the default template of the voters' letter. */
 export function runTemplate(
-  { language: tag, page = false, exchange = false, oneBallot = false }: TemplateOptions,
+  { language: tag, page = false, exchange = false, ...rules }: TemplateOptions,
   context: Context,
 ): void {
-  const language = readLanguage(tag, oneBallot)
+  const language = readLanguage(tag, rules)
   const template = templateIn(language, exchange ? 'exchange' : page ? 'page' : 'plain')
   context.say(template.trimEnd())
   context.end({ ok: true, language: language.tag, template })

@@ -29,7 +29,11 @@ async function answerOf(visit: Visit, election: ElectionVisit, sent?: Form): Pro
   const ready = await lettersIfAny(visit, election)
   if (ready === undefined || journal.letters === undefined)
     return { goTo: linkTo('letters', { election: uuid }) }
-  const language = readLanguage(journal.letters.language, ready.content.isOneBallot)
+  const { isOneBallot, back } = ready.content
+  const language = readLanguage(journal.letters.language, {
+    oneBallot: isOneBallot,
+    returnCodes: back !== undefined,
+  })
   const usual = templateIn(language, letterKind(journal.letters)).trim()
   const key = textKey(journal.letters)
   const stored = journal.letterTexts?.[key] ?? usual

@@ -45,7 +45,7 @@ async function contentOf(
   { uuid, name, questions, opensAt, closesAt, provisions }: ReturnType<typeof trialElection>,
   timeZone: string,
 ): Promise<LetterContent> {
-  const language = readLanguage(texts.tag, provisions?.oneBallot)
+  const language = readLanguage(texts.tag, provisions)
   const contact = letters?.contact || (await folder.settings.read()).contact
   const template = orFail(readTemplate(templateIn(language, 'page')))
   const writeTime = timeWriter(language, timeZone)

@@ -4,7 +4,7 @@ import * as z from 'zod'
 import { createFormat } from '../../../client/format/index.ts'
 import { OfficeError } from '../error.ts'
 import { canShowTimesIn } from '../local-time.ts'
-import { LETTER_TEXTS, ONE_BALLOT_TEXTS } from './texts.ts'
+import { type LetterRules, templatesWith } from './texts.ts'
 
 /** Modern scripts that are written from right to left (ISO 15924). */
 const RIGHT_TO_LEFT = new Set([
@@ -33,14 +33,14 @@ export interface Language {
 }
 
 /** Parses a language tag such as `de`, `fr-CA` or `ar`. */
-export function readLanguage(tag: string, isOneBallot = false): Language {
+export function readLanguage(tag: string, rules: LetterRules = {}): Language {
   let locale: Intl.Locale
   try {
     locale = new Intl.Locale(tag)
   } catch {
     throw new OfficeError('usage', `--language: "${tag}" is no language; write one as de, fr-CA or ar`)
   }
-  const all = isOneBallot ? ONE_BALLOT_TEXTS : LETTER_TEXTS
+  const all = templatesWith(rules)
   const texts = Object.hasOwn(all, locale.language) ? all[locale.language] : undefined
   return {
     tag: locale.toString(),

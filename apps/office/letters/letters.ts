@@ -162,7 +162,12 @@ export async function writeLetters(
       `${options.draft} names no time zone, so the letters use this machine's, ${ready.assumedZone}. ` +
         'If the voters live in another one, write the letters again with --time-zone',
     )
-  if (options.template !== undefined && content.isOneBallot)
+  if (options.template !== undefined && content.back)
+    prompter.warn(
+      `this election has return codes, so check that ${options.template} does not tell voters to vote again, ` +
+        'or to wait for "You have voted". "psephos credentials template --return-codes" prints a text for such elections',
+    )
+  else if (options.template !== undefined && content.isOneBallot)
     prompter.warn(
       `this election allows one ballot only, so check that ${options.template} does not tell voters to vote ` +
         'again. "psephos credentials template --one-ballot" prints a text for such elections',
@@ -207,7 +212,7 @@ async function readContent(
     await loadElection(options.draft)
   const { hasReturnCodes, sheets, spares: _, ...election } = more
   const back = await loadBack(directory, sheets, hasReturnCodes)
-  const language = readLanguage(options.language, isOneBallot)
+  const language = readLanguage(options.language, { oneBallot: isOneBallot, returnCodes: back !== undefined })
   const template = await templateFor(options, language, columns, isExchange)
   const knownZone = options.timeZone ?? timeZone
   const zone = knownZone ?? machineTimeZone()

@@ -7,11 +7,11 @@ import * as z from 'zod'
 import type { CertifiedElection, Client } from '../../../client/index.ts'
 import { fromHex, present, toHex } from '../../../core/base/index.ts'
 import { credentialSecret, placeOnRoll, publicCredential } from '../../../core/election/index.ts'
-import { digitsOf, faultOfLines } from '../../../core/election/return-codes/index.ts'
+import { digitsOf, faultOfLines, isKeyOf } from '../../../core/election/return-codes/index.ts'
 import { companionOf, type ElectionRecord, provisionsOf } from '../../../core/ledger/index.ts'
 import { TRANSLATIONS_FIELD } from '../drafts/translations.ts'
 import { OfficeError, orFail } from '../error.ts'
-import { returnSecretsIn } from '../voters/return-secret.ts'
+import { belongsTo, type ReturnSecret, returnSecretsIn } from '../voters/return-secret.ts'
 import { type RollFile, readRoll } from '../voters/roll.ts'
 import type { Back, BackPaper, Digits } from './back.ts'
 
@@ -57,18 +57,41 @@ export function sheetsField(networkId: Uint8Array, records: readonly ElectionRec
   return papers.length === 0 ? {} : { sheets: { network: toHex(networkId), papers } }
 }
 
-/** Fails unless the network has certified these texts. Returns the elections that they belong to. */
+/**
+ * Fails unless the network has certified these texts, they cover all elections of the codes in `directory`,
+ * and these elections use these codes. Returns the elections.
+ */
 export async function certifiedSheets(
   { client, networkId }: { readonly client: Client; readonly networkId: Uint8Array },
   sheets: Sheets,
+  directory: string,
 ): Promise<readonly CertifiedElection[]> {
+  const secrets = await returnSecretsIn(directory)
   const reads: CertifiedElection[] = []
-  for (const { election } of sheets.papers) reads.push(orFail(await client.election(election)))
+  for (const uuid of new Set([...sheets.papers, ...secrets].map(({ election }) => election)))
+    reads.push(orFail(await client.election(uuid)))
   const records = reads.map(({ record }) => record)
-  if (isDeepStrictEqual(SHEETS.safeParse(sheetsField(networkId, records).sheets).data, sheets)) return reads
-  throw unfit(
-    'the network has other questions or answers than the file of --draft, or the election has ended',
-  )
+  if (!isDeepStrictEqual(SHEETS.safeParse(sheetsField(networkId, records).sheets).data, sheets))
+    throw unfit(
+      'the network has other questions or answers than the file of --draft, or the election has ended',
+    )
+  const live = reads.filter(({ record }) => record.phase !== 'abandoned')
+  for (const { record } of live) {
+    const own = secrets.find(({ election }) => election === record.draft.uuid)
+    if (own !== undefined) await requireInUse(own, record)
+  }
+  return live
+}
+
+/** Fails if an election has accepted the roll or the key of other codes. */
+async function requireInUse(own: ReturnSecret, { roll, returnKey }: ElectionRecord): Promise<void> {
+  const hasOtherKey = returnKey !== undefined && !isKeyOf(own.secret, returnKey)
+  if (hasOtherKey || (roll !== undefined && !(await belongsTo(own, roll.hash))))
+    throw new OfficeError(
+      'roll-differs',
+      `election ${own.election} has accepted the roll or the return key of other codes. ` +
+        'Print the letters from the directory whose roll was published',
+    )
 }
 
 /** The back of the letters, and the check numbers of a private credential. */
@@ -93,10 +116,16 @@ export async function loadBack(
     )
   const networkId = fromHex(sheets?.network ?? '', 32)
   const papers: (Sheets['papers'][number] & { readonly secret: bigint; readonly roll: RollFile })[] = []
-  // A corrected copy of a ballot paper has codes and letters of its own, so its secret is not here.
   for (const paper of sheets?.papers ?? []) {
     const own = secrets.find(({ election }) => election === paper.election)
     if (own !== undefined) papers.push({ ...paper, secret: own.secret, roll: await readRoll(own.roll) })
+    // Only a corrected copy of a ballot paper has codes and letters of its own.
+    else if (paper.corrects === undefined)
+      throw new OfficeError(
+        'return-secret-missing',
+        `${directory} lacks the secret of election ${paper.election}, so the letters would lack its check ` +
+          'numbers. Check that the directory and --draft belong together, or restore it from a backup',
+      )
   }
   if (networkId === undefined || papers.length === 0)
     throw unfit('these codes have return codes, but the file of --draft lacks the texts of their election')

@@ -25,8 +25,19 @@ const UNFILLED = Object.fromEntries(Object.keys(FIELDS).map((field) => [field, `
   string
 >
 
-function templatesWith(isOneBallot: boolean): Readonly<Record<string, LetterTexts>> {
-  const fields = { ...UNFILLED, isOneBallot }
+/** The provisions of an election that change the words of its letters. */
+export interface LetterRules {
+  readonly oneBallot?: boolean | undefined
+  /** Includes `oneBallot`. */
+  readonly returnCodes?: boolean | undefined
+}
+
+/** Returns the default templates by primary language subtag (BCP 47). */
+export function templatesWith({
+  oneBallot = false,
+  returnCodes = false,
+}: LetterRules): Readonly<Record<string, LetterTexts>> {
+  const fields = { ...UNFILLED, isOneBallot: oneBallot || returnCodes, hasReturnCodes: returnCodes }
   return Object.fromEntries(
     Object.entries(ALL_TEXTS).map(([language, { plain, withPage, exchange }]) => [
       language,
@@ -35,10 +46,8 @@ function templatesWith(isOneBallot: boolean): Readonly<Record<string, LetterText
   )
 }
 
-/** The default templates by primary language subtag (BCP 47). */
-export const LETTER_TEXTS: Readonly<Record<string, LetterTexts>> = templatesWith(false)
-/** The same for elections in which the first ballot is final. */
-export const ONE_BALLOT_TEXTS: Readonly<Record<string, LetterTexts>> = templatesWith(true)
+/** The default templates of an election without such provisions. */
+export const LETTER_TEXTS: Readonly<Record<string, LetterTexts>> = templatesWith({})
 
 /** Returns the phrases that fill a letter's fields; in English if psephos lacks the language. */
 export function phrasesIn(tag: string): (typeof ALL_TEXTS)['en']['phrases'] {

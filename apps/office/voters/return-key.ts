@@ -4,7 +4,7 @@
  * key*. Without this key, the election is abandoned at its opening.
  */
 import type { CertifiedElection, Client } from '../../../client/index.ts'
-import { equalBytes, toHex } from '../../../core/base/index.ts'
+import { equalBytes } from '../../../core/base/index.ts'
 import { isKeyOf } from '../../../core/election/return-codes/index.ts'
 import {
   allTrustees,
@@ -18,8 +18,6 @@ import {
 import { systemRandom } from '../../../node/random.ts'
 import { returnCodesFault } from '../drafts/return-codes.ts'
 import { OfficeError, orFail, usageError } from '../error.ts'
-import { readText } from '../files.ts'
-import { ROLL_BYTES_MAX } from '../limits.ts'
 import { textOf, warn } from '../message.ts'
 import { namesOf } from '../names.ts'
 import { type Connection, type NetworkOptions, withNetwork } from '../network.ts'
@@ -27,9 +25,8 @@ import { type OfficeOptions, type SigningKey, withOffice } from '../offices.ts'
 import type { Prompter } from '../prompter.ts'
 import { oneLine } from '../text.ts'
 import { lookUntil, sendAndWait } from '../transact.ts'
-import { type ReturnSecret, returnSecretsIn } from './return-secret.ts'
+import { belongsTo, type ReturnSecret, returnSecretsIn } from './return-secret.ts'
 import type { RollFile } from './roll.ts'
-import { isRollOf } from './roll-forms.ts'
 import { standingOf } from './roll-transactions.ts'
 
 /** The state of one election's return key. It is `unneeded` if the election was abandoned or has other codes. */
@@ -159,10 +156,6 @@ async function stateOf(
   if (roll === undefined) return 'awaits-roll'
   if (!(await belongsTo(own, roll.hash))) return 'unneeded'
   return ceremony.step === 'done' ? 'due' : 'awaits-ceremony'
-}
-
-async function belongsTo({ roll }: ReturnSecret, hash: Uint8Array): Promise<boolean> {
-  return isRollOf(await readText(roll, ROLL_BYTES_MAX), toHex(hash))
 }
 
 async function sendKey(

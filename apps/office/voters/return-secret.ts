@@ -4,14 +4,15 @@
  */
 import { join } from 'node:path'
 import * as z from 'zod'
-import { ok, refuse } from '../../../core/base/index.ts'
+import { ok, refuse, toHex } from '../../../core/base/index.ts'
 import { ORDER, randomScalar } from '../../../core/crypto/index.ts'
 import { exists } from '../../../node/home/home.ts'
 import { systemRandom } from '../../../node/random.ts'
-import { readAs, writeNewFile } from '../files.ts'
-import { RETURN_SECRET_BYTES_MAX } from '../limits.ts'
+import { readAs, readText, writeNewFile } from '../files.ts'
+import { RETURN_SECRET_BYTES_MAX, ROLL_BYTES_MAX } from '../limits.ts'
 import { RETURN_SECRET_FILE } from './credentials-file.ts'
 import { placesIn } from './forget.ts'
+import { isRollOf } from './roll-forms.ts'
 
 export interface ReturnSecret {
   readonly election: string
@@ -51,4 +52,9 @@ export async function returnSecretsIn(directory: string): Promise<readonly Retur
     secrets.push({ ...read, roll: join(place, 'roll.json') })
   }
   return secrets
+}
+
+/** Whether a secret was drawn with the codes of the roll that has this hash. */
+export async function belongsTo({ roll }: ReturnSecret, hash: Uint8Array): Promise<boolean> {
+  return isRollOf(await readText(roll, ROLL_BYTES_MAX), toHex(hash))
 }

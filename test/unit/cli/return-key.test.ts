@@ -1,6 +1,6 @@
 /** What administrators and registrars do by commands in an election with return codes. */
 import { strict as assert } from 'node:assert'
-import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { unzipSync } from 'fflate'
 import { Codes } from '../../../apps/office/mail/recipients.ts'
 import { returnSecretsIn } from '../../../apps/office/voters/return-secret.ts'
@@ -118,7 +118,7 @@ describe('return codes by commands', () => {
       const refusals: readonly (readonly [object, RegExp])[] = [
         [{ spares: 0 }, /votingOnPaper/],
         [{ oneBallot: false }, /one ballot only/],
-        [{ trusteeThreshold: 1 }, /Raise the threshold/],
+        [{ trusteeThreshold: 1 }, /raise the threshold/],
         [{ trustees: ['trustee 1', card] }, /not trustees of the network: trustee 4/],
         [{ questions: [YES_NO, YES_NO] }, /occurs twice/],
         [{ questions: [{ ...YES_NO, answers: answers(65) }] }, /at most 64 lines/],
@@ -201,6 +201,24 @@ describe('return codes by commands', () => {
       assertRefused(await letters(), /other questions or answers/)
       shown.sheets.papers[0].questions[0].answers.reverse()
       succeeded(await letters())
+    }))
+
+  it('are not printed without one of the ballot papers, or from codes that were made twice', () =>
+    withScene(async ({ draft, generate, show, as, run, path, write }) => {
+      const papers = ['Mayor', 'Council'].map((name) => ({ name, questions: [YES_NO] }))
+      const id = await draft({ questions: undefined, papers, registrarThreshold: 1 })
+      const shown = JSON.parse(readFileSync(await show(id), 'utf8'))
+      for (const out of ['codes', 'again']) await generate(id, out, '--draft', path('show.json'))
+      succeeded(await as(1, 'roll', 'publish', id, path('codes/registers.zip')))
+      const letters = (directory: string, file: object): Promise<CommandRun> => {
+        const given = ['--draft', write('show.json', JSON.stringify(file)), '--where', 'here', ...CONTACT]
+        return run('credentials', 'letters', path(directory), ...given, '--out', path('letters.html'))
+      }
+      assertRefused(await letters('again', shown), /of other codes/)
+      const sheets = { ...shown.sheets, papers: shown.sheets.papers.slice(1) }
+      assertRefused(await letters('codes', { ...shown, sheets }), /other questions or answers/)
+      rmSync(path(`codes/${memberUuid(id, 1)}/return-secret.json`))
+      assertRefused(await letters('codes', shown), /would lack its check numbers/)
     }))
 
   it('give all voters of a corrected copy new codes, also if the copy has no return codes', () =>

@@ -41,6 +41,13 @@ describe('letters with check numbers', () => {
       }
     }))
 
+  it('do not tell the voter to wait for "You have voted", which only a cheating page would say', () =>
+    withLetters({}, async (letters) => {
+      const [front = ''] = pagesIn(await letters(...PAGE, ...CONTACT))
+      assert.match(front, /until the page shows your check numbers\. You can vote only once/)
+      assert.doesNotMatch(front, /you have voted/)
+    }))
+
   it('have a row for each answer, blank vote and number of crosses, with the original of a translation', () => {
     const council = { question: '<Who>', answers: ['<Ada>', 'Bo'], blank: true, min: 0, max: 2 }
     const paper = { questions: [YES_NO, council], translations: { 'en-GB': { Yes: 'No' } } }

@@ -61,7 +61,6 @@ export async function runVote(uuid: string, options: VoteOptions, context: Conte
       "give the answers with --answers, for example '[[1,0]]'; " +
         'without it the command asks at a terminal, and needs the credential in a file',
     )
-  for (const path of [options.receipt, options.challenge]) if (path !== undefined) await requireFree(path)
   const isCopyOf = (linked: string): Promise<boolean> =>
     withNetwork(options, context, ({ client }) => corrects(client, uuid, linked)).catch(() => false)
   const credential = await readCredential(options.credential, uuid, context, isCopyOf)
@@ -110,6 +109,8 @@ async function voteOnce(
   const check = { client: connection.client, uuid: vote.uuid, timeoutMs: options.timeout * 1000, openings }
   const earlier = await finishEarlier(check, context)
   if (earlier !== undefined) return earlier
+  // Check only now, because a run that got no check numbers has already written its receipt.
+  for (const path of [options.receipt, options.challenge]) if (path !== undefined) await requireFree(path)
   try {
     const outcome = await castOrChallenge(connection, vote, { ...options, openings }, context)
     return { ...outcome, ...(outcome.tracker && (await tellDigits(check, outcome.tracker, context))) }

@@ -71,9 +71,11 @@ export async function proposalHtml(
   const turnouts = records.map(({ draft, voted }) =>
     records.length > 1 ? `${draft.name}: ${words.format.number(voted)}` : words.format.number(voted),
   )
+  const hasCallers = wishes.some((wish) => provisionsOf(wish.record).returnCodes && endsEarlier(act, wish))
   return stack([
     [...new Set(names)].map((name) => lead(lineHtml(name))),
     act && paragraph(t.acts[act].story),
+    hasCallers && panel(texts.digits.earlierEnd),
     facts([
       [t.reason, foreign(reason)],
       [t.appliesTo, listed(records.map(({ draft }) => draft.name))],
@@ -82,4 +84,8 @@ export async function proposalHtml(
     ]),
     records.length < all.filter((one) => isChangeable(one, now)).length && panel(t.someParts),
   ])
+}
+
+function endsEarlier(act: Act | undefined, { change }: Wish): boolean {
+  return act === 'close' || (change.kind === 'move' && change.to < change.from)
 }

@@ -18,6 +18,7 @@ import { type Answer, linkTo, type Page, type Visit } from '../page.ts'
 import { seriesOfPaper } from '../series/parts.ts'
 import { recordsOf } from '../spares/registers.ts'
 import { hasDigits, printsDigits } from '../tasks/digits.ts'
+import { tasksOf } from '../tasks/index.ts'
 
 const PATH = 'calls'
 
@@ -50,12 +51,16 @@ async function show({ texts }: Visit, election: ElectionVisit): Promise<Answer> 
   const { calls = 0 } = await afterwardsFile(folder).read()
   const running = recordsOf(election).filter(takesChanges)
   const until = running.length > 0 && formatOf(texts).time(Math.min(...running.map(closingOf)))
+  const canTest = tasksOf(situation).some(({ id, state }) => id === 'return-key' && state === 'done')
   return {
     title: t.title,
     body: [
       panel(t.rule),
       paragraph(texts.voting.whatToSay),
-      list([...t.say, until ? t.sayCome({ until }) : t.sayOver]),
+      list([...t.say, ...(until ? [t.sayTryAgain, t.sayCome({ until })] : [t.sayOver])]),
+      until &&
+        canTest &&
+        paragraph(linkButton(linkTo('return-key', { election: uuid }), texts.digits.key.test, 'secondary')),
       heading(t.counting, { id: 'count' }),
       lead(t.counted({ count: formatOf(texts).number(calls) })),
       electionForm(

@@ -70,12 +70,15 @@ export function digitsFrom(form: Form): DigitFields {
   }
 }
 
-export function mistakesInDigits(draft: DraftContent, { tag }: Texts): Mistakes {
+export function mistakesInDigits(draft: DraftContent, { tag, digits, provisions }: Texts): Mistakes {
   if (!isYes(draft.returnCodes)) return {}
   const mistakes: Record<string, string> = {}
   if (accessOf(draft) !== 'letters') mistakes.access = textOf((t) => t.returnCodes.onlyLetters, tag)
   if (draft.spares === undefined && !isYes(draft.votingOnPaper))
-    mistakes.votingOnPaper = textOf((t) => t.returnCodes.noRemedy, tag)
+    mistakes.votingOnPaper = digits.draft.noRemedy({
+      spares: provisions.options.spares,
+      paper: digits.draft.onPaper,
+    })
   const starts = paperStarts(draft)
   for (const [i, start] of starts.entries()) {
     const { questions } = finishedQuestions({ questions: draft.questions.slice(start, starts[i + 1]) })

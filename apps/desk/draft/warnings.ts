@@ -1,5 +1,7 @@
 /** Warns about opening and closing times that a draft may have, but that are often a mistake. */
 import { calendarTime } from '../../../core/base/index.ts'
+import { isYes } from '../../office/drafts/provisions.ts'
+import { isSoonForReturnKey } from '../../office/drafts/return-codes.ts'
 import { isKeyGapLong } from '../../office/key-gap.ts'
 import { isMidnight } from '../../office/local-time.ts'
 import { readTime } from '../../office/reading/times.ts'
@@ -22,10 +24,11 @@ export type DraftWarning =
   | 'soon'
   | 'letters-late'
   | 'key-gap'
+  | 'return-key'
 
 /** Returns the warnings about a draft's opening and closing times; none if a time is invalid. */
 export function warningsOf(
-  { opensAt, closesAt, timeZone, exchange }: DraftContent,
+  { opensAt, closesAt, timeZone, exchange, returnCodes }: DraftContent,
   now: number,
 ): readonly DraftWarning[] {
   const [opens, closes] = [opensAt, closesAt].map((text) => readTime(text, now, timeZone))
@@ -43,6 +46,7 @@ export function warningsOf(
     ['soon', exchange === undefined && days >= LETTER_DAYS && days < PREPARATION_DAYS],
     // Voters can enrol as soon as the draft is published.
     ['key-gap', exchange !== undefined && isKeyGapLong(now, opens.value)],
+    ['return-key', isYes(returnCodes) && isSoonForReturnKey(now, opens.value)],
   ]
   return found.flatMap(([warning, isTrue]) => (isTrue ? [warning] : []))
 }

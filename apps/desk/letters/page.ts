@@ -4,13 +4,16 @@
  */
 
 import { join } from 'node:path'
+import { isVoterChange, madeChanges } from '../../../core/ledger/index.ts'
 import { exists } from '../../../node/home/home.ts'
 import { foreign, type Html } from '../../office/html.ts'
 import { OWN_COLUMNS } from '../../office/letters/address-doubts.ts'
 import { lettersOf } from '../../office/letters/letters.ts'
 import { LETTERS_IN_FILE_MAX } from '../../office/limits.ts'
 import { textOf as messageText } from '../../office/message.ts'
+import { entriesIn } from '../../office/spares/book.ts'
 import { SPARE_CODES_FILE } from '../../office/spares/lines.ts'
+import { labelOf } from '../../office/voters/compare.ts'
 import { nameKey } from '../../office/voters/names.ts'
 import { PLACES } from '../afterwards/places.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'
@@ -34,6 +37,8 @@ import {
 } from '../frame/components.ts'
 import { button, electionForm, field, hidden } from '../frame/fields.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
+import { recordsOf } from '../spares/registers.ts'
+import { bookOf } from '../spares/sign.ts'
 import { hasDigits, withoutReturnKey } from '../tasks/digits.ts'
 import { tasksOf } from '../tasks/index.ts'
 import { outdatedListHtml } from '../voters/outdated-list.ts'
@@ -119,6 +124,7 @@ async function screenOf(
       ],
       heading(t.again),
       paragraph(t.againStory),
+      hasDigits(situation) && panel(texts.digits.letters.lost),
       electionForm('letters', uuid, [
         field({ name: 'name', label: t.name, type: 'search' }, mistakes),
         actions(button(t.find, 'find', 'secondary')),
@@ -207,7 +213,25 @@ async function find(visit: Visit, election: ElectionVisit, sent: Form): Promise<
         : t.found({ count: matches.length }),
       { role: 'status' },
     ),
+    await voidLettersHtml(visit, election, wanted),
     list(rows, 'rows'),
   ])
   return screenOf(visit, election, {}, { found })
+}
+
+/** Warns of each found voter whose first code is revoked, and names the spare letter that is valid now. */
+async function voidLettersHtml(
+  visit: Visit,
+  election: ElectionVisit,
+  wanted: string,
+): Promise<readonly Html[]> {
+  const t = visit.texts.spares
+  const changes = recordsOf(election).flatMap(madeChanges)
+  if (!changes.some(({ request }) => isVoterChange(request.change))) return []
+  const book = await bookOf(visit, election)
+  return (book ? entriesIn(book) : []).flatMap(({ kind, person, spare, state }) => {
+    if (state !== 'made' || kind === 'add' || !person || !nameKey(person.name).includes(wanted)) return []
+    const instead = spare === undefined ? t.removed : t.validSpare({ number: spare })
+    return [panel(`${t.notAgain({ name: labelOf(person) })} ${instead}`)]
+  })
 }

@@ -178,6 +178,8 @@ async function standingIn(
 
 /** The place of the offer to print a letter again, among the sentences for a person who has not voted. */
 const REPRINT = 3
+/** The place of the offer to vote on paper, among the same sentences. */
+const ON_PAPER = 4
 
 function adviceFor(
   { texts }: Visit,
@@ -189,11 +191,13 @@ function adviceFor(
   const offer = record.changes?.unusedSpares.length ? [texts.spares.sayReplace] : []
   const { returnCodes, oneBallot } = provisionsOf(record)
   // With return codes, a ballot that has arrived may be a cheating page's, and a call must change nothing.
-  const { sayArrived, sayNothing, sayInPerson } = texts.digits.lookUp
+  // Such a draft need not offer voting on paper, so the clerk does not promise it.
+  const { sayArrived, sayNothing, sayInPerson, sayCallBack } = texts.digits.lookUp
   if (standing === 'not-voted') {
-    const checks = usual.filter((_, i) => !hasSpare || i !== REPRINT)
+    const checks = usual.filter((_, i) => !(hasSpare && i === REPRINT) && !(returnCodes && i === ON_PAPER))
     return returnCodes ? [sayNothing, sayInPerson, ...checks] : [...checks, ...offer]
   }
+  if (standing === 'not-on-roll' && returnCodes) return [sayCallBack]
   if (standing !== 'voted') return usual
   if (returnCodes) return [sayArrived, sayInPerson]
   const [again = '', onPaper = '', late = ''] = usual

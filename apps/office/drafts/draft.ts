@@ -6,7 +6,7 @@
 import { dirname } from 'node:path'
 import { type Custody, custodyOf, readDescription } from '../../../client/index.ts'
 import { createUuid } from '../../../core/election/index.ts'
-import type { AccompaniedDraft, ElectionDraft } from '../../../core/ledger/index.ts'
+import { type AccompaniedDraft, type ElectionDraft, provisionsOf } from '../../../core/ledger/index.ts'
 import { systemRandom } from '../../../node/random.ts'
 import { loadDraftFiles } from '../appearance/load.ts'
 import { sendFiles } from '../appearance/send.ts'
@@ -38,6 +38,7 @@ import { withoutExchange } from './exchange-field.ts'
 import { isPollFile, readPollDraft } from './poll-file.ts'
 import { draftPreview, rulesIn } from './preview.ts'
 import { checkSpares } from './provisions.ts'
+import { isSoonForReturnKey } from './return-codes.ts'
 import { isFields } from './rules.ts'
 import { sendDrafts, unfinishedUuids } from './send-drafts.ts'
 import { saveTranslations } from './translations.ts'
@@ -103,6 +104,7 @@ export async function draftFromFile(
     preview: readonly string[] = draftPreview(drafts[0]!, timeZone),
   ): Promise<boolean> => {
     warnOfMidnight(drafts[0]!, timeZone, prompter)
+    warnOfReturnKey(drafts[0]!, prompter)
     const lines = [...preview, ...more, ...custodyPreview(drafts, custody)]
     if (options.dryRun === true) {
       for (const line of lines) prompter.progress(line)
@@ -222,4 +224,13 @@ function warnOfMidnight({ closesAt }: ElectionDraft, timeZone: string, prompter:
       `voting ends at midnight, so nobody can vote on ${localDateText(closesAt, timeZone)}. ` +
         'To include that day, close at 23:59 on it',
     )
+}
+
+function warnOfReturnKey(draft: AccompaniedDraft, prompter: Prompter): void {
+  if (!provisionsOf({ ...draft, draft }).returnCodes) return
+  if (!isSoonForReturnKey(Date.now(), draft.opensAt)) return
+  prompter.warn(
+    'voting begins in less than a week, and one late trustee can use up most of that time. The printer ' +
+      'must then still run psephos roll return-key before the opening, or the election is abandoned',
+  )
 }

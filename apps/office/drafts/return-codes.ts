@@ -11,6 +11,9 @@ import type { Message } from '../message.ts'
 import { oneLine } from '../text.ts'
 import { nameKey } from '../voters/names.ts'
 
+/** How long before the opening to draft: up to four days for the key ceremony, the rest for the printer. */
+const RETURN_KEY_LEAD_MS = 7 * 86_400_000
+
 type Trustees = Pick<ElectionDraft, 'trustees' | 'trusteeThreshold'>
 
 /** Returns why a draft cannot have return codes, with the remedy. `ofNetwork` are the network's trustees. */
@@ -45,6 +48,11 @@ export function trusteesFault(
   const outside = trustees.filter((one) => !ofNetwork.some((own) => equalBytes(own.publicKey, one.publicKey)))
   const names = oneLine(outside.map(({ name }) => name).join(', '))
   return outside.length === 0 ? undefined : (t) => t.returnCodes.outside({ names })
+}
+
+/** Whether one late trustee could leave the printer too little time to send the key before the opening. */
+export function isSoonForReturnKey(now: number, opensAt: number): boolean {
+  return opensAt - now < RETURN_KEY_LEAD_MS
 }
 
 /** Finds a text that looks like an earlier one. */

@@ -50,9 +50,12 @@ const SENTENCE_WIDTH_MAX = 72
 /** How much of a question must fit on a page for it to begin there. */
 const OPENING_MM = 70
 
-/** Whether the contact details of an office have a number to call. */
+/** Six digits in one run of digits, spaces and punctuation. Five would let most postcodes pass. */
+const TELEPHONE = /\p{Nd}(?:[\p{Zs}\p{Cf}\p{Pd}()./（）ー−]*\p{Nd}){5}/u
+
+/** Whether the contact details of an office have something that can be a telephone number. */
 export function hasTelephone(contact: string): boolean {
-  return /\p{Nd}/u.test(contact)
+  return TELEPHONE.test(contact)
 }
 
 /** Returns a whole letter: the pages of its front, then its check numbers. Samples have only zeros. */

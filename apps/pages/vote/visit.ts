@@ -143,6 +143,8 @@ export interface Digits {
   claim(status: VoterStatus, owner: string | undefined): Arrival | undefined
   /** Returns the screen for the first of these elections in which the voter has a ballot to check. */
   screen(elections: readonly Election[]): Screen | undefined
+  /** Removes this owner's openings and numbers from the tab; without an owner, all of the election. */
+  remove(election: string, owner: string | undefined): void
   /** Tells a voter who has not seen the right numbers to call. Empty if the election has no return codes. */
   reminder(): Child
 }
@@ -252,6 +254,12 @@ export function takesBallots({ phase, heldUntil }: Election): boolean {
 /** Whether a voter's first ballot in the current election is final. */
 export function isOneBallot({ election }: Visit): boolean {
   return election?.provisions?.oneBallot === true
+}
+
+/** Removes the voter's receipt from the device, and whatever the tab holds for the check numbers. */
+export function removeReceipt({ ownBallots, digits, owner }: Visit, election: string): void {
+  ownBallots.remove(election, owner)
+  digits?.remove(election, owner)
 }
 
 /** Whether voters compare check numbers in the current election. Then no screen turns green. */

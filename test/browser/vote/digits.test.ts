@@ -375,6 +375,7 @@ describe('check numbers', () => {
     writeFileSync(code, letter.code)
     const vote = ['vote', votes[0]!.id, '--credential', code, '--keep', kept, '--genesis', town.genesis]
     const peers = ['--peer', town.pages[0]!, liar.address, town.pages[2]!]
+    vote.push('--receipt', join(town.directory, 'receipt-without-numbers.json'))
     const failed = await psephos([...vote, '--answers', '[[1,0],[0,1,0]]', ...peers])
     assert.match(
       failed.stderr.replace(/\s+/g, ' '),

@@ -239,7 +239,10 @@ describe('return codes by commands', () => {
         const given = ['--voters', path('voters.csv'), '--election', copy, '--out', path(out)]
         assert.match(succeeded(await run('credentials', 'copy', path('codes'), ...given)), /NEED NEW LETTERS/)
         assert.equal(new Set([...codesOf('codes'), ...codesOf(out)]).size, 10)
-        assert.equal(/replaces all earlier letters/.test(await letters(copy, out)), out === 'with')
+        assert.equal(
+          /replaces earlier letters only for the ballot papers named/.test(await letters(copy, out)),
+          out === 'with',
+        )
       }
     }))
 

@@ -155,7 +155,7 @@ describe('return codes at the desk', () => {
         await browser.send('codes', { election, passphrase })
         await cosign({ folder, peer }, election, 'registrar 1')
         browser = await restart()
-        assert.match(words(await setLetters(browser, election, { contact: 'Town hall' })), /Add a telephone/)
+        assert.match(words(await setLetters(browser, election, { contact: 'High St 5' })), /Add a telephone/)
         assert.match(
           words(await setLetters(browser, election)),
           /key .* is not sent yet.*Print on both sides/,
@@ -213,9 +213,16 @@ describe('return codes at the desk', () => {
         const standing = words(await browser.send('voting', { election, voter }))
         assert.match(standing, /I cannot see what it says.*cannot change anything by telephone/)
         assert.doesNotMatch(standing, /you have voted, all is well|we can replace it/)
+        const ben = await browser.send('voting', { election, name: 'Ben' })
+        const waiting = await browser.send('voting', {
+          election,
+          voter: /name="voter" value="(\w+)"/.exec(ben.text)![1]!,
+        })
+        assert.match(words(waiting), /No ballot has arrived yet\. If a page/)
+        assert.doesNotMatch(words(waiting), /vote on paper/)
         assert.match(
           await open('calls?'),
-          /Never ask for the choice.*Please come to us.*against the old letter/,
+          /Never ask for the choice.*Try again.*Please come to us.*Test whether the trustees.*against the old letter/,
         )
         for (const does of ['undo', 'count', 'count', 'count', 'undo'])
           await browser.send('calls', { election, does })

@@ -34,6 +34,9 @@ describe('a draft', () => {
     const warnings = (opensAt: string, closesAt: string): readonly string[] =>
       warningsOf({ ...DRAFT, opensAt, closesAt }, NOW)
     assert.deepEqual(warnings(DRAFT.opensAt, DRAFT.closesAt), [])
+    const hasKeyWarning = (opensAt: string): boolean =>
+      warningsOf({ ...DRAFT, returnCodes: true, opensAt }, NOW).includes('return-key')
+    assert.deepEqual(['2027-03-08 08:00', '2027-03-09 08:00'].map(hasKeyWarning), [true, false])
     for (const exchange of [false, true]) {
       assert.deepEqual(warningsOf({ ...DRAFT, exchange }, NOW), ['key-gap'])
       assert.ok(!warningsOf({ ...DRAFT, exchange, opensAt: '2027-03-03 08:00' }, NOW).includes('key-gap'))

@@ -74,6 +74,10 @@ describe('spare codes at the desk', () => {
       )
       browser = await scene.restart()
       assert.match(words(await browser.open(`all-voters?election=${election}`)), /Ada 11 1 Code replaced/)
+      const reprint = async (name: string): Promise<string> =>
+        words(await browser.send('letters', { election, does: 'find', name }))
+      assert.match(await reprint('Ada'), /letter of \W*Ada.* is void\. Only spare letter no\. 1 /)
+      assert.doesNotMatch(await reprint('Ben'), /is void/)
       const [spare] = codes(election, 'spare-codes.csv')
       scene.vote(spare!)
       browser = await scene.restart()

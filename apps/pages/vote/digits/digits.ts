@@ -83,6 +83,8 @@ export async function loadDigits(visit: Visit): Promise<Digits> {
       const outcome = outcomeOf(own, tracker)
       return digitsScreen(visit, texts(), { election, outcome, isEarlier, again, leave })
     },
+    remove: (election, owner) =>
+      owner === undefined ? tab.removeAll(`${election}/`) : tab.remove(voterOf({ election, owner })),
     reminder: () => hasDigits(visit) && panel(paragraph(texts().reminder, ' ', texts().call)),
   }
 }

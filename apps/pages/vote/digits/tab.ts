@@ -15,6 +15,8 @@ export interface TabBallots {
   /** Replaces the openings of all ballots of a voter with the digits of the ballot that counts. */
   settle(voter: string, tracker: string, digits: readonly QuestionDigits[]): void
   remove(voter: string): void
+  /** Removes the ballots of all voters whose names begin with `prefix`. */
+  removeAll(prefix: string): void
 }
 
 type Entry = Held & { readonly voter: string; readonly tracker: string }
@@ -41,6 +43,7 @@ export function openTabBallots(storage: () => Storage = () => sessionStorage): T
       write([...entries.filter((one) => one.tracker !== tracker), { voter, tracker, opening }]),
     settle: (voter, tracker, digits) => write([...without(voter), { voter, tracker, digits }]),
     remove: (voter) => write(without(voter)),
+    removeAll: (prefix) => write(entries.filter((one) => !one.voter.startsWith(prefix))),
   }
 }
 

@@ -10,7 +10,15 @@ import type { Screen } from '../../parts/frame.ts'
 import { errorText } from '../../parts/problem.ts'
 import { writeTime } from '../../parts/times.ts'
 import type { Arrival } from '../receipts.ts'
-import { electionOf, hasDigits, isOneBallot, type Step, takesBallots, type Visit } from '../visit.ts'
+import {
+  electionOf,
+  hasDigits,
+  isOneBallot,
+  removeReceipt,
+  type Step,
+  takesBallots,
+  type Visit,
+} from '../visit.ts'
 import { reasonLine } from './parts.ts'
 import { type Verdict, verdictOf } from './receipt.ts'
 
@@ -126,7 +134,7 @@ function pageAddress(): string {
 }
 
 function remove(visit: Visit): void {
-  visit.ownBallots.remove(electionOf(visit).uuid, visit.owner)
+  removeReceipt(visit, electionOf(visit).uuid)
   visit.replace({ name: 'start' })
   visit.frame.say(visit.texts().removed)
 }

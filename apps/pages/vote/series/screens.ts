@@ -9,7 +9,7 @@ import { writeTime } from '../../parts/times.ts'
 import type { Arrival } from '../receipts.ts'
 import { actions, lead, panel, paragraph, reasonLine, resultsOf } from '../screens/parts.ts'
 import { otherLinks } from '../screens/start.ts'
-import { electionOf, hasDigits, takesBallots } from '../visit.ts'
+import { electionOf, hasDigits, removeReceipt, takesBallots } from '../visit.ts'
 import { canVote, isDue, nextPaper, type Turn, type Way } from './state.ts'
 import { enter, forgetCode, leave } from './steps.ts'
 
@@ -218,7 +218,7 @@ function sharedDevice(way: Way, turn: Turn, hasReceipts: boolean): HTMLElement {
   const { shared, linkStays, sharedHelp } = visit.texts()
   const remove = (): Promise<void> => {
     for (const { election } of turn.papers ?? [])
-      for (const uuid of [election.uuid, election.corrects ?? '']) visit.ownBallots.remove(uuid, visit.owner)
+      for (const uuid of [election.uuid, election.corrects ?? '']) removeReceipt(visit, uuid)
     forgetCode(way, turn)
     return visit.begin(way.id)
   }

@@ -2,6 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { hasTelephone } from '../../../../apps/office/letters/back.ts'
 import { LETTER_TEXTS } from '../../../../apps/office/letters/texts.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { htmlFaults } from '../../../support/desk/html.ts'
@@ -108,4 +109,16 @@ describe('letters with check numbers', () => {
       rmSync(join(directory, 'codes/return-secret.json'))
       await assert.rejects(letters(...PAGE, ...CONTACT), /lacks their secret/)
     }))
+})
+
+describe('the telephone number on a letter with check numbers', () => {
+  it('may have any digits and the usual punctuation', () => {
+    for (const contact of ['+49 (0)30/12-34', '01.23.45.67.89', '٠١٢ ٣٤٥ ٦٧٨', '０３（１２３４）５６７８'])
+      assert.ok(hasTelephone(contact), contact)
+  })
+
+  it('is not a house number or a postcode of five digits', () => {
+    for (const contact of ['Town hall', 'High Street 12', 'Hauptstr. 5, 10115 Berlin'])
+      assert.ok(!hasTelephone(contact), contact)
+  })
 })

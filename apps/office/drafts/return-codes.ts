@@ -7,6 +7,7 @@ import { equalBytes } from '../../../core/base/index.ts'
 import type { AnyQuestion } from '../../../core/election/index.ts'
 import { faultOfLines, MAX_RETURN_LINES } from '../../../core/election/return-codes/index.ts'
 import type { ElectionDraft, Party } from '../../../core/ledger/index.ts'
+import { MAX_HOSTS } from '../../../node/web/limits.ts'
 import type { Message } from '../message.ts'
 import { oneLine } from '../text.ts'
 import { nameKey } from '../voters/names.ts'
@@ -38,12 +39,13 @@ export function faultOfQuestions(
   return undefined
 }
 
-/** Returns why fewer institutions than the threshold, or only one, could make all check numbers. */
+/** Returns why too few institutions could make all check numbers, or why voters could not ask the trustees. */
 export function trusteesFault(
   { trustees, trusteeThreshold }: Trustees,
   ofNetwork: readonly Party[],
 ): Message | undefined {
   if (trusteeThreshold < 2) return (t) => t.returnCodes.threshold
+  if (trustees.length > MAX_HOSTS) return (t) => t.returnCodes.many({ most: MAX_HOSTS })
   // The network has one current key for each institution, so this also bars a second key of one institution.
   const outside = trustees.filter((one) => !ofNetwork.some((own) => equalBytes(own.publicKey, one.publicKey)))
   const names = oneLine(outside.map(({ name }) => name).join(', '))

@@ -198,7 +198,7 @@ describe('return codes at the desk', () => {
         assert.ok(isKeyOf(secret, recordOf(chain, election).returnKey!))
         assert.doesNotMatch(
           words(await browser.send('return-key', { election, does: 'test' })),
-          /have passed/,
+          /have answered this desk/,
         )
         await browser.send('destroy', { election, what: 'codes' })
         assert.deepEqual(readdirSync(codes).sort(), ['register.csv', 'roll.json'])

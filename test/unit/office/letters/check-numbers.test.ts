@@ -95,6 +95,7 @@ describe('letters with check numbers', () => {
       const spares = await letters(...PAGE, ...CONTACT, '--spares')
       assert.equal(rowsIn(spares).length, 2)
       assert.match(pagesIn(spares)[1]!, /all those ballots are void.*Spare letter no\. 1/s)
+      assert.match(pagesIn(spares)[1]!, /proxy’s own letter and ballots stay valid/)
       assert.doesNotMatch(await letters(...PAGE, ...CONTACT), /are void/)
     }))
 

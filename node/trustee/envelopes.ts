@@ -5,6 +5,9 @@
  *
  * Any stranger can ask for any ballot. So the answer for each of the latest ballots is sealed only once. The
  * requests for older ballots wait in a short queue, and only one of them at a time reaches the thread.
+ *
+ * An administrator can make any number of elections and ballots. So administrators take turns at the thread,
+ * and the administrator with the most waiting requests or latest ballots loses them first.
  */
 import { RecentMap, Turns, toHex } from '../../core/base/index.ts'
 import type { Random } from '../../core/crypto/index.ts'
@@ -25,6 +28,7 @@ import type { Chain, Committed } from '../chain/chain.ts'
 import { trusteePublicKey } from '../keys/trustee-secrets.ts'
 import type { Logger } from '../log.ts'
 import type { QueueFill } from '../meter.ts'
+import { RequestQueue } from '../web/request-queue.ts'
 import * as limits from './limits.ts'
 import type { Sealer } from './sealer.ts'
 import { attemptSecrets } from './secrets.ts'
@@ -50,6 +54,12 @@ interface Member {
   readonly proof: Uint8Array
 }
 
+/** One of the latest ballots. It gets its answer when a client first asks for it. */
+interface Latest {
+  sealing?: Promise<Uint8Array> | undefined
+  answer?: Uint8Array
+}
+
 type Seal = () => Promise<Uint8Array>
 
 export class EnvelopeAnswers {
@@ -57,9 +67,15 @@ export class EnvelopeAnswers {
   readonly #dependencies: EnvelopesDependencies
   /** By uuid. `none` if this trustee has no valid share. */
   readonly #members = new RecentMap<Member | 'none'>(limits.MAX_KNOWN_SHARES)
-  /** The latest ballots by id, oldest first. A ballot has its answer once a client has asked for it. */
-  readonly #latest = new Map<string, Promise<Uint8Array> | undefined>()
-  #sealing = 0
+  /** The latest ballots by administrator and id, oldest first. */
+  readonly #latest = new Map<string, Map<string, Latest>>()
+  /** The requests for the latest ballots. The queue's hosts are the administrators. */
+  readonly #sealing = new RequestQueue({
+    atOnce: limits.MAX_SEALING,
+    atOncePerHost: limits.MAX_SEALING,
+    waiting: limits.MAX_LATEST_REQUESTS,
+    waitingPerHost: limits.MAX_LATEST_REQUESTS,
+  })
   /** The host of each request that waits for an older ballot. */
   readonly #olderHosts: string[] = []
   readonly #older = new Turns()
@@ -73,16 +89,25 @@ export class EnvelopeAnswers {
   afterCommit({ block, state }: Committed): void {
     for (const { transaction, id } of block.transactions) {
       const record = transaction.kind === 'ballot' && electionRecord(state, transaction.ballot.uuid)
-      if (record && record.returnKey !== undefined) this.#latest.set(id, undefined)
+      if (!record || record.returnKey === undefined) continue
+      const administrator = toHex(record.administrator)
+      const own = this.#latest.get(administrator) ?? new Map<string, Latest>()
+      this.#latest.set(administrator, own.set(id, {}))
     }
-    for (const id of this.#latest.keys()) {
-      if (this.#latest.size <= limits.MAX_LATEST_BALLOTS) break
-      this.#latest.delete(id)
+    const all = [...this.#latest.values()]
+    for (
+      let count = all.reduce((sum, { size }) => sum + size, 0);
+      count > limits.MAX_LATEST_BALLOTS;
+      count--
+    ) {
+      const most = all.reduce((a, b) => (b.size > a.size ? b : a))
+      const [oldest] = most.keys()
+      most.delete(oldest!)
     }
   }
 
   queue(): QueueFill {
-    return { queue: 'envelopes', length: this.#sealing, limit: limits.MAX_SEALING }
+    return { queue: 'envelopes', length: this.#sealing.length, limit: limits.MAX_LATEST_REQUESTS }
   }
 
   /** Returns the answer to a request from `host`. Throws a `NetworkError` with the reason for a refusal. */
@@ -108,18 +133,30 @@ export class EnvelopeAnswers {
       const ballot = encodeAnyBallot(await ballots.ballot(id))
       return sealer.seal({ networkId, election, ballot, index: member.index, share: member.share })
     }
-    const key = toHex(id)
-    if (!this.#latest.has(key)) return this.#sealOlder(seal, host, signal)
-    return this.#latest.get(key) ?? this.#sealLatest(seal, key)
+    const administrator = toHex(record.administrator)
+    const latest = this.#latest.get(administrator)?.get(toHex(id))
+    if (latest === undefined) return this.#sealOlder(seal, host, signal)
+    return latest.answer ?? this.#sealLatest(seal, latest, administrator, signal)
   }
 
-  #sealLatest(seal: Seal, key: string): Promise<Uint8Array> {
-    if (this.#sealing >= limits.MAX_SEALING) throw busy()
-    this.#sealing++
-    const sealed = seal().finally(() => this.#sealing--)
-    this.#latest.set(key, sealed)
-    sealed.catch(() => this.#latest.delete(key))
-    return sealed
+  /** Queues each request, also a second one for the same ballot, because each holds a place of a port. */
+  async #sealLatest(
+    seal: Seal,
+    latest: Latest,
+    administrator: string,
+    signal: AbortSignal,
+  ): Promise<Uint8Array> {
+    const leave = await this.#sealing.enter(administrator, signal)
+    if (leave === undefined) throw busy()
+    try {
+      if (latest.answer !== undefined) return latest.answer
+      latest.sealing ??= seal()
+      latest.answer = await latest.sealing
+      return latest.answer
+    } finally {
+      latest.sealing = undefined
+      leave()
+    }
   }
 
   async #sealOlder(seal: Seal, host: string, signal: AbortSignal): Promise<Uint8Array> {

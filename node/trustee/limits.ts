@@ -71,8 +71,16 @@ export const MIXER_YOUNG_MIB = 12
  * second, and at most 68 MB.
  */
 export const MAX_LATEST_BALLOTS = 8192
-/** Maximum number of the latest ballots that wait to be sealed: as many as both kinds of port let in. */
-export const MAX_SEALING = 512
+/**
+ * Maximum number of requests for the latest ballots that are at the thread. More would keep the thread busy
+ * through longer pauses of the node, but another administrator waits for all of them: 0.7 s with 64 lines.
+ */
+export const MAX_SEALING = 32
+/**
+ * Maximum number of requests for the latest ballots that wait for the thread. Together with `MAX_SEALING` and
+ * `MAX_OLDER_REQUESTS`, they are fewer than a port lets in, so another administrator's voters still get in.
+ */
+export const MAX_LATEST_REQUESTS = 144
 /**
  * Maximum number of waiting requests for older ballots, in total and from one host. The total is a quarter of
  * the requests that a port lets in, so that older ballots never take all its places.

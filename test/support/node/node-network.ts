@@ -166,6 +166,7 @@ export function aNodeNetwork(
     readonly noticeBlocks?: number
     readonly protocolVersion?: number
     readonly heartbeatMs?: number
+    readonly administrators?: number
   } = {},
   common: Partial<NodeOptions> = {},
 ): NodeNetwork {

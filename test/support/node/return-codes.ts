@@ -5,13 +5,14 @@ import type { Question, RollEntry } from '../../../core/election/index.ts'
 import { digitsOf } from '../../../core/election/return-codes/index.ts'
 import type { Provisions } from '../../../core/election/rules/index.ts'
 import {
+  draftBody,
   type ElectionDraft,
   NEWEST_VERSION,
   returnKeyBody,
   type Transaction,
 } from '../../../core/ledger/index.ts'
 import type { NodePorts } from '../../../node/index.ts'
-import { aPreparation, aRoll, seededRandom, signed } from '../ledger/ledger-builders.ts'
+import { aPreparation, aRoll, keyOf, seededRandom, signed } from '../ledger/ledger-builders.ts'
 import { aDraftWithReturnCodes, RETURN_SECRET } from '../ledger/return-codes.ts'
 import { ceremonyIn } from '../trustees/on-network.ts'
 import {
@@ -42,6 +43,7 @@ export interface ReturnCodesOptions {
   /** By default, all validators are trustees, a quorum is their threshold, and the election is open for 60 s. */
   readonly draft?: Partial<ElectionDraft>
   readonly provisions?: Provisions
+  readonly administrator?: string
 }
 
 export interface ElectionWithCodes extends NodeElection {
@@ -52,7 +54,7 @@ export interface ElectionWithCodes extends NodeElection {
 /** Drafts an election with return codes, and waits until it is open on all nodes. */
 export async function anElectionWithReturnCodes(
   network: NodeNetwork,
-  { voters = 3, draft: changes, provisions }: ReturnCodesOptions = {},
+  { voters = 3, draft: changes, provisions, administrator = 'administrator 1' }: ReturnCodesOptions = {},
 ): Promise<ElectionWithCodes> {
   const { networkId, genesis, clock } = network
   const opensAt = clock.now() + 15_000
@@ -73,7 +75,8 @@ export async function anElectionWithReturnCodes(
     await network.runUntil(isDone, 60_000, what)
   }
   const steps = aPreparation(networkId, draft, typeof voters === 'number' ? aRoll(voters) : voters(uuid))
-  await send([steps.draft], () => record() !== undefined, 'the draft')
+  const drafted = signed(networkId, draftBody(draft, keyOf(administrator)), administrator)
+  await send([drafted], () => record() !== undefined, 'the draft')
   await send(steps.chunks, () => record()?.rolls.length === 1, 'the roll')
   const isDue = (): boolean => record()?.roll !== undefined && ceremonyIn(network, uuid, 0)?.step === 'done'
   await send(steps.signatures, isDue, 'the trustees and registrars')

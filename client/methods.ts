@@ -34,7 +34,7 @@ export { askWithExchanges as election, askWithoutVotes as electionWithoutVotes }
 export { readMotionsLike as motionsLike } from './records/motions.ts'
 export { readRecords as records } from './records/read.ts'
 export { readStruckOff as struckOff } from './records/struck-off.ts'
-export { resumeBallot as resume } from './voting/cast.ts'
+export { fetchReceipt as receipt, resumeBallot as resume } from './voting/cast.ts'
 export { findPapers as papers } from './voting/papers.ts'
 export { castVote as vote } from './voting/prepare.ts'
 export { askReturnMembers as returnMembers, fetchReturnCodes as returnCodes } from './voting/return-codes.ts'

@@ -21,7 +21,7 @@ import {
   POLL_INTERVAL_MS,
   RESUBMIT_AFTER_MS,
 } from '../limits.ts'
-import { type ProvedBallot, type Reader, readBallot, readFinal } from '../reads.ts'
+import { type ProvedBallot, type Reader, readBallot, readFinal, readTransaction } from '../reads.ts'
 import { checkClaim, type Delivery, deliver } from './delivery.ts'
 import type { KeptBallots } from './kept.ts'
 import { createLookout } from './lookout.ts'
@@ -160,6 +160,14 @@ async function finishEarlier(
     }
     await keeping((kept) => kept.remove(ballot))
   }
+}
+
+/** Makes a new receipt for a final ballot, from its id alone. */
+export async function fetchReceipt(reader: Reader, id: Uint8Array): Promise<CastBallot> {
+  const found = await readTransaction(reader, id)
+  const cast = found?.kind === 'ballot' ? await finalised(reader, found.ballot) : undefined
+  if (cast?.tracker === tracker(id)) return cast
+  throw new PsephosError('no-peer', `no peer proves that ballot ${tracker(id)} is on the board`)
 }
 
 /** Returns the receipt of a ballot; undefined if it is not on the board. */

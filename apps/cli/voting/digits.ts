@@ -4,12 +4,14 @@
  * from the voting code.
  */
 import { createCipheriv, createDecipheriv, createHmac, randomBytes } from 'node:crypto'
-import type { BallotShelf, Client } from '../../../client/index.ts'
+import { type BallotShelf, type Client, type Trust, verifyReceipt } from '../../../client/index.ts'
 import { fromBase64, reasonOf } from '../../../core/base/index.ts'
 import { parseCredential } from '../../../core/election/index.ts'
 import { OfficeError, orFail } from '../../office/error.ts'
+import { readText, writeNewFile } from '../../office/files.ts'
 import { oneLine } from '../../office/text.ts'
 import type { Context } from '../context.ts'
+import { RECEIPT_BYTES_MAX } from '../limits.ts'
 
 /** The openings of one voter's ballots in one election. Several can wait, although only one can arrive. */
 export interface KeptOpenings {
@@ -89,20 +91,56 @@ function decrypt(key: Uint8Array, bytes: Uint8Array): readonly Entry[] {
 /** What the command needs to get a voter's check numbers in one election. */
 interface Check {
   readonly client: Client
+  readonly trust: Trust
+  /** The file of `--receipt`. */
+  readonly receipt: string | undefined
   readonly uuid: string
   readonly timeoutMs: number
   readonly openings: KeptOpenings
 }
 
-/** Shows the check numbers of a kept ballot that counts. Returns the fields for `--json` if there is one. */
+/**
+ * Writes the receipt and shows the check numbers of a kept ballot that counts. Returns the fields for `--json`
+ * if there is one.
+ */
 export async function finishEarlier(check: Check, context: Context): Promise<object | undefined> {
   const { client, uuid, openings } = check
   for (const tracker of (await openings.all()).keys()) {
     if (!orFail(await client.standing(uuid, fromBase64(tracker)!)).counts) continue
     context.say(`Your earlier ballot counts, and no other one can. Its tracker:\n\n  ${tracker}`)
-    return { election: uuid, tracker, earlier: true, ...(await tellDigits(check, tracker, context)) }
+    const receipt = await saveReceipt(check, tracker, context)
+    return {
+      election: uuid,
+      tracker,
+      earlier: true,
+      ...receipt,
+      ...(await tellDigits(check, tracker, context)),
+    }
   }
   return undefined
+}
+
+/**
+ * Writes the receipt of an earlier ballot, unless the earlier run has written it. Returns the field for
+ * `--json`. A failure is only a warning, because the voter must still get the check numbers.
+ */
+async function saveReceipt(
+  { client, trust, receipt: path }: Check,
+  tracker: string,
+  context: Context,
+): Promise<object> {
+  if (path === undefined) return {}
+  try {
+    const written = verifyReceipt(await readText(path, RECEIPT_BYTES_MAX).catch(() => ''), trust)
+    if (!written.ok || written.value.tracker !== tracker)
+      await writeNewFile(path, orFail(await client.receipt(fromBase64(tracker)!)).receipt, 0o600)
+    context.say(`The receipt can be checked: psephos receipt verify ${path} --genesis FILE`)
+    return { receipt: path }
+  } catch (error) {
+    if (!(error instanceof OfficeError) || error.code === 'interrupted') throw error
+    context.warn(`no receipt was written (${error.message}); keep the ballot's tracker`)
+    return {}
+  }
 }
 
 /**

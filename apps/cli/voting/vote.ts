@@ -106,7 +106,13 @@ async function voteOnce(
   context: Context,
 ): Promise<object> {
   const openings = keptOpenings(ballotFiles(options.keep), vote, context)
-  const check = { client: connection.client, uuid: vote.uuid, timeoutMs: options.timeout * 1000, openings }
+  const check = {
+    ...connection,
+    uuid: vote.uuid,
+    timeoutMs: options.timeout * 1000,
+    receipt: options.receipt,
+    openings,
+  }
   const earlier = await finishEarlier(check, context)
   if (earlier !== undefined) return earlier
   // Check only now, because a run that got no check numbers has already written its receipt.

@@ -1,6 +1,7 @@
 /** Builds elections with return codes on a chain. Two of three trustees can decrypt. */
 import { utf8 } from '../../../core/base/index.ts'
 import { deriveScalar } from '../../../core/crypto/index.ts'
+import type { RollEntry } from '../../../core/election/index.ts'
 import type { Provisions } from '../../../core/election/rules/index.ts'
 import {
   type AccompaniedDraft,
@@ -10,10 +11,12 @@ import {
   type Transaction,
   type TransactionOf,
 } from '../../../core/ledger/index.ts'
+import { playTo } from './ceremony-stage.ts'
 import { aVote, frozenWith } from './changes.ts'
 import { aDraftWith } from './companions.ts'
 import {
   aDecryption,
+  aPreparation,
   aStrike,
   closeElection,
   extend,
@@ -54,6 +57,14 @@ export function returnKeyBy(
   name = 'registrar 1',
 ): Transaction {
   return signed(networkId, { kind: 'returnKey', uuid, registrar: keyOf(name), key }, name)
+}
+
+/** Drafts an election, and adds all that it needs to open. */
+export function keyedElection(chain: TestChain, draft: AccompaniedDraft, roll: readonly RollEntry[]): void {
+  const steps = aPreparation(chain.networkId, draft, roll)
+  extend(chain, [steps.draft, ...steps.chunks, ...steps.signatures])
+  playTo({ chain, draft }, 'done')
+  extend(chain, [returnKeyBy(chain, draft.uuid, aReturnKey(chain, draft.uuid))])
 }
 
 /** Holds an election that ends with one Yes and one No. A third voter votes Yes, and then on paper. */

@@ -1,0 +1,33 @@
+/** `psephos vote --receipt`, repeated after a ballot with return codes became final. */
+import { strict as assert } from 'node:assert'
+import { readFileSync } from 'node:fs'
+import { verifyReceipt } from '../../../client/index.ts'
+import { unwrap } from '../../../core/base/index.ts'
+import { withChainCommands } from '../../support/client/chain-commands.ts'
+import { ADA, publicIn } from '../../support/client/voters-with-codes.ts'
+import { extend } from '../../support/ledger/ledger-builders.ts'
+import { aNewestChain } from '../../support/ledger/newest-chain.ts'
+import { aDraftWithReturnCodes, keyedElection } from '../../support/ledger/return-codes.ts'
+
+describe('psephos vote, repeated for the check numbers @long', () => {
+  it('writes the receipt of the earlier ballot, and overwrites no file', () => {
+    const [chain, opensAt] = [aNewestChain(), Date.now()]
+    extend(chain, [], opensAt - 10_000)
+    const draft = aDraftWithReturnCodes({ opensAt, closesAt: opensAt + 3_600_000 })
+    keyedElection(chain, draft, [{ credential: publicIn(draft.uuid, ADA), weight: 1n }])
+    extend(chain, [], opensAt)
+    return withChainCommands(chain, async ({ run, path, write }) => {
+      // These peers give no envelopes, so each run keeps the ballot's opening.
+      const given = ['--credential', write('code', ADA), '--answers', '[[1,0]]', '--keep', path('kept')]
+      const vote = async (...more: readonly string[]): Promise<string> => {
+        const { stdout, stderr } = await run('vote', draft.uuid, ...given, '--timeout', '1', ...more)
+        return (stdout + stderr).replace(/\s+/g, ' ')
+      }
+      const first = await vote()
+      assert.match(await vote('--receipt', path('receipt')), /earlier ballot counts.*receipt can be checked/)
+      assert.ok(first.includes(unwrap(verifyReceipt(readFileSync(path('receipt'), 'utf8'), chain)).tracker))
+      assert.doesNotMatch(await vote('--receipt', path('receipt')), /no receipt was written/)
+      assert.match(await vote('--receipt', path('code')), /no receipt was written.*asking the trustees/)
+    })
+  })
+})

@@ -129,6 +129,8 @@ export const PROPAGATION_MS = 5_000
 export const SITE_BYTES_MAX: number = 64 * 1024
 /** How long a web site may take to send its settings while the user waits. */
 export const SITE_TIMEOUT_MS = 15_000
+/** How long the test of the trustees waits for the nodes that a voters' page asks. */
+export const PAGE_TEST_TIMEOUT_MS = 20_000
 /** How long a server may take to send one file of its web pages. Each file is smaller than a megabyte. */
 export const PAGE_FILE_TIMEOUT_MS = 30_000
 /**

@@ -15,6 +15,8 @@ export interface FoundSite {
   readonly genesis: Uint8Array
   /** Web addresses of nodes, beginning with the site's own. */
   readonly peers: readonly string[]
+  /** Web addresses of the nodes that the site's pages ask. */
+  readonly hosts: readonly string[]
   readonly office?: Site['office']
 }
 
@@ -28,11 +30,12 @@ export async function readSite(typed: string, signal: AbortSignal): Promise<Foun
     fetchFile(new URL(name, address), bytesMax, limit)
   const site = siteIn(await file(SITE_FILE, SITE_BYTES_MAX))
   if (site === undefined) throw notASite(address)
-  const peers = site.hosts.map((host) => new URL(host, address).href).filter(isWebAddress)
+  const hosts = site.hosts.map((host) => new URL(host, address).href).filter(isWebAddress)
   return {
     address,
     genesis: await file(GENESIS_FILE, GENESIS_BYTES_MAX),
-    peers: [...new Set([address, ...peers])],
+    peers: [...new Set([address, ...hosts])],
+    hosts,
     office: site.office,
   }
 }

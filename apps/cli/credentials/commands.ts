@@ -165,7 +165,8 @@ preview, open the file in a browser. The command warns if your own text may not 
 
 With return codes, each letter has check numbers from its second page on, and an even number of pages. PRINT
 ON BOTH SIDES. --contact must have a telephone number. If you name the network with --home or --genesis, the
-command compares the questions and answers with the certified ones, and tests the trustees.
+command compares the questions and answers with the certified ones. If the return key is sent, it also tests
+whether the nodes that --page asks reach all trustees, and warns if not.
 
 The text comes in Arabic, English, French, German, Japanese, Russian and Spanish. For another text or another
 language, change the output of \`psephos credentials template\`, and give the file with --template.`)
@@ -213,7 +214,7 @@ is on the chain (\`psephos roll return-key\`), or the election has ended.`)
  * Creates the option `--page`, which can be repeated. It takes exactly one address each time, so that the
  * command's arguments are not parsed as further addresses.
  */
-function votersPage(text: string): Option {
+export function votersPage(text: string): Option {
   return new Option('--page <address>', text).argParser((value: string, before: readonly string[] = []) => [
     ...before,
     value,

@@ -22,8 +22,9 @@ import type { CredentialsOptions, IssuedFiles } from '../../office/voters/creden
 import { generateCredentials } from '../../office/voters/credentials.ts'
 import { forgetCredentials } from '../../office/voters/forget.ts'
 import { MATCHES_SHOWN_MAX, matchRows } from '../../office/voters/matches.ts'
-import { requireKeysSent, testTrustees } from '../../office/voters/return-key.ts'
+import { requireKeysSent } from '../../office/voters/return-key.ts'
 import { generateTickets, type TicketsOptions } from '../../office/voters/tickets.ts'
+import { testTrustees } from '../../office/voters/trustees-test.ts'
 import type { Context } from '../context.ts'
 import { runGeneratePapers } from '../series/registrar.ts'
 
@@ -188,7 +189,7 @@ export async function runLetters(
   })
 }
 
-/** Compares the texts beside the check numbers with the network, if the options name one. */
+/** If the options name a network, compares the texts beside the check numbers, and tests the trustees. */
 async function compareSheets(
   directory: string,
   options: LettersOptions & NetworkOptions,
@@ -201,9 +202,10 @@ async function compareSheets(
       `the questions and answers in ${options.draft} are not checked against the network. If one is wrong, ` +
         'no voter sees the right check numbers. To check them, add --home DIR or --genesis FILE',
     )
-  await withNetwork(options, context, async ({ client, trust: { networkId } }) => {
-    for (const read of await certifiedSheets({ client, networkId }, sheets, directory))
-      if (read.record.returnKey) await testTrustees(client, read, context)
+  await withNetwork(options, context, async ({ client, trust }) => {
+    const reads = await certifiedSheets({ client, networkId: trust.networkId }, sheets, directory)
+    const keyed = reads.filter(({ record }) => record.returnKey !== undefined)
+    await testTrustees({ client, trust }, keyed, options.page ?? [], context)
   })
 }
 

@@ -1,5 +1,6 @@
 /** Defines the commands `roll exchange`, `check`, `publish`, `sign`, `return-key`, `strike` and `voted`. */
 import type { Command } from '../command.ts'
+import { votersPage } from '../credentials/commands.ts'
 
 const WITHOUT_ABANDONED = [
   '--without-abandoned',
@@ -203,6 +204,9 @@ function defineReturnKey(roll: Command): void {
       'share the secret of the check numbers among the trustees, for an election with return codes',
     )
     .argument('<dir>', 'the directory that `credentials generate` wrote')
+    .addOption(
+      votersPage("the address of your voters' page, to test the nodes that it asks; can be repeated"),
+    )
     .timeout()
     .explain(`
 An election with return codes is abandoned at its opening unless it has this key. You can send it as soon as
@@ -210,7 +214,8 @@ the roll is accepted and the trustees have made their key. If both hold when you
 sends it. Letters need not wait for it. For several ballot papers, the command sends the keys of all.
 
 The command then tests whether each trustee can answer voters, and warns if one cannot. Repeat it to test
-again. With --peer and the web addresses that your voters' page asks, it tests the way that voters take.`)
+again. With --page, it asks the same nodes as that page. Without it, the test can pass although voters get no
+numbers.`)
     .examples('psephos roll return-key ./letters --key ./town/registrar-1.key --home ./town/node-1')
     .runs(async () => (await import('./return-key.ts')).runReturnKey)
 }

@@ -1,9 +1,8 @@
 /** Implements `psephos roll return-key`, and words the advice of other commands to run it. */
 import { type AccompaniedDraft, provisionsOf } from '../../../core/ledger/index.ts'
 import { OfficeError } from '../../office/error.ts'
-import type { OfficeOptions } from '../../office/offices.ts'
 import { oneLine } from '../../office/text.ts'
-import { type KeyStanding, sendReturnKeys } from '../../office/voters/return-key.ts'
+import { type KeyStanding, type ReturnKeyOptions, sendReturnKeys } from '../../office/voters/return-key.ts'
 import type { Context } from '../context.ts'
 
 export const RETURN_KEY_ADVICE: readonly string[] = [
@@ -27,7 +26,7 @@ const STATES: Readonly<Record<KeyStanding['state'], string>> = {
 
 export async function runReturnKey(
   directory: string,
-  options: OfficeOptions,
+  options: ReturnKeyOptions,
   context: Context,
 ): Promise<void> {
   const keys = await sendReturnKeys(directory, options, context)

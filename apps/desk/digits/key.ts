@@ -2,7 +2,8 @@
  * The page on which the printer sends the key of the return codes to the trustees. The desk keeps no
  * passphrase, so it needs this page unless the key was already due when the printer signed the roll.
  */
-import { sendReturnKeys, testTrustees } from '../../office/voters/return-key.ts'
+import { sendReturnKeys } from '../../office/voters/return-key.ts'
+import { testTrustees } from '../../office/voters/trustees-test.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
 import { awaitedHtml } from '../elections/tasks-page.ts'
@@ -11,6 +12,7 @@ import { actions, linkButton, panel, paragraph } from '../frame/components.ts'
 import { button, electionForm, passphraseField } from '../frame/fields.ts'
 import { workReport } from '../frame/working.ts'
 import { isPassphrase, signingOptions } from '../keys/offices.ts'
+import { letterKind } from '../letters/ready.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Visit } from '../page.ts'
 import { type Task, tasksOf } from '../tasks/index.ts'
 
@@ -57,6 +59,11 @@ function show(visit: Visit, election: ElectionVisit, mistakes: Mistakes = {}): A
   }
 }
 
+/** Returns the address of the voters' page, if the letters are set up and name one. */
+function pagesOf({ journal: { letters } }: ElectionVisit): readonly string[] {
+  return letters !== undefined && letterKind(letters) === 'page' ? [letters.page] : []
+}
+
 /** Asks each trustee to prove that it has its part of the key. */
 async function test({ network, work }: Visit, election: ElectionVisit): Promise<undefined> {
   const { uuid, papers, reading } = election
@@ -66,7 +73,7 @@ async function test({ network, work }: Visit, election: ElectionVisit): Promise<
   )
   await work.begin(linkTo(PATH, { election: uuid }), async (prompter) => {
     const { client } = await network!.connection()
-    await Promise.all(keyed.map((read) => testTrustees(client, read, prompter)))
+    await testTrustees({ client, trust: network!.trust }, keyed, pagesOf(election), prompter)
   })
 }
 
@@ -77,7 +84,7 @@ async function take(visit: Visit, election: ElectionVisit, sent: Form): Promise<
   const passphrase = sent.exact('passphrase')
   if (!(await isPassphrase(visit.folder, 'registrar', passphrase)))
     return show(visit, election, { passphrase: texts.errors['passphrase-wrong'] })
-  const options = signingOptions(visit, 'registrar')
+  const options = { ...signingOptions(visit, 'registrar'), page: pagesOf(election) }
   await work.begin(
     linkTo(PATH, { election: uuid }),
     (prompter) => sendReturnKeys(folder.credentials, options, prompter).finally(() => network!.forget(uuid)),

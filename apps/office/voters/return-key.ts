@@ -7,7 +7,6 @@ import type { CertifiedElection, Client } from '../../../client/index.ts'
 import { equalBytes } from '../../../core/base/index.ts'
 import { isKeyOf } from '../../../core/election/return-codes/index.ts'
 import {
-  allTrustees,
   type ElectionRecord,
   lacksReturnKey,
   printerOf,
@@ -18,7 +17,7 @@ import {
 import { systemRandom } from '../../../node/random.ts'
 import { returnCodesFault } from '../drafts/return-codes.ts'
 import { OfficeError, orFail, usageError } from '../error.ts'
-import { textOf, warn } from '../message.ts'
+import { textOf } from '../message.ts'
 import { namesOf } from '../names.ts'
 import { type Connection, type NetworkOptions, withNetwork } from '../network.ts'
 import { type OfficeOptions, type SigningKey, withOffice } from '../offices.ts'
@@ -28,12 +27,18 @@ import { lookUntil, sendAndWait } from '../transact.ts'
 import { belongsTo, type ReturnSecret, returnSecretsIn } from './return-secret.ts'
 import type { RollFile } from './roll.ts'
 import { standingOf } from './roll-transactions.ts'
+import { testTrustees } from './trustees-test.ts'
 
 /** The state of one election's return key. It is `unneeded` if the election was abandoned or has other codes. */
 export interface KeyStanding {
   readonly election: string
   readonly name: string
   readonly state: 'sent' | 'awaits-roll' | 'awaits-ceremony' | 'unneeded'
+}
+
+export interface ReturnKeyOptions extends OfficeOptions {
+  /** The addresses of the voters' page, for the test of the trustees. */
+  readonly page?: readonly string[]
 }
 
 export function isPrinter({ draft }: ElectionRecord, registrar: Uint8Array): boolean {
@@ -91,11 +96,11 @@ export async function requirePrintersRoll(
 /** Sends each return key that is due for the codes in a directory, and tests the trustees. It can be repeated. */
 export function sendReturnKeys(
   directory: string,
-  options: OfficeOptions,
+  options: ReturnKeyOptions,
   prompter: Prompter,
 ): Promise<readonly KeyStanding[]> {
   return withOffice('registrar', options, prompter, async (connection, registrar) => {
-    const standings = await sendDueKeys(connection, directory, registrar, options.timeout, prompter)
+    const standings = await sendDueKeys(connection, directory, registrar, options, prompter)
     if (standings.length > 0) return standings
     throw new OfficeError(
       'return-secret-missing',
@@ -115,7 +120,7 @@ export async function afterSigning(
 ): Promise<readonly ElectionRecord[]> {
   if (!signed.some((one) => one.roll && awaitsReturnKey(one) && isPrinter(one, registrar.publicKey)))
     return signed
-  await sendDueKeys(connection, directory, registrar, timeoutS, prompter)
+  await sendDueKeys(connection, directory, registrar, { timeout: timeoutS }, prompter)
   return Promise.all(
     signed.map(async ({ draft }) => orFail(await connection.client.election(draft.uuid)).record),
   )
@@ -125,7 +130,7 @@ async function sendDueKeys(
   connection: Connection,
   directory: string,
   registrar: SigningKey,
-  timeoutS: number,
+  { timeout, page = [] }: Pick<ReturnKeyOptions, 'timeout' | 'page'>,
   prompter: Prompter,
 ): Promise<readonly KeyStanding[]> {
   const standings: KeyStanding[] = []
@@ -137,12 +142,12 @@ async function sendDueKeys(
     const state = await stateOf(read, own)
     if (state === 'due') {
       prompter.progress(`sending the return key of "${oneLine(name)}"`)
-      await sendKey(connection, read, own.secret, registrar, timeoutS)
+      await sendKey(connection, read, own.secret, registrar, timeout)
     }
     if (state === 'due' || state === 'sent') keyed.push(read)
     standings.push({ election, name, state: state === 'due' ? 'sent' : state })
   }
-  await Promise.all(keyed.map((read) => testTrustees(connection.client, read, prompter)))
+  await testTrustees(connection, keyed, page, prompter)
   return standings
 }
 
@@ -176,20 +181,6 @@ async function sendKey(
   const { record } = await sendAndWait(connection, uuid, [key], (now) => !awaitsReturnKey(now), timeoutS)
   if (lacksReturnKey(record))
     throw new OfficeError('refused', `election ${uuid} ended before its return key was final`)
-}
-
-/** Warns of trustees that the client's peers do not answer for. It never fails: one trustee must stop nothing. */
-export async function testTrustees(
-  client: Client,
-  { record: { draft }, ceremony }: CertifiedElection,
-  prompter: Pick<Prompter, 'warn'>,
-): Promise<void> {
-  const tested = await client.returnMembers(draft.uuid)
-  if (!tested.ok) return warn(prompter, (t) => t.returnCodes.untested)
-  const { answering, threshold } = tested.value
-  const silent = ceremony.members.filter((_, i) => !answering.includes(i + 1))
-  const names = oneLine(silent.map(({ place }) => allTrustees(draft)[place]!.name).join(', '))
-  if (silent.length > 0) warn(prompter, (t) => t.returnCodes.silent({ names, threshold }))
 }
 
 /** Fails if deleting the secrets in a directory would keep an election from opening. */

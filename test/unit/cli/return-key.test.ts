@@ -9,6 +9,7 @@ import { credentialSecret, publicCredential } from '../../../core/election/index
 import { digitsOf, isKeyOf } from '../../../core/election/return-codes/index.ts'
 import { draftBody, memberUuid, provisionsOf } from '../../../core/ledger/index.ts'
 import { type ChainCommands, withChainCommands } from '../../support/client/chain-commands.ts'
+import { withPage } from '../../support/client/page-server.ts'
 import { succeeded } from '../../support/desk/ballot-papers.ts'
 import { codesIn } from '../../support/desk/spares.ts'
 import { aDraftWith } from '../../support/ledger/companions.ts'
@@ -183,6 +184,24 @@ describe('return codes by commands', () => {
       const sent = await as(1, 'roll', 'return-key', codes)
       succeeded(sent)
       assert.match(sent.stderr.replace(/\s+/g, ' '), /did not pass the test.*trustee 1, trustee 2, trustee 3/)
+      await withPage([], async (page) => {
+        const letters = [
+          'letters',
+          codes,
+          '--draft',
+          await show(uuid),
+          ...CONTACT,
+          '--out',
+          path('letters.html'),
+        ]
+        for (const tested of [
+          await as(1, 'roll', 'return-key', codes, '--page', page),
+          await run('credentials', ...letters, '--page', page),
+        ]) {
+          succeeded(tested)
+          assert.match(tested.stderr.replace(/\s+/g, ' '), /its nodes did not answer/)
+        }
+      })
       assert.ok(isKeyOf((await returnSecretsIn(codes))[0]!.secret, recordOf(chain, uuid).returnKey!))
       succeeded(await run('credentials', 'forget', codes, '--yes'))
       assert.deepEqual(readdirSync(codes), ['roll.json'])

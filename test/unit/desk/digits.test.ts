@@ -38,7 +38,8 @@ import { runCommand } from '../cli/command-line.ts'
 type Shown = { readonly text: string }
 const words = ({ text }: Shown): string => text.replace(/(<[^>]+>|\s)+/g, ' ')
 const digitsIn = ({ text }: Shown): readonly string[] => text.match(/(?<=<b>)\d{4}(?=<\/b>)/g) ?? []
-const SETTINGS = { language: 'en', page: 'https://vote.example/', contact: 'Town hall, 21 0555 0100' }
+// The test of the trustees fetches this page. `fetch` refuses port 1 without connecting.
+const SETTINGS = { language: 'en', page: 'http://127.0.0.1:1/', contact: 'Town hall, 21 0555 0100' }
 
 async function bring(browser: Browser, election: string, list = LIST): Promise<void> {
   const page = await browser.send('voters', { election, does: 'bring', list: utf8(list) })
@@ -190,15 +191,14 @@ describe('return codes at the desk', () => {
           words(await browser.send('return-key', { election, passphrase: 'x' })),
           /passphrase is wrong/,
         )
-        // This network's node gives no envelopes.
         assert.match(
           words(await browser.send('return-key', { election, passphrase })),
-          /did not pass.*is sent/,
+          /could not read the page.*127\.0\.0\.1.*is sent/,
         )
         assert.ok(isKeyOf(secret, recordOf(chain, election).returnKey!))
         assert.doesNotMatch(
           words(await browser.send('return-key', { election, does: 'test' })),
-          /have answered this desk/,
+          /All trustees have answered/,
         )
         await browser.send('destroy', { election, what: 'codes' })
         assert.deepEqual(readdirSync(codes).sort(), ['register.csv', 'roll.json'])

@@ -29,7 +29,7 @@ export async function readSite(typed: string, signal: AbortSignal): Promise<Foun
   const file = (name: string, bytesMax: number): Promise<Uint8Array> =>
     fetchFile(new URL(name, address), bytesMax, limit)
   const site = siteIn(await file(SITE_FILE, SITE_BYTES_MAX))
-  if (site === undefined) throw notASite(address)
+  if (site === undefined || !site.hosts.every((host) => URL.canParse(host, address))) throw notASite(address)
   const hosts = site.hosts.map((host) => new URL(host, address).href).filter(isWebAddress)
   return {
     address,

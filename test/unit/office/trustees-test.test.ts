@@ -51,6 +51,11 @@ describe('the test of the trustees, from an office that reaches them all', () =>
   it('only warns of a page without nodes', () =>
     withPage([], async (page) => assert.match(await warningsFor(page), /its nodes did not answer/)))
 
+  it('only warns of a page that names a node without a valid address', () =>
+    withPage([...addresses(), 'http://['], async (page) =>
+      assert.match(await warningsFor(page), /could not read the page/),
+    ))
+
   it("says that the page's nodes were not tested if it has no address", async () => {
     assert.match(await warningsFor(), /^The nodes that the voters’ page asks were not tested/)
   })

@@ -60,7 +60,7 @@ async function show({ texts }: Visit, election: ElectionVisit): Promise<Answer> 
       list([...t.say, ...(until ? [t.sayTryAgain, t.sayCome({ until })] : [t.sayOver])]),
       until &&
         canTest &&
-        paragraph(linkButton(linkTo('return-key', { election: uuid }), texts.digits.key.test, 'secondary')),
+        electionForm('return-key', uuid, actions(button(texts.digits.key.test, 'test', 'secondary'))),
       heading(t.counting, { id: 'count' }),
       lead(t.counted({ count: formatOf(texts).number(calls) })),
       electionForm(

@@ -224,6 +224,11 @@ describe('return codes at the desk', () => {
           await open('calls?'),
           /Never ask for the choice.*Try again.*Please come to us.*Test whether the trustees.*against the old letter/,
         )
+        assert.match(
+          (await browser.open(`calls?election=${election}`)).text,
+          /<form method="post" action="return-key"(?:(?!<\/form>).)*value="test"/s,
+          'the button runs the test, because a link would show the result of an earlier one',
+        )
         for (const does of ['undo', 'count', 'count', 'count', 'undo'])
           await browser.send('calls', { election, does })
         const change = await browser.send('spares', { election, voter, cause: 'lost', does: 'check' })

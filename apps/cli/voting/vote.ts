@@ -151,9 +151,9 @@ async function castOrChallenge(
   ])
   if (options.challenge !== undefined && (await isChallenged(prepared, context)))
     return endChallenged(uuid, prepared, options.challenge, context)
-  const isOnly = provisionsOf(orFail(read).record).oneBallot === true
+  const { oneBallot: isOnly = false, returnCodes: hasDigits = false } = provisionsOf(orFail(read).record)
   const cast = await castIt(prepared, { ...options, isOnly }, context)
-  return endCast(uuid, cast, { ...options, isOnly, networkId: trust.networkId }, context)
+  return endCast(uuid, cast, { ...options, isOnly, hasDigits, networkId: trust.networkId }, context)
 }
 
 async function readAnswers(text: string): Promise<readonly (readonly number[])[]> {
@@ -264,24 +264,16 @@ async function endChallenged(
   return { election: uuid, challenged: true, commitment, challenge: file }
 }
 
-async function endCast(
-  uuid: string,
-  cast: CastBallot,
-  options: Pick<VoteOptions, 'receipt' | 'qr'> & { readonly networkId: Uint8Array; readonly isOnly: boolean },
-  context: Context,
-): Promise<Outcome> {
+interface Ending extends Pick<VoteOptions, 'receipt' | 'qr'> {
+  readonly networkId: Uint8Array
+  readonly isOnly: boolean
+  readonly hasDigits: boolean
+}
+
+async function endCast(uuid: string, cast: CastBallot, options: Ending, context: Context): Promise<Outcome> {
   const { tracker, height } = cast
   context.say(`Your ballot is final (height ${height}). Its tracker:\n\n  ${tracker}\n`)
-  if (options.receipt === undefined)
-    context.say('With --receipt FILE you get a proof that anyone can verify offline.')
-  else {
-    await writeReceipt(
-      options.receipt,
-      cast.receipt,
-      options.isOnly ? 'keep its tracker' : 'for a receipt, vote again',
-    )
-    context.say(`The receipt can be checked: psephos receipt verify ${options.receipt} --genesis FILE`)
-  }
+  const receipt = await writeReceipt(cast.receipt, options, context)
   const ballotId = fromBase64(tracker) ?? new Uint8Array(32)
   const name = ballotName({ networkId: options.networkId, uuid, ballotId })
   if (options.qr) {
@@ -299,7 +291,6 @@ async function endCast(
       'Anybody who has seen your credential or this tracker can find out whether you vote again, ' +
         'here or on paper.',
     )
-  const receipt = options.receipt === undefined ? {} : { receipt: options.receipt }
   return { election: uuid, tracker, height, ballot: name, ...receipt }
 }
 
@@ -325,13 +316,30 @@ function wordsOf(progress: CastProgress): string {
   }
 }
 
-/** Writes the receipt. If writing fails, the error says that the ballot is final anyway, and gives advice. */
-async function writeReceipt(path: string, json: string, advice: string): Promise<void> {
+/**
+ * Writes the receipt, and returns the field for `--json`. If writing fails, the error says that the ballot is
+ * final anyway. With check numbers it is only a warning, because the voter must still get them.
+ */
+async function writeReceipt(
+  json: string,
+  { receipt: path, isOnly, hasDigits }: Ending,
+  context: Context,
+): Promise<object> {
+  if (path === undefined) {
+    context.say('With --receipt FILE you get a proof that anyone can verify offline.')
+    return {}
+  }
   try {
     await writeNewFile(path, json, 0o600)
+    context.say(`The receipt can be checked: psephos receipt verify ${path} --genesis FILE`)
+    return { receipt: path }
   } catch (error) {
     if (!(error instanceof OfficeError)) throw error
-    throw new OfficeError(error.code, `the ballot is final, but ${error.message}; ${advice}`)
+    const advice = isOnly ? 'keep its tracker' : 'for a receipt, vote again'
+    const problem = `the ballot is final, but ${error.message}; ${advice}`
+    if (!hasDigits) throw new OfficeError(error.code, problem)
+    context.warn(problem)
+    return {}
   }
 }
 

@@ -10,7 +10,7 @@ import { aNewestChain } from '../../support/ledger/newest-chain.ts'
 import { aDraftWithReturnCodes, keyedElection } from '../../support/ledger/return-codes.ts'
 
 describe('psephos vote, repeated for the check numbers @long', () => {
-  it('writes the receipt of the earlier ballot, and overwrites no file', () => {
+  it('goes on without a receipt, writes that of the earlier ballot, and overwrites no file', () => {
     const [chain, opensAt] = [aNewestChain(), Date.now()]
     extend(chain, [], opensAt - 10_000)
     const draft = aDraftWithReturnCodes({ opensAt, closesAt: opensAt + 3_600_000 })
@@ -23,7 +23,8 @@ describe('psephos vote, repeated for the check numbers @long', () => {
         const { stdout, stderr } = await run('vote', draft.uuid, ...given, '--timeout', '1', ...more)
         return (stdout + stderr).replace(/\s+/g, ' ')
       }
-      const first = await vote()
+      const first = await vote('--receipt', path('code/below-a-file'))
+      assert.match(first, /keep its tracker.*asking the trustees/)
       assert.match(await vote('--receipt', path('receipt')), /earlier ballot counts.*receipt can be checked/)
       assert.ok(first.includes(unwrap(verifyReceipt(readFileSync(path('receipt'), 'utf8'), chain)).tracker))
       assert.doesNotMatch(await vote('--receipt', path('receipt')), /no receipt was written/)

@@ -7,6 +7,7 @@ import { testTrustees } from '../../office/voters/trustees-test.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
 import { awaitedHtml } from '../elections/tasks-page.ts'
+import { formatOf } from '../format.ts'
 import type { Form } from '../forms.ts'
 import { actions, linkButton, panel, paragraph } from '../frame/components.ts'
 import { button, electionForm, passphraseField } from '../frame/fields.ts'
@@ -31,7 +32,7 @@ function taskOf({ situation }: ElectionVisit): Task | undefined {
 }
 
 function show(visit: Visit, election: ElectionVisit, mistakes: Mistakes = {}): Answer {
-  const { texts } = visit
+  const { texts, now } = visit
   const { uuid } = election
   const t = texts.digits.key
   const tasks = linkTo('election', { election: uuid })
@@ -47,7 +48,10 @@ function show(visit: Visit, election: ElectionVisit, mistakes: Mistakes = {}): A
       paragraph(t.story),
       task.state === 'done' && [
         panel(t.done),
-        last?.state === 'done' && last.warnings.length === 0 && paragraph(t.passed),
+        last?.state === 'done' && [
+          paragraph(t.testedAt({ time: formatOf(texts).recentTime(last.since, now) })),
+          last.warnings.length === 0 && paragraph(t.passed),
+        ],
         electionForm(PATH, uuid, actions(button(t.test, 'test', 'secondary'))),
       ],
       task.obstacle && panel(texts.elections.obstacles[task.obstacle]),

@@ -193,7 +193,7 @@ describe('return codes at the desk', () => {
         )
         assert.match(
           words(await browser.send('return-key', { election, passphrase })),
-          /could not read the page.*127\.0\.0\.1.*is sent/,
+          /could not read the page.*127\.0\.0\.1.*is sent.*The last test was at .*\d:\d\d/,
         )
         assert.ok(isKeyOf(secret, recordOf(chain, election).returnKey!))
         assert.doesNotMatch(

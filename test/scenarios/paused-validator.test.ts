@@ -3,6 +3,7 @@ import { strict as assert } from 'node:assert'
 import { encodeStatus } from '../../network/index.ts'
 import { type Logger, SILENT, sleep } from '../../node/index.ts'
 import { BLOCKS_TIMEOUT_MS } from '../../node/sync/limits.ts'
+import { aDraft, aPreparation, aRoll } from '../support/ledger/ledger-builders.ts'
 import { aNodeNetwork, leastHeight, type NodeNetwork, nameOf } from '../support/node/node-network.ts'
 
 const OTHERS = [0, 1, 2]
@@ -36,6 +37,9 @@ describe('a validator that has missed a few blocks', () => {
     await network.runUntil(() => leastHeight(network) > 0, 10_000, 'the first block')
 
     for (const index of OTHERS) network.hub.cut(nameOf(index), nameOf(PAUSED))
+    // A few empty blocks are imported in one step, which needs no pause. So one block gets a transaction.
+    const { draft } = aPreparation(network.networkId, aDraft(), aRoll(1))
+    assert.equal(await network.submit(0, draft), 'accepted')
     await network.runUntil(() => network.height(0) >= network.height(PAUSED) + 4, 30_000, 'blocks to miss')
     const isAsked = await aSilentStranger(network)
     await network.runUntil(isAsked, 30_000, 'a request to the stranger')

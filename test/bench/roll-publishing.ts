@@ -1,7 +1,7 @@
 /**
  * Measures `psephos roll publish` on four daemons: its time and memory, and the daemons' processor time. The
- * reference is the work that no design avoids: the command and each daemon check that every credential is a
- * point of the group.
+ * reference is the exact check that every credential is a point of the group, once for the command and once
+ * for each daemon.
  */
 import { writeFile } from 'node:fs/promises'
 import { availableParallelism } from 'node:os'

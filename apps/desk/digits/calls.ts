@@ -2,8 +2,8 @@
  * The page for a voter whose check numbers are wrong or missing: what to say on the telephone, what to do at
  * the counter, and the count of such calls.
  *
- * A call changes nothing, because the author of a cheating page could call in the name of the voters whom it
- * dislikes. The count has no names and no times, because a complaint can depend on the vote.
+ * A call never removes a ballot. A cheating page sees each vote, so its author could pose as a voter to have
+ * an unwanted ballot removed. The count has no names and no times, because a complaint can reveal the vote.
  */
 import { closingOf, type ElectionRecord } from '../../../core/ledger/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'

@@ -221,7 +221,8 @@ async function readContent(
   const contact = textOf(options, 'contact')
   if (back && !hasTelephone(contact ?? ''))
     throw usageError(
-      'voters with wrong check numbers must find a telephone number on the letter; add one of at least six digits, for example --contact "Town hall, 21 0555 0100"',
+      'voters with wrong check numbers must find a telephone number on the letter; ' +
+        'add one of at least six digits, for example --contact "Town hall, 21 0555 0100"',
     )
   if (options.text === undefined) requireFields(options, template, back !== undefined)
   const address = letterAddress(columns)

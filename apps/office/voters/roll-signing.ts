@@ -83,7 +83,8 @@ export async function publishRollFile(
         `election ${uuid} already has an accepted roll of ${eligibleOf(record)!.voters} voters. ` +
           'An accepted roll cannot be replaced',
       )
-    await requirePrintersRoll(connection.client, record, { roll, directory: dirname(file) }, registrar)
+    const directory = dirname(file)
+    await requirePrintersRoll(connection.client, record, { roll, directory }, registrar)
     const given = await withList(options, prompter)
     const isExchanged = await checkBeforeSigning(connection, uuid, { ...roll, file }, given, prompter)
     const place = { client: connection.client, record, signer: { key: options.key, signingKey: registrar } }
@@ -95,14 +96,7 @@ export async function publishRollFile(
       await publishRoll(connection, uuid, roll, registrar, options.timeout, prompter.progress)
       return signRoll(connection, uuid, roll, registrar, options.timeout)
     })
-    const [now] = await afterSigning(
-      connection,
-      [signed],
-      dirname(file),
-      registrar,
-      options.timeout,
-      prompter,
-    )
+    const [now] = await afterSigning(connection, [signed], directory, registrar, options.timeout, prompter)
     return { ...signedRoll(roll, now!), weights, compared, isExchanged }
   })
 }
@@ -142,20 +136,14 @@ export async function signRollFile(
         `nobody has published this roll (hash ${toHex(roll.hash)}) for election ${uuid}; ` +
           `publish it with psephos roll publish ${uuid} ${file}`,
       )
-    await requirePrintersRoll(connection.client, record, { roll, directory: dirname(file) }, registrar)
+    const directory = dirname(file)
+    await requirePrintersRoll(connection.client, record, { roll, directory }, registrar)
     const given = await withList(options, prompter)
     const isExchanged = await checkBeforeSigning(connection, uuid, { ...roll, file }, given, prompter)
     const place = { client: connection.client, record, signer: { key: options.key, signingKey: registrar } }
     const { compared } = await compareWithList({ ...roll, file }, place, given, prompter)
     const signed = await signRoll(connection, uuid, roll, registrar, options.timeout)
-    const [now] = await afterSigning(
-      connection,
-      [signed],
-      dirname(file),
-      registrar,
-      options.timeout,
-      prompter,
-    )
+    const [now] = await afterSigning(connection, [signed], directory, registrar, options.timeout, prompter)
     return { ...signedRoll(roll, now!), compared, isExchanged }
   })
 }

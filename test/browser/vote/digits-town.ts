@@ -25,7 +25,7 @@ export interface Letter {
 /** An election, or a series of ballot papers. */
 export interface Vote {
   readonly id: string
-  /** Takes a letter that nobody has used. */
+  /** Returns the next unused letter. */
   letter(): Letter
 }
 

@@ -2,9 +2,20 @@
 import { assert, toHex } from '../../core/base/index.ts'
 import type { Counts } from '../../core/election/index.ts'
 
-/** Encodes a value as JSON, with each bigint as a number. All bigints here are far below 2^53. */
+/**
+ * Encodes a value as JSON, with each bigint as a number. All bigints here are far below 2^53. A value with the
+ * field `sheets` is written in ASCII, because one character that a shell or an editor recodes would make all
+ * check numbers wrong (`letters/sheets.ts`).
+ */
 export function toJson(value: object): string {
-  return JSON.stringify(value, (_key, item: unknown) => (typeof item === 'bigint' ? toInteger(item) : item))
+  const json = JSON.stringify(value, (_, item: unknown) =>
+    typeof item === 'bigint' ? toInteger(item) : item,
+  )
+  return 'sheets' in value ? json.replace(/[^ -~]/g, jsonEscape) : json
+}
+
+function jsonEscape(codeUnit: string): string {
+  return `\\u${codeUnit.charCodeAt(0).toString(16).padStart(4, '0')}`
 }
 
 export function toInteger(value: bigint): number {

@@ -1,6 +1,7 @@
 /** Reads the facts for letters from a draft file, or from the output of `election show --json`. */
 
 import * as z from 'zod'
+import { ok, type Refusal, type Result, unicodeJson } from '../../../core/base/index.ts'
 import { isUuid } from '../../../core/election/index.ts'
 import { type AnyQuestion, exchangeIn } from '../../../core/election/internal.ts'
 import { readTime } from '../drafts/draft-file.ts'
@@ -56,7 +57,7 @@ export async function loadElection(path: string): Promise<
       'election-invalid',
       `${path}: ${what}; draft the election, then use what "psephos election show UUID --json" prints`,
     )
-  const parsed = ELECTION.safeParse(await readBytesAs(path, limits.DRAFT_BYTES_MAX, readStructured))
+  const parsed = ELECTION.safeParse(await readBytesAs(path, limits.DRAFT_BYTES_MAX, readFields))
   if (!parsed.success) {
     const issue = parsed.error.issues[0]
     throw wrong(`"${issue?.path.join('.')}": ${issue?.message}`)
@@ -91,4 +92,12 @@ export async function loadElection(path: string): Promise<
     ...(String(file.practice) === 'true' && { isPractice: true }),
     ...(file.roll && { acceptedRoll: file.roll.hash }),
   }
+}
+
+/** Reads `sheets` only as strict JSON, because the reader of hand-written files tidies texts. */
+function readFields(bytes: Uint8Array): Result<object, Refusal> {
+  const fields = readStructured(bytes)
+  if (!fields.ok) return fields
+  const exact = unicodeJson(bytes) as { readonly sheets?: unknown } | undefined
+  return ok({ ...(fields.value as object), sheets: exact?.sheets })
 }

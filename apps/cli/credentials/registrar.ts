@@ -199,8 +199,9 @@ async function compareSheets(
   if (sheets === undefined) return
   if ((options.home ?? options.genesis) === undefined)
     return context.warn(
-      `the questions and answers in ${options.draft} are not checked against the network. If one is wrong, ` +
-        'no voter sees the right check numbers. To check them, add --home DIR or --genesis FILE',
+      `the questions and answers in ${options.draft} are not checked against the network. If one is wrong ` +
+        'or a ballot paper is missing, the letters have wrong check numbers or too few. ' +
+        'To check them, add --home DIR or --genesis FILE',
     )
   await withNetwork(options, context, async ({ client, trust }) => {
     const reads = await certifiedSheets({ client, networkId: trust.networkId }, sheets, directory)

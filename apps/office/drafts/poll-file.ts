@@ -1,7 +1,7 @@
 /**
  * Reads the draft file of a poll. It looks like an election's draft file, with an added `electorates` list.
  * Each item in the list is either a name, or an object with a name and the electorate's own registrars,
- * trustees and thresholds. Questions, rules, texts and times are the same for all electorates.
+ * printer, trustees and thresholds. Questions, rules, texts and times are the same for all electorates.
  */
 import * as z from 'zod'
 import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
@@ -14,6 +14,7 @@ const OWN = z.strictObject({
   name: z.string(),
   registrars: z.unknown(),
   registrarThreshold: z.unknown(),
+  printer: z.unknown(),
   trustees: z.unknown(),
   trusteeThreshold: z.unknown(),
   mandatoryTrustees: z.unknown(),

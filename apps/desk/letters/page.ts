@@ -4,7 +4,8 @@
  */
 
 import { join } from 'node:path'
-import { isVoterChange, madeChanges } from '../../../core/ledger/index.ts'
+import { credentialSecret, publicCredential } from '../../../core/election/index.ts'
+import { type ElectionRecord, isVoterChange, madeChanges, revocationOf } from '../../../core/ledger/index.ts'
 import { exists } from '../../../node/home/home.ts'
 import { foreign, type Html } from '../../office/html.ts'
 import { OWN_COLUMNS } from '../../office/letters/address-doubts.ts'
@@ -66,9 +67,22 @@ export const lettersFilePage: Page = electionPage({
     if (query.sample !== undefined) return sampleOf(visit.texts, ready)
     const [from, upTo] = rangeOf(query, ready.voters.length)
     if (!(from >= 0 && upTo <= ready.voters.length && from < upTo)) return unknownElection(visit)
-    return lettersFile(lettersOf(ready, { from, upTo }, work.prompter), 'none')
+    const changed = recordsWithVoterChanges(election)
+    const isVoid = (code: string): boolean =>
+      query.batch !== undefined && changed.some((record) => isRevoked(record, code))
+    return lettersFile(lettersOf(ready, { from, upTo }, work.prompter, isVoid), 'none')
   },
 })
+
+function recordsWithVoterChanges(election: ElectionVisit): readonly ElectionRecord[] {
+  return recordsOf(election).filter((record) =>
+    madeChanges(record).some(({ request }) => isVoterChange(request.change)),
+  )
+}
+
+function isRevoked(record: ElectionRecord, code: string): boolean {
+  return revocationOf(record, publicCredential(credentialSecret(record.draft.uuid, code))) !== undefined
+}
 
 function rangeOf({ spares, letter, batch }: Visit['query'], count: number): readonly [number, number] {
   if (spares !== undefined) return [0, count]
@@ -117,6 +131,7 @@ async function screenOf(
       paragraph(t.zone({ zone: election.timeZone })),
       ready?.doubts.map((doubt) => panel(messageText(doubt, texts.tag))),
       paragraph(linkButton(linkTo('letter-text', { election: uuid }), t.text.title, 'secondary')),
+      recordsWithVoterChanges(election).length > 0 && paragraph(texts.spares.leftOut),
       batches(visit, election, ready?.voters.length ?? journal.voters?.voters ?? 0),
       (await exists(join(folder.credentials, SPARE_CODES_FILE))) && [
         paragraph(texts.spares.printStory),
@@ -226,8 +241,7 @@ async function voidLettersHtml(
   wanted: string,
 ): Promise<readonly Html[]> {
   const t = visit.texts.spares
-  const changes = recordsOf(election).flatMap(madeChanges)
-  if (!changes.some(({ request }) => isVoterChange(request.change))) return []
+  if (recordsWithVoterChanges(election).length === 0) return []
   const book = await bookOf(visit, election)
   return (book ? entriesIn(book) : []).flatMap(({ kind, person, spare, state }) => {
     if (state !== 'made' || kind === 'add' || !person || !nameKey(person.name).includes(wanted)) return []

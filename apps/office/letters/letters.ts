@@ -333,13 +333,14 @@ function warnOfAddress({ pages, template }: LetterContent, prompter: Prompter): 
 }
 
 /**
- * Yields one HTML file in pieces, with the letters from index `from` up to but excluding `upTo`. Throws if a
- * credential is not on the roll.
+ * Yields one HTML file in pieces, with the letters from index `from` up to but excluding `upTo`. Leaves out
+ * the letters whose code `isVoid`. Throws if a credential is not on the roll.
  */
 export function* lettersOf(
   { content, voters, roll, digitsFor }: ReadyLetters,
   { from, upTo }: { readonly from: number; readonly upTo: number },
   prompter: Pick<Prompter, 'signal' | 'progress'>,
+  isVoid: (code: string) => boolean = () => false,
 ): Generator<string> {
   const signal = prompter.signal()
   const part = upTo - from < voters.length ? `, ${from + 1} to ${upTo} of ${voters.length}` : ''
@@ -349,6 +350,7 @@ export function* lettersOf(
     if (signal.aborted) throw new OfficeError('interrupted', 'stopped on request; no letters were written')
     if (i > 0 && i % limits.LETTERS_PROGRESS_EVERY === 0)
       prompter.progress(`letters: ${i} of ${voters.length}`)
+    if (isVoid(voter.credential)) continue
     const credential = publicCredential(credentialSecret(content.uuid, voter.credential))
     if (placeOnRoll(roll, credential) === undefined)
       throw new OfficeError(

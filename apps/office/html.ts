@@ -35,6 +35,11 @@ export function visible(text: string): string {
   return text.replace(/[^\P{C}\n\t\u00ad\u200c\u200d]/gu, '\ufffd')
 }
 
+/** Returns a text of a ballot as a letter prints it. Like the voters' page, it drops direction marks. */
+export function asPrinted(text: string): string {
+  return visible(text.replace(/[\p{Bidi_Control}\u070f]/gu, ''))
+}
+
 const ENTITIES: Readonly<Record<string, string>> = {
   '&': '&amp;',
   '<': '&lt;',

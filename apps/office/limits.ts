@@ -2,6 +2,8 @@
 
 /** Maximum size of a draft file. A much larger draft would not fit into a transaction. */
 export const DRAFT_BYTES_MAX: number = 1 << 20
+/** Maximum size of the saved output of `election show --json`, which can have all texts of a series. */
+export const SHOWN_BYTES_MAX: number = 400 * 1024 * 1024
 /**
  * Maximum number of voters that a plan puts into one exchange before protocol version 4. The ledger then
  * allows 16,384, but voters choose their groups at random.

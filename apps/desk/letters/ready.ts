@@ -8,7 +8,7 @@ import { LANGUAGES } from '../../locales/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { readText, replaceFile } from '../../office/files.ts'
 import type { LetterKind, ReadyLetters } from '../../office/letters/letters.ts'
-import { DRAFT_BYTES_MAX } from '../../office/limits.ts'
+import { SHOWN_BYTES_MAX } from '../../office/limits.ts'
 import { toJson } from '../../office/text.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
 import type { LetterSettings } from '../folder/election.ts'
@@ -23,7 +23,7 @@ export const ELECTION_FILE = 'election.json'
 async function followClosing({ folder, reading: { value } }: ElectionVisit): Promise<void> {
   if (value === undefined || provisionsOf(value.record).closing === undefined) return
   const path = join(folder.path, ELECTION_FILE)
-  const text = await readText(path, DRAFT_BYTES_MAX)
+  const text = await readText(path, SHOWN_BYTES_MAX)
   const moved = toJson({ ...JSON.parse(text), closesAt: isoTime(closingOf(value.record)) })
   if (moved !== text) await replaceFile(path, moved)
 }

@@ -8,6 +8,7 @@ import type { AnyQuestion } from '../../../core/election/index.ts'
 import { faultOfLines, MAX_RETURN_LINES } from '../../../core/election/return-codes/index.ts'
 import type { ElectionDraft, Party } from '../../../core/ledger/index.ts'
 import { MAX_HOSTS } from '../../../node/web/limits.ts'
+import { asPrinted } from '../html.ts'
 import type { Message } from '../message.ts'
 import { oneLine } from '../text.ts'
 import { nameKey } from '../voters/names.ts'
@@ -19,9 +20,10 @@ type Trustees = Pick<ElectionDraft, 'trustees' | 'trusteeThreshold'>
 
 /** Returns why a draft cannot have return codes, with the remedy. `ofNetwork` are the network's trustees. */
 export function returnCodesFault(
-  draft: Trustees & Pick<ElectionDraft, 'questions'>,
+  draft: Trustees & Pick<ElectionDraft, 'name' | 'questions'>,
   ofNetwork: readonly Party[],
 ): Message | undefined {
+  if (nameKey(draft.name) === '') return (t) => t.returnCodes.nameless
   return faultOfQuestions(draft.questions)?.words ?? trusteesFault(draft, ofNetwork)
 }
 
@@ -57,8 +59,9 @@ export function isSoonForReturnKey(now: number, opensAt: number): boolean {
   return opensAt - now < RETURN_KEY_LEAD_MS
 }
 
-/** Finds a text that looks like an earlier one. */
+/** Finds a text that looks like an earlier one, on the voters' page or on the letter. */
 function repeatedIn(texts: readonly string[]): string | undefined {
-  const keys = texts.map(nameKey)
-  return texts.find((_, i) => keys.indexOf(keys[i]!) < i)
+  const shown = texts.map(nameKey)
+  const printed = texts.map(asPrinted).map(nameKey)
+  return texts.find((_, i) => shown.indexOf(shown[i]!) < i || printed.indexOf(printed[i]!) < i)
 }

@@ -7,7 +7,7 @@ import type { Question } from '../../../core/election/index.ts'
 import { type Line, linesOf } from '../../../core/election/return-codes/index.ts'
 import type { Translations } from '../../../core/election/rules/index.ts'
 import { MAX_TEXT_BYTES } from '../../../core/ledger/index.ts'
-import { foreign, type Html, html } from '../html.ts'
+import { asPrinted, foreign, type Html, html } from '../html.ts'
 import { PAGE_MM, type Piece, paginate } from './fit.ts'
 import { widthOf } from './letterhead.ts'
 import { backTextsIn } from './texts.ts'
@@ -158,7 +158,8 @@ function translated(text: string, translations: Translations = {}, tag: string):
   return found === text || widthOf(found) > MAX_TEXT_BYTES ? [text] : [found, text]
 }
 
-function labelHtml([shown = '', original]: Label): Html {
+function labelHtml(label: Label): Html {
+  const [shown = '', original] = label.map(asPrinted)
   return html`${foreign(shown)}${original && html`<br><small>${foreign(original)}</small>`}`
 }
 

@@ -1,16 +1,14 @@
 /** Reads the facts for letters from a draft file, or from the output of `election show --json`. */
 
 import * as z from 'zod'
-import { ok, type Refusal, type Result, unicodeJson } from '../../../core/base/index.ts'
 import { isUuid } from '../../../core/election/index.ts'
 import { type AnyQuestion, exchangeIn } from '../../../core/election/internal.ts'
 import { readTime } from '../drafts/draft-file.ts'
 import { isYes } from '../drafts/provisions.ts'
 import { wholeIn } from '../drafts/shares.ts'
 import { OfficeError } from '../error.ts'
-import { readBytesAs } from '../files.ts'
 import * as limits from '../limits.ts'
-import { readStructured } from '../reading/structured.ts'
+import { loadShown } from '../reading/shown.ts'
 import { ORGANISER, type WrittenOrganiser } from './organiser.ts'
 import { SHEETS, type Sheets } from './sheets.ts'
 
@@ -57,7 +55,7 @@ export async function loadElection(path: string): Promise<
       'election-invalid',
       `${path}: ${what}; draft the election, then use what "psephos election show UUID --json" prints`,
     )
-  const parsed = ELECTION.safeParse(await readBytesAs(path, limits.DRAFT_BYTES_MAX, readFields))
+  const parsed = ELECTION.safeParse(await loadShown(path))
   if (!parsed.success) {
     const issue = parsed.error.issues[0]
     throw wrong(`"${issue?.path.join('.')}": ${issue?.message}`)
@@ -92,12 +90,4 @@ export async function loadElection(path: string): Promise<
     ...(String(file.practice) === 'true' && { isPractice: true }),
     ...(file.roll && { acceptedRoll: file.roll.hash }),
   }
-}
-
-/** Reads `sheets` only as strict JSON, because the reader of hand-written files tidies texts. */
-function readFields(bytes: Uint8Array): Result<object, Refusal> {
-  const fields = readStructured(bytes)
-  if (!fields.ok) return fields
-  const exact = unicodeJson(bytes) as { readonly sheets?: unknown } | undefined
-  return ok({ ...(fields.value as object), sheets: exact?.sheets })
 }

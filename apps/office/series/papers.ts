@@ -22,9 +22,7 @@ import {
 } from '../../../core/ledger/index.ts'
 import { isYes } from '../drafts/provisions.ts'
 import { OfficeError, ofFile } from '../error.ts'
-import { readBytesAs } from '../files.ts'
-import { DRAFT_BYTES_MAX } from '../limits.ts'
-import { readStructured } from '../reading/structured.ts'
+import { loadShown } from '../reading/shown.ts'
 import { oneLine } from '../text.ts'
 import { fetchSeries } from './fetch.ts'
 
@@ -158,7 +156,7 @@ export interface ShownPapers extends PapersPlan {
 
 /** Loads the saved output of `election show --json`; undefined if it is not about ballot papers. */
 export async function loadPapers(file: string): Promise<ShownPapers | undefined> {
-  const { data } = SHOWN.safeParse(await readBytesAs(file, DRAFT_BYTES_MAX, readStructured))
+  const { data } = SHOWN.safeParse(await loadShown(file))
   if (data === undefined) return undefined
   const series = ofFile(
     file,

@@ -1,0 +1,36 @@
+/** Registrars refuse the texts that a letter cannot print clearly. */
+import { strict as assert } from 'node:assert'
+import { faultOfQuestions, returnCodesFault } from '../../../../apps/office/drafts/return-codes.ts'
+import { pagedLetter } from '../../../../apps/office/letters/back.ts'
+import { textOf } from '../../../../apps/office/message.ts'
+
+const asking = (answers: readonly string[]) => [{ question: 'Who?', answers, blank: false, min: 1, max: 1 }]
+const flag = (region: string): string =>
+  String.fromCodePoint(0x1f3f4, ...[...`${region}\x7f`].map((tag) => 0xe0000 + tag.charCodeAt(0)))
+
+const TWINS = {
+  'the tags of a flag': [flag('gbsct'), flag('gbwls')],
+  'a private character': ['\ue000田', '\ue001田'],
+  'a mark that the letter drops': ['Yes', 'Yes\u070f'],
+  'a space that only the letter shows': ['Yes', 'Yes\u200b'],
+}
+
+describe('the texts beside check numbers', () => {
+  for (const [what, answers] of Object.entries(TWINS))
+    it(`are refused if they differ only in ${what}`, () =>
+      assert.match(textOf(faultOfQuestions(asking(answers))!.words), /occurs twice/))
+
+  it('may have a private character if the rest differs', () =>
+    assert.equal(faultOfQuestions(asking(['\ue000田', '\ue000山'])), undefined))
+
+  it('are printed without direction marks', () => {
+    const back = { papers: [{ name: 'Pool', questions: asking(['نعم\u200f', 'لا']) }] }
+    const { text } = pagedLetter({ back, language: { tag: 'en' } }, { name: 'Ada', front: [] })
+    assert.ok(text.includes('<bdi>نعم</bdi>'))
+  })
+
+  it('are refused if the name of the election is blank', () => {
+    const draft = { name: ' ', questions: asking(['Yes', 'No']), trustees: [], trusteeThreshold: 2 }
+    assert.match(textOf(returnCodesFault(draft, [])!), /Give the election a name/)
+  })
+})

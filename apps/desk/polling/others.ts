@@ -17,6 +17,7 @@ import { actions, heading, linkButton, list, paragraph, stack, withDetailBelow }
 import { button, electionFileForm, electionForm, field, hidden, readyText } from '../frame/fields.ts'
 import type { NetworkCache } from '../network/network-cache.ts'
 import { linkTo, type Mistakes, type Page, type Visit } from '../page.ts'
+import { hasDigits } from '../tasks/digits.ts'
 import { heldExchanges } from '../tasks/enrolment.ts'
 import { checkLines, NAMES_SHOWN } from './checked.ts'
 import { digestOf, type PaperFile, paperFileOf, sourcesIn, ticked } from './paper-file.ts'
@@ -125,7 +126,7 @@ export function sourceHtml({ paper }: Texts, sources: readonly string[], source:
 /**
  * Imports another registrar's file of people who voted on paper, and returns error messages for the form.
  * Rejects the whole file if it has a credential that is not on any roll, or if a line contradicts this desk's
- * register (`people`).
+ * register (`people`). With return codes, also rejects a file that has a code from a phone.
  */
 export async function takeOver(
   { texts, network }: Visit,
@@ -139,6 +140,8 @@ export async function takeOver(
   if (file === undefined) return { file: t.noFile }
   const voters = votersIn(file.bytes)
   if (voters === undefined || voters.length === 0) return { file: t.badFile }
+  if (hasDigits(election.situation) && voters.some(({ code }) => code !== undefined))
+    return { file: t.onlyNames }
   const kinds = new Map<string, Kind>(
     people.map(({ credential, isTicket }) => [credential, isTicket ? 'ticket' : 'credential']),
   )

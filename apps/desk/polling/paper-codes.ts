@@ -10,6 +10,9 @@
  * If the desk does not know who owns a code, the owner could also be ticked off by name and so get two
  * ballots. The desk therefore never mixes the two methods. Once it has accepted a code with an unknown owner,
  * it refuses names. Once it has accepted a name, it refuses codes with an unknown owner.
+ *
+ * The desk takes no codes in an election with return codes. A cheating page knows the voting code, so it
+ * could make a code and have a ballot struck off after its check numbers matched.
  */
 
 import { fromHex, toHex } from '../../../core/base/index.ts'
@@ -22,6 +25,7 @@ import type { Form } from '../forms.ts'
 import { actions, link, panel, paragraph } from '../frame/components.ts'
 import { button, choices, electionForm, field } from '../frame/fields.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Visit } from '../page.ts'
+import { hasDigits } from '../tasks/digits.ts'
 import { ownerOfCode } from './checked.ts'
 import { type PaperFile, paperFileOf, ticked } from './paper-file.ts'
 import { paperPeopleOf } from './people.ts'
@@ -57,7 +61,7 @@ async function screenOf(
 ): Promise<Answer> {
   const t = visit.texts.paperCodes
   const back = linkTo('paper', { election: uuid })
-  if (!isStrikeable(situation)) return { goTo: back }
+  if (!isStrikeable(situation) || hasDigits(situation)) return { goTo: back }
   const { waiting } = await paperFileOf(folder).read()
   const last = visit.query.taken === undefined ? undefined : waiting.at(-1)
   const weight = last && /^\d+$/.exec(visit.query.weight ?? '')?.[0]
@@ -100,7 +104,7 @@ async function take(visit: Visit, election: ElectionVisit, sent: Form): Promise<
   const only = sent.text('only')
   const refuse = (mistakes: Mistakes): Promise<Answer> =>
     screenOf(visit, election, mistakes, { station, only })
-  if (!isStrikeable(situation)) return { goTo: linkTo('paper', { election: uuid }) }
+  if (!isStrikeable(situation) || hasDigits(situation)) return { goTo: linkTo('paper', { election: uuid }) }
   if (only !== 'yes') return refuse({ only: only === 'no' ? t.noCodes : visit.texts.paper.noAnswer })
   if (station === '') return refuse({ station: t.noStation })
   const read = readPaperCode(sent.text('code'), { uuid, station })

@@ -27,6 +27,7 @@ import {
 } from '../frame/components.ts'
 import { button, electionForm, field, hidden, rowButton } from '../frame/fields.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
+import { hasDigits } from '../tasks/digits.ts'
 import { logsIn } from '../tasks/enrolment.ts'
 import { CLOSED, isRegistrar } from '../tasks/task.ts'
 import { comparingOf } from '../voters/compare.ts'
@@ -117,6 +118,7 @@ async function screenOf(visit: Visit, election: ElectionVisit, outcome: Outcome 
           ],
       (people === undefined || record.draft.registrars.length > 1) && takeOverHtml(visit, uuid, mistakes),
       election.papers === undefined &&
+        !hasDigits(situation) &&
         (people === undefined || logsIn(situation)) &&
         paperCodesLink(visit, uuid),
       waitingHtml(visit, uuid, file, people),

@@ -60,8 +60,12 @@ export function isSoonForReturnKey(now: number, opensAt: number): boolean {
 }
 
 /** Finds a text that looks like an earlier one, on the voters' page or on the letter. */
-function repeatedIn(texts: readonly string[]): string | undefined {
-  const shown = texts.map(nameKey)
-  const printed = texts.map(asPrinted).map(nameKey)
+export function repeatedIn(texts: readonly string[]): string | undefined {
+  const shown = texts.map(visibleKey)
+  const printed = texts.map(asPrinted).map(visibleKey)
   return texts.find((_, i) => shown.indexOf(shown[i]!) < i || printed.indexOf(printed[i]!) < i)
+}
+
+function visibleKey(text: string): string {
+  return nameKey(text.replace(/\p{Default_Ignorable_Code_Point}/gu, ''))
 }

@@ -21,6 +21,7 @@ import {
   seriesIdIn,
 } from '../../../core/ledger/index.ts'
 import { isYes } from '../drafts/provisions.ts'
+import { repeatedIn } from '../drafts/return-codes.ts'
 import { OfficeError, ofFile } from '../error.ts'
 import { loadShown } from '../reading/shown.ts'
 import { oneLine } from '../text.ts'
@@ -71,15 +72,16 @@ export async function fetchPapers(client: Pick<Client, 'election'>, id: string):
 }
 
 /**
- * Refuses a series if its papers have different provisions, or if one claims to be a corrected copy. The
- * ledger compares only their times. This check skips ended papers and real copies.
+ * Refuses a series if its papers have different provisions, if one claims to be a corrected copy, or if two
+ * papers with return codes have the same name. The ledger compares only their times. This check skips ended
+ * papers and real copies.
  */
 export function requireSameTerms({ id, papers }: CertifiedPapers): void {
   const records = papers
     .map(({ record }) => record)
     .filter(({ draft, phase }) => seriesIdIn(draft.uuid) === id && phase !== 'abandoned')
   for (const record of records) {
-    const fault = faultOfTerms(record, records[0]!)
+    const fault = faultOfTerms(record, records[0]!) ?? faultOfName(record, records)
     if (fault === undefined) continue
     throw new OfficeError(
       'papers-unlike',
@@ -95,6 +97,13 @@ function faultOfTerms(paper: ElectionRecord, first: ElectionRecord): string | un
   return isDeepStrictEqual(provisionsOf(paper), provisionsOf(first))
     ? undefined
     : `has other provisions than "${oneLine(first.draft.name)}", but one letter states the rules for both`
+}
+
+function faultOfName(paper: ElectionRecord, papers: readonly ElectionRecord[]): string | undefined {
+  if (!provisionsOf(paper).returnCodes) return undefined
+  return repeatedIn(papers.map(({ draft }) => draft.name)) === paper.draft.name
+    ? 'has a name that looks like that of another paper, so voters could not tell their check numbers apart'
+    : undefined
 }
 
 /** Returns the place of a ballot paper in its series. A corrected copy has the place of its original. */

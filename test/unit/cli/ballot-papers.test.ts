@@ -3,6 +3,7 @@ import { strict as assert } from 'node:assert'
 import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { unzipSync, zipSync } from 'fflate'
+import { type CertifiedPapers, requireSameTerms } from '../../../apps/office/series/papers.ts'
 import type { Companion } from '../../../core/election/rules/index.ts'
 import { companionOf, memberUuid, seriesId, type Transaction } from '../../../core/ledger/index.ts'
 import {
@@ -55,6 +56,20 @@ describe('commands for several ballot papers', () => {
     withPapers(async ({ id, as }) => {
       const { stderr } = await as('', 'election', 'show', id.slice(0, -1) + (id.endsWith('1') ? '2' : '1'))
       assert.match(stderr, /^error: unknown-election: there is no series \w+\n$/)
+    }))
+
+  it('refuse papers whose names look alike only if they have return codes', () =>
+    withPapers(async ({ id, records }) => {
+      const check = (provisions: Companion['provisions'] & object) => (): void => {
+        const papers = records().map((record, i) => {
+          const name = `Referendum${'\u200f'.repeat(i)}`
+          const draft = aDraftWith({ provisions }, { ...record.draft, name, description: '' })
+          return { record: { ...record, draft, companion: draft.companion } }
+        })
+        requireSameTerms({ id, papers } as unknown as CertifiedPapers)
+      }
+      assert.doesNotThrow(check({ oneBallot: true }))
+      assert.throws(check({ oneBallot: true, returnCodes: true }), /looks like that of another paper/)
     }))
 
   it('sign no roll while one paper has other provisions, but go on once it is withdrawn', () =>

@@ -21,6 +21,7 @@ import {
   seededRandom,
   signed,
 } from '../../support/ledger/ledger-builders.ts'
+import { aDraftWithReturnCodes, keyedElection } from '../../support/ledger/return-codes.ts'
 
 const DRAFT = aDraft({
   registrars: [keyOf('registrar 1')],
@@ -93,6 +94,24 @@ describe('the desk of a polling station', () => {
         /The network does not answer/,
       )
     }))
+
+  it('neither offers nor takes codes in an election with return codes', () =>
+    atADesk(
+      async ({ browser, chain }) => {
+        const draft = aDraftWithReturnCodes({ closesAt: DRAFT.closesAt })
+        keyedElection(chain, draft, aRoll(2))
+        const election = draft.uuid
+        const { text } = await browser.open(`paper-codes?election=${election}`)
+        assert.match(text, /value="take-over"/)
+        assert.doesNotMatch(text, /paper-codes\?/)
+        const scanned = await browser.send('paper-codes', { election, station: '3', code: 'x', only: 'yes' })
+        assert.match(scanned.text, /value="take-over"/)
+        const file = Buffer.from(`name,about,credential,code\nAda,3,${'ab'.repeat(32)},x\n`)
+        const imported = await browser.send('paper', { election, does: 'take-over', file })
+        assert.match(imported.text, /This file has codes from voters’ phones/)
+      },
+      { protocolVersion: 4, registrars: 3, trustees: 3 },
+    ))
 
   it('shows the certified weight of a code whose owner it does not know', () =>
     atADesk(async (scene) => {

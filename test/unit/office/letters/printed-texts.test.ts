@@ -13,6 +13,9 @@ const TWINS = {
   'a private character': ['\ue000田', '\ue001田'],
   'a mark that the letter drops': ['Yes', 'Yes\u070f'],
   'a space that only the letter shows': ['Yes', 'Yes\u200b'],
+  'a variation selector': ['Yes', 'Yes\ufe0f'],
+  'a grapheme joiner': ['Yes', 'Yes\u034f'],
+  'a Hangul filler': ['Yes', 'Yes\u3164'],
 }
 
 describe('the texts beside check numbers', () => {

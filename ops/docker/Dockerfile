@@ -26,7 +26,7 @@ VOLUME /data
 WORKDIR /data
 USER node
 # Returns the large buffers of a count to the system as soon as they are free.
-ENV GLIBC_TUNABLES=glibc.malloc.mmap_threshold=131072:glibc.malloc.trim_threshold=2097152:glibc.malloc.arena_max=1
+ENV GLIBC_TUNABLES=glibc.malloc.mmap_threshold=2097152:glibc.malloc.trim_threshold=8388608:glibc.malloc.arena_max=1
 EXPOSE 7000
 # A home serves it where httpListen of its node.yaml says so: psephos init --http-listen 127.0.0.1:9700.
 HEALTHCHECK --interval=30s --timeout=5s --start-period=60s \

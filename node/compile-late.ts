@@ -12,6 +12,11 @@ import type { Daemon } from './daemon.ts'
 const BUDGET_BYTES = { default: 67_584, daemon: 400_000, audit: 1_000_000 } as const
 /** Number of transactions after which a daemon's busiest functions are compiled. */
 const FIRST_TRANSACTIONS = 6000
+/**
+ * These flags make V8 copy less code into each function that it optimises. That saves a third of the
+ * compiler's work, and about a tenth of a daemon's processor time in its first half minute under load.
+ */
+const SMALL_CODE = '--max-inlined-bytecode-size-cumulative=250 --no-turbo-loop-peeling'
 
 /**
  * Makes V8 wait longer before it optimises a function, in all threads. Only has an effect on Node.js 20.
@@ -21,6 +26,7 @@ const FIRST_TRANSACTIONS = 6000
  */
 export function compileLate(task: 'daemon' | 'audit'): void {
   setBudget(BUDGET_BYTES[task])
+  if (task === 'daemon') setFlags(SMALL_CODE)
 }
 
 /** Ends the delay after the first transactions, because it would also postpone the daemon's highest rate. */
@@ -34,5 +40,9 @@ export function endDelayInTime(daemon: Pick<Daemon, 'onBlock'>): void {
 }
 
 function setBudget(bytes: number): void {
-  if (process.versions.node.startsWith('20.')) setFlagsFromString(`--interrupt-budget=${bytes}`)
+  setFlags(`--interrupt-budget=${bytes}`)
+}
+
+function setFlags(flags: string): void {
+  if (process.versions.node.startsWith('20.')) setFlagsFromString(flags)
 }

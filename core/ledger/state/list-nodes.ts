@@ -8,6 +8,8 @@ import { ROOT_BYTES, ZERO_ROOT } from '../proofs/merkle.ts'
  */
 export const PAGE_DEPTH = 5
 const PAGE_PLACES: number = 2 ** PAGE_DEPTH
+/** The bit mask of all places in a page. */
+const ALL_PLACES = -1
 /** Maximum number of values in a packed page. Each change copies such a page. */
 const MAX_PACKED: number = PAGE_PLACES / 2
 /** Buffer for hashing many nodes in one call, which lets the hash library use SIMD instructions. */
@@ -93,7 +95,7 @@ export class Page extends Rooted {
     this.#isHandedOn ||= canShare
     if (canShare) return new Page(this.#filled | places, this.#bytes)
     const page = new Page(this.#filled | places)
-    for (let place = 0; place < PAGE_PLACES; place++) if (this.#has(place)) page.set(place, this.view(place))
+    this.#copyValues(page.#bytes, 0, page.#isPacked() ? page.#filled : ALL_PLACES)
     return page
   }
 
@@ -116,8 +118,23 @@ export class Page extends Rooted {
       return
     }
     target.fill(0, at, at + count * ROOT_BYTES)
-    for (let place = 0; place < count; place++)
-      if (this.#has(place)) target.set(this.view(place), at + place * ROOT_BYTES)
+    this.#copyValues(target, at, ALL_PLACES)
+  }
+
+  /**
+   * Copies all values to the byte `at` of `target`, which has room for the places in the bit mask `layout`.
+   * Copies words, because making a view of each value takes longer.
+   */
+  #copyValues(target: Uint8Array, at: number, layout: number): void {
+    const own = new Int32Array(this.#bytes.buffer)
+    const copy = new Int32Array(target.buffer, target.byteOffset + at)
+    const isPacked = this.#isPacked()
+    for (let place = 0, from = 0, to = 0; place < PAGE_PLACES; place++) {
+      const isFilled = this.#has(place)
+      if (isFilled) for (let i = 0; i < ROOT_WORDS; i++) copy[to + i] = own[from + i]!
+      if (isFilled || !isPacked) from += ROOT_WORDS
+      if (((layout >>> place) & 1) === 1) to += ROOT_WORDS
+    }
   }
 
   #has(place: number): boolean {

@@ -63,6 +63,12 @@ describe('the simulator', () => {
     assert.equal(code, 0)
   })
 
+  it('violates nothing where the network rests, also if a node dies as a ballot wakes it @long', async () => {
+    const { code, stdout } = await command('--profile', 'rests', '--seed', '714', '--json')
+    assert.deepEqual((JSON.parse(stdout) as Report).failures, [])
+    assert.equal(code, 0)
+  })
+
   it('gives the same trace for the same seed, again and in another process @long', async () => {
     const once = await run({ seed: SEED, checkers: CHECKERS, adversaries: ADVERSARIES })
     const again = await run({ seed: SEED, checkers: {}, adversaries: ADVERSARIES })

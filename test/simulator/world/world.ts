@@ -141,7 +141,9 @@ export class World {
     const ballot = prepared.ballots.valid(voter, version)
     tally.ballots++
     void pool.add(ballot.bytes, `voter ${voter}`, true).then(({ code }) => {
-      tell({ type: 'cast', seat: name, ballot, outcome: code })
+      // A ballot wakes a resting node, which can die in its first effect. A dead process gives no answer.
+      const isAlive = this.#machine(name).node?.pool === pool
+      tell({ type: 'cast', seat: name, ballot, outcome: isAlive ? code : 'unanswered' })
     })
   }
 

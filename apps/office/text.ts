@@ -3,9 +3,9 @@ import { assert, toHex } from '../../core/base/index.ts'
 import type { Counts } from '../../core/election/index.ts'
 
 /**
- * Encodes a value as JSON, with each bigint as a number. All bigints here are far below 2^53. A value with the
- * field `sheets` is written in ASCII, because one character that a shell or an editor recodes would make all
- * check numbers wrong (`letters/sheets.ts`).
+ * Encodes a value as JSON, with each bigint as a number. All bigints here are far below 2^53. A value with
+ * the field `sheets` is written in ASCII, because one character that a shell or an editor recodes would make
+ * all check numbers wrong (`letters/sheets.ts`).
  */
 export function toJson(value: object): string {
   const json = JSON.stringify(value, (_, item: unknown) =>

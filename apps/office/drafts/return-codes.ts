@@ -23,7 +23,7 @@ export function returnCodesFault(
   draft: Trustees & Pick<ElectionDraft, 'name' | 'questions'>,
   ofNetwork: readonly Party[],
 ): Message | undefined {
-  if (nameKey(draft.name) === '') return (t) => t.returnCodes.nameless
+  if (visibleKey(asPrinted(draft.name)) === '') return (t) => t.returnCodes.nameless
   return faultOfQuestions(draft.questions)?.words ?? trusteesFault(draft, ofNetwork)
 }
 

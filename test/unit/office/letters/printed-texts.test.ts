@@ -33,7 +33,9 @@ describe('the texts beside check numbers', () => {
   })
 
   it('are refused if the name of the election is blank', () => {
-    const draft = { name: ' ', questions: asking(['Yes', 'No']), trustees: [], trusteeThreshold: 2 }
-    assert.match(textOf(returnCodesFault(draft, [])!), /Give the election a name/)
+    for (const name of [' ', '\u3164', '\u070f']) {
+      const draft = { name, questions: asking(['Yes', 'No']), trustees: [], trusteeThreshold: 2 }
+      assert.match(textOf(returnCodesFault(draft, [])!), /Give the election a name/)
+    }
   })
 })

@@ -13,9 +13,12 @@ export const DRAFT: Omit<DraftContent, 'questions'> & { readonly questions: read
   timeZone: 'Europe/Athens',
 }
 
+/** All days count from this moment, so that they fit together in a run that passes midnight. */
+const LOADED_AT: number = Date.now()
+
 /** Returns a day in the future, in the format of a form's date field. */
 export const dayIn = (days: number): string =>
-  new Date(Date.now() + days * 86_400_000).toISOString().slice(0, 10)
+  new Date(LOADED_AT + days * 86_400_000).toISOString().slice(0, 10)
 
 /** The values that a clerk types into the form of a draft. */
 export const WRITTEN: Readonly<Record<string, string>> & { readonly name: string } = {

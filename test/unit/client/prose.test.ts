@@ -2,6 +2,7 @@ import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
 import { proseHtml } from '../../../apps/office/report/drawing.ts'
 import { accentsOf, drawProse, plainProse } from '../../../client/drawing/index.ts'
+import { MAX_TRANSACTION_BYTES } from '../../../core/ledger/index.ts'
 
 /** Returns the HTML of a text, without the element around it and the attributes of links. */
 const shapeOf = (text: string): string =>
@@ -62,9 +63,9 @@ describe('a text in Markdown', () => {
     )
   })
 
-  it('is drawn without hanging, even if it has a million unfinished marks @long', () => {
+  it('is drawn without hanging, even with more unfinished marks than a draft can hold @long', () => {
     for (const unit of ['[', '[a](', '[a](b(', ' **a', '*', ' ', '\n', '.', 'http://', '(www.'])
-      assert.ok(drawProse(`https://a${unit.repeat(1_000_000)}b`))
+      assert.ok(drawProse(`https://a${unit.repeat(MAX_TRANSACTION_BYTES)}b`))
   })
 })
 

@@ -1,7 +1,7 @@
 /**
  * Bundles the `psephos` command and its worker threads into ES modules in `dist/program/`. Without the
  * bundle, a daemon would load a thousand files at startup. All modules go into one directory, because they
- * locate the worker scripts, the AVX-512 addon and the web pages relative to their own `import.meta.url`.
+ * locate the worker scripts, the wide kernel and the web pages relative to their own `import.meta.url`.
  */
 import { chmod, mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'

@@ -1,9 +1,9 @@
 /**
- * Compiles the wide kernel, an optional addon with AVX-512 arithmetic (`core/crypto/kernel/wide`). It needs
+ * Compiles the wide kernel, an optional addon with vector arithmetic (`core/crypto/kernel/wide`). It needs
  * the system's C compiler to be GCC 12 or newer.
  */
 import { execFile } from 'node:child_process'
-import { mkdtemp, readdir, rm } from 'node:fs/promises'
+import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
@@ -12,12 +12,14 @@ import { ROOT } from './settings.ts'
 
 const execute = promisify(execFile)
 const SOURCES = join(ROOT, 'core/crypto/kernel/wide')
-/**
- * The source file that checks whether the processor has AVX-512. This file must therefore be compiled without
- * AVX-512 instructions.
- */
-const BINDING = 'binding.c'
-const INSTRUCTIONS = ['-mavx512f', '-mavx512dq', '-mavx512ifma']
+/** The compiler's options for each build. The portable build is for tests: it is slow, but runs everywhere. */
+const BUILDS = {
+  AVX512: ['-mavx512f', '-mavx512dq', '-mavx512ifma'],
+  // Without `-fno-tree-ter`, GCC delays additions, and their operands do not fit into the 16 registers.
+  AVX2: ['-mavx2', '-mfma', '-fno-tree-ter', '-DWITH_AVX2'],
+  PORTABLE: [],
+} as const
+export type WideBuild = keyof typeof BUILDS
 const OPTIONS = [
   '-std=gnu11',
   '-O2',
@@ -33,22 +35,24 @@ const OPTIONS = [
 ]
 
 /**
- * Compiles the addon to `file`. The portable variant is for tests: it is slow, but runs on every processor.
- * `more` holds extra compiler options.
+ * Compiles the addon to `file`. It chooses the fastest build for the processor that loads it, unless a test
+ * names the `only` build. `more` holds extra compiler options.
  */
 export async function compileWideKernel(
   file: string,
-  isPortable = false,
+  only?: WideBuild,
   more: readonly string[] = [],
 ): Promise<void> {
   const directory = await mkdtemp(join(tmpdir(), 'psephos-wide-'))
   try {
     const cc = (...words: readonly string[]) =>
       execute('cc', [...OPTIONS, ...more, ...words], { cwd: SOURCES })
-    const binding = join(directory, 'binding.o')
-    const others = (await readdir(SOURCES)).filter((name) => name.endsWith('.c') && name !== BINDING).sort()
-    await cc(...(isPortable ? ['-DPORTABLE'] : []), '-c', BINDING, '-o', binding)
-    await cc(...(isPortable ? [] : INSTRUCTIONS), '-shared', ...others, binding, '-o', file)
+    const builds: readonly WideBuild[] = only === undefined ? ['AVX512', 'AVX2'] : [only]
+    const objectOf = (build: WideBuild): string => join(directory, `${build}.o`)
+    for (const build of builds)
+      await cc(...BUILDS[build], `-DBUILD=${build}`, '-c', 'build.c', '-o', objectOf(build))
+    const choice = only === undefined ? [] : [`-DONLY=${only}`]
+    await cc(...choice, '-shared', 'binding.c', ...builds.map(objectOf), '-o', file)
   } finally {
     await rm(directory, { recursive: true, force: true })
   }
@@ -61,7 +65,7 @@ export async function buildWideKernel(directory: string): Promise<void> {
     const reason = /error: .*/.exec(message)?.[0] ?? 'there is no C compiler'
     console.error(
       `The wide kernel was not built (${reason}). psephos works without it, but verifies ballots ` +
-        'more slowly on processors with AVX-512. To get it, install GCC 12 or newer and build again.',
+        'more slowly. To get it, install GCC 12 or newer and build again.',
     )
   })
 }

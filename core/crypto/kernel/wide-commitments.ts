@@ -1,6 +1,6 @@
 /**
  * Uses the wide kernel (the C addon) to compute the commitments of records from their equations. Each step
- * handles all records together, to keep all eight lanes busy. Each pair of commitments is computed as one
+ * handles all records together, to keep all lanes busy. Each pair of commitments is computed as one
  * `Combination` (`wide/wide.h`). For an equation, this is:
  *   [response](g, key) + [challenge](alpha, beta - [value]g)
  * For signatures, one `Combination` computes [response]g + [challenge]credential for two records.

@@ -14,7 +14,7 @@ export const RIGHT_COMBINATIONS = '784e762bbc7c9963535fe28d023b757bf219806c2e5be
 /**
  * The number of combinations in each of the test's two calls. The first call has just enough to fill all
  * lanes. The second call has enough to reach the code that builds a shared table of P's multiples
- * (`wide/combination.c`).
+ * (`wide/combination.h`).
  */
 export const COMBINATIONS: readonly [number, number] = [4, 16]
 export const SCALARS: readonly bigint[] = [0, 1, 2, 3, 4].map((i) =>

@@ -10,7 +10,7 @@ import { createKernel } from '../../../core/crypto/kernel/fastest.ts'
 import { KERNEL_KINDS } from '../../../core/crypto/kernel/kinds.ts'
 import { loadWideKernel, type WideKernel } from '../../../core/crypto/kernel/wide-kernel.ts'
 import { ROOT } from '../../../scripts/build/settings.ts'
-import { compileWideKernel } from '../../../scripts/build/wide-kernel.ts'
+import { compileWideKernel, type WideBuild } from '../../../scripts/build/wide-kernel.ts'
 import { has, type Need } from '../programs/needs.ts'
 
 export const WIDE_COMPILER: Need = {
@@ -23,9 +23,11 @@ function compilerVersion(): number {
   return Number.parseInt(spawnSync('cc', ['-dumpversion'], { encoding: 'utf8' }).stdout || '0', 10)
 }
 
-/** Whether Linux says that the processor has the instructions of the wide kernel. */
-export const HAS_WIDE_INSTRUCTIONS: boolean =
-  process.platform === 'linux' && /\bavx512ifma\b/.test(readFileSync('/proc/cpuinfo', 'utf8'))
+/** Whether Linux says that the processor has all these instructions. */
+function hasInstructions(...names: readonly string[]): boolean {
+  const flags = readFileSync('/proc/cpuinfo', 'utf8').split(/\s/)
+  return names.every((name) => flags.includes(name))
+}
 
 /**
  * Warnings are errors, and the portable build traps on undefined behaviour, such as an index beyond an array.
@@ -34,16 +36,16 @@ const STRICT = ['-Werror']
 const CHECKED = [...STRICT, '-fsanitize=undefined', '-fsanitize-undefined-trap-on-error']
 
 /** Compiles the wide kernel, or takes it from `.cache` if its sources have not changed. */
-export async function aWideKernel(isPortable: boolean): Promise<WideKernel> {
+async function aWideKernel(build: WideBuild): Promise<WideKernel> {
   const sources = join(ROOT, 'core/crypto/kernel/wide')
   const paths = (await readdir(sources)).sort().map((name) => join(sources, name))
-  const hash = createHash('sha256').update(`${isPortable}`)
+  const hash = createHash('sha256').update(build)
   for (const path of [...paths, join(ROOT, 'scripts/build/wide-kernel.ts'), import.meta.filename])
     hash.update(await readFile(path))
   const file = join(ROOT, '.cache', `wide-kernel-${hash.digest('hex').slice(0, 16)}.node`)
   if (!existsSync(file)) {
     await mkdir(join(ROOT, '.cache'), { recursive: true })
-    await compileWideKernel(`${file}.${process.pid}`, isPortable, isPortable ? CHECKED : STRICT)
+    await compileWideKernel(`${file}.${process.pid}`, build, build === 'PORTABLE' ? CHECKED : STRICT)
     await rename(`${file}.${process.pid}`, file)
   }
   const wide = loadWideKernel(file)
@@ -52,13 +54,15 @@ export async function aWideKernel(isPortable: boolean): Promise<WideKernel> {
 }
 
 /**
- * Returns the wide builds by their names: the portable one, and the real one if the processor has its
- * instructions. Without a compiler there are none.
+ * Returns the wide builds by their names: the portable one, and each real one whose instructions the
+ * processor has. Without a compiler there are none.
  */
 export async function wideKernels(): Promise<ReadonlyMap<string, WideKernel>> {
   if (!has(WIDE_COMPILER)) return new Map()
-  const real = HAS_WIDE_INSTRUCTIONS ? [['wide', await aWideKernel(false)] as const] : []
-  return new Map([...real, ['portable wide', await aWideKernel(true)]])
+  const kernels = new Map<string, WideKernel>()
+  if (hasInstructions('avx512ifma')) kernels.set('AVX-512 wide', await aWideKernel('AVX512'))
+  if (hasInstructions('avx2', 'fma')) kernels.set('AVX2 wide', await aWideKernel('AVX2'))
+  return kernels.set('portable wide', await aWideKernel('PORTABLE'))
 }
 
 /** Returns a new arithmetic for each build, by name. The first is the fastest WebAssembly build. */
@@ -75,5 +79,5 @@ export async function everyKernel(): Promise<ReadonlyMap<string, Arithmetic>> {
 
 /** Returns a build's name for a test title. Only the long tests repeat suites for the slower builds. */
 export function titleOf(name: string): string {
-  return name === KERNEL_KINDS[0] || name === 'wide' ? `${name} kernel` : `${name} kernel @long`
+  return name === KERNEL_KINDS[0] || name.startsWith('AVX') ? `${name} kernel` : `${name} kernel @long`
 }

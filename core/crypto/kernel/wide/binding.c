@@ -3,8 +3,8 @@
  * then the numbers that `KernelFunctions` in `memory.ts` names. A function throws if an operand is not inside
  * that memory.
  *
- * This file is compiled without vector instructions, so it runs on every processor. If the processor lacks
- * the wide kernel's vector instructions, the addon exports nothing.
+ * This file is compiled without vector instructions, so it runs on every processor. If the processor can
+ * run none of the builds, the addon exports nothing.
  */
 #define _GNU_SOURCE
 #include <dlfcn.h>
@@ -14,6 +14,23 @@
 #include "wide.h"
 
 enum { MAX_NUMBERS = 6 };
+
+/** The fastest build that the processor can run, or NULL. */
+static const Build *build;
+
+/**
+ * Runs once, when the library is loaded. `__builtin_cpu_supports` also checks that the operating system saves
+ * the vector registers. Tests name a build in ONLY.
+ */
+__attribute__((constructor)) static void choose_build(void) {
+#ifdef ONLY
+  build = &ONLY;
+#else
+  __builtin_cpu_init();
+  if (__builtin_cpu_supports("avx512f") && __builtin_cpu_supports("avx512dq") && __builtin_cpu_supports("avx512ifma")) build = &AVX512;
+  else if (__builtin_cpu_supports("avx2") && __builtin_cpu_supports("fma")) build = &AVX2;
+#endif
+}
 
 typedef struct {
   uint8_t *memory;
@@ -37,7 +54,7 @@ static void decode(Call *call, const uint32_t *n) {
   uint8_t *pairs = inside(call, n[0], (count + 1) / 2, POINT_BYTES);
   uint8_t *flags = inside(call, n[1], count, 1);
   uint8_t *source = inside(call, n[2], count, ENCODED_BYTES);
-  if (!call->fault) wide_decode(pairs, flags, source, count);
+  if (!call->fault) build->decode(pairs, flags, source, count);
 }
 
 static void read_eighths(Call *call, const uint32_t *n) {
@@ -46,18 +63,18 @@ static void read_eighths(Call *call, const uint32_t *n) {
   uint8_t *flags = inside(call, n[1], count, 1);
   uint8_t *sent = inside(call, n[2], count * sent_pairs, 2 * AFFINE_BYTES);
   if (sent_pairs > all_pairs) call->fault = OUTSIDE;
-  if (!call->fault) wide_read_eighths(pairs, flags, sent, count, sent_pairs, all_pairs);
+  if (!call->fault) build->read_eighths(pairs, flags, sent, count, sent_pairs, all_pairs);
 }
 
 static void normalise(Call *call, const uint32_t *n) {
   uint8_t *pairs = inside(call, n[0], n[1], POINT_BYTES);
-  if (!call->fault) call->fault = wide_normalise(pairs, n[1]);
+  if (!call->fault) call->fault = build->normalise(pairs, n[1]);
 }
 
 static void check_subgroup(Call *call, const uint32_t *n) {
   uint8_t *results = inside(call, n[0], n[2], 1);
   uint8_t *pairs = inside(call, n[1], n[2], POINT_BYTES);
-  if (!call->fault) wide_check_subgroup(results, pairs, n[2]);
+  if (!call->fault) build->check_subgroup(results, pairs, n[2]);
 }
 
 static void sum_of_multiples(Call *call, const uint32_t *n) {
@@ -66,7 +83,7 @@ static void sum_of_multiples(Call *call, const uint32_t *n) {
   uint8_t *addends = inside(call, n[1], count, POINT_BYTES);
   uint8_t *scalars = inside(call, n[2], apart + count, SCALAR_BYTES);
   if (apart > count || (width != 4 && width != 8)) call->fault = OUTSIDE;
-  if (!call->fault) call->fault = wide_sum_of_multiples(out, addends, scalars, apart, count, width);
+  if (!call->fault) call->fault = build->sum_of_multiples(out, addends, scalars, apart, count, width);
 }
 
 /** Works on a copy of the list, so that no result can overwrite an address that has already been checked. */
@@ -85,7 +102,7 @@ static void combine(Call *call, const uint32_t *n) {
     for (int i = 0; i < 3; i++) inside(call, points[i], 1, POINT_BYTES);
     for (int i = 0; i < 4; i++) inside(call, scalars[i], 1, SCALAR_BYTES);
   }
-  if (!call->fault) wide_combine(call->memory, list, count);
+  if (!call->fault) build->combine(call->memory, list, count);
   free(list);
 }
 
@@ -145,21 +162,8 @@ static napi_value run(napi_env env, napi_callback_info info) {
   return NULL;
 }
 
-/**
- * Whether the processor has the instructions of this build. `__builtin_cpu_supports` also checks that the
- * operating system saves the vector registers.
- */
-static bool is_supported(void) {
-#ifdef PORTABLE
-  return true;
-#else
-  __builtin_cpu_init();
-  return __builtin_cpu_supports("avx512f") && __builtin_cpu_supports("avx512dq") && __builtin_cpu_supports("avx512ifma");
-#endif
-}
-
 NAPI_MODULE_INIT() {
-  if (!is_supported()) return exports;
+  if (build == NULL) return exports;
   for (size_t i = 0; i < sizeof FUNCTIONS / sizeof *FUNCTIONS; i++) {
     const Function *function = &FUNCTIONS[i];
     if (function->run == sha256 && !(openssl.init && openssl.update && openssl.final)) continue;

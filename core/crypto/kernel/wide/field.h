@@ -1,19 +1,10 @@
-/**
- * Eight elements of the field with p = 2^255 - 19, one in each lane. An element has five unsigned limbs, and
- * its value is the sum of x_i 2^(51 i).
- *
- * Every operation accepts and returns limbs below 2^51 + 2^18. So a limb fits into the 52 bits that the
- * multiplication instructions read, and is less than the corresponding limb of 2p.
- */
+/** Arithmetic in the field with p = 2^255 - 19. `limbs.h` describes its elements and their bounds. */
 #pragma once
-#include "lanes.h"
-
-enum { LIMBS = 5 };
-#define LIMB_MASK ((1ull << 51) - 1)
-
-typedef struct {
-  Lanes limb[LIMBS];
-} Field;
+#ifdef WITH_AVX2
+#include "products-fused.h"
+#else
+#include "products-ifma.h"
+#endif
 
 /** Sets all lanes to the number with these limbs. */
 INLINE Field constant(uint64_t x0, uint64_t x1, uint64_t x2, uint64_t x3, uint64_t x4) {
@@ -23,20 +14,6 @@ INLINE Field small(uint64_t number) { return constant(number, 0, 0, 0, 0); }
 
 /** 2^((p - 1)/4), a square root of -1. */
 #define ROOT_OF_MINUS_ONE constant(0x61b274a0ea0b0, 0xd5a5fc8f189d, 0x7ef5e9cbd0c60, 0x78595a6804c9e, 0x2b8324804fc1d)
-
-/** Limb i of p. */
-INLINE uint64_t modulus_limb(int i) { return i == 0 ? LIMB_MASK - 18 : LIMB_MASK; }
-
-/**
- * Carries all limbs at once, whatever their size. A carry is below 2^13, and the highest limb's carry is
- * multiplied by 19, because 2^255 = 19 modulo p.
- */
-INLINE Field carried(Field a) {
-  Field d;
-  d.limb[0] = plus_low(a.limb[0] & LIMB_MASK, a.limb[4] >> 51, in_all_lanes(19));
-  UNROLLED for (int i = 1; i < LIMBS; i++) d.limb[i] = (a.limb[i] & LIMB_MASK) + (a.limb[i - 1] >> 51);
-  return d;
-}
 
 FIELD_OPERATION Field sum(Field a, Field b) {
   UNROLLED for (int i = 0; i < LIMBS; i++) a.limb[i] += b.limb[i];
@@ -49,51 +26,6 @@ FIELD_OPERATION Field difference(Field a, Field b) {
 }
 
 INLINE Field negated(Field a) { return difference(small(0), a); }
-
-/**
- * Reduces the ten columns of a product. Each column is below 2^56, so a lower column plus 19 times an upper
- * column is below 2^61.
- */
-INLINE Field from_columns(const Lanes columns[2 * LIMBS]) {
-  Field d;
-  UNROLLED for (int i = 0; i < LIMBS; i++) {
-    Lanes upper = columns[i + LIMBS];
-    d.limb[i] = columns[i] + upper + (upper << 1) + (upper << 4);
-  }
-  return carried(d);
-}
-
-/**
- * Multiplies two elements. The high half of a product of two limbs begins at bit 52, but the next column
- * begins at bit 51. So the high halves are doubled.
- */
-FIELD_OPERATION Field product(Field a, Field b) {
-  Lanes columns[2 * LIMBS] = {0};
-  UNROLLED for (int i = 0; i < LIMBS; i++)
-    UNROLLED for (int j = 0; j < LIMBS; j++) columns[i + j + 1] = plus_high(columns[i + j + 1], a.limb[i], b.limb[j]);
-  UNROLLED for (int k = 0; k < 2 * LIMBS; k++) columns[k] += columns[k];
-  UNROLLED for (int i = 0; i < LIMBS; i++)
-    UNROLLED for (int j = 0; j < LIMBS; j++) columns[i + j] = plus_low(columns[i + j], a.limb[i], b.limb[j]);
-  return from_columns(columns);
-}
-
-/**
- * Squares an element. Each product of two different limbs occurs twice, and high halves are doubled as in
- * `product`. So each half of a product is added once, twice or four times.
- */
-FIELD_OPERATION Field square(Field a) {
-  Lanes once[2 * LIMBS] = {0}, twice[2 * LIMBS] = {0}, fourfold[2 * LIMBS] = {0};
-  UNROLLED for (int i = 0; i < LIMBS; i++) {
-    once[2 * i] = plus_low(once[2 * i], a.limb[i], a.limb[i]);
-    twice[2 * i + 1] = plus_high(twice[2 * i + 1], a.limb[i], a.limb[i]);
-    UNROLLED for (int j = i + 1; j < LIMBS; j++) {
-      twice[i + j] = plus_low(twice[i + j], a.limb[i], a.limb[j]);
-      fourfold[i + j + 1] = plus_high(fourfold[i + j + 1], a.limb[i], a.limb[j]);
-    }
-  }
-  UNROLLED for (int k = 0; k < 2 * LIMBS; k++) once[k] += (twice[k] << 1) + (fourfold[k] << 2);
-  return from_columns(once);
-}
 
 /** Multiplies without being inlined, for formulas that seldom run. */
 NOT_INLINE Field times(Field a, Field b) { return product(a, b); }

@@ -1,6 +1,6 @@
 /**
  * Reads and writes the memory of the fused kernel, whose values are pairs (`assembly/field-fused.ts`): five
- * limbs, each with two whole numbers in double precision. Four pairs fill the eight lanes.
+ * limbs, each with two whole numbers in double precision. Each pair fills two lanes.
  */
 #pragma once
 #include "point.h"
@@ -8,10 +8,9 @@
 
 enum { PAIRS = LANES / 2, LIMB_BYTES = 16 };
 
-typedef double Doubles __attribute__((vector_size(64)));
 typedef double TwoDoubles __attribute__((vector_size(LIMB_BYTES), aligned(1), may_alias));
 
-/** The addresses of four pairs. */
+/** The addresses of the pairs that fill the lanes. */
 typedef struct {
   uint8_t *at[PAIRS];
 } Pairs;
@@ -22,15 +21,24 @@ typedef struct {
  */
 INLINE size_t clamped(size_t index, size_t count) { return index < count ? index : count - 1; }
 
-/** Returns the addresses of four consecutive pairs, from index `from` on, in a list of `count` pairs. */
+/** Returns the addresses of consecutive pairs, from index `from` on, in a list of `count` pairs. */
 INLINE Pairs neighbours(uint8_t *list, size_t from, size_t count) {
   Pairs pairs;
   UNROLLED for (int i = 0; i < PAIRS; i++) pairs.at[i] = list + clamped(from + i, count) * POINT_BYTES;
   return pairs;
 }
 
+INLINE Doubles joined(const TwoDoubles two[PAIRS]) {
+#if LANES == 4
+  return __builtin_shufflevector(two[0], two[1], 0, 1, 2, 3);
+#else
+  return __builtin_shufflevector(
+    __builtin_shufflevector(two[0], two[1], 0, 1, 2, 3), __builtin_shufflevector(two[2], two[3], 0, 1, 2, 3), 0, 1, 2, 3, 4, 5, 6, 7);
+#endif
+}
+
 /**
- * Reads one coordinate of four pairs (0 to 3 for X, Y, Z, T). The stored limbs are signed and at most 7-fold
+ * Reads one coordinate of the pairs (0 to 3 for X, Y, Z, T). The stored limbs are signed and at most 7-fold
  * (see `assembly/field.ts`), so adding 8p makes them positive.
  */
 NOT_INLINE Field load_field(const Pairs *pairs, int coordinate) {
@@ -38,9 +46,7 @@ NOT_INLINE Field load_field(const Pairs *pairs, int coordinate) {
   UNROLLED for (int i = 0; i < LIMBS; i++) {
     TwoDoubles two[PAIRS];
     UNROLLED for (int k = 0; k < PAIRS; k++) two[k] = *(TwoDoubles *)(pairs->at[k] + coordinate * FIELD_BYTES + i * LIMB_BYTES);
-    Doubles all = __builtin_shufflevector(
-      __builtin_shufflevector(two[0], two[1], 0, 1, 2, 3), __builtin_shufflevector(two[2], two[3], 0, 1, 2, 3), 0, 1, 2, 3, 4, 5, 6, 7);
-    d.limb[i] = (Lanes)__builtin_convertvector(all, Mask) + 8 * modulus_limb(i);
+    d.limb[i] = (Lanes)__builtin_convertvector(joined(two), Mask) + 8 * modulus_limb(i);
   }
   return carried(d);
 }

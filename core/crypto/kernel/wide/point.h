@@ -1,5 +1,5 @@
 /**
- * Eight points of edwards25519, one in each lane, with the complete formulas of `assembly/point.ts` (Hisil,
+ * Points of edwards25519, one in each lane, with the complete formulas of `assembly/point.ts` (Hisil,
  * Wong, Carter, Dawson 2008, a = -1).
  */
 #pragma once

@@ -8,9 +8,9 @@
 
 enum { SHARED_WIDTH = 8, LARGEST_SHARED_DIGIT = 128 };
 /** Number of vectors that hold the 20 limbs of one addend. */
-enum { ADDEND_VECTORS = 3 };
+enum { ADDEND_VECTORS = (4 * LIMBS + LANES - 1) / LANES };
 
-/** Eight addends, one in each lane. After `transpose_all`, addend i is in the vectors i, i + 8 and i + 16. */
+/** Addends, one in each lane. After `transpose_groups`, addend i is in the vectors i, i + LANES, and so on. */
 typedef union {
   Addend addend;
   Lanes vector[ADDEND_VECTORS * LANES];
@@ -21,10 +21,6 @@ typedef struct {
   Lanes of[LARGEST_SHARED_DIGIT + 1][2][ADDEND_VECTORS];
 } SharedMultiples;
 
-INLINE void transpose_all(Addends *all) {
-  UNROLLED for (int v = 0; v < ADDEND_VECTORS; v++) transpose(all->vector + v * LANES);
-}
-
 NOT_INLINE void prepare_shared(SharedMultiples *multiples, uint8_t *pair) {
   Pairs pairs = neighbours(pair, 0, 1);
   Point point, multiple = neutral();
@@ -34,7 +30,7 @@ NOT_INLINE void prepare_shared(SharedMultiples *multiples, uint8_t *pair) {
   for (int size = 0; size <= LARGEST_SHARED_DIGIT; size++) {
     Addends all = {.vector = {{0}}};
     to_addend(&all.addend, &multiple);
-    transpose_all(&all);
+    transpose_groups(all.vector, ADDEND_VECTORS);
     for (int side = 0; side < 2; side++)
       for (int v = 0; v < ADDEND_VECTORS; v++) multiples->of[size][side][v] = all.vector[v * LANES + side];
     add_addend(&multiple, &once);
@@ -51,7 +47,7 @@ NOT_INLINE void add_shared_digit(Point *total, const SharedMultiples *multiples,
     UNROLLED for (int v = 0; v < ADDEND_VECTORS; v++)
       chosen.vector[v * LANES + lane] = multiples->of[digit < 0 ? -digit : digit][lane % 2][v];
   }
-  transpose_all(&chosen);
+  transpose_groups(chosen.vector, ADDEND_VECTORS);
   negate_where(&chosen.addend.rest, digits < 0);
   add_addend(total, &chosen.addend);
 }

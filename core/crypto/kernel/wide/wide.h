@@ -1,11 +1,11 @@
 /**
- * The wide kernel: the most costly functions of the kernel (`assembly/index.ts`) for processors with AVX-512
- * IFMA, with eight lanes instead of two. These functions work in the memory of the `fused` build, and have
+ * The wide kernel: the most costly functions of the kernel (`assembly/index.ts`) with more than two lanes:
+ * eight with AVX-512 IFMA, four with AVX2. These functions work in the memory of the `fused` build, and have
  * the same contracts as that build's functions of the same names. For PUBLIC data only.
  *
  * `binding.c` checks all addresses and counts, which only psephos chooses. Received bytes are points and
  * scalars of a fixed length. Received bytes influence no address, except that the digits of scalars choose
- * among the buckets of `multiples.c`.
+ * among the buckets of `multiples.h`.
  */
 #pragma once
 #include <stdbool.h>
@@ -32,11 +32,16 @@ typedef struct {
   uint32_t out, p, a[2], q, b[2];
 } Combination;
 
-void wide_decode(uint8_t *pairs, uint8_t *flags, const uint8_t *source, size_t count);
-void wide_read_eighths(uint8_t *pairs, uint8_t *flags, const uint8_t *sent, size_t count, size_t sent_pairs, size_t all_pairs);
-void wide_check_subgroup(uint8_t *results, uint8_t *pairs, size_t count);
-void wide_combine(uint8_t *memory, const Combination *list, size_t count);
+/** The functions for one set of instructions. */
+typedef struct {
+  void (*decode)(uint8_t *pairs, uint8_t *flags, const uint8_t *source, size_t count);
+  void (*read_eighths)(uint8_t *pairs, uint8_t *flags, const uint8_t *sent, size_t count, size_t sent_pairs, size_t all_pairs);
+  void (*check_subgroup)(uint8_t *results, uint8_t *pairs, size_t count);
+  void (*combine)(uint8_t *memory, const Combination *list, size_t count);
+  /** These functions return NULL, or the reason why they failed. */
+  const char *(*normalise)(uint8_t *pairs, size_t count);
+  const char *(*sum_of_multiples)(uint8_t *out, uint8_t *addends, const uint8_t *scalars, size_t apart, size_t count, int width);
+} Build;
 
-/** These functions return NULL, or the reason why they failed. */
-const char *wide_normalise(uint8_t *pairs, size_t count);
-const char *wide_sum_of_multiples(uint8_t *out, uint8_t *addends, const uint8_t *scalars, size_t apart, size_t count, int width);
+/** Only tests have the portable build. */
+extern const Build AVX512, AVX2, PORTABLE;

@@ -2,6 +2,7 @@
  * Computes [a]P + [b]Q in each lane with one run of doublings (Straus 1964). All lanes take the same steps,
  * so the digits are at the same bit positions in every scalar.
  */
+#pragma once
 #include "digits.h"
 #include "pairs.h"
 #include "shared-multiples.h"
@@ -52,7 +53,7 @@ static bool have_same_p(const Combination *list, size_t count) {
   return true;
 }
 
-void wide_combine(uint8_t *memory, const Combination *list, size_t count) {
+static void combine(uint8_t *memory, const Combination *list, size_t count) {
   SharedMultiples shared;
   bool is_shared = count >= SHARED_FROM && have_same_p(list, count);
   if (is_shared) prepare_shared(&shared, memory + list[0].p);

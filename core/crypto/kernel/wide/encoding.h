@@ -1,8 +1,9 @@
 /** Reads points from bytes and normalises them, like `assembly/encoding.ts`. */
+#pragma once
 #include <stdlib.h>
 #include "pairs.h"
 
-void wide_decode(uint8_t *pairs, uint8_t *flags, const uint8_t *source, size_t count) {
+static void decode(uint8_t *pairs, uint8_t *flags, const uint8_t *source, size_t count) {
   size_t pair_count = (count + 1) / 2;
   for (size_t from = 0; from < pair_count; from += PAIRS) {
     Lanes words[4] = {0};
@@ -30,9 +31,11 @@ void wide_decode(uint8_t *pairs, uint8_t *flags, const uint8_t *source, size_t c
  * -x^2 + y^2 = 1 + d x^2 y^2.
  */
 static Mask read_affine(Point *d, const uint8_t *sent[LANES]) {
-  Lanes words[LANES];
-  for (int lane = 0; lane < LANES; lane++) memcpy(&words[lane], sent[lane], AFFINE_BYTES);
-  transpose(words);
+  enum { VECTORS = AFFINE_BYTES / sizeof(Lanes) };
+  Lanes words[VECTORS * LANES];
+  for (int lane = 0; lane < LANES; lane++)
+    for (int v = 0; v < VECTORS; v++) memcpy(&words[v * LANES + lane], sent[lane] + v * sizeof(Lanes), sizeof(Lanes));
+  transpose_groups(words, VECTORS);
   Field x = from_words(words), y = from_words(words + 4), xx = times(x, x), yy = times(y, y);
   Mask is_on_curve = is_equal(difference(yy, xx), sum(small(1), times(times(xx, yy), CURVE_D)));
   Mask is_good = ((words[3] | words[7]) >> 63 == 0) & is_canonical(x) & is_canonical(y) & is_on_curve;
@@ -40,7 +43,7 @@ static Mask read_affine(Point *d, const uint8_t *sent[LANES]) {
   return is_good;
 }
 
-void wide_read_eighths(uint8_t *pairs, uint8_t *flags, const uint8_t *sent, size_t count, size_t sent_pairs, size_t all_pairs) {
+static void read_eighths(uint8_t *pairs, uint8_t *flags, const uint8_t *sent, size_t count, size_t sent_pairs, size_t all_pairs) {
   size_t total = count * sent_pairs;
   memset(flags, 1, count);
   for (size_t from = 0; from < total; from += PAIRS) {
@@ -63,7 +66,7 @@ void wide_read_eighths(uint8_t *pairs, uint8_t *flags, const uint8_t *sent, size
   }
 }
 
-const char *wide_normalise(uint8_t *pairs, size_t count) {
+static const char *normalise(uint8_t *pairs, size_t count) {
   size_t steps = (count + PAIRS - 1) / PAIRS;
   Field *before = aligned_alloc(_Alignof(Field), (steps + 1) * sizeof(Field));
   if (before == NULL) return "no memory is left";

@@ -2,6 +2,7 @@
  * Checks whether points are in the subgroup of prime order. `assembly/subgroup.ts` derives the formulas and
  * names their values.
  */
+#pragma once
 #include "pairs.h"
 
 /** The c with c^2 = A + 2 for which 2c (c - 2) is a square. */
@@ -22,7 +23,7 @@ static Mask is_in_subgroup(const Point *p) {
   return (is_double & is_fourth_power) | (is_zero(p->x) & is_zero(rest));
 }
 
-void wide_check_subgroup(uint8_t *results, uint8_t *pairs, size_t count) {
+static void check_subgroup(uint8_t *results, uint8_t *pairs, size_t count) {
   for (size_t from = 0; from < count; from += PAIRS) {
     Pairs some = neighbours(pairs, from, count);
     Point point;

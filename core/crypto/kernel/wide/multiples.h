@@ -1,20 +1,21 @@
 /**
- * Two sums of many multiples by Pippenger's bucket method, like `assembly/batch.ts`. The eight lanes handle
- * four neighbouring digits of both sums.
+ * Two sums of many multiples by Pippenger's bucket method, like `assembly/batch.ts`. The lanes handle PAIRS
+ * neighbouring digits of both sums.
  *
  * Each lane sorts the points by the *size* (absolute value) of their digits, and adds the points up from the
  * largest size down. The running sum after the last point of a size is that size's *level*. A point whose
  * digit has size s is in s levels, so the sum of all levels is the sum of the multiples.
  */
+#pragma once
 #include <stdlib.h>
 #include "digits.h"
 #include "pairs.h"
 
-enum { MAX_DIGIT = 128, POINT_LIMBS = 4 * LIMBS };
+enum { MAX_DIGIT = 128, POINT_LIMBS = 4 * LIMBS, ROW_VECTORS = 16 / LANES };
 
 /** The 15 limbs of one affine addend, next to each other. */
 typedef struct {
-  Lanes half[2];
+  Lanes part[ROW_VECTORS];
 } Row;
 
 /** A point in a lane's sorted list. */
@@ -29,7 +30,7 @@ typedef union {
 
 typedef union {
   AffineAddend addend;
-  Lanes limb[2 * LANES];
+  Lanes limb[ROW_VECTORS * LANES];
 } AddendLimbs;
 
 typedef struct {
@@ -41,8 +42,10 @@ typedef struct {
   /** `rows` and `scalars` have one item for each of the two points of each pair. */
   Row *rows;
   Biased *scalars;
-  /** One sorted list for each lane: `count` entries, and then an entry of size 0 that marks the end. */
+  /** One sorted list for each lane. Entries of size 0 fill each list up to `count` + 1 entries. */
   Entry *lists;
+  /** Space for one more list. */
+  Entry *unsorted;
 } Work;
 
 static void write_rows(Row *rows, uint8_t *addends, size_t count) {
@@ -50,35 +53,44 @@ static void write_rows(Row *rows, uint8_t *addends, size_t count) {
     Pairs some = neighbours(addends, from, count);
     AddendLimbs all = {.limb = {{0}}};
     all.addend = (AffineAddend){load_field(&some, 0), load_field(&some, 1), load_field(&some, 2)};
-    transpose(all.limb);
-    transpose(all.limb + LANES);
+    transpose_groups(all.limb, ROW_VECTORS);
     for (size_t lane = 0; lane < LANES && 2 * from + lane < 2 * count; lane++)
-      rows[2 * from + lane] = (Row){{all.limb[lane], all.limb[LANES + lane]}};
+      UNROLLED for (int v = 0; v < ROW_VECTORS; v++) rows[2 * from + lane].part[v] = all.limb[v * LANES + lane];
   }
+}
+
+/** Lists the points of one sum whose digit at bit `from` is not 0, and returns their number. */
+static size_t list_digits(const Work *work, Entry *list, int side, int from) {
+  size_t length = 0, end = 2 * work->count;
+  int width = work->width;
+  for (size_t row = side; row < end; row += 2) {
+    int digit = digit_at(&work->scalars[row], from, width);
+    // About half of the digits are 0, so the processor could not predict a branch.
+    list[length] = (Entry){.row = row, .is_negative = digit < 0, .size = abs(digit)};
+    length += digit != 0;
+  }
+  return length;
 }
 
 /** Sorts the points of one sum by their digits at bit `from`, and returns the number of non-zero digits. */
 static size_t sort_by_digit(const Work *work, Entry *list, int side, int from) {
   uint32_t next[MAX_DIGIT + 1] = {0}, taken = 0;
-  size_t end = 2 * work->count;
-  for (size_t row = side; row < end; row += 2) next[abs(digit_at(&work->scalars[row], from, work->width))]++;
-  size_t length = work->count - next[0];
-  for (int size = MAX_DIGIT; size >= 0; size--) {
+  size_t length = list_digits(work, work->unsorted, side, from);
+  const Entry *unsorted = work->unsorted, *end = unsorted + length;
+  for (const Entry *entry = unsorted; entry < end; entry++) next[entry->size]++;
+  for (int size = 1 << (work->width - 1); size >= 1; size--) {
     uint32_t own = next[size];
     next[size] = taken;
     taken += own;
   }
-  for (size_t row = side; row < end; row += 2) {
-    int digit = digit_at(&work->scalars[row], from, work->width);
-    list[next[abs(digit)]++] = (Entry){.row = row, .is_negative = digit < 0, .size = abs(digit)};
-  }
-  list[work->count] = (Entry){0};
+  for (const Entry *entry = unsorted; entry < end; entry++) list[next[entry->size]++] = *entry;
+  memset(list + length, 0, (work->count + 1 - length) * sizeof(Entry));
   return length;
 }
 
 /**
  * Adds up the first `steps` entries of all lists, and stores the levels (see the head of this file). Entries
- * with the digit 0 come last, so they affect no level that is used.
+ * of size 0 come last, so they affect no level that is used.
  */
 static void find_levels(Work *work, size_t steps) {
   PointLimbs running = {neutral()};
@@ -90,12 +102,10 @@ static void find_levels(Work *work, size_t steps) {
     UNROLLED for (int lane = 0; lane < LANES; lane++) {
       entries[lane] = &work->lists[lane * (work->count + 1) + step];
       const Row *row = &work->rows[entries[lane]->row];
-      next.limb[lane] = row->half[0];
-      next.limb[LANES + lane] = row->half[1];
+      UNROLLED for (int v = 0; v < ROW_VECTORS; v++) next.limb[v * LANES + lane] = row->part[v];
       is_negative[lane] = -(int64_t)entries[lane]->is_negative;
     }
-    transpose(next.limb);
-    transpose(next.limb + LANES);
+    transpose_groups(next.limb, ROW_VECTORS);
     negate_where(&next.addend, is_negative);
     add_affine(&running.point, &next.addend);
     for (int lane = 0; lane < LANES; lane++) {
@@ -107,7 +117,7 @@ static void find_levels(Work *work, size_t steps) {
   }
 }
 
-/** Adds the multiples for the four digits from bit `from` on. Each digit uses two of the eight lanes. */
+/** Adds the multiples for PAIRS digits from bit `from` on. Each digit uses two lanes. */
 static void add_digits(Work *work, Point *total, int from) {
   size_t steps = 0;
   int largest = 0;
@@ -126,7 +136,7 @@ static void add_digits(Work *work, Point *total, int from) {
   }
 }
 
-/** Writes the sum of the four pairs in `parts`, with pair i multiplied by 2^(i width). */
+/** Writes the sum of the pairs in `parts`, with pair i multiplied by 2^(i width). */
 static void store_joined(uint8_t *out, const PointLimbs *parts, int width) {
   Point total = neutral();
   for (int pair = PAIRS - 1; pair >= 0; pair--) {
@@ -140,8 +150,8 @@ static void store_joined(uint8_t *out, const PointLimbs *parts, int width) {
   store_point(&target, &total);
 }
 
-const char *wide_sum_of_multiples(uint8_t *out, uint8_t *addends, const uint8_t *scalars, size_t apart, size_t count, int width) {
-  size_t bytes = sizeof(Work) + 2 * count * (sizeof(Row) + sizeof(Biased)) + LANES * (count + 1) * sizeof(Entry);
+static const char *sum_of_multiples(uint8_t *out, uint8_t *addends, const uint8_t *scalars, size_t apart, size_t count, int width) {
+  size_t bytes = sizeof(Work) + 2 * count * (sizeof(Row) + sizeof(Biased)) + (LANES + 1) * (count + 1) * sizeof(Entry);
   Work *work = aligned_alloc(sizeof(Lanes), (bytes / sizeof(Lanes) + 1) * sizeof(Lanes));
   if (work == NULL) return "no memory is left";
   work->count = count;
@@ -149,6 +159,7 @@ const char *wide_sum_of_multiples(uint8_t *out, uint8_t *addends, const uint8_t 
   work->rows = (Row *)(work + 1);
   work->scalars = (Biased *)(work->rows + 2 * count);
   work->lists = (Entry *)(work->scalars + 2 * count);
+  work->unsorted = work->lists + LANES * (count + 1);
   write_rows(work->rows, addends, count);
   for (size_t row = 0; row < 2 * count; row++)
     work->scalars[row] = biased(scalars + (row < 2 * apart ? row : apart + row / 2) * SCALAR_BYTES, width);

@@ -21,8 +21,8 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { promisify } from 'node:util'
 import type { BallotList } from '../../apps/cli/load/ballot-file.ts'
 import { ballotsNeeded } from '../../apps/cli/load/run.ts'
+import { spareProcessors } from '../../apps/cli/load/sparing.ts'
 import { freePorts } from '../../apps/cli/ports.ts'
-import { hashNatively } from '../../node/native-hasher.ts'
 import { releasedProgram } from '../support/releases/released.ts'
 import { type CostedOutcome, cast, castWithCosts, type Daemons, PSEPHOS, withDaemons } from './daemons.ts'
 import { withKeptNetwork } from './kept-network.ts'
@@ -47,7 +47,7 @@ type Due = Pick<Options, 'rate' | 'seconds'>
 /** Prints `network-vs-etcd.*`. */
 export async function run(report: Report, { rate, seconds }: Options): Promise<void> {
   await execute('etcdctl', ['version'], ENVIRONMENT).catch(() => Promise.reject(new Error(MISSING)))
-  await hashNatively()
+  await spareProcessors()
   const warming = { rate: Math.ceil(WARM_UP_RATE * rate), seconds: WARM_UP_S }
   const measured = ballotsNeeded({ rate, seconds, warmUp: LEAD_S })
   const steady = await castOnNewDaemons(warming, { rate, seconds })
@@ -77,6 +77,7 @@ export async function run(report: Report, { rate, seconds }: Options): Promise<v
 export async function runBesideRelease(report: Report, due: Options): Promise<void> {
   const path = releasedProgram('30508cf')
   if (path === undefined) throw new Error('this measurement needs a git history with the commit 30508cf')
+  await spareProcessors()
   const older = { program: [process.execPath, path], protocolVersion: VERSION_OF_0_5 }
   const warming = { rate: Math.ceil(WARM_UP_RATE * due.rate), seconds: due.seconds }
   const own = [await castOnNewDaemons(warming, due)]

@@ -2,7 +2,6 @@
 import { equalBytes, toHex } from '../../../core/base/index.ts'
 import { closingOf, type ElectionRecord } from '../../../core/ledger/index.ts'
 import { type Clock, systemClock } from '../../../node/clock.ts'
-import { hashNatively } from '../../../node/native-hasher.ts'
 import { OfficeError, ofFile, orFail } from '../../office/error.ts'
 import { readInput } from '../../office/files.ts'
 import { localTime } from '../../office/local-time.ts'
@@ -15,6 +14,7 @@ import type { Percentiles } from './book.ts'
 import { reachTakers } from './offer.ts'
 import { purposeOf } from './prepare.ts'
 import { ballotsNeeded, type LoadOutcome, runLoad } from './run.ts'
+import { spareProcessors } from './sparing.ts'
 
 export interface LoadRunOptions extends NetworkOptions {
   readonly ballots: string
@@ -33,9 +33,7 @@ export const steadyClock: Clock = { ...systemClock, now: () => performance.timeO
 /** Casts the ballots; fails with `ballots-lost` if an accepted ballot did not become final in time. */
 export async function runLoadRun(uuid: string, options: LoadRunOptions, context: Context): Promise<void> {
   const signal = context.signal()
-  // Use native hashing to save CPU time. The client checks the Merkle roots of every block, and should not
-  // slow down daemons that run on the same machine.
-  await hashNatively()
+  await spareProcessors()
   const { ballots, ...purpose } = await readBallots(uuid, options)
   const { trust, peers } = await networkOf(options, context)
   const outcome = await withClient(trust, peers, context, async ({ client, transport }) => {

@@ -16,6 +16,9 @@ const MAX_PACKED: number = PAGE_PLACES / 2
 export const HASHED: Uint8Array = new Uint8Array(1024 * ROOT_BYTES)
 const HASHED_WORDS: Int32Array = new Int32Array(HASHED.buffer)
 const ROOT_WORDS: number = ROOT_BYTES / 4
+/** Space in which a value's bytes become words. */
+const VALUE: Uint8Array = new Uint8Array(ROOT_BYTES)
+const VALUE_WORDS: Int32Array = new Int32Array(VALUE.buffer)
 
 /**
  * A node that stores its root hash in eight number fields. A `Uint8Array` instead would add three heap
@@ -69,7 +72,8 @@ class Rooted {
  * places are filled in that version.
  */
 export class Page extends Rooted {
-  readonly #bytes: Uint8Array
+  /** The bytes of the values, as words, because copying words is faster than making a view of each value. */
+  readonly #words: Int32Array
   /**
    * One bit for each place that is filled in this version. All other places are treated as zeros, whatever
    * the bytes contain.
@@ -79,10 +83,10 @@ export class Page extends Rooted {
   #isHandedOn = false
 
   /** `filled` is a bit mask of the places that have a value. The caller must set these values. */
-  constructor(filled: number, shared?: Uint8Array) {
+  constructor(filled: number, shared?: Int32Array) {
     super()
     const count = bitsIn(filled)
-    this.#bytes = shared ?? new Uint8Array(ROOT_BYTES * (count <= MAX_PACKED ? count : PAGE_PLACES))
+    this.#words = shared ?? new Int32Array(ROOT_WORDS * (count <= MAX_PACKED ? count : PAGE_PLACES))
     this.#filled = filled
   }
 
@@ -93,45 +97,42 @@ export class Page extends Rooted {
   next(places: number): Page {
     const canShare = !this.#isPacked() && !this.#isHandedOn && (this.#filled & places) === 0
     this.#isHandedOn ||= canShare
-    if (canShare) return new Page(this.#filled | places, this.#bytes)
+    if (canShare) return new Page(this.#filled | places, this.#words)
     const page = new Page(this.#filled | places)
-    this.#copyValues(page.#bytes, 0, page.#isPacked() ? page.#filled : ALL_PLACES)
+    this.#copyValues(page.#words, 0, page.#isPacked() ? page.#filled : ALL_PLACES)
     return page
   }
 
   /** Sets a value. Call this only on a page that was just made with this place. */
   set(place: number, value: Uint8Array): void {
     assert(value.length === ROOT_BYTES, 'a value has 32 bytes')
-    this.#bytes.set(value, this.#offsetOf(place))
+    VALUE.set(value)
+    this.#words.set(VALUE_WORDS, this.#offsetOf(place))
   }
 
   view(place: number): Uint8Array {
     if (!this.#has(place)) return ZERO_ROOT
-    const at = this.#offsetOf(place)
-    return this.#bytes.subarray(at, at + ROOT_BYTES)
+    return new Uint8Array(this.#words.buffer, 4 * this.#offsetOf(place), ROOT_BYTES)
   }
 
-  /** Copies the values of the first `count` places to the byte `at` of `target`. */
-  writeValues(target: Uint8Array, at: number, count: number): void {
+  /** Copies the values of the first `count` places to `HASHED`. `place` is an offset in units of 32 bytes. */
+  writeValues(place: number, count: number): void {
+    const at = place * ROOT_WORDS
     if (count === PAGE_PLACES && !this.#isPacked() && !this.#isHandedOn) {
-      target.set(this.#bytes, at)
+      HASHED_WORDS.set(this.#words, at)
       return
     }
-    target.fill(0, at, at + count * ROOT_BYTES)
-    this.#copyValues(target, at, ALL_PLACES)
+    HASHED_WORDS.fill(0, at, at + count * ROOT_WORDS)
+    this.#copyValues(HASHED_WORDS, at, ALL_PLACES)
   }
 
-  /**
-   * Copies all values to the byte `at` of `target`, which has room for the places in the bit mask `layout`.
-   * Copies words, because making a view of each value takes longer.
-   */
-  #copyValues(target: Uint8Array, at: number, layout: number): void {
-    const own = new Int32Array(this.#bytes.buffer)
-    const copy = new Int32Array(target.buffer, target.byteOffset + at)
+  /** Copies all values to the word `at` of `target`, which has room for the places in the bit mask `layout`. */
+  #copyValues(target: Int32Array, at: number, layout: number): void {
+    const own = this.#words
     const isPacked = this.#isPacked()
-    for (let place = 0, from = 0, to = 0; place < PAGE_PLACES; place++) {
+    for (let place = 0, from = 0, to = at; place < PAGE_PLACES; place++) {
       const isFilled = this.#has(place)
-      if (isFilled) for (let i = 0; i < ROOT_WORDS; i++) copy[to + i] = own[from + i]!
+      if (isFilled) for (let i = 0; i < ROOT_WORDS; i++) target[to + i] = own[from + i]!
       if (isFilled || !isPacked) from += ROOT_WORDS
       if (((layout >>> place) & 1) === 1) to += ROOT_WORDS
     }
@@ -142,11 +143,11 @@ export class Page extends Rooted {
   }
 
   #isPacked(): boolean {
-    return this.#bytes.length < PAGE_PLACES * ROOT_BYTES
+    return this.#words.length < PAGE_PLACES * ROOT_WORDS
   }
 
   #offsetOf(place: number): number {
-    return ROOT_BYTES * (this.#isPacked() ? bitsIn(this.#filled & ~(-1 << place)) : place)
+    return ROOT_WORDS * (this.#isPacked() ? bitsIn(this.#filled & ~(-1 << place)) : place)
   }
 }
 

@@ -165,9 +165,7 @@ function rootOf(tree: Tree, level: number): Uint8Array {
  */
 function addRoots(nodes: readonly (Page | Branch)[], level: number): void {
   if (level <= PAGE_DEPTH) {
-    hashEach(nodes as readonly Page[], level, (page, place) =>
-      page.writeValues(HASHED, place * ROOT_BYTES, 1 << level),
-    )
+    hashEach(nodes as readonly Page[], level, (page, place) => page.writeValues(place, 1 << level))
     return
   }
   const below: (Page | Branch)[] = []
@@ -225,8 +223,9 @@ export function listBranch(list: ListTree, index: number): readonly Uint8Array[]
 
 function pageBranch(page: Page | undefined, place: number, level: number): readonly Uint8Array[] {
   const siblings: Uint8Array[] = []
-  let nodes = new Uint8Array(ROOT_BYTES << level)
-  page?.writeValues(nodes, 0, 1 << level)
+  if (page === undefined) HASHED.fill(0, 0, ROOT_BYTES << level)
+  else page.writeValues(0, 1 << level)
+  let nodes = HASHED.slice(0, ROOT_BYTES << level)
   for (let index = place; siblings.length < level; index >>= 1) {
     const at = (index ^ 1) * ROOT_BYTES
     siblings.push(nodes.slice(at, at + ROOT_BYTES))

@@ -28,14 +28,7 @@ import {
 } from '../../core/ledger/index.ts'
 import { BOARD_DEPTH, ROLL_DEPTH } from '../../core/ledger/limits.ts'
 import { EMPTY_TRIE, trieRoot, withId } from '../../core/ledger/state/id-trie.ts'
-import {
-  appended,
-  type ListTree,
-  listRoot,
-  valueAt,
-  withValue,
-  zeroList,
-} from '../../core/ledger/state/list-tree.ts'
+import { appended, type ListTree, listRoot, withValue, zeroList } from '../../core/ledger/state/list-tree.ts'
 import { encodeTransactionBatch } from '../../network/index.ts'
 import { dataPaths } from '../../node/home/home.ts'
 import { openChainStore, openLevelDatabase, sizesByKind } from '../../storage/index.ts'
@@ -122,14 +115,13 @@ function boardOf(count: number): { readonly ballots: ListTree; readonly others: 
   let seen = EMPTY_TRIE
   for (let i = 0; i < count; i++) {
     const id = sha256(`ballot ${i}`)
-    const [before, after] = [ballots, appended(ballots, id)]
-    seen = withId(seen, id, i, (position) => valueAt(before, position))
-    ballots = after
+    seen = withId(seen, id, i)
+    ballots = appended(ballots, id)
     counting = withValue(counting, (i * STRIDE) % count, id)
     // Each block asks for the roots, which then stay in memory.
     if (i % PER_BLOCK !== 0) continue
     for (const list of [ballots, counting]) listRoot(list)
-    trieRoot(seen, (position) => valueAt(after, position))
+    trieRoot(seen)
   }
   return { ballots, others: [counting, seen] }
 }

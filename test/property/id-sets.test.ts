@@ -36,7 +36,7 @@ const ANY_ID = fc
 const ANY_SET = fc.uniqueArray(ANY_ID, { maxLength: 120, selector: toHex })
 
 function trieOf(ids: readonly Uint8Array[]): IdTrie {
-  return ids.reduce((trie, id, i) => withId(trie, id, i, (at) => ids[at]!), EMPTY_TRIE)
+  return ids.reduce((trie, id, i) => withId(trie, id, i), EMPTY_TRIE)
 }
 
 describe('a set of ids', () => {
@@ -44,15 +44,14 @@ describe('a set of ids', () => {
     fc.assert(
       fc.property(ANY_SET, fc.array(fc.boolean()), (ids, asked) => {
         let trie = EMPTY_TRIE
-        const idAt = (at: number): Uint8Array => ids[at]!
         for (const [i, id] of ids.entries()) {
-          trie = withId(trie, id, i, idAt)
-          if (asked[i]) assert.deepEqual(trieRoot(trie, idAt), plainRoot(ids.slice(0, i + 1).map(toHex)))
+          trie = withId(trie, id, i)
+          if (asked[i]) assert.deepEqual(trieRoot(trie), plainRoot(ids.slice(0, i + 1).map(toHex)))
         }
         const root = toHex(plainRoot(ids.map(toHex)))
-        assert.equal(toHex(trieRoot(trie, idAt)), root)
+        assert.equal(toHex(trieRoot(trie)), root)
         const sorted = ids.toSorted(compareBytes)
-        assert.equal(toHex(trieRoot(trieOf(sorted), (at) => sorted[at]!)), root)
+        assert.equal(toHex(trieRoot(trieOf(sorted))), root)
       }),
       { numRuns: 100 },
     )
@@ -61,18 +60,16 @@ describe('a set of ids', () => {
   it('is the same of ids that were put in together, and every older version stays as it was', () => {
     fc.assert(
       fc.property(ANY_SET, fc.array(fc.nat(40), { maxLength: 8 }), fc.boolean(), (ids, counts, isAsked) => {
-        const idAt = (at: number): Uint8Array => ids[at]!
         const versions: [IdTrie, number][] = [[EMPTY_TRIE, 0]]
         for (const count of counts) {
           const [trie, length] = versions.at(-1)!
-          if (isAsked) trieRoot(trie, idAt)
+          if (isAsked) trieRoot(trie)
           const more = ids.slice(length, length + count)
-          versions.push([withIds(trie, more, length, idAt), length + more.length])
+          versions.push([withIds(trie, more, length), length + more.length])
         }
         for (const [trie, length] of versions) {
-          for (const [i, id] of ids.entries())
-            assert.equal(positionOf(trie, id, idAt), i < length ? i : undefined)
-          assert.deepEqual(trieRoot(trie, idAt), plainRoot(ids.slice(0, length).map(toHex)))
+          for (const [i, id] of ids.entries()) assert.equal(positionOf(trie, id), i < length ? i : undefined)
+          assert.deepEqual(trieRoot(trie), plainRoot(ids.slice(0, length).map(toHex)))
         }
       }),
       { numRuns: 200 },
@@ -86,15 +83,14 @@ describe('a set of ids', () => {
         const versions: [IdTrie, readonly Uint8Array[]][] = [[EMPTY_TRIE, []]]
         const check = (number: number): void => {
           const [trie, ids] = versions[number % versions.length]!
-          const idAt = (at: number): Uint8Array => ids[at]!
           const root = plainRoot(ids.map(toHex))
-          assert.deepEqual(trieRoot(trie, idAt), root)
-          assert.ok(isAbsent(root, sha256('other'), proveAbsence(trie, sha256('other'), idAt)))
+          assert.deepEqual(trieRoot(trie), root)
+          assert.ok(isAbsent(root, sha256('other'), proveAbsence(trie, sha256('other'))))
         }
         for (const [number, { from, count, asked }] of steps.entries()) {
           const [trie, ids] = versions.at(-1 - (from % Math.min(3, versions.length)))!
           const more = Array.from({ length: count }, (_, i) => sha256(`${number} ${i}`).with(0, i % 32))
-          versions.push([withIds(trie, more, ids.length, (at) => ids[at]!), [...ids, ...more]])
+          versions.push([withIds(trie, more, ids.length), [...ids, ...more]])
           if (asked !== null) check(asked)
         }
         for (const number of versions.keys()) check(number)
@@ -106,12 +102,11 @@ describe('a set of ids', () => {
   it('finds each of its ids and no other, and proves of each other id that it is not there', () => {
     fc.assert(
       fc.property(ANY_SET, fc.array(ANY_ID, { maxLength: 10 }), (ids, others) => {
-        const idAt = (at: number): Uint8Array => ids[at]!
         const trie = trieOf(ids)
-        const root = trieRoot(trie, idAt)
-        for (const [i, id] of ids.entries()) assert.equal(positionOf(trie, id, idAt), i)
-        for (const other of others.filter((id) => positionOf(trie, id, idAt) === undefined)) {
-          const proof = proveAbsence(trie, other, idAt)
+        const root = trieRoot(trie)
+        for (const [i, id] of ids.entries()) assert.equal(positionOf(trie, id), i)
+        for (const other of others.filter((id) => positionOf(trie, id) === undefined)) {
+          const proof = proveAbsence(trie, other)
           assert.ok(isAbsent(root, other, proof))
           for (const id of ids) assert.equal(isAbsent(root, id, proof), false)
         }
@@ -127,11 +122,10 @@ describe('a set of ids', () => {
         fc.nat(),
         fc.nat(15),
         (ids, pick, drop) => {
-          const idAt = (at: number): Uint8Array => ids[at]!
           const id = ids[pick % ids.length]!
           const rest = ids.filter((other) => other !== id)
-          const root = trieRoot(trieOf(ids), idAt)
-          const without = proveAbsence(trieOf(rest), id, (at) => rest[at]!)
+          const root = trieRoot(trieOf(ids))
+          const without = proveAbsence(trieOf(rest), id)
           const forged: readonly AbsenceProof[] = [
             without,
             { ...without, bucket: [...without.bucket, id].toSorted(compareBytes) },
@@ -148,11 +142,10 @@ describe('a set of ids', () => {
 
   it('T26 takes no proof in which a bit was flipped, and none in a wrong shape', () => {
     const ids = Array.from({ length: 180 }, (_, i) => sha256(`id ${i}`))
-    const idAt = (at: number): Uint8Array => ids[at]!
     const trie = trieOf(ids)
-    const root = trieRoot(trie, idAt)
+    const root = trieRoot(trie)
     const other = sha256('other')
-    const proof = proveAbsence(trie, other, idAt)
+    const proof = proveAbsence(trie, other)
     assert.ok(isAbsent(root, other, proof))
     const parts = [...proof.siblings, ...proof.bucket]
     fc.assert(

@@ -7,17 +7,9 @@
 import { equalBytes, refuse } from '../../base/index.ts'
 import { compareCredentials, type RollEntry } from '../../election/index.ts'
 import { isOnRoll, placeFor, rollBranch, rollEntry } from '../roll/roll.ts'
-import { boardPosition, idAt } from '../state/election-state.ts'
+import { boardPosition } from '../state/election-state.ts'
 import { type AbsenceProof, isAbsent, proveAbsence, rootOfAbsence } from '../state/id-trie.ts'
-import {
-  findElection,
-  STATE_DEPTH,
-  type State,
-  UUIDS_FIELD,
-  uuidAt,
-  uuidKey,
-  uuidsBranch,
-} from '../state/state.ts'
+import { findElection, STATE_DEPTH, type State, UUIDS_FIELD, uuidKey, uuidsBranch } from '../state/state.ts'
 import type { ElectionRecord } from '../types.ts'
 import { isUnder, ROOT_BYTES, type Verified, verdict } from './merkle.ts'
 
@@ -47,7 +39,7 @@ export interface NotOnRollProof {
 export function proveNoElection(state: State, uuid: string): NoElectionProof | undefined {
   if (findElection(state, uuid) !== undefined) return undefined
   const { places } = state.inside
-  return { ...proveAbsence(places, uuidKey(uuid), uuidAt(state)), branch: uuidsBranch(state) }
+  return { ...proveAbsence(places, uuidKey(uuid)), branch: uuidsBranch(state) }
 }
 
 export function verifyNoElection(
@@ -75,7 +67,7 @@ export function verifyNoElections(stateRoot: Uint8Array, proof: NoElectionProof)
 export function proveNotOnBoard(state: State, uuid: string, ballotId: Uint8Array): AbsenceProof | undefined {
   const election = findElection(state, uuid)
   if (election === undefined || boardPosition(election, ballotId) !== undefined) return undefined
-  return proveAbsence(election.seen, ballotId, idAt(election))
+  return proveAbsence(election.seen, ballotId)
 }
 
 /** Verifies a proof that this ballot is not on the board. The election's record must already be verified. */

@@ -22,7 +22,7 @@ import { NO_VOTERS, withVoters } from '../roll/voter-places.ts'
 import { emptyBook, type TicketBook } from '../tickets/ticket-book.ts'
 import { NO_RECENT_BALLOTS, type RecentBallots } from '../transactions/ballot-rate.ts'
 import type { Ceremony, ElectionDraft, ElectionRecord } from '../types.ts'
-import { EMPTY_TRIE, type IdAt, type IdTrie, positionOf, trieRoot, withIds } from './id-trie.ts'
+import { EMPTY_TRIE, type IdTrie, positionOf, trieRoot, withIds } from './id-trie.ts'
 import {
   type ListTree,
   listRoot,
@@ -214,15 +214,8 @@ export function choiceElectionOf(record: ElectionRecord): belenios.Election | un
   return election !== undefined && belenios.isHomomorphic(election) ? election : undefined
 }
 
-/**
- * Returns a function that reads a ballot's id by its position on the board, without copying ({@link viewAt}).
- */
-export function idAt(election: ElectionState): IdAt {
-  return (position) => viewAt(election.ballots, position)
-}
-
 export function boardPosition(election: ElectionState, ballotId: Uint8Array): number | undefined {
-  return positionOf(election.seen, ballotId, idAt(election))
+  return positionOf(election.seen, ballotId)
 }
 
 export function countingBallot(election: ElectionState, place: number): Uint8Array | undefined {
@@ -257,7 +250,7 @@ export function withBallots(
   return {
     ...election,
     ballots: withValuesFrom(ballots, ballots.length, ids),
-    seen: withIds(seen, ids, ballots.length, idAt(election)),
+    seen: withIds(seen, ids, ballots.length),
     counting: withValues(counting, last),
     voters: withVoters(voters, ballots.length, places),
     voted: withPlaces(voted, places),
@@ -272,7 +265,7 @@ export function sealed(election: ElectionState): ElectionState {
     rolls: election.rolls.map(progressOf),
     ballotsRoot: listRoot(election.ballots),
     ballots: election.ballots.length,
-    idsRoot: trieRoot(election.seen, idAt(election)),
+    idsRoot: trieRoot(election.seen),
     countingRoot: listRoot(election.counting),
     ...(paper === undefined ? {} : { paper: { ...paper, strikesRoot: listRoot(election.strikes) } }),
     ...(mixing === undefined ? {} : { mixing: { ...mixing, numbersRoot: listRoot(election.numbersHashes) } }),

@@ -1,24 +1,32 @@
 /**
  * An immutable map from 32-byte ids to their positions in a list. The map's root hash commits to the set of
  * ids. The map is a radix trie over the nibbles of the ids. Its leaves are buckets of up to fifteen
- * positions; the ids themselves are read from the list.
+ * ids (`id-bucket.ts`).
  *
  * The trie's shape depends only on the set of ids: a prefix gets a branch node if sixteen or more ids share
  * it. Ids are SHA-256 hashes, so the depth stays near log16(n). An attacker must compute 2^k hashes to find
  * ids that share k leading bits, and such ids add only k/4 levels to the trie.
- *
- * A bucket packs each position into one number together with a *mark*, which is the last 16 bits of the id at
- * that position. Reading an id from a long list takes longer than all other work here, so a lookup compares
- * the marks first. This avoids nearly all such reads when the id is not in the map.
  *
  * The hash of an empty node is 32 zero bytes. The hash of a bucket is SHA-256 over a tag and the bucket's ids
  * in ascending order. The hash of a branch is SHA-256 over another tag and the hashes of its sixteen
  * children. Hashes are computed only when a root or a proof needs them. To show that an id is absent, a proof
  * gives the path down to the bucket where the id would be.
  */
-import { assert, compareBytes, concat, equalBytes, utf8, writeSha256 } from '../../base/index.ts'
+import { assert, concat, equalBytes, utf8, writeSha256 } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'
 import { isBranch as areHashes, ROOT_BYTES, ZERO_ROOT } from '../proofs/merkle.ts'
+import {
+  type Bucket,
+  EMPTY_BUCKET,
+  type Entry,
+  entriesOf,
+  entryOf,
+  idsOf,
+  positionIn,
+  sizeOf,
+  withEntry,
+  writeIds,
+} from './id-bucket.ts'
 
 const WIDTH = 16
 const ALL_CHILDREN: number = 2 ** WIDTH - 1
@@ -30,12 +38,6 @@ const BRANCH_TAG: Uint8Array = utf8('psephos/id-branch/1')
  * the hash.
  */
 const BUCKET: Uint8Array = concat(BUCKET_TAG, new Uint8Array(WIDTH * ROOT_BYTES))
-
-/**
- * A leaf of the trie: up to fifteen positions, each combined with the last 16 bits (the mark) of its id. The
- * ids at these positions have a common prefix.
- */
-type Bucket = readonly number[]
 
 /** An inner node of the trie. The id's next four bits select one of its sixteen children. */
 interface Branch {
@@ -63,9 +65,6 @@ export interface IdTrie {
   root?: Uint8Array
 }
 
-/** Reads the id at a position. Callers must not change the bytes. */
-export type IdAt = (position: number) => Uint8Array
-
 export const EMPTY_TRIE: IdTrie = { node: undefined }
 
 /** Proof that an id is not in a set: the siblings along its path, and the bucket where it would be. */
@@ -83,80 +82,50 @@ export interface AbsenceProof {
 export const MAX_TRIE_SIBLINGS: number = NIBBLES * (WIDTH - 1)
 export const MAX_BUCKET_IDS: number = WIDTH - 1
 
-/**
- * A bucket stores `mark * MARK_UNIT + position`. Positions are below `MARK_UNIT` and marks have 16 bits. So
- * the result has at most 48 bits, and a JavaScript number holds it exactly.
- */
-const MARK_UNIT = 2 ** 32
-
-function markOf(id: Uint8Array): number {
-  return (id[30]! << 8) | id[31]!
+function nibble(id: Uint8Array, level: number): number {
+  return halfOf(id[level >> 1]!, level)
 }
 
-function nibble(id: Uint8Array, level: number): number {
-  const byte = id[level >> 1]!
+/** Returns the high half of a byte on even levels, and the low half on odd levels. */
+function halfOf(byte: number, level: number): number {
   return level % 2 === 0 ? byte >> 4 : byte & 15
 }
 
 function isBucket(node: TrieNode): node is Bucket {
-  return Array.isArray(node)
+  return typeof node === 'string'
 }
 
-/**
- * Returns the ids of a bucket, ascending. Uses insertion sort, which is faster than `sort` for so few ids.
- */
-function idsOf(bucket: Bucket, idAt: IdAt): readonly Uint8Array[] {
-  const ids = bucket.map((marked) => idAt(marked % MARK_UNIT))
-  for (let i = 1; i < ids.length; i++) {
-    const id = ids[i]!
-    let at = i
-    for (; at > 0 && compareBytes(ids[at - 1]!, id) > 0; at--) ids[at] = ids[at - 1]!
-    ids[at] = id
-  }
-  return ids
-}
-
-export function positionOf(trie: IdTrie, id: Uint8Array, idAt: IdAt): number | undefined {
+export function positionOf(trie: IdTrie, id: Uint8Array): number | undefined {
   if (id.length !== NIBBLES / 2) return undefined
   let node = trie.node
   for (let level = 0; node !== undefined && !isBucket(node); level++) node = node.children[nibble(id, level)]
-  if (node === undefined) return undefined
-  const first = markOf(id) * MARK_UNIT
-  for (const marked of node) {
-    const position = marked - first
-    if (position >= 0 && position < MARK_UNIT && equalBytes(idAt(position), id)) return position
-  }
-  return undefined
+  return node === undefined ? undefined : positionIn(node, id)
 }
 
-export function withId(trie: IdTrie, id: Uint8Array, position: number, idAt: IdAt): IdTrie {
-  return withIds(trie, [id], position, idAt)
+export function withId(trie: IdTrie, id: Uint8Array, position: number): IdTrie {
+  return withIds(trie, [id], position)
 }
 
 /**
  * Adds ids at consecutive positions, starting at `first`. The ids must differ from each other and from all
  * ids in the map.
  */
-export function withIds(trie: IdTrie, ids: readonly Uint8Array[], first: number, idAt: IdAt): IdTrie {
+export function withIds(trie: IdTrie, ids: readonly Uint8Array[], first: number): IdTrie {
   if (ids.length === 0) return trie
-  assert(first >= 0 && first + ids.length <= MARK_UNIT, 'a position leaves room for the mark')
-  const marked = ids.map((id, i) => {
-    assert(id.length === NIBBLES / 2, 'an id has 32 bytes')
-    return markOf(id) * MARK_UNIT + first + i
-  })
-  const idOf: IdAt = (position) => (position < first ? idAt(position) : ids[position - first]!)
-  return { node: grown(trie.node, 0, marked, idOf) }
+  const entries = ids.map((id, i) => entryOf(id, first + i))
+  return { node: grown(trie.node, 0, entries) }
 }
 
 /**
- * Returns a new version of `node` that also contains the bucket entries in `more`. `level` is the node's
- * depth below the root. Consecutive entries for the same child are added together.
+ * Returns a new version of `node` that also contains the entries in `more`. `level` is the node's depth below
+ * the root. Consecutive entries for the same child are added together.
  */
-function grown(node: TrieNode | undefined, level: number, more: Bucket, idAt: IdAt): TrieNode {
-  let [branch, below] = [node, more]
-  if (branch === undefined || isBucket(branch)) {
-    below = branch === undefined ? more : branch.concat(more)
-    if (below.length < WIDTH) return below
+function grown(node: TrieNode | undefined, level: number, more: readonly Entry[]): TrieNode {
+  let branch = node ?? EMPTY_BUCKET
+  let below = more
+  if (isBucket(branch)) {
+    if (sizeOf(branch) + more.length <= MAX_BUCKET_IDS) return more.reduce(withEntry, branch)
+    below = entriesOf(branch).concat(more)
     branch = {
       children: new Array(WIDTH).fill(undefined),
       hasBranches: false,
@@ -166,14 +135,14 @@ function grown(node: TrieNode | undefined, level: number, more: Bucket, idAt: Id
     }
   }
   assert(level < NIBBLES, 'two ids differ somewhere')
-  const childOf = (place: number): number => nibble(idAt(below[place]! % MARK_UNIT), level)
+  const childOf = (place: number): number => halfOf(below[place]!.charCodeAt(level >> 1), level)
   const children = branch.children.slice()
   let { stale, hasBranches } = branch
   for (let from = 0, to = 0; from < below.length; from = to) {
     const at = childOf(from)
     do to += 1
     while (to < below.length && childOf(to) === at)
-    children[at] = grown(children[at], level + 1, below.slice(from, to), idAt)
+    children[at] = grown(children[at], level + 1, below.slice(from, to))
     hasBranches ||= !isBucket(children[at])
     stale |= 1 << at
   }
@@ -191,32 +160,27 @@ function grown(node: TrieNode | undefined, level: number, more: Bucket, idAt: Id
   return { children, hasBranches, content, stale, isShared }
 }
 
-export function trieRoot(trie: IdTrie, idAt: IdAt): Uint8Array {
-  trie.root ??= nodeHash(trie.node, idAt)
+export function trieRoot(trie: IdTrie): Uint8Array {
+  trie.root ??= nodeHash(trie.node)
   return trie.root
 }
 
-function nodeHash(node: TrieNode | undefined, idAt: IdAt): Uint8Array {
-  return node === undefined ? ZERO_ROOT : sha256(hashedOf(node, idAt))
+function nodeHash(node: TrieNode | undefined): Uint8Array {
+  return node === undefined ? ZERO_ROOT : sha256(hashedOf(node))
 }
 
 /** Returns the bytes to hash for a node. A bucket's bytes are valid only until the next call. */
-function hashedOf(node: TrieNode, idAt: IdAt): Uint8Array {
-  return isBucket(node) ? bucketBytes(idsOf(node, idAt)) : contentOf(node, idAt)
+function hashedOf(node: TrieNode): Uint8Array {
+  return isBucket(node) ? BUCKET.subarray(0, writeIds(node, BUCKET, BUCKET_TAG.length)) : contentOf(node)
 }
 
-function bucketBytes(ids: readonly Uint8Array[]): Uint8Array {
-  for (let i = 0; i < ids.length; i++) BUCKET.set(ids[i]!, BUCKET_TAG.length + i * ROOT_BYTES)
-  return BUCKET.subarray(0, BUCKET_TAG.length + ids.length * ROOT_BYTES)
-}
-
-function contentOf(branch: Branch, idAt: IdAt): Uint8Array {
+function contentOf(branch: Branch): Uint8Array {
   if (branch.content !== undefined && branch.stale === 0) return branch.content
   const kept = branch.isShared ? branch.content?.slice() : branch.content
   const content = kept ?? concat(BRANCH_TAG, new Uint8Array(WIDTH * ROOT_BYTES))
   for (let at = 0, stale = branch.stale; stale !== 0; at++, stale >>= 1) {
     const child = (stale & 1) === 1 ? branch.children[at] : undefined
-    if (child !== undefined) writeSha256(content, hashPlace(at), hashedOf(child, idAt))
+    if (child !== undefined) writeSha256(content, hashPlace(at), hashedOf(child))
   }
   branch.content = content
   branch.stale = 0
@@ -229,19 +193,19 @@ function hashPlace(at: number): number {
 }
 
 /** Proves that an id is not in the set. The caller must have checked that the id is absent. */
-export function proveAbsence(trie: IdTrie, id: Uint8Array, idAt: IdAt): AbsenceProof {
+export function proveAbsence(trie: IdTrie, id: Uint8Array): AbsenceProof {
   assert(id.length === NIBBLES / 2, 'an id has 32 bytes')
-  assert(positionOf(trie, id, idAt) === undefined, 'what is there is not proved to be absent')
+  assert(positionOf(trie, id) === undefined, 'what is there is not proved to be absent')
   const siblings: Uint8Array[] = []
   let node = trie.node
   for (let level = 0; node !== undefined && !isBucket(node); level++) {
-    const content = contentOf(node, idAt)
+    const content = contentOf(node)
     const own = nibble(id, level)
     for (let at = 0; at < WIDTH; at++)
       if (at !== own) siblings.push(content.slice(hashPlace(at), hashPlace(at + 1)))
     node = node.children[own]
   }
-  return { siblings, bucket: node === undefined ? [] : idsOf(node, idAt).map((other) => other.slice()) }
+  return { siblings, bucket: idsOf(node ?? EMPTY_BUCKET) }
 }
 
 /** Verifies that the set with this root does not have the id. Safe to call with hostile input. */
@@ -259,7 +223,7 @@ export function rootOfAbsence({ siblings, bucket }: AbsenceProof, id: Uint8Array
   if (id.length !== NIBBLES / 2 || !Number.isInteger(levels) || levels > NIBBLES) return undefined
   if (!areHashes(siblings, siblings.length) || !areHashes(bucket, bucket.length)) return undefined
   if (bucket.length > MAX_BUCKET_IDS || bucket.some((other) => equalBytes(other, id))) return undefined
-  let hash = bucket.length === 0 ? ZERO_ROOT : sha256(bucketBytes(bucket))
+  let hash = bucket.length === 0 ? ZERO_ROOT : sha256(concat(BUCKET_TAG, ...bucket))
   for (let level = levels - 1; level >= 0; level--) {
     const others = siblings.slice(level * (WIDTH - 1), (level + 1) * (WIDTH - 1))
     hash = sha256(concat(BRANCH_TAG, ...others.toSpliced(nibble(id, level), 0, hash)))

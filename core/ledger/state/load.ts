@@ -238,8 +238,8 @@ function loadBoard(
   let seen: IdTrie = EMPTY_TRIE
   for (let position = 0; position < board.length(); position++) {
     const id = idAt(position)
-    if (positionOf(seen, id, idAt) !== undefined) damaged(`ballot ${position} is on the board twice`)
-    seen = withId(seen, id, position, idAt)
+    if (positionOf(seen, id) !== undefined) damaged(`ballot ${position} is on the board twice`)
+    seen = withId(seen, id, position)
   }
   if (strikers.size > 0 && paper === undefined) damaged('voters are struck off by nobody')
   for (const voter of strikers.keys()) if (voter >= voters) damaged('nobody on the roll is struck off')

@@ -39,7 +39,7 @@ import { RELEASE, type Release } from '../protocol-version.ts'
 import { placeOf, voterOf } from '../roll/roll.ts'
 import type { Ceremony, ElectionRecord, Genesis } from '../types.ts'
 import { boardPosition, countingBallot, type ElectionState } from './election-state.ts'
-import { EMPTY_TRIE, type IdAt, type IdTrie, positionOf, trieRoot, withId } from './id-trie.ts'
+import { EMPTY_TRIE, type IdTrie, positionOf, trieRoot, withId } from './id-trie.ts'
 import { appended, type ListTree, listBranch, listRoot, withValue, zeroList } from './list-tree.ts'
 import { recordRoot } from './record.ts'
 import { elementAt, elementsOf, emptyVector, type Vector, withElement } from './vector.ts'
@@ -188,7 +188,7 @@ export function governanceBranch(state: State): readonly Uint8Array[] {
 }
 
 function uuidsRoot(state: State): Uint8Array {
-  return trieRoot(state.inside.places, uuidAt(state))
+  return trieRoot(state.inside.places)
 }
 
 /** Computes the node above the first four of the state's eight fields. */
@@ -223,10 +223,6 @@ export function uuidKey(uuid: string): Uint8Array {
   return key
 }
 
-export function uuidAt({ inside: { elections } }: State): IdAt {
-  return (place) => uuidKey(elementAt(elections, place).record.draft.uuid)
-}
-
 /**
  * Index of the election that the most recent lookup found, in whichever state. The next lookup is nearly
  * always for the same election.
@@ -237,7 +233,7 @@ export function findElection(state: State, uuid: string): ElectionState | undefi
   const { elections, places } = state.inside
   const likely = lastFound < elections.length ? elementAt(elections, lastFound) : undefined
   if (likely?.record.draft.uuid === uuid) return likely
-  const at = positionOf(places, uuidKey(uuid), uuidAt(state))
+  const at = positionOf(places, uuidKey(uuid))
   if (at === undefined) return undefined
   lastFound = at
   return elementAt(elections, at)
@@ -255,7 +251,7 @@ export function withElection(state: State, election: ElectionState): State {
   const wasLive = live.includes(index)
   const inside = changed(state.inside, {
     elections: withElement(elections, index, election),
-    places: isNew ? withId(places, uuidKey(record.draft.uuid), index, uuidAt(state)) : places,
+    places: isNew ? withId(places, uuidKey(record.draft.uuid), index) : places,
     records: isNew ? appended(records, root) : withValue(records, index, root),
     usedPlaces: isNew ? withPlacesOf(usedPlaces, record) : usedPlaces,
     live:

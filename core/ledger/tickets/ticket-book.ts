@@ -63,8 +63,8 @@ function codec(): ssz.Codec<NamedTicket> {
 export const encodeNamedTicket: ssz.Encode<NamedTicket> = (entry) => codec().encode(entry)
 export const decodeNamedTicket: ssz.Decode<NamedTicket> = (bytes) => codec().decode(bytes)
 
-export function ticketPosition({ entries, positions }: TicketBook, ticket: Uint8Array): number | undefined {
-  return positionOf(positions, ticket, (position) => elementAt(entries, position).ticket)
+export function ticketPosition({ positions }: TicketBook, ticket: Uint8Array): number | undefined {
+  return positionOf(positions, ticket)
 }
 
 /**
@@ -81,11 +81,10 @@ export function withTickets(
     const isNew = position === entries.length
     const wasWaiting = !isNew && elementAt(entries, position).standing === 'waiting'
     const isWaiting = entry.standing === 'waiting'
-    const next = withElement(entries, position, entry)
     const hash = sha256(encodeNamedTicket(entry))
-    if (isNew) positions = withId(positions, entry.ticket, position, (at) => elementAt(next, at).ticket)
+    if (isNew) positions = withId(positions, entry.ticket, position)
     hashes = isNew ? appended(hashes, hash) : withValue(hashes, position, hash)
-    entries = next
+    entries = withElement(entries, position, entry)
     if (isWaiting && !wasWaiting) added.push(position)
     if (wasWaiting && !isWaiting) removed.add(position)
   }

@@ -153,40 +153,36 @@ describe("the root of a block's transactions", () => {
 describe('an id trie', () => {
   it('finds every id that was put in and no other, in every version', () => {
     const ids = values(300)
-    const idAt = (position: number): Uint8Array => ids[position]!
     const versions = [EMPTY_TRIE]
-    for (const [i, id] of ids.entries()) versions.push(withId(versions[i]!, id, i, idAt))
+    for (const [i, id] of ids.entries()) versions.push(withId(versions[i]!, id, i))
     for (const length of [0, 1, 17, 300])
       for (const [i, id] of ids.entries())
-        assert.equal(positionOf(versions[length]!, id, idAt), i < length ? i : undefined)
-    assert.equal(positionOf(versions[300]!, value(301), idAt), undefined)
-    assert.equal(positionOf(versions[300]!, new Uint8Array(), idAt), undefined)
+        assert.equal(positionOf(versions[length]!, id), i < length ? i : undefined)
+    assert.equal(positionOf(versions[300]!, value(301)), undefined)
+    assert.equal(positionOf(versions[300]!, new Uint8Array()), undefined)
   })
 
   it('tells ids apart that share all but their last bits', () => {
     const ids = Array.from({ length: 256 }, (_, last) => new Uint8Array(32).fill(7).with(31, last))
-    const idAt = (position: number): Uint8Array => ids[position]!
     let trie = EMPTY_TRIE
     for (const [count, id] of ids.entries()) {
-      assert.equal(positionOf(trie, id, idAt), undefined)
-      trie = withId(trie, id, count, idAt)
+      assert.equal(positionOf(trie, id), undefined)
+      trie = withId(trie, id, count)
       if ([1, 14, 15, 16, 17, 255].includes(count))
-        for (const [i, known] of ids.slice(0, count + 1).entries())
-          assert.equal(positionOf(trie, known, idAt), i)
+        for (const [i, known] of ids.slice(0, count + 1).entries()) assert.equal(positionOf(trie, known), i)
     }
   })
 
   it('tells ids apart that end alike, and takes every position that a list can have', () => {
     const ids = [1, 2, 3].map((first) => new Uint8Array(32).fill(255).with(0, first))
     const positions = [0, 5, 2 ** 32 - 1]
-    const idAt = (position: number): Uint8Array => ids[positions.indexOf(position)]!
     let trie = EMPTY_TRIE
     for (const [i, id] of ids.entries()) {
-      assert.equal(positionOf(trie, id, idAt), undefined)
-      trie = withId(trie, id, positions[i]!, idAt)
+      assert.equal(positionOf(trie, id), undefined)
+      trie = withId(trie, id, positions[i]!)
     }
-    for (const [i, id] of ids.entries()) assert.equal(positionOf(trie, id, idAt), positions[i])
-    assert.throws(() => withId(trie, value(1), 2 ** 32, idAt), /leaves room/)
+    for (const [i, id] of ids.entries()) assert.equal(positionOf(trie, id), positions[i])
+    assert.throws(() => withId(trie, value(1), 2 ** 32), /has four bytes/)
   })
 })
 

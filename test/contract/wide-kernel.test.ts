@@ -22,6 +22,7 @@ import { times } from './arithmetic-suite.ts'
 
 const POINT = 320
 const BYTES = 4096
+const P = 2n ** 255n - 19n
 
 const encodings = (logarithms: readonly bigint[]): Uint8Array =>
   concatAll(logarithms.map((k) => encodePoint(times(GENERATOR, modOrder(k)))))
@@ -33,6 +34,16 @@ const EXTREME: readonly Uint8Array[] = Array.from({ length: 3 ** 5 }, (_, number
     y = (y << 51n) | [0n, 2n ** 50n, 2n ** 51n - 1n][Math.floor(number / 3 ** limb) % 3]!
   return Uint8Array.from(Buffer.from(y.toString(16).padStart(64, '0'), 'hex'))
 })
+
+/** Reads the points of all pairs. A pair has four coordinates of five limbs, and each limb has two lanes. */
+function pointsIn(limbs: Float64Array): readonly Record<'x' | 'y' | 'z' | 't', bigint>[] {
+  const valueAt = (at: number): bigint =>
+    [4, 3, 2, 1, 0].reduce((value, limb) => (value << 51n) + BigInt(limbs[at + 2 * limb]!), 0n)
+  return Array.from({ length: limbs.length / 20 }, (_, point) => {
+    const at = 40 * (point >> 1) + (point & 1)
+    return { x: valueAt(at), y: valueAt(at + 10), z: valueAt(at + 20), t: valueAt(at + 30) }
+  })
+}
 
 /**
  * For each function, operands that end exactly at the end of the memory, and the indexes of those that are
@@ -59,6 +70,23 @@ for (const [name, kernel] of await wideKernels())
       for (const count of [0, 1, 2, 3, 7, 8, 9, 15, 16, 17, points.length]) {
         const some = concatAll(points.slice(0, count))
         assert.deepEqual(own.coordinates(some), fused.coordinates(some))
+      }
+    })
+
+    it('normalises like BigInt arithmetic, with the largest stored limbs of both signs', () => {
+      const count = 201
+      const sizes = [0, 1, 2 ** 25, 2 ** 50 - 1, 2 ** 50, 2 ** 51 - 1, 2 ** 51, 7 * 2 ** 50]
+      const limbs = Float64Array.from(
+        seeded('limbs')((count * POINT) / 8),
+        (byte) => sizes[byte % sizes.length]! * (byte < 128 ? 1 : -1),
+      )
+      const before = pointsIn(limbs)
+      wide.normalise(new Uint8Array(limbs.buffer), 0, count)
+      assert.ok(limbs.every((limb) => Math.abs(limb) <= 2 ** 50 + 19))
+      for (const [i, { x, y, z, t }] of pointsIn(limbs).entries()) {
+        const old = before[i]!
+        const errors = [x * old.z - old.x, y * old.z - old.y, z - 1n, t - x * y]
+        assert.ok(errors.every((error) => error % P === 0n))
       }
     })
 

@@ -42,7 +42,8 @@ export function entriesOf(bucket: Bucket): readonly Entry[] {
 export function withEntry(bucket: Bucket, entry: Entry): Bucket {
   let at = 0
   while (at < bucket.length && isLess(bucket, at, entry)) at += ENTRY_BYTES
-  // `join` copies the parts, whereas the result of `+` would keep them all in memory.
+  // `join` copies the parts, whereas the result of `+` would keep them all in memory. It does not copy
+  // a single part, so a bucket of one entry may keep the full bucket that it was split from.
   return [bucket.slice(0, at), entry, bucket.slice(at)].join('')
 }
 

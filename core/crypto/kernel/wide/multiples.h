@@ -44,7 +44,7 @@ typedef struct {
   Biased *scalars;
   /** One sorted list for each lane. Entries of size 0 fill each list up to `count` + 1 entries. */
   Entry *lists;
-  /** Space for one more list. */
+  /** Space for one lane's list before it is sorted. */
   Entry *unsorted;
 } Work;
 
@@ -65,7 +65,7 @@ static size_t list_digits(const Work *work, Entry *list, int side, int from) {
   int width = work->width;
   for (size_t row = side; row < end; row += 2) {
     int digit = digit_at(&work->scalars[row], from, width);
-    // About half of the digits are 0, so the processor could not predict a branch.
+    // The next entry overwrites one whose digit is 0. A branch instead would often be mispredicted.
     list[length] = (Entry){.row = row, .is_negative = digit < 0, .size = abs(digit)};
     length += digit != 0;
   }

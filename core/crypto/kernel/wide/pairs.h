@@ -28,6 +28,7 @@ INLINE Pairs neighbours(uint8_t *list, size_t from, size_t count) {
   return pairs;
 }
 
+/** Puts one limb of each pair into one vector. */
 INLINE Doubles joined(const TwoDoubles two[PAIRS]) {
 #if LANES == 4
   return __builtin_shufflevector(two[0], two[1], 0, 1, 2, 3);

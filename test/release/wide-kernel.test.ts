@@ -3,10 +3,12 @@ import { execFile } from 'node:child_process'
 import { cp, rm, symlink, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
-import { WIDE_KERNEL_FILE } from '../../core/crypto/kernel/wide-kernel.ts'
+import { createKernel } from '../../core/crypto/kernel/fastest.ts'
+import { loadWideKernel, WIDE_KERNEL_FILE } from '../../core/crypto/kernel/wide-kernel.ts'
+import { isSound } from '../../core/crypto/self-test.ts'
 import { ROOT } from '../../scripts/build/settings.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
-import { WIDE_COMPILER } from '../support/election/kernels.ts'
+import { hasInstructions, WIDE_COMPILER } from '../support/election/kernels.ts'
 import { aWholeElection } from '../support/election/whole-election.ts'
 import { skipWithout } from '../support/programs/needs.ts'
 
@@ -16,6 +18,12 @@ const NAMING = "process.on('exit', () => console.error(process.report.getReport(
 describe('the built program @long', () => {
   before(function () {
     skipWithout(this, WIDE_COMPILER)
+  })
+
+  it('has a sound wide kernel exactly if the processor has its instructions', () => {
+    const wide = loadWideKernel(join(ROOT, 'dist/program', WIDE_KERNEL_FILE))
+    const kernel = wide && createKernel(wide)
+    assert.equal(kernel !== undefined && isSound(kernel), hasInstructions('avx2', 'fma'))
   })
 
   it('loads the wide kernel for an audit, and comes to the same result without its file', () =>

@@ -44,7 +44,7 @@ export const LEDGER: readonly PlantedBug[] = [
       {
         file: 'core/ledger/state/id-trie.ts',
         find: "assert(level < NIBBLES, 'two ids differ somewhere')",
-        replace: 'if (level >= NIBBLES) return position',
+        replace: 'if (level >= NIBBLES) return branch',
       },
     ],
     convictedBy: ['validity'],

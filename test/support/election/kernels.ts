@@ -24,7 +24,7 @@ function compilerVersion(): number {
 }
 
 /** Whether Linux says that the processor has all these instructions. */
-function hasInstructions(...names: readonly string[]): boolean {
+export function hasInstructions(...names: readonly string[]): boolean {
   const flags = readFileSync('/proc/cpuinfo', 'utf8').split(/\s/)
   return names.every((name) => flags.includes(name))
 }

@@ -153,7 +153,10 @@ export async function aStartedTown(offices: Offices, programs: readonly string[]
 export async function statusOf(home: string): Promise<Diagnostics> {
   const { settings } = await readHome(home)
   if (settings.httpListen === undefined) return psephosJson<Diagnostics>(['status', '--home', home])
-  const answer = await fetch(`http://${settings.httpListen}/status`)
+  // On a slow machine, the node may close an idle connection just when the next request reuses it.
+  const answer = await fetch(`http://${settings.httpListen}/status`, {
+    headers: { connection: 'close' },
+  }).catch(({ cause }: Error) => assert.fail(`${home} gives no status: ${cause}`))
   assert.equal(answer.status, 200)
   return (await answer.json()) as Diagnostics
 }

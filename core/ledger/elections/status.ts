@@ -1,0 +1,108 @@
+/**
+ * Derives an election's status from its record. The phase is part of the state's bytes, and two of its values
+ * have two meanings: `open` includes a hold, and `abandoned` a cancellation. So code outside the ledger asks
+ * the questions of this file, and compares a status only if it means exactly that one.
+ */
+import type { ElectionRecord } from '../types.ts'
+
+/** Where an election stands. Later releases may add values, but each value keeps its meaning. */
+export type ElectionStatus =
+  | 'draft'
+  | 'frozen'
+  | 'open'
+  | 'on-hold'
+  | 'sorting'
+  | 'decrypting'
+  | 'tallied'
+  | 'cancelled'
+  | 'abandoned'
+
+/** An election's record or summary, or an answer of the client that states the status. */
+export type WithStatus = Pick<ElectionRecord, 'phase' | 'course'> | { readonly status: ElectionStatus }
+
+type Fact =
+  | 'upcoming'
+  | 'beforeClosing'
+  | 'beforeCount'
+  | 'ballots'
+  | 'strikes'
+  | 'countBegun'
+  | 'sorted'
+  | 'result'
+  | 'void'
+  | 'ended'
+
+/** The facts that are true in each status. */
+const FACTS: Readonly<Record<ElectionStatus, readonly Fact[]>> = {
+  draft: ['beforeCount', 'beforeClosing', 'upcoming'],
+  frozen: ['beforeCount', 'beforeClosing', 'upcoming', 'strikes'],
+  open: ['beforeCount', 'beforeClosing', 'ballots', 'strikes'],
+  'on-hold': ['beforeCount', 'strikes'],
+  sorting: ['countBegun'],
+  decrypting: ['countBegun', 'sorted'],
+  tallied: ['countBegun', 'sorted', 'result', 'ended'],
+  cancelled: ['void', 'ended'],
+  abandoned: ['void', 'ended'],
+}
+
+/** Returns the status of an election at the block from which it was read. */
+export function statusOf(election: WithStatus): ElectionStatus {
+  if ('status' in election) return election.status
+  const { phase, course } = election
+  if (course?.cancelledAt !== undefined) return 'cancelled'
+  return phase === 'open' && course?.heldUntil !== undefined ? 'on-hold' : phase
+}
+
+function has(election: WithStatus, fact: Fact): boolean {
+  return FACTS[statusOf(election)].includes(fact)
+}
+
+/** Whether the voting is still to begin. */
+export function isUpcoming(election: WithStatus): boolean {
+  return has(election, 'upcoming')
+}
+
+/** Whether the voting is running or still to begin. */
+export function isBeforeClosing(election: WithStatus): boolean {
+  return has(election, 'beforeClosing')
+}
+
+/** Whether the count is still to begin. Until then the election may get ballots, if only by a reopening. */
+export function isBeforeCount(election: WithStatus): boolean {
+  return has(election, 'beforeCount')
+}
+
+/** Whether voters can vote now. */
+export function takesBallots(election: WithStatus): boolean {
+  return has(election, 'ballots')
+}
+
+/** Whether registrars can strike voters off the roll now. */
+export function takesStrikes(election: WithStatus): boolean {
+  return has(election, 'strikes')
+}
+
+/** Whether the count is running or has given a result. */
+export function hasCountBegun(election: WithStatus): boolean {
+  return has(election, 'countBegun')
+}
+
+/** Whether the count has begun, and has left out the ballots of the voters who were struck off. */
+export function isSorted(election: WithStatus): boolean {
+  return has(election, 'sorted')
+}
+
+/** Whether the electronic ballots are counted. */
+export function hasResult(election: WithStatus): boolean {
+  return has(election, 'result')
+}
+
+/** Whether the election has ended without a result, so that none of its ballots counts. */
+export function isVoid(election: WithStatus): boolean {
+  return has(election, 'void')
+}
+
+/** Whether the election has a result or will never have one. */
+export function hasEnded(election: WithStatus): boolean {
+  return has(election, 'ended')
+}

@@ -10,8 +10,7 @@ import type * as api from './api.ts'
 import { SECRETS_WAIT_MS } from './limits.ts'
 import { openLightClient, openVoter, type Platform } from './voter.ts'
 
-export type * from './api.ts'
-export { PsephosError, type PsephosErrorCode } from './error.ts'
+export * from './public.ts'
 
 /**
  * Matches the multiaddr of a WebSocket. A regular expression is used so that pages without WebSocket peers

@@ -7,8 +7,7 @@ import type * as api from './api.ts'
 import { createClientTransport } from './connect.ts'
 import { openLightClient, openVoter, type Platform } from './voter.ts'
 
-export type * from './api.ts'
-export { PsephosError, type PsephosErrorCode } from './error.ts'
+export * from './public.ts'
 
 const NODE: Platform = {
   createTransport: createClientTransport,

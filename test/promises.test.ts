@@ -8,17 +8,14 @@ import { readSettings } from '../apps/enrolment/settings.ts'
 import { openKeys } from '../apps/pages/vote/enrolment/keys.ts'
 import { openOwnBallots } from '../apps/pages/vote/receipts.ts'
 import { checkSettings, SETTING_NAMES } from '../node/home/settings.ts'
+import { LIBRARY_ENTRIES, type LibraryEntry, ROOT } from '../scripts/build/settings.ts'
+import { ADDED, namesIn } from './promises/exports.ts'
 import { RELEASES, type Released } from './promises/released.ts'
 import { inTemporaryDirectory } from './support/basics/temporary-directory.ts'
 import { releasedFiles } from './support/releases/old-database.ts'
 
-const ENTRIES: Readonly<Record<keyof Released['exports'], () => Promise<object>>> = {
-  election: () => import('../core/election/index.ts'),
-  ledger: () => import('../core/ledger/index.ts'),
-  consensus: () => import('../consensus/index.ts'),
-  client: () => import('../client/programs.ts'),
-  'client (browser)': () => import('../client/pages.ts'),
-}
+const ENTRIES = Object.keys(LIBRARY_ENTRIES) as readonly LibraryEntry[]
+const sourceOf = (entry: LibraryEntry): string => join(ROOT, LIBRARY_ENTRIES[entry])
 
 /** The value that an option takes: none, one that may be left out, one, or several. */
 function valueTaken(flags: string): string {
@@ -66,10 +63,10 @@ function offers(released: Released): void {
       )
     })
 
-  for (const [entry, load] of Object.entries(ENTRIES))
+  for (const entry of ENTRIES)
     it(`is there: the exports of psephos/${entry}`, async () => {
-      const today = await load()
-      const names = released.exports[entry as keyof typeof ENTRIES]
+      const today = await import(`../${LIBRARY_ENTRIES[entry]}`)
+      const names = released.exports[entry]
       assert.ok(names.length > 0)
       assert.deepEqual(
         names.filter((name) => !(name in today)),
@@ -85,6 +82,17 @@ function offers(released: Released): void {
     )
   })
 }
+
+describe('the entries of the package', () => {
+  for (const entry of ENTRIES)
+    it(`export the released names, those in test/promises/exports.ts, and no others: ${entry}`, () => {
+      const released = Object.values(RELEASES).flatMap(({ exports, types }) => [
+        ...exports[entry],
+        ...(types?.[entry] ?? []),
+      ])
+      assert.deepEqual(namesIn(sourceOf(entry)), [...new Set(released), ...ADDED[entry]].sort())
+    })
+})
 
 describe('what people wrote for 30508cf, or its pages kept', () => {
   const fileOf = (name: string): string => join(import.meta.dirname, 'promises', `30508cf-${name}.yaml`)

@@ -1,6 +1,6 @@
 /**
- * Exports the code that other folders need but that the released library (`index.ts`) leaves out: exchanges,
- * shuffles, and further functions for questions of any type.
+ * Exports the code that other folders need but that `index.ts` leaves out: exchanges, shuffles, and further
+ * functions for questions of any type.
  */
 
 export { createAnyBallot, encryptAnyBallot, type PlainAnswer, signAnyBallot } from './create-ballot.ts'

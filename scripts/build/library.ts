@@ -7,17 +7,14 @@ import { isBuiltin } from 'node:module'
 import { join } from 'node:path'
 import { build, type Plugin } from 'esbuild'
 import { OPTIONAL_WEBASSEMBLY } from './optional-webassembly.ts'
-import { bundledIn, EXTERNAL, NODE_TARGET, ROOT } from './settings.ts'
+import { bundledIn, EXTERNAL, LIBRARY_ENTRIES, NODE_TARGET, ROOT } from './settings.ts'
 
-const ENTRIES = {
-  election: 'core/election/index.ts',
-  ledger: 'core/ledger/index.ts',
-  consensus: 'consensus/index.ts',
-}
+const { 'client (browser)': CLIENT_IN_PAGES, ...FOR_PROGRAMS } = LIBRARY_ENTRIES
 const FOR_PAGES = {
-  ...ENTRIES,
-  election: `with-kernel:${ENTRIES.election}`,
-  ledger: `with-kernel:${ENTRIES.ledger}`,
+  ...FOR_PROGRAMS,
+  election: `with-kernel:${FOR_PROGRAMS.election}`,
+  ledger: `with-kernel:${FOR_PROGRAMS.ledger}`,
+  client: CLIENT_IN_PAGES,
 }
 
 /**
@@ -60,8 +57,8 @@ const WITH_KERNEL: Plugin = {
 /** Builds the library for Node.js and for browsers, and returns the paths of the bundled source files. */
 export async function buildLibrary(): Promise<readonly string[]> {
   const platforms = await Promise.all([
-    bundle('node', { ...ENTRIES, client: 'client/programs.ts' }, NODE_TARGET),
-    bundle('browser', { ...FOR_PAGES, client: 'client/pages.ts' }, 'es2022'),
+    bundle('node', FOR_PROGRAMS, NODE_TARGET),
+    bundle('browser', FOR_PAGES, 'es2022'),
   ])
   return platforms.flat()
 }

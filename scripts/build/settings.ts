@@ -15,3 +15,14 @@ export function bundledIn({ outputs }: Metafile): readonly string[] {
   const inputs = Object.values(outputs).flatMap((output) => Object.entries(output.inputs))
   return inputs.flatMap(([path, { bytesInOutput }]) => (bytesInOutput > 0 ? [path] : []))
 }
+
+/** The source file of each entry of the library (`exports` in package.json). */
+export const LIBRARY_ENTRIES = {
+  election: 'core/election/public.ts',
+  ledger: 'core/ledger/public.ts',
+  consensus: 'consensus/public.ts',
+  client: 'client/programs.ts',
+  'client (browser)': 'client/pages.ts',
+} as const
+
+export type LibraryEntry = keyof typeof LIBRARY_ENTRIES

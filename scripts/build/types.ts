@@ -9,15 +9,9 @@ import { isBuiltin } from 'node:module'
 import { tmpdir } from 'node:os'
 import { dirname, join, relative, resolve, sep } from 'node:path'
 import { promisify } from 'node:util'
-import { ROOT } from './settings.ts'
+import { LIBRARY_ENTRIES, ROOT } from './settings.ts'
 
-const ENTRIES = [
-  'core/election/index',
-  'core/ledger/index',
-  'consensus/index',
-  'client/programs',
-  'client/pages',
-]
+const ENTRIES = Object.values(LIBRARY_ENTRIES).map((file) => file.replace(/\.ts$/, '.d.ts'))
 const TARGET = join(ROOT, 'dist/library/types')
 /**
  * The folder for the dependencies' types. It is not named `node_modules`, because npm leaves such folders out
@@ -33,9 +27,7 @@ export async function buildTypes(): Promise<readonly string[]> {
   try {
     await compile(compiled)
     /** Maps each file to be written to the file that it is copied from. */
-    const files = new Map(
-      ENTRIES.map((entry) => [join(TARGET, `${entry}.d.ts`), join(compiled, `${entry}.d.ts`)]),
-    )
+    const files = new Map(ENTRIES.map((entry) => [join(TARGET, entry), join(compiled, entry)]))
     // The loop also visits the entries that it adds to the map.
     for (const [target, source] of files) {
       const text = await readFile(source, 'utf8')

@@ -1,9 +1,9 @@
 /**
  * What each release offered to people and programs, as lists that were made from it (`make-lists.ts`):
- * commands, exports, settings, routes and metrics. Later releases may add to it, and take nothing away. The
- * exported types are in the files beside this one.
+ * commands, exports, settings, routes and metrics. Later releases may add to it, and take nothing away.
  */
 import { readFileSync } from 'node:fs'
+import type { LibraryEntry } from '../../scripts/build/settings.ts'
 import type { ReleaseName } from '../support/releases/released.ts'
 
 /** A command with its arguments and options, as `--help` shows them. */
@@ -18,9 +18,9 @@ export interface ReleasedCommand {
 export interface Released {
   readonly commands: readonly ReleasedCommand[]
   /** Names of values by entry point of the package. */
-  readonly exports: Readonly<
-    Record<'election' | 'ledger' | 'consensus' | 'client' | 'client (browser)', readonly string[]>
-  >
+  readonly exports: Readonly<Record<LibraryEntry, readonly string[]>>
+  /** Names of types. The last release has those of all earlier ones. */
+  readonly types?: Readonly<Record<LibraryEntry, readonly string[]>>
   readonly settings: readonly string[]
   readonly routes: readonly string[]
   /** `name kind`, as in the `# TYPE` lines of `/metrics`. */
@@ -34,6 +34,7 @@ const listsOf = (name: ReleaseName): Released =>
 export const RELEASES: Readonly<Record<ReleaseName, Released>> = {
   '105071f': listsOf('105071f'),
   '30508cf': listsOf('30508cf'),
+  '48e3addb': listsOf('48e3addb'),
 }
 
 /** The first release. Every node serves its routes and metrics. */

@@ -5,10 +5,11 @@
 import { strict as assert } from 'node:assert'
 import { execFile } from 'node:child_process'
 import { existsSync } from 'node:fs'
-import { mkdir, mkdtemp, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises'
+import { mkdir, mkdtemp, readdir, readFile, rm, stat, symlink, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join, relative } from 'node:path'
 import { promisify } from 'node:util'
+import { API } from 'typescript/unstable/sync'
 import { requireBuild } from '../e2e/processes.ts'
 import { ROOT } from '../support/source/source-files.ts'
 
@@ -33,6 +34,12 @@ if (platform === 'node') await (await Voter.open({ genesis })).close()
 const refusal: unknown = await Voter.open({ genesis: new Uint8Array(1) }).catch((error: unknown) => error)
 const validators: number | undefined = parseGenesis(genesis).ok ? quorum(4) : undefined
 console.log(refusal instanceof PsephosError, validators, typeof createBallot, typeof genesisState)
+`
+
+const WITH_INNER_PARTS = `
+import { arrayShape, createBallot } from 'psephos/election'
+import type { Block, MixJob } from 'psephos/ledger'
+import { quorum, wasPrepared } from 'psephos/consensus'
 `
 
 const run = async (cwd: string, command: string, ...args: readonly string[]): Promise<string> =>
@@ -104,6 +111,25 @@ describe('the package @long', () => {
         ),
         'true 3 function function\n',
       )
+  })
+
+  it('has types by which an editor shows inner parts as deprecated, and no others', async () => {
+    const project = join(directory, 'edited')
+    await mkdir(join(project, 'node_modules'), { recursive: true })
+    await symlink(ROOT, join(project, 'node_modules/psephos'))
+    await writeFile(join(project, 'program.ts'), WITH_INNER_PARTS)
+    await writeFile(join(project, 'tsconfig.json'), '{}')
+    const editor = new API({ cwd: project })
+    try {
+      const [opened] = editor.updateSnapshot({ openProjects: [join(project, 'tsconfig.json')] }).getProjects()
+      const hints = opened?.program.getSuggestionDiagnostics(join(project, 'program.ts')) ?? []
+      assert.deepEqual(
+        hints.flatMap(({ text }) => /^'(\w+)' is deprecated/.exec(text)?.[1] ?? []),
+        ['arrayShape', 'MixJob', 'wasPrepared'],
+      )
+    } finally {
+      editor.close()
+    }
   })
 
   it('has nothing in dist but programs, types, web pages and the licence of each package that is bundled', async () => {

@@ -8,7 +8,7 @@ import { join } from 'node:path'
 import { skipWithout } from '../programs/needs.ts'
 import { ROOT } from '../source/source-files.ts'
 
-export type ReleaseName = '105071f' | '30508cf'
+export type ReleaseName = '105071f' | '30508cf' | '48e3addb'
 
 interface Recipe {
   readonly commit: string
@@ -44,6 +44,12 @@ const RECIPES: Readonly<Record<ReleaseName, Recipe>> = {
   '30508cf': {
     commit: '30508cf01e845464402f048199b69da67da7254c',
     parts: ['.', ':!test', ':!bench'],
+    install: [],
+    script: 'scripts/build.ts',
+  },
+  '48e3addb': {
+    commit: '48e3addb8958bbd7156dc9cb4add63eba662907e',
+    parts: ['.', ':!test'],
     install: [],
     script: 'scripts/build.ts',
   },

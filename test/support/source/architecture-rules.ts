@@ -262,11 +262,13 @@ export function checkCircles(files: readonly SourceFile[]): readonly string[] {
   return complaints
 }
 
-/** Finds files that no chain of imports reaches from an `index.ts` or from the start of a process. */
+/** Finds files that no chain of imports reaches from an `index.ts`, a `public.ts` or the start of a process. */
 export function checkUnused(files: readonly SourceFile[], entries: readonly string[]): readonly string[] {
   const byPath = new Map(files.map((file) => [file.path, file]))
   const reached = new Set<string>()
-  const waiting = [...byPath.keys()].filter((path) => path.endsWith('/index.ts') || entries.includes(path))
+  const waiting = [...byPath.keys()].filter(
+    (path) => /\/(?:index|public)\.ts$/.test(path) || entries.includes(path),
+  )
   for (let path = waiting.pop(); path !== undefined; path = waiting.pop()) {
     const file = byPath.get(path)
     if (file === undefined || reached.has(path)) continue

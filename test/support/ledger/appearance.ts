@@ -10,6 +10,7 @@ import { present, unwrap, utf8 } from '../../../core/base/index.ts'
 import type { Companion } from '../../../core/election/rules/index.ts'
 import type { AccompaniedDraft, ElectionDraft } from '../../../core/ledger/index.ts'
 import { aDraftWith } from './companions.ts'
+import { QUESTIONS } from './ledger-builders.ts'
 
 /** Draws a head with shoulders. Its grain makes it about as large as a photo. */
 export function aPortrait(seed: number): Uint8Array {
@@ -88,4 +89,17 @@ export function aCouncilDraft(
     ...aDraftWith({ ...companion, ...present({ appearance }) }, { questions: asked, ...changes }),
     files,
   }
+}
+
+/** Returns a draft whose only file is a small document about its one question. */
+export function aDraftWithFile(
+  changes: Partial<ElectionDraft> = {},
+  companion: Companion = {},
+): AccompaniedDraft {
+  const fields = { questions: [{ ...QUESTIONS[0], document: 'Notice.pdf' }] }
+  return aCouncilDraft(
+    { fields, files: new Map([['document Notice.pdf', aDocument(100)]]) },
+    changes,
+    companion,
+  )
 }

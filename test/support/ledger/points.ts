@@ -1,0 +1,18 @@
+/** Measures what a transaction costs of a block's 1,024 points (docs/protocol.md, "Blocks"). */
+import { checkArrangement, identified, type State, type Transaction } from '../../../core/ledger/index.ts'
+
+const BLOCK_POINTS = 1024
+const KEY = new Uint8Array(32)
+
+/** Returns the cost in the next block: the points that are not left for named tickets, which cost 1 each. */
+export function pointsOf(state: State, transaction: Transaction): number {
+  const measured = identified(transaction)
+  const fitsBeside = (count: number): boolean => {
+    const tickets = new Array<Uint8Array>(count).fill(KEY)
+    const filler = { kind: 'ticketStrike', uuid: '', registrar: KEY, tickets, signature: KEY } as const
+    return checkArrangement(state, [{ ...measured, transaction: filler }, measured]).ok
+  }
+  let left = 0
+  for (let more = BLOCK_POINTS; more >= 1; more /= 2) if (fitsBeside(left + more)) left += more
+  return BLOCK_POINTS - left
+}

@@ -1,6 +1,8 @@
 /** Builds the registrars' transactions that publish and sign a roll, for the chain's current step. */
+import { sha256 } from '../../../core/crypto/index.ts'
 import { splitRoll, type Transaction, withStep } from '../../../core/ledger/index.ts'
-import { aRoll, keyOf, recordOf, signed, type TestChain } from './ledger-builders.ts'
+import { keyOf, signed } from '../basics/parties.ts'
+import { aRoll, recordOf, type TestChain } from './ledger-builders.ts'
 
 /** Creates the chunks with which a registrar publishes a roll of the given size. */
 export function rollChunksBy(
@@ -20,4 +22,16 @@ export function rollSignatureBy(chain: TestChain, uuid: string, name: string, vo
   const { rollHash } = splitRoll(uuid, registrar, aRoll(voters), false)[0]!
   const body = withStep(recordOf(chain, uuid), { kind: 'rollSignature', uuid, registrar, rollHash })
   return signed(chain.networkId, body, name)
+}
+
+/** Returns the chunks of a large roll cheaply. Its credentials are no points, so it must count as verified. */
+export function unverifiableChunks(
+  networkId: Uint8Array,
+  uuid: string,
+  voters: number,
+): readonly Transaction[] {
+  const entries = Array.from({ length: voters }, (_, i) => ({ credential: sha256(`${i}`), weight: 1n }))
+  return splitRoll(uuid, keyOf('registrar 1'), entries, false).map((chunk) =>
+    signed(networkId, chunk, 'registrar 1'),
+  )
 }

@@ -2,6 +2,7 @@ import { strict as assert } from 'node:assert'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { aRankedArchive } from '../../support/counting/ranked-archive.ts'
 import { aPerson, type CommandRun, runCommand } from './command-line.ts'
 
 const BOARD = 'Ann,Bob,Cy\n1,2,3\n1,,2\n2,1,\n3,1,2\n,2,1\n1,1,2\n'
@@ -276,4 +277,34 @@ describe('psephos count', () => {
     assert.match((await count(BOARD, '--method', 'majority-judgment')).stderr, /--grades "Excellent, Good/)
     assert.match((await count(BOARD, '--method', 'stv', '--seats', '4')).stderr, /only 3 answers/)
   })
+})
+
+describe('psephos count with the archive of an election', () => {
+  for (const { title, extra, rows, winner } of [
+    {
+      title: 'does not count a ballot with more points than the election allows',
+      extra: { type: 'ScoreVoting', method: 'Score', points: 5 },
+      rows: [
+        [5, 0],
+        [0, 255],
+      ],
+      winner: 'Ann',
+    },
+    {
+      title: "decides a tie by the election's order",
+      extra: { type: 'PreferentialVoting', method: 'InstantRunoff', tieOrder: [1, 0] },
+      rows: [
+        [1, 2],
+        [2, 1],
+      ],
+      winner: 'Bob',
+    },
+  ])
+    it(title, () =>
+      inTemporaryDirectory(async (directory) => {
+        const file = join(directory, 'election.bel')
+        writeFileSync(file, aRankedArchive({ question: 'Mayor', answers: ['Ann', 'Bob'], extra, rows }))
+        assert.equal(/Winner: (\w+)/.exec((await runCommand(['count', file])).stdout)?.[1], winner)
+      }),
+    )
 })

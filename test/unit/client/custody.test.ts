@@ -1,9 +1,20 @@
 import assert from 'node:assert/strict'
 import { custodyLines } from '../../../client/custody/index.ts'
 import { type Custody, certifiedGenesis, custodyOf } from '../../../client/index.ts'
-import { type Amendment, draftBody, type Party } from '../../../core/ledger/index.ts'
+import { type Amendment, draftBody, electionCeremony, type Party } from '../../../core/ledger/index.ts'
+import { aCeremonyRun } from '../../support/ledger/ceremony-builders.ts'
 import { aDraftWith } from '../../support/ledger/companions.ts'
-import { aDraft, aGenesis, aTrustee, keyOf } from '../../support/ledger/ledger-builders.ts'
+import {
+  aDraft,
+  aGenesis,
+  aPreparation,
+  aRoll,
+  aTrustee,
+  extend,
+  keyOf,
+  thresholdTrustees,
+} from '../../support/ledger/ledger-builders.ts'
+import { aNewestChain } from '../../support/ledger/newest-chain.ts'
 
 const [A, B, C, X, Y] = ['A', 'B', 'C', 'X', 'Y'].map(aTrustee) as [Party, Party, Party, Party, Party]
 const NEW_C = { name: 'C', publicKey: keyOf('new key of C') }
@@ -94,5 +105,28 @@ describe('a network that began with one validator', () => {
     }
     assert.deepEqual([warns(5000), warns(5001)], [true, false])
     assert.deepEqual([warns(9000, { openedAt: 1 }), warns(1, { awaitsOpening: true })], [true, false])
+  })
+})
+
+describe('the custody of a key whose ceremony has left trustees out', () => {
+  it('says that these trustees could decrypt the exchange of the election', () => {
+    const trustees = [1, 2, 3, 4].map((n) => aTrustee(`trustee ${n}`))
+    const chain = aNewestChain({ trustees })
+    extend(chain, [])
+    const opensAt = chain.state.head.time + 1_200_000
+    const draft = aDraft({ ...thresholdTrustees(7, 3), opensAt, closesAt: opensAt + 100_000 })
+    extend(chain, [aPreparation(chain.networkId, draft, aRoll(1)).draft])
+    extend(chain, aCeremonyRun(chain.networkId, draft).certificates.slice(0, 4))
+    while (electionCeremony(chain.state, draft.uuid)!.attempt === 1)
+      extend(chain, [], chain.state.head.time + 3900)
+
+    const offices = certifiedGenesis(aGenesis({ trustees }), { amendments: [], height: 1, time: 0 })
+    const ceremony = electionCeremony(chain.state, draft.uuid)
+    const custody = custodyOf({ record: { draft }, ceremony }, offices)
+
+    assert.equal(custody.members.length, 4)
+    const { dangers, facts } = custodyLines(custody)
+    assert.match(dangers.join(' '), /The outside trustees can decrypt without any others/)
+    assert.match(facts.join(' '), /left out .*: outside trustee “trustee 5”/)
   })
 })

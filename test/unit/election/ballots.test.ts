@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { toBase64, unwrap } from '../../../core/base/index.ts'
-import { ORDER, sha256 } from '../../../core/crypto/index.ts'
+import { arithmetic, ORDER, sha256 } from '../../../core/crypto/index.ts'
 import {
   type Ballot,
   ballotId,
@@ -10,9 +10,11 @@ import {
   encodeBallot,
   parseBallot,
   tracker,
+  verifyAnyBallots,
   verifyBallot,
 } from '../../../core/election/index.ts'
 import { MAX_BALLOT_BYTES, MAX_BALLOT_JSON } from '../../../core/election/limits.ts'
+import { aTalliedBoardOfAnyType } from '../../support/election/any-election.ts'
 import {
   aBallot,
   anElection,
@@ -387,5 +389,34 @@ describe('the verification of a ballot', () => {
       ballot.answers.reduce((sum, { choices }) => sum + choices.length, 0),
       6,
     )
+  })
+})
+
+describe('a ballot about lists with a false signature', () => {
+  it('is refused before its costly proofs are verified', () => {
+    const { election, ballots } = aTalliedBoardOfAnyType({
+      questions: [{ type: 'Lists', question: 'Which list?', answers: [['Blue', 'Ada']] }],
+      voters: 1,
+      votes: [{ voter: 0, answers: [[1, 1]] }],
+    })
+    const by = arithmetic()
+    const { ciphertextCommitments } = by
+    let groups = 0
+    const counting: typeof ciphertextCommitments = (key, some) => {
+      groups += some.length
+      return ciphertextCommitments.call(by, key, some)
+    }
+    Object.assign(by, { ciphertextCommitments: counting })
+    try {
+      const forged = { ...ballots[0]!, signature: { challenge: 1n, response: 1n } }
+      const verdicts = verifyAnyBallots(election, [forged, ballots[0]!])
+      assert.deepEqual(
+        verdicts.map((verdict) => verdict.ok || verdict.error.code),
+        ['bad-signature', true],
+      )
+      assert.equal(groups, 1)
+    } finally {
+      Object.assign(by, { ciphertextCommitments })
+    }
   })
 })

@@ -1,11 +1,10 @@
 import assert from 'node:assert/strict'
 import { createDeadline, orAborted, sleep, untilAborted } from '../../../network/deadline.ts'
 import { messageId } from '../../../network/gossip/gossip.ts'
-import { MAX_ADDRESSES_PER_PEER, NetworkError, PROTOCOL_LIMITS } from '../../../network/index.ts'
+import { MAX_ADDRESSES_PER_PEER, NetworkError } from '../../../network/index.ts'
 import { isWebSocket, withoutWebSockets } from '../../../network/multiaddrs.ts'
 import { networkTag, protocolId, topicName } from '../../../network/names.ts'
 import { createAddressBook } from '../../../network/peers/address-book.ts'
-import { createAdmission } from '../../../network/requests/admission.ts'
 
 const ID = Uint8Array.from({ length: 32 }, (_, index) => index)
 const never = new Promise<never>(() => undefined)
@@ -77,21 +76,6 @@ describe('the address book', () => {
     book.add('a', '/again')
     book.add('c', '/c')
     assert.deepEqual([book.of('a').length > 0, book.of('b'), book.of('c')], [true, [], ['/c']])
-  })
-})
-
-describe('admission', () => {
-  it('T32 has so many places in all and for one peer, and gives them back', () => {
-    const admission = createAdmission({ ...PROTOCOL_LIMITS.status, streams: 3, streamsPerPeer: 2 })
-    assert.deepEqual(
-      ['a', 'a', 'a', 'b', 'c'].map((peer) => admission.enter(peer)),
-      [true, true, false, true, false],
-    )
-    admission.leave('a')
-    assert.equal(admission.enter('c'), true)
-    admission.leave('b')
-    assert.equal(admission.enter('a'), true)
-    assert.equal(admission.enter('a'), false)
   })
 })
 

@@ -1,6 +1,12 @@
 import assert from 'node:assert/strict'
 import { createVerdictQueue } from '../../../network/gossip/verdict-queue.ts'
-import type { TopicLimits, Verdict } from '../../../network/index.ts'
+import {
+  MAX_CONNECTIONS,
+  TOPIC_LIMITS,
+  type Topic,
+  type TopicLimits,
+  type Verdict,
+} from '../../../network/index.ts'
 
 const LIMITS: TopicLimits = { payloadBytes: 10, messages: 4, queuedBytes: 35, concurrency: 2 }
 const bytes = (length: number): Uint8Array => new Uint8Array(length)
@@ -102,5 +108,63 @@ describe('the queue in front of a subscriber', () => {
       assert.equal(await failing.judge('a', bytes(1)), 'ignore')
       assert.equal(await rejecting.judge('a', bytes(1)), 'ignore')
     }
+  })
+})
+
+describe('T32 a queue whose places some peers hold', () => {
+  const STRANGERS = Array.from({ length: MAX_CONNECTIONS }, (_, i) => `stranger ${i}`)
+  const isKept = (peer: string): boolean => peer.endsWith('validator')
+
+  /** A queue whose subscriber accepts the honest validator's messages at once, and holds all others. */
+  function aHeldQueue(topic: Topic) {
+    const asked: string[] = []
+    const held: (() => void)[] = []
+    const dropped: string[] = []
+    const { judge } = createVerdictQueue(
+      async (from) => {
+        asked.push(from)
+        if (from !== 'honest validator') await new Promise<void>((resolve) => held.push(resolve))
+        return 'accept'
+      },
+      TOPIC_LIMITS[topic],
+      (from) => dropped.push(from),
+      () => ({ signal: new AbortController().signal, stop: () => undefined }) as never,
+      isKept,
+      atOnce,
+    )
+    return { judge, asked, held, dropped }
+  }
+
+  for (const topic of ['consensus', 'blocks', 'transactions'] as const)
+    for (const size of [1, TOPIC_LIMITS[topic].payloadBytes])
+      it(`takes a validator's ${topic} beside messages of ${size} bytes`, async () => {
+        // A handler holds the largest consensus messages only within the limits of the assembly.
+        const { judge, asked } = aHeldQueue(topic)
+        const first = topic === 'consensus' ? new Uint8Array(1) : new Uint8Array(size)
+        for (const from of STRANGERS) void judge(from, first)
+        const payload = new Uint8Array(size)
+        for (let i = 0; i < 9; i++) for (const from of STRANGERS) void judge(from, payload)
+        for (let i = 0; i < 3000; i++) void judge('faulty validator', payload)
+        const votes = [1, 2, 3].map(() => judge('honest validator', payload))
+        await turn()
+        assert.equal(asked.filter((from) => from === 'honest validator').length, 3)
+        assert.deepEqual(await Promise.all(votes), ['accept', 'accept', 'accept'])
+      })
+
+  it('gives turns to a peer that comes later', async () => {
+    const { judge, asked, held } = aHeldQueue('transactions')
+    for (let i = 0; i < 500; i++) void judge('stranger', new Uint8Array(1))
+    await turn()
+    void judge('observer', new Uint8Array(1))
+    for (const letGo of held.slice(0, 2)) letGo()
+    await turn()
+    assert.ok(asked.includes('observer'))
+  })
+
+  it('gives each peer at most half of its bytes', () => {
+    const { judge, dropped } = aHeldQueue('blocks')
+    const payload = new Uint8Array(TOPIC_LIMITS.blocks.queuedBytes / 16)
+    for (let i = 0; i < 9; i++) void judge('stranger', payload)
+    assert.deepEqual(dropped, ['stranger'])
   })
 })

@@ -17,7 +17,7 @@ import {
 } from '../../../core/ledger/index.ts'
 import type { Answerer } from '../../../network/index.ts'
 import { type Api, createApi } from '../../../node/web/api/addresses.ts'
-import { openReading } from '../../../node/web/api/reading.ts'
+import { ApiError, openReading } from '../../../node/web/api/reading.ts'
 import { aPeer, viewOf } from '../../support/client/certified-peers.ts'
 import {
   ADA,
@@ -338,5 +338,17 @@ describe('the addresses for software when plans change', () => {
     assert.deepEqual([old.cancelledAt, old.successor, roster.series], [time, COPY, id])
     assert.equal((await ask(chain, `elections/${COPY}`)).corrects, uuid)
     assert.equal((await ask(chain, `elections/${roster.uuid}`)).isRoster, true)
+  })
+})
+
+describe('a refusal below api/', () => {
+  it('is not kept for later readers', async () => {
+    let asked = 0
+    const api = createApi(async () => {
+      asked++
+      throw new ApiError('unreachable', 'busy')
+    })
+    for (const _ of [1, 2]) assert.equal((await api('elections.json', true)).status, 503)
+    assert.equal(asked, 2)
   })
 })

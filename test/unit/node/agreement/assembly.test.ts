@@ -27,17 +27,20 @@ interface Stage {
   peer(name: string, answer: Answer, protocol?: 'transactions' | 'offered'): Promise<readonly string[][]>
 }
 
-/** A node that has what `find` finds. */
+/** A node that has what `find` finds. Beside a block's sender it asks `nodes`, by default all peers. */
 async function aStage(
   find: (id: string) => Decoded | undefined,
   electionKnown?: typeof election,
+  nodes?: readonly string[],
 ): Promise<Stage> {
   const clock = createManualClock(0)
   const hub = createMemoryHub({
     now: () => clock.now(),
     setTimer: (afterMs, callback) => clock.setTimer(afterMs, callback),
   })
-  const transport = hub.transport('us')
+  const transport = Object.assign(hub.transport('us'), {
+    isKept: (peer: string) => peer.endsWith(' validator'),
+  })
   await transport.start()
   const failures: unknown[] = []
   const assembly = new Assembly({
@@ -46,7 +49,7 @@ async function aStage(
     logger: SILENT,
     find,
     electionBy: () => electionKnown,
-    nodes: () => transport.peers().map(({ id }) => id),
+    nodes: () => nodes ?? transport.peers().map(({ id }) => id),
     onFailure: (error) => failures.push(error),
   })
   const peer = async (
@@ -360,5 +363,46 @@ describe('the assembly of blocks', () => {
     await clock.settle()
     assembly.stop()
     assert.equal(await completing, undefined)
+  })
+})
+
+describe('T32 the assembly of blocks whose senders never send their transactions', () => {
+  const STRANGERS = Array.from({ length: 2 * MAX_ASSEMBLIES }, (_, i) => `stranger ${i}`)
+  const invented = { ...referring, items: ['ab'.repeat(32)] }
+
+  /** A node that lacks one transaction, which only the honest validator sends. */
+  async function aSilentStage(): Promise<Stage> {
+    const stage = await aStage(without(first!), undefined, STRANGERS)
+    for (const name of [...STRANGERS, 'faulty validator']) await stage.peer(name, hanging)
+    await stage.peer('honest validator', honest)
+    return stage
+  }
+
+  it('waits for only a few copies of one peer', async () => {
+    const { clock, assembly } = await aSilentStage()
+    let waiting = 64
+    for (let i = 0; i < 64; i++) void assembly.complete(invented, 'stranger 0').then(() => waiting--)
+    await clock.settle()
+    assert.equal(waiting, MAX_ASSEMBLIES_PER_PEER)
+  })
+
+  for (const [kind, bait] of Object.entries({ invented, true: referring }))
+    it(`completes a validator's block beside ${kind} references of other peers`, async () => {
+      const { clock, assembly } = await aSilentStage()
+      for (const [i, from] of ['faulty validator', ...STRANGERS].entries()) {
+        void assembly.complete(bait, from)
+        void assembly.complete({ ...bait, id: `${i}` }, from)
+      }
+      const completing = assembly.complete(referring, 'honest validator')
+      await clock.advance(ASSEMBLY_TIMEOUT_MS)
+      assert.deepEqual(await completing, whole)
+    })
+
+  it('refuses other references at once if the block is whole already', async () => {
+    const { clock, assembly } = await aSilentStage()
+    await assembly.complete(referring, 'honest validator')
+    const completing = assembly.complete(invented, 'stranger 0')
+    await clock.advance(ASSEMBLY_TIMEOUT_MS)
+    assert.equal(await completing, false)
   })
 })

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { utf8 } from '../../../../core/base/index.ts'
+import { fromJson, utf8 } from '../../../../core/base/index.ts'
 import {
   DECRYPTED_PATH,
   type Decryption,
@@ -7,7 +7,7 @@ import {
   openDecryptions,
   type WaitingDecryption,
 } from '../../../../node/home/trustee-decryptions.ts'
-import { memoryFiles } from '../../../../storage/index.ts'
+import { type Files, memoryFiles } from '../../../../storage/index.ts'
 
 const ONE: Decryption = {
   network: 'aa',
@@ -71,5 +71,47 @@ describe('the record of what a trustee has decrypted', () => {
       [await decryptions.isAllowed(ONE, 'cc'), await decryptions.isAllowed(ONE, 'dd')],
       [true, false],
     )
+  })
+})
+
+describe('a shared record of decryptions that is full', () => {
+  const PATH = `home/${DECRYPTED_PATH}`
+  const NEW: Decryption = { ...ONE, election: 'WnyhTPYF4WmyKH' }
+
+  /** Creates a record of a little more than this size. One long entry stands for many elections. */
+  async function aRecordOf(mebibytes: number, ...more: readonly object[]): Promise<Files> {
+    const files = memoryFiles()
+    const filler = { ...ONE, election: 'x'.repeat(mebibytes << 20) }
+    await files.replace(PATH, utf8(JSON.stringify({ version: 1, decryptions: [ONE, filler, ...more] })))
+    return files
+  }
+
+  it('still allows one tally of each election, also after a restart @long', async () => {
+    const files = await aRecordOf(32)
+    await openDecryptions('home', files).record(NEW)
+    const again = openDecryptions('home', files)
+    for (const one of [ONE, NEW])
+      await assert.rejects(again.record({ ...one, hash: 'dd' }), /tally cc was decrypted/)
+  })
+
+  it('lets no ticket be opened twice, whichever file has its batch', async () => {
+    const batch = (hash: string, ticket: string) => ({
+      ...ONE,
+      kind: 'tickets' as const,
+      hash,
+      tickets: [ticket],
+    })
+    const decryptions = openDecryptions('home', await aRecordOf(4, batch('01', 'a1')))
+    await decryptions.recordTickets(batch('02', 'a2'))
+    await decryptions.recordTickets(batch('03', 'a3'))
+    for (const ticket of ['a1', 'a2', 'a3'])
+      await assert.rejects(decryptions.recordTickets(batch('04', ticket)), /in another batch/)
+  })
+
+  it('does not grow, and is marked so that earlier releases cannot overlook the other files', async () => {
+    const files = await aRecordOf(4)
+    await openDecryptions('home', files).record(NEW)
+    const shared = fromJson((await files.read(PATH, 5 << 20))!) as { version: number; decryptions: [] }
+    assert.deepEqual([shared.version, shared.decryptions.length], [2, 2])
   })
 })

@@ -103,3 +103,17 @@ describe('the shares of a pool', () => {
     assert.ok(shares.hasRoom(share, 1, { count: nearlyFull, bytes: nearlyFull }))
   })
 })
+
+describe('the turns of trustees, if a proposer begins each of its blocks with its own', () => {
+  it("push back the administrator's other trustees only once", () => {
+    const shares = new PoolShares(keyOf)
+    const [honest, other] = [aTrusteesEntry('own', 'honest'), aTrusteesEntry('other', 'cheat')]
+    for (const entry of [honest, other]) shares.add(entry)
+    const cheat = aTrusteesEntry('own', 'cheat')
+    const firsts = [cheat, other, cheat].map(({ id, transaction }) => {
+      shares.served(new Set([id]), new Map([[shares.shareOf(transaction), transaction]]))
+      return [...shares.inTurn()][0]
+    })
+    assert.deepEqual(firsts, [other, honest, honest])
+  })
+})

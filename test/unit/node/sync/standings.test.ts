@@ -1,4 +1,6 @@
 import { strict as assert } from 'node:assert'
+import { meteredTransport } from '../../../../node/metrics/events.ts'
+import { Instruments } from '../../../../node/metrics/instruments.ts'
 import { STATUS_SILENCE_MS } from '../../../../node/sync/limits.ts'
 import { Standings } from '../../../../node/sync/standings.ts'
 import { createManualClock } from '../../../support/basics/manual-clock.ts'
@@ -33,5 +35,23 @@ describe('since when a peer answers', () => {
     await clock.advance(STATUS_SILENCE_MS + 1)
     answer()
     assert.equal(standings.answersSince('peer'), 2000 + STATUS_SILENCE_MS + 1)
+  })
+})
+
+describe('T32 the peers that are asked for final blocks', () => {
+  it('begin with the validators, also with metrics on', async () => {
+    const [clock, hub] = [createManualClock(0), createMemoryHub()]
+    const isKept = (peer: string): boolean => peer.endsWith('validator')
+    const transport = Object.assign(hub.transport('us'), { isKept })
+    await transport.start()
+    for (const name of ['a stranger', 'another stranger', 'faulty validator', 'honest validator'])
+      await hub.transport(name).start()
+    const standings = new Standings({ clock, transport: meteredTransport(transport, new Instruments()) })
+    standings.claimForAll(1)
+    const first = standings.above(0).slice(0, 2)
+    assert.deepEqual(
+      first.map(({ peer }) => isKept(peer)),
+      [true, true],
+    )
   })
 })

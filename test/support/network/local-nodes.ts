@@ -1,0 +1,35 @@
+/** Nodes of libp2p with our patches, on the loopback address. */
+import '../../../network/hosts/older-engines.ts'
+import { tcp } from '@libp2p/tcp'
+import { createNode, type Node, type NodeOptions } from '../../../network/hosts/libp2p-node.ts'
+import { limitedWebSockets } from '../../../network/patches/web-sockets.ts'
+
+export const NETWORK_ID: Uint8Array = new Uint8Array(32).fill(7)
+export const LOOPBACK = '/ip4/127.0.0.1/tcp/0'
+
+/** Returns a function that starts a node with a new key. The calling suite stops them after each test. */
+export function localNodes(
+  common: Partial<NodeOptions> = {},
+): (options?: Partial<NodeOptions>) => Promise<Node> {
+  let nodes: Node[] = []
+  afterEach(async () => {
+    for (const { libp2p } of nodes) for (const open of libp2p.getConnections()) open.abort(new Error('over'))
+    await Promise.all(nodes.map((node) => node.libp2p.stop()))
+    nodes = []
+  })
+
+  return async (options) => {
+    const node = await createNode({
+      networkId: NETWORK_ID,
+      privateKey: new Uint8Array(32).fill(nodes.length + 1),
+      listen: [],
+      transports: [tcp(), limitedWebSockets()],
+      isDenied: () => false,
+      ...common,
+      ...options,
+    })
+    nodes.push(node)
+    await node.libp2p.start()
+    return node
+  }
+}

@@ -1,0 +1,33 @@
+/** Offers transactions to the pool of a node's chain, and makes blocks of what waits there. */
+import { strict as assert } from 'node:assert'
+import {
+  type Decoded,
+  encodeTransaction,
+  MAX_BLOCK_BYTES,
+  type Transaction,
+} from '../../../core/ledger/index.ts'
+import type { NodeChain } from './node-chain.ts'
+
+/** Offers a transaction as a peer does, and returns the pool's code. */
+export async function offer(on: NodeChain, transaction: Transaction, from = 'peer'): Promise<string> {
+  return (await on.pool.add(encodeTransaction(transaction), from, false)).code
+}
+
+/** Offers a transaction, and asserts that the pool accepts it. */
+export async function accept(on: NodeChain, transaction: Transaction): Promise<void> {
+  assert.equal(await offer(on, transaction), 'accepted')
+}
+
+/** Adds a block as a proposer does. Returns the pool's candidates, and those that the block took. */
+export async function proposeOn(
+  on: NodeChain,
+  maxCount: number,
+  maxBytes: number = MAX_BLOCK_BYTES,
+): Promise<{ readonly candidates: readonly Decoded[]; readonly taken: readonly Decoded[] }> {
+  const candidates = on.pool.candidates(maxCount, maxBytes)
+  const time = Math.max(on.clock.now(), on.chain.state().head.time + 1)
+  const { block, rejected } = await on.chain.build(candidates, time)
+  on.pool.drop(rejected)
+  await on.extend(block.transactions.map(({ transaction }) => transaction))
+  return { candidates, taken: block.transactions }
+}

@@ -146,6 +146,17 @@ describe('the verdict on lists', () => {
     assert.deepEqual(seatsOf({ ...LISTS, seats: 9, threshold }, [100, 80, 30, 20]), [5, 4])
   })
 
+  it('admits a list with exactly the votes that the threshold needs, and none with a vote less', () => {
+    for (const [comparison, needed] of [
+      ['at-least', 20],
+      ['more-than', 21],
+    ] as const) {
+      const rule = { ...LISTS, seats: 5, threshold: { comparison, numerator: 1, denominator: 5 } }
+      assert.deepEqual(seatsOf(rule, [100 - needed, needed]), [4, 1], comparison)
+      assert.deepEqual(seatsOf(rule, [101 - needed, needed - 1]), [5], comparison)
+    }
+  })
+
   it('names candidates and substitutes, and passes on seats only if the rule says so', () => {
     const questions = [
       {

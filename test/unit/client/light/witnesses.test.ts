@@ -1,0 +1,41 @@
+import { strict as assert } from 'node:assert'
+import { type LightStore, memoryLightStore } from '../../../../client/light/store.ts'
+import { createWitnesses, type Witnesses } from '../../../../client/light/witnesses.ts'
+import { createPeers } from '../../../../client/peers.ts'
+import { ok } from '../../../../core/base/index.ts'
+import { aLightChain, validatorNames } from '../../../support/light/chain.ts'
+import { createMemoryHub } from '../../../support/network/memory-hub.ts'
+
+const SHAPE = { length: 9, sets: [{ from: 1, names: validatorNames(4) }] }
+const chain = aLightChain(SHAPE)
+const fork = aLightChain({ ...SHAPE, forkOf: { chain, height: 4 } })
+
+/** Witnesses whose peers all show `chain`. `asked` lists the requests. */
+function someWitnesses(): { witnesses: Witnesses; store: LightStore; asked: string[] } {
+  const store = memoryLightStore(chain.trust)
+  const asked: string[] = []
+  const witnesses = createWitnesses(
+    store,
+    createPeers([], createMemoryHub().transport('client'), undefined),
+    async (peer, { header }) => {
+      asked.push(`${peer} ${header.height}`)
+      return ok(chain.light(header.height))
+    },
+    () => 0,
+  )
+  return { witnesses, store, asked }
+}
+
+describe('the witnesses of a light client', () => {
+  it('report a fork if the first head that they see contradicts a stored block', async () => {
+    const { witnesses, store, asked } = someWitnesses()
+    await store.add([chain.light(5)])
+    await witnesses.hold(fork.light(5), 'a')
+    assert.deepEqual(store.fork(), {
+      first: chain.light(5),
+      second: fork.light(5),
+      shownBy: ['the store', 'a'],
+    })
+    assert.deepEqual(asked, [])
+  })
+})

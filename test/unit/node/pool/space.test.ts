@@ -5,7 +5,7 @@ import type { Transaction } from '../../../../core/ledger/index.ts'
 import { MAX_POOL_PER_SLOT } from '../../../../node/pool/limits.ts'
 import { aCeremonyRun } from '../../../support/ledger/ceremony-builders.ts'
 import { evidenceAgainst } from '../../../support/ledger/evidence-builders.ts'
-import { aMotion } from '../../../support/ledger/governance-builders.ts'
+import { aChange, aMotionFor } from '../../../support/ledger/governance-builders.ts'
 import {
   aDraft,
   aPreparation,
@@ -50,7 +50,11 @@ function aNumberedDraft(on: NodeChain, number: number): Transaction {
 }
 
 const aMotionOn = (on: NodeChain): Transaction =>
-  aMotion({ networkId: on.networkId, state: on.chain.state() }, 'validator 1', { from: 5000 })
+  aMotionFor({ networkId: on.networkId, state: on.chain.state() }, 'validator 1', {
+    kind: 'offices',
+    changes: [aChange('registrar', { joining: 'registrar 9' })],
+    from: 5000,
+  })
 
 describe('unverified transactions in the pool', () => {
   const HONEST: Readonly<Record<string, (on: NodeChain) => Promise<Transaction>>> = {

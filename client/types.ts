@@ -92,7 +92,7 @@ export interface BoardMark {
 }
 
 /** The certified status of a public credential. */
-export type VoterStanding = api.VoterStatus &
+export type VoterStanding = Omit<api.VoterStatus, 'status'> &
   (
     | { readonly isOnRoll: false }
     | {

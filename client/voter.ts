@@ -162,10 +162,11 @@ export async function openVoter(options: OpenOptions, platform: Platform): Promi
     },
     check: async (receipt) => {
       const { election, tracker, credential } = verified(receipt)
-      return readStanding(reader(), election, ballotIdOf(tracker), credential)
+      return readStanding(reader(), election, ballotIdOf(tracker), credential, known)
     },
     ballotOf,
-    find: async ({ election, tracker }) => readStanding(reader(), election, ballotIdOf(tracker)),
+    find: async ({ election, tracker }) =>
+      readStanding(reader(), election, ballotIdOf(tracker), undefined, known),
     result: async (uuid) => votesOf((await readResult(reader(), uuid)).result),
     poll: async (id) => {
       const { sum, paper, electorates, ...poll } = await readPoll(reader(), id)

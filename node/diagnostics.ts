@@ -9,12 +9,14 @@ import { present, toHex } from '../core/base/index.ts'
 import {
   convictionOf,
   type ElectionRecord,
+  type ElectionStatus,
   electionCeremony,
   elections,
   type Phase,
   type State,
   type StatementSlot,
   stateRoot,
+  statusOf,
 } from '../core/ledger/index.ts'
 import type { Transport } from '../network/index.ts'
 import type { Journal } from '../storage/index.ts'
@@ -45,6 +47,7 @@ interface WaitingElection {
   readonly uuid: string
   readonly name: string
   readonly phase: Phase
+  readonly status: ElectionStatus
   readonly waiting: string
   readonly missing: readonly string[]
 }
@@ -213,9 +216,9 @@ export function waitingElectionsOf(
   records: readonly ElectionRecord[] = elections(state),
 ): readonly WaitingElection[] {
   const found: WaitingElection[] = []
-  for (const phase of ['decrypting', 'sorting', 'draft'] as const)
+  for (const status of ['decrypting', 'sorting', 'draft'] as const)
     for (const record of records) {
-      if (record.phase !== phase) continue
+      if (statusOf(record) !== status) continue
       if (found.length >= MAX_WAITING_ELECTIONS) return found
       const { uuid, name } = record.draft
       const ceremony = electionCeremony(state, uuid)
@@ -226,7 +229,8 @@ export function waitingElectionsOf(
       })
       const election = { record, ceremony, exchanges }
       const waiting = waitingText(election)
-      if (waiting !== undefined) found.push({ uuid, name, phase, waiting, missing: missingNames(election) })
+      if (waiting !== undefined)
+        found.push({ uuid, name, phase: record.phase, status, waiting, missing: missingNames(election) })
     }
   return found
 }

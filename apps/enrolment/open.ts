@@ -6,6 +6,7 @@ import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Trust } from '../../client/index.ts'
 import { toHex, unicodeText } from '../../core/base/index.ts'
+import { statusOf } from '../../core/ledger/index.ts'
 import { readKeyFile } from '../../node/keys/keys.ts'
 import type { Logger } from '../../node/log.ts'
 import { openLevelDatabase } from '../../storage/index.ts'
@@ -139,7 +140,7 @@ export async function openEnrolmentServer(
     const read = await askNetwork(settings, files, prompter, ({ client }) =>
       client.election(settings.election),
     )
-    return orFail(read).record.course?.cancelledAt !== undefined
+    return statusOf(orFail(read).record) === 'cancelled'
   }
   return startEnrolmentServer(options, {
     cancellation: { ask },

@@ -1,5 +1,5 @@
 /** The types of `psephos/client` for credentials, ballots and receipts. */
-import type { Phase } from './elections.ts'
+import type { ElectionStatus, Phase } from './elections.ts'
 import type { ReadAt } from './light-client.ts'
 
 /** A voter's credential and answers for one election. */
@@ -190,6 +190,8 @@ export interface Standing extends ReadAt {
   readonly election: string
   readonly tracker: string
   readonly phase: Phase
+  /** The status of the election. */
+  readonly status: ElectionStatus
   readonly isOnBoard: boolean
   /** Whether this ballot counts. At most one counts per credential, and none after a cancellation. */
   readonly counts: boolean
@@ -212,6 +214,8 @@ export interface VoterStatus extends ReadAt {
   /** The id (UUID) of the election. */
   readonly election: string
   readonly phase: Phase
+  /** The status of the election. */
+  readonly status: ElectionStatus
   /** Whether the credential is on the election's roll. False until the network has accepted a roll. */
   readonly isOnRoll: boolean
   /** Set if the credential is revoked or an unused spare. `isOnRoll` is then false. */

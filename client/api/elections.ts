@@ -1,5 +1,6 @@
 /** The types of `psephos/client` for elections, polls and their results. */
 import type { Companion } from '../../core/election/rules/index.ts'
+import type { ElectionStatus } from '../../core/ledger/index.ts'
 import type { ReadAt } from './light-client.ts'
 
 /** A question on the ballot. */
@@ -26,7 +27,9 @@ export interface Question {
   readonly extra?: string
 }
 
-/** The phases of an election, in order. An election is `abandoned` if it was not ready or was cancelled. */
+export type { ElectionStatus }
+
+/** The ledger's phases. `open` includes a hold and `abandoned` a cancellation, so show the `status`. */
 export type Phase = 'draft' | 'frozen' | 'open' | 'sorting' | 'decrypting' | 'tallied' | 'abandoned'
 
 /** An entry in the certified list of all elections. */
@@ -34,6 +37,7 @@ export interface ListedElection {
   readonly uuid: string
   readonly name: string
   readonly phase: string
+  readonly status: ElectionStatus
   /** The id of the poll that the election claims to belong to. `Voter.poll` verifies the claim. */
   readonly poll?: string
   /**
@@ -64,12 +68,9 @@ export interface ChangedPlans {
   readonly awaitsOpening?: true
   /** The closing that the draft planned, and the reason for the latest move. */
   readonly moved?: { readonly from: number; readonly reason: string }
-  /**
-   * Set while the count is on hold. The phase is still `open`, but ballots are refused unless the registrars
-   * reopen the election. The count begins at this time.
-   */
+  /** Set in the status `on-hold`. The count begins at this time, unless the registrars reopen the election. */
   readonly heldUntil?: number
-  /** Set if the election was cancelled. Its phase is `abandoned`, and none of its ballots counts. */
+  /** Set in the status `cancelled`, in which no ballot counts. */
   readonly cancelled?: { readonly time: number; readonly reason: string }
   /** The id of the corrected copy that replaces this election. */
   readonly successor?: string
@@ -102,6 +103,7 @@ export interface Election extends ReadAt, Companion, ChangedPlans {
   readonly name: string
   readonly description: string
   readonly phase: Phase
+  readonly status: ElectionStatus
   /** Why the election was abandoned. */
   readonly reason?: string
   readonly questions: readonly Question[]

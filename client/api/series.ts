@@ -32,7 +32,7 @@ export interface OwnPapers {
 /** A meeting to follow, and the functions that get its news. */
 export interface Following extends SeriesLetter {
   readonly signal: AbortSignal
-  /** Gets all motions that have a roll: at first, after each change of a phase, and after trouble. */
+  /** Gets all motions that have a roll: at first, after each change of a status, and after trouble. */
   readonly onChange: (motions: readonly OwnPaper[]) => void
   /** Gets each error after which the client tries again. */
   readonly onTrouble?: (error: Error) => void

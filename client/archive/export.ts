@@ -9,7 +9,7 @@
 
 import { concatAll, equalBytes, isoTime, ok } from '../../core/base/index.ts'
 import type { BoardHead } from '../../core/election/index.ts'
-import { archiveTimestamp, type ElectionRecord, isRoster } from '../../core/ledger/index.ts'
+import { archiveTimestamp, type ElectionRecord, isRoster, isVoid, statusOf } from '../../core/ledger/index.ts'
 import { encodeUuid } from '../../network/index.ts'
 import type { ReadAt } from '../api.ts'
 import { PsephosError } from '../error.ts'
@@ -155,10 +155,10 @@ export async function exportArchiveTo(
 }
 
 function whyNoBoard(record: ElectionRecord): string {
-  const { draft, phase, course } = record
-  if (course?.cancelledAt !== undefined) return 'has no board: it was cancelled before it opened'
+  const { draft, course } = record
+  if (statusOf(record) === 'cancelled') return 'has no board: it was cancelled before it opened'
   if (isRoster(record)) return 'has no board: it only holds the roll of a meeting'
-  if (phase === 'abandoned') return 'has no board: it was abandoned before it opened'
+  if (isVoid(record)) return 'has no board: it was abandoned before it opened'
   if (course?.awaitsOpening) return 'has no board yet: the registrars have not opened it'
   return `has no board yet: it opens at ${isoTime(draft.opensAt)}`
 }

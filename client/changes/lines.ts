@@ -7,10 +7,12 @@ import {
   closingOf,
   type ElectionDraft,
   type ElectionRecord,
+  isVoid,
   type MadeChange,
   madeChanges,
   type PlanChange,
   type Withdrawal,
+  type WithStatus,
 } from '../../core/ledger/index.ts'
 import { type ChangeWords, changeTime } from './words.ts'
 
@@ -58,17 +60,14 @@ export function withdrawalLines(record: Changed, words: ChangeWords): readonly s
 }
 
 /** Says whether an election is cancelled, waits for its opening, has another closing, or is on hold. */
-export function courseLines(
-  record: Changed & Partial<Pick<ElectionRecord, 'phase'>>,
-  words: ChangeWords,
-): readonly string[] {
+export function courseLines(record: Changed & WithStatus, words: ChangeWords): readonly string[] {
   const t = words.changes
   const cancellation = cancellationOf(record)
   if (cancellation !== undefined) {
     const sentence = cancellation.signers.length === 0 ? t.course.withdrawn : t.course.cancelled
     return [sentence({ time: changeTime(cancellation.time, words) }), reasonLine(cancellation, words)]
   }
-  if (record.phase === 'abandoned') return []
+  if (isVoid(record)) return []
   return [
     ...(record.course?.awaitsOpening ? [t.provisions.opensByHand] : []),
     ...movedLines(record, words),

@@ -8,7 +8,14 @@
 import { isoTime } from '../../core/base/index.ts'
 import { createCredential, credentialSecret, publicCredential } from '../../core/election/index.ts'
 import { createExchangeBallot, exchangeIn, isReserveOf } from '../../core/election/internal.ts'
-import { countingIn, electionOf, exchangeFault } from '../../core/ledger/index.ts'
+import {
+  countingIn,
+  electionOf,
+  exchangeFault,
+  isUpcoming,
+  isVoid,
+  takesBallots,
+} from '../../core/ledger/index.ts'
 import type { PreparedExchange } from '../api.ts'
 import { PsephosError } from '../error.ts'
 import { CAST_TIMEOUT_MS } from '../limits.ts'
@@ -89,7 +96,7 @@ async function openExchange(
       'exchange-invalid',
       `exchange ${uuid} would not hide who votes: ${fault}. Do not use it; tell a registrar`,
     )
-  const isAbandoned = first.record.phase === 'abandoned'
+  const isAbandoned = isVoid(first.record)
   const reserve = isAbandoned ? counting.find((one) => isReserveOf(one, stated)) : undefined
   const read = reserve?.read ?? first
   const problem = problemOf(read, election)
@@ -102,12 +109,12 @@ async function openExchange(
  * Returns undefined if the ticket can be exchanged.
  */
 function problemOf({ record }: CertifiedElection, election: CertifiedElection): string | undefined {
-  const { phase, draft, reason = 'no reason is given' } = record
+  const { draft, reason = 'no reason is given' } = record
   const { uuid, opensAt } = election.record.draft
-  if (phase === 'open') return undefined
-  if (phase === 'draft' || phase === 'frozen')
+  if (takesBallots(record)) return undefined
+  if (isUpcoming(record))
     return `letters can be exchanged from ${isoTime(draft.opensAt)} to ${isoTime(draft.closesAt)}; come back then`
-  if (phase === 'abandoned')
+  if (isVoid(record))
     return `the exchange was abandoned (${reason}), so this letter is void. Ask the registrars: they send a new one, or say how you can vote`
   return (
     `letters could be exchanged until ${isoTime(draft.closesAt)}. ` +

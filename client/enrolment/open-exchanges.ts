@@ -2,7 +2,7 @@
 import { equalBytes } from '../../core/base/index.ts'
 import type { AnyElection } from '../../core/election/index.ts'
 import { type Exchange, exchangeUuid } from '../../core/election/internal.ts'
-import { exchangeFault, isDraftedAfter, preparedElection } from '../../core/ledger/index.ts'
+import { exchangeFault, isDraft, isDraftedAfter, isVoid, preparedElection } from '../../core/ledger/index.ts'
 import { PsephosError } from '../error.ts'
 import { type CertifiedExchange, readExchanges, readIfThere } from '../questions/exchanges.ts'
 import { electionWithoutVotes, type Reader } from '../reads.ts'
@@ -22,15 +22,14 @@ export interface ReadyExchange extends Exchange {
  */
 export async function openExchanges(reader: Reader, uuid: string): Promise<readonly ReadyExchange[]> {
   const election = await electionWithoutVotes(reader, uuid)
-  const { phase } = election.record
-  if (phase === 'abandoned')
+  if (isVoid(election.record))
     throw new PsephosError('not-enrolling', `${notOpenText(election.record)}. Nobody can enrol in it`)
-  if (phase !== 'draft')
+  if (!isDraft(election.record))
     throw new PsephosError('not-enrolling', `the roll of election ${uuid} is complete, so enrolment is over`)
   const exchanges = await readExchanges(reader, election)
   if (exchanges.length === 0) await requireNoFalseExchange(reader, election)
   requireComplete(uuid, exchanges)
-  return exchanges.filter(({ read }) => read.record.phase !== 'abandoned').map(ready)
+  return exchanges.filter(({ read }) => !isVoid(read.record)).map(ready)
 }
 
 /**
@@ -63,7 +62,7 @@ function requireComplete(uuid: string, exchanges: readonly CertifiedExchange[]):
           'exchange-invalid',
           `election ${uuid} has no exchange ${group + 1} of ${groups} for weight ${weight}. Do not enrol; tell a registrar`,
         )
-      if (held.every(({ read }) => read.record.phase === 'abandoned'))
+      if (held.every(({ read }) => isVoid(read.record)))
         throw new PsephosError(
           'not-enrolling',
           `the exchange of election ${uuid} was abandoned, so nobody can enrol in it`,
@@ -75,7 +74,7 @@ function requireComplete(uuid: string, exchanges: readonly CertifiedExchange[]):
 function ready({ read, ...exchange }: CertifiedExchange): ReadyExchange {
   const { record, ceremony } = read
   const { uuid } = record.draft
-  if (record.phase !== 'draft')
+  if (!isDraft(record))
     throw new PsephosError('not-enrolling', `the roll of exchange ${uuid} is complete, so enrolment is over`)
   const belenios = preparedElection(record, ceremony)
   if (belenios === undefined)

@@ -4,13 +4,13 @@
  */
 import { equalBytes, fromBase64 } from '../../core/base/index.ts'
 import { type AnyBallot, ballotId, tracker as trackerOf } from '../../core/election/index.ts'
-import { countingIn } from '../../core/ledger/index.ts'
+import { countingIn, isVoid } from '../../core/ledger/index.ts'
 import type { ReadAt, Standing, VoterStatus } from '../api.ts'
 import { PsephosError } from '../error.ts'
 import { existing, type Reader, readBallot, readTransaction, requireUuid } from '../reads.ts'
 import type { CertifiedElection, VoterStanding } from '../types.ts'
 import { withoutBlanks } from '../voting/ballot-name.ts'
-import { whyInvalidOf } from './status.ts'
+import { electionStatusAt, knownOrRead, whyInvalidOf } from './status.ts'
 
 /**
  * Reads whether a public credential (32 bytes) is on the roll, what weight it has, and which of its ballots
@@ -42,11 +42,14 @@ export async function readStatus(
   known?: CertifiedElection,
 ): Promise<VoterStatus> {
   const standing = await readVoter(reader, uuid, credential)
-  if (!standing.isOnRoll) return standing
-  const { weight, place, tracker, ...status } = standing
-  if (tracker !== undefined) return status.phase === 'abandoned' ? status : { ...status, tracker }
-  const whyInvalid = await whyInvalidOf(reader, { ...standing, credential }, known)
-  return whyInvalid === undefined ? status : { ...status, isOnRoll: false, isStruckOff: false, whyInvalid }
+  const mayBeInvalid = standing.isOnRoll && standing.tracker === undefined
+  const read = mayBeInvalid ? await knownOrRead(reader, uuid, known) : known
+  const status = await electionStatusAt(reader, standing, read)
+  if (!standing.isOnRoll) return { ...standing, status }
+  const { weight, place, tracker, ...voter } = { ...standing, status }
+  if (tracker !== undefined) return isVoid(voter) ? voter : { ...voter, tracker }
+  const whyInvalid = await whyInvalidOf(reader, { ...standing, credential }, read)
+  return whyInvalid === undefined ? voter : { ...voter, isOnRoll: false, isStruckOff: false, whyInvalid }
 }
 
 /**
@@ -74,13 +77,14 @@ export function ballotIdOf(tracker: string): Uint8Array {
 
 /**
  * Reads the status of a ballot. `given` is the ballot's public credential. If `given` is missing, the client
- * fetches the ballot from peers to find the credential.
+ * fetches the ballot from peers to find the credential. Pass the election as `known` to save a read.
  */
 export async function readStanding(
   reader: Reader,
   uuid: string,
   id: Uint8Array,
   given?: Uint8Array,
+  known?: CertifiedElection,
 ): Promise<Standing> {
   requireUuid(uuid)
   const credential = given ?? (await storedBallot(reader, uuid, id))?.credential
@@ -101,16 +105,14 @@ export async function readStanding(
     if (own !== undefined && !equalBytes(own, given))
       throw new PsephosError('bad-proof', 'the receipt names another credential than the one of its ballot')
   }
-  const isCancelled = election.phase === 'abandoned'
+  const isCancelled = isVoid(election)
   const isStruckOff = now?.isStruckOff === true
   const entry = counting && { ...counting.entry, election: uuid, place: counting.place, isStruckOff, height }
   const whyInvalid = entry && isStruckOff ? await whyInvalidOf(reader, entry) : undefined
+  const about = { election: uuid, tracker: trackerOf(id), height, time, phase: election.phase }
   return {
-    election: uuid,
-    tracker: trackerOf(id),
-    height,
-    time,
-    phase: election.phase,
+    ...about,
+    status: await electionStatusAt(reader, about, known),
     isOnBoard,
     counts: isLast && !isCancelled,
     isStruckOff: isStruckOff && whyInvalid === undefined,

@@ -4,8 +4,10 @@ import {
   type Ceremony,
   type ElectionRecord,
   type ElectionSummary,
+  isVoid,
   RELEASE,
   rulesOf,
+  statusOf,
 } from '../../core/ledger/index.ts'
 import type { ReadAt } from '../api.ts'
 import { PsephosError } from '../error.ts'
@@ -67,11 +69,10 @@ export async function waitFor(
     })
     let last = read instanceof PsephosError ? read.message : ''
     if (!(read instanceof PsephosError)) {
-      const { phase, reason = 'no reason is given' } = read.record
+      const { reason = 'no reason is given' } = read.record
       if (condition(read.record, read.ceremony)) return read
-      if (phase === 'abandoned')
-        throw new PsephosError('refused', `election ${uuid} was abandoned: ${reason}`)
-      last = `it is in phase ${phase} at height ${read.height}`
+      if (isVoid(read.record)) throw new PsephosError('refused', `election ${uuid} was abandoned: ${reason}`)
+      last = `it is in phase ${statusOf(read.record)} at height ${read.height}`
     }
     if (reader.now() >= deadline)
       throw new PsephosError(

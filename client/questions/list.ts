@@ -8,7 +8,13 @@
  * whole list once, and later only the pieces that can still contain live elections.
  */
 import { ok, type Refusal, type Result, refuse } from '../../core/base/index.ts'
-import { decodeSummaryProof, type ElectionSummary, LIVE_FROM, verifyListed } from '../../core/ledger/index.ts'
+import {
+  decodeSummaryProof,
+  type ElectionSummary,
+  hasEnded,
+  LIVE_FROM,
+  verifyListed,
+} from '../../core/ledger/index.ts'
 import { encodeElectionsRequest } from '../../network/index.ts'
 import type { SignedHead } from '../light/block.ts'
 import {
@@ -172,6 +178,6 @@ function isAtEnd(piece: Piece): boolean {
   return endOf(piece) >= piece.length
 }
 
-function isLive({ election: { phase } }: Entry): boolean {
-  return phase !== 'tallied' && phase !== 'abandoned'
+function isLive({ election }: Entry): boolean {
+  return !hasEnded(election)
 }

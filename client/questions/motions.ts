@@ -4,12 +4,15 @@ import { loadArithmetic } from '../../core/crypto/index.ts'
 import {
   CLOSING_NOTICE_MS,
   closingOf,
+  hasEnded,
+  hasResult,
   isRoster,
   isSeriesId,
   membershipOf,
   memberUuid,
   memberUuids,
   recount,
+  statusOf,
 } from '../../core/ledger/index.ts'
 import type { Client } from '../client.ts'
 import type { ClientError } from '../error.ts'
@@ -58,12 +61,12 @@ export async function followMeeting(
   const motions = [...(before?.motions ?? [])]
   for (const [i, uuid] of uuids.entries()) {
     const known = motions[i]
-    if (known !== undefined && !isUnderWay(known)) continue
+    if (known !== undefined && hasEnded(known.record)) continue
     const read = await client.election(uuid)
     if (!read.ok && read.error.code === 'unknown-election') break
     if (!read.ok) return read
     if (known !== undefined && read.value.height < known.height) continue
-    const wrong = read.value.record.phase === 'tallied' ? faultOfResult(read.value) : undefined
+    const wrong = hasResult(read.value.record) ? faultOfResult(read.value) : undefined
     if (wrong !== undefined) return { ok: false, error: wrong }
     motions[i] = { ...read.value, number: i + 1, stage: stageOf(read.value) }
   }
@@ -80,7 +83,7 @@ function faultOfResult({ record, ceremony }: CertifiedElection): ClientError | u
 }
 
 function stageOf({ record, time }: CertifiedElection): MotionStage {
-  switch (record.phase) {
+  switch (statusOf(record)) {
     case 'draft':
       return record.roll === undefined ? 'unsigned' : 'keying'
     case 'frozen':
@@ -88,23 +91,22 @@ function stageOf({ record, time }: CertifiedElection): MotionStage {
     case 'open':
       // A signed closing takes effect after a short notice.
       return time + CLOSING_NOTICE_MS < closingOf(record) ? 'open' : 'counting'
+    case 'on-hold':
     case 'sorting':
     case 'decrypting':
       return 'counting'
     case 'tallied':
       return 'decided'
     case 'abandoned':
-      return record.course?.cancelledAt === undefined ? 'lapsed' : 'cancelled'
+      return 'lapsed'
+    case 'cancelled':
+      return 'cancelled'
   }
-}
-
-function isUnderWay({ stage }: Motion): boolean {
-  return !['decided', 'cancelled', 'lapsed'].includes(stage)
 }
 
 /** Whether the motion is still to be opened or closed. */
 export function isOnFloor(motion: Motion): boolean {
-  return isUnderWay(motion) && motion.stage !== 'counting'
+  return !hasEnded(motion.record) && motion.stage !== 'counting'
 }
 
 /**

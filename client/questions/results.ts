@@ -13,6 +13,7 @@ import {
   isPollId,
   MAX_ELECTORATES,
   recount,
+  statusOf,
   verifyPoll,
   votersOnPaper,
 } from '../../core/ledger/index.ts'
@@ -34,7 +35,7 @@ export async function readResult(
   const result = resultOf(read)
   if (result !== undefined) return { ...read, result }
   const { record, height } = read
-  const text = `election ${uuid} has no result yet: it is in phase ${record.phase} at height ${height}`
+  const text = `election ${uuid} has no result yet: it is in phase ${statusOf(record)} at height ${height}`
   throw new PsephosError('not-tallied', text)
 }
 

@@ -17,6 +17,7 @@ import {
   pollIdIn,
   resultOf,
   seriesIdIn,
+  statusOf,
 } from '../../core/ledger/index.ts'
 import type { ChangedPlans, Election, ListedElection, PaperCount, Votes, WithdrawnAnswer } from '../api.ts'
 import { electionWithoutVotes, type Reader } from '../reads.ts'
@@ -60,6 +61,7 @@ export function shownElection({ record, height, time }: CertifiedElection): Elec
     description: splitDescription(description).text,
     ...companionOf(record),
     phase,
+    status: statusOf(record),
     ...(reason !== undefined && { reason }),
     questions: questions.map(shownQuestion),
     opensAt: openingOf(record),
@@ -92,7 +94,7 @@ function changedPlans(record: ElectionRecord): ChangedPlans {
   const withdrawn = withdrawnAnswers(record)
   return {
     ...(awaitsOpening && { awaitsOpening }),
-    ...(heldUntil !== undefined && record.phase === 'open' && { heldUntil }),
+    ...(heldUntil !== undefined && { heldUntil }),
     ...(cancellation && { cancelled: { time: cancellation.time, reason: cancellation.request.reason } }),
     ...(successor !== undefined && { successor }),
     ...(move && closingOf(record) !== from && { moved: { from, reason: move.request.reason } }),
@@ -129,7 +131,9 @@ export function listedElections(
 ): readonly ListedElection[] {
   // A corrected copy comes after its original, and belongs to the same series.
   const inherited = new Map<string, string | undefined>()
-  return summaries.map(({ uuid, name, phase, roll, course: { cancelledAt, successor } = {} }) => {
+  return summaries.map((summary) => {
+    const { uuid, name, phase, roll } = summary
+    const { cancelledAt, successor } = summary.course ?? {}
     const exchangeFor = exchanges.get(uuid)
     const seriesId = seriesIdIn(uuid) ?? inherited.get(uuid)
     if (successor !== undefined) inherited.set(successor, seriesId)
@@ -137,6 +141,7 @@ export function listedElections(
       uuid,
       name,
       phase,
+      status: statusOf(summary),
       ...pollOf(uuid),
       ...(exchangeFor !== undefined && { exchangeFor }),
       ...(seriesId !== undefined && { seriesId }),

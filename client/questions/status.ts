@@ -1,9 +1,20 @@
 /**
- * Tells a revoked voting code from that of a voter on paper, and an unused spare from a voter's code. The
- * proof about a credential shows neither, so these functions also read the election's record.
+ * Tells a revoked voting code from that of a voter on paper, an unused spare from a voter's code, and an
+ * election's status from its phase. The proof about a credential shows none of these, so these functions also
+ * read the election's record.
  */
-import { isUnusedSpare, provisionsOf, revocationOf } from '../../core/ledger/index.ts'
-import type { WhyInvalid } from '../api.ts'
+import {
+  CLOSING_NOTICE_MS,
+  closingOf,
+  type ElectionStatus,
+  isUnderWay,
+  isUnusedSpare,
+  isVoid,
+  provisionsOf,
+  revocationOf,
+  statusOf,
+} from '../../core/ledger/index.ts'
+import type { VoterStatus, WhyInvalid } from '../api.ts'
 import { electionSince, electionWithoutVotes, type Reader } from '../reads.ts'
 import type { CertifiedElection } from '../types.ts'
 
@@ -16,19 +27,50 @@ export interface ProvedEntry {
   readonly height: number
 }
 
+/** Returns `known` if it is this election, and otherwise reads the election. */
+export async function knownOrRead(
+  reader: Reader,
+  uuid: string,
+  known?: CertifiedElection,
+): Promise<CertifiedElection> {
+  return known?.record.draft.uuid === uuid ? known : electionWithoutVotes(reader, uuid)
+}
+
 /** Returns why a credential on the roll cannot vote. Pass the election as `known` to save a read. */
 export async function whyInvalidOf(
   reader: Reader,
   { election, credential, place, isStruckOff, height }: ProvedEntry,
   known?: CertifiedElection,
 ): Promise<WhyInvalid | undefined> {
-  let read = known?.record.draft.uuid === election ? known : await electionWithoutVotes(reader, election)
+  let read = await knownOrRead(reader, election, known)
   if (provisionsOf(read.record).spares === undefined) return undefined
   const isInDoubt = isStruckOff || read.record.roll === undefined || isUnusedSpare(read.record, place)
   if (isInDoubt && read.height < height) read = await electionSince(reader, election, height)
   const change = revocationOf(read.record, credential)?.request.change
   if (change !== undefined && 'credential' in change) return change.kind
   return isUnusedSpare(read.record, place) ? 'spare' : undefined
+}
+
+/** Returns an election's status at the block of a proof. Pass the election as `known` to save a read. */
+export async function electionStatusAt(
+  reader: Reader,
+  proved: Pick<VoterStatus, 'election' | 'phase' | 'height' | 'time'>,
+  known?: CertifiedElection,
+): Promise<ElectionStatus> {
+  if (!isUnderWay(proved) && !isVoid(proved)) return statusOf(proved)
+  const { election, height, time } = proved
+  let read = await knownOrRead(reader, election, known)
+  const isInDoubt = isVoid(proved) ? !isVoid(read.record) : time >= earliestClosing(read)
+  if (isInDoubt && read.height < height) read = await electionSince(reader, election, height)
+  if (isVoid(proved)) return statusOf(read.record)
+  // The record may be of another block than the proof, but only a hold delays the count past the closing.
+  return time < closingOf(read.record) ? 'open' : 'on-hold'
+}
+
+/** Returns the earliest closing that changes after this read can give an election. */
+function earliestClosing({ record, time }: CertifiedElection): number {
+  const { earliest = Number.POSITIVE_INFINITY } = provisionsOf(record).closing ?? {}
+  return Math.min(closingOf(record), Math.max(earliest, time + CLOSING_NOTICE_MS))
 }
 
 const REVOCATIONS = {

@@ -5,19 +5,27 @@
 
 import type { AuditReport } from '../../core/election/audit/index.ts'
 import type { AnyResult } from '../../core/election/internal.ts'
-import { type ElectionRecord, madeChanges, provisionsOf, resultOf } from '../../core/ledger/index.ts'
+import {
+  type ElectionRecord,
+  isUnderWay,
+  madeChanges,
+  provisionsOf,
+  resultOf,
+  statusOf,
+} from '../../core/ledger/index.ts'
 
 /** Counts the ballots in an election's archive. Those of struck-off voters leave it after the closing. */
-export function ballotsOnBoard({ ballots, paper, board, course }: ElectionRecord): number {
+export function ballotsOnBoard(record: ElectionRecord): number {
+  const { ballots, paper, board } = record
   // A cancellation can interrupt the sorting. The board then has only its setup and some of the ballots.
-  if (course?.cancelledAt !== undefined) return board?.height ?? 0
+  if (statusOf(record) === 'cancelled') return board?.height ?? 0
   return ballots - (paper?.leftOut ?? 0)
 }
 
 /** Whether `client.urn` has anything to verify that an audit of the archive does not cover. */
 export function needsUrn(record: ElectionRecord): boolean {
-  const { paper, phase, course } = record
-  if (phase === 'sorting') return false
+  const { paper, course } = record
+  if (statusOf(record) === 'sorting') return false
   const hasProvisions = Object.keys(provisionsOf(record)).length > 0
   return (paper?.leftOut ?? 0) > 0 || hasProvisions || course !== undefined || madeChanges(record).length > 0
 }
@@ -30,13 +38,13 @@ export function differenceOf(record: ElectionRecord, report: AuditReport): strin
   const { uuid } = record.draft
   if (report.election !== uuid) return `the archive is of election ${report.election}, not ${uuid}`
   const onBoard = ballotsOnBoard(record)
-  if (record.phase !== 'sorting' && report.ballots !== onBoard)
+  if (statusOf(record) !== 'sorting' && report.ballots !== onBoard)
     return `the archive has ${report.ballots} ballots, but the validators' state has ${onBoard}`
   // The ballots of struck-off voters stay on the board until the closing. In `sorting`, the board is rebuilt
   // without them, so it may still lack ballots that count.
-  const isCancelled = record.course?.cancelledAt !== undefined
-  const isPartial = record.phase === 'sorting' || (isCancelled && onBoard < record.ballots)
-  const isUnsorted = !isPartial && (record.phase === 'open' || isCancelled)
+  const isCancelled = statusOf(record) === 'cancelled'
+  const isPartial = statusOf(record) === 'sorting' || (isCancelled && onBoard < record.ballots)
+  const isUnsorted = !isPartial && (isUnderWay(record) || isCancelled)
   const counted = record.voted + (isUnsorted ? (record.paper?.withdrawn ?? 0) : 0)
   if (isPartial ? report.counted > counted : report.counted !== counted)
     return `${report.counted} ballots count in the archive, but ${counted} in the validators' state`

@@ -3,7 +3,12 @@
  * tickets of voters who voted on paper.
  */
 import { exchangeUuid } from '../../core/election/internal.ts'
-import { type ElectionRecord, type MissingDecryptions, missingDecryptions } from '../../core/ledger/index.ts'
+import {
+  type ElectionRecord,
+  type MissingDecryptions,
+  missingDecryptions,
+  statusOf,
+} from '../../core/ledger/index.ts'
 import { PsephosError } from '../error.ts'
 import { electionWithoutVotes, type Reader, withVotes } from '../reads.ts'
 import type { CertifiedElection, ElectionWithCeremony, ExchangeCeremony } from '../types.ts'
@@ -12,12 +17,11 @@ import type { CertifiedElection, ElectionWithCeremony, ExchangeCeremony } from '
  * Lists the exchanges in which the trustees still have to decrypt a batch of tickets. These tickets belong to
  * voters who voted on paper. The election cannot be tallied until the batches are decrypted.
  */
-export function awaitedExchanges({
-  draft,
-  phase,
-  tickets,
-}: ElectionRecord): readonly { readonly number: number; readonly uuid: string }[] {
-  const open = phase === 'sorting' ? (tickets?.open ?? []) : []
+export function awaitedExchanges(
+  record: ElectionRecord,
+): readonly { readonly number: number; readonly uuid: string }[] {
+  const { draft, tickets } = record
+  const open = statusOf(record) === 'sorting' ? (tickets?.open ?? []) : []
   return open.map(({ exchange }) => ({ number: exchange, uuid: exchangeUuid(draft.uuid, exchange) }))
 }
 
@@ -58,8 +62,8 @@ export interface TicketStep extends MissingDecryptions {
  * trustees are needed, not which ones.
  */
 export function ticketSteps({ record, ceremony, exchanges }: ElectionWithCeremony): readonly TicketStep[] {
-  const { draft, phase, tickets } = record
-  const open = phase === 'sorting' ? (tickets?.open ?? []) : []
+  const { draft, tickets } = record
+  const open = statusOf(record) === 'sorting' ? (tickets?.open ?? []) : []
   return open.map((batch) => {
     const known = exchanges?.find(({ number }) => number === batch.exchange)?.ceremony
     const missing = (given: readonly { readonly owner: number }[]): MissingDecryptions => {

@@ -13,6 +13,7 @@ import {
   MAX_MIXING_PART_BYTES,
   type Mixing,
   placeOfOwner,
+  statusOf,
 } from '../../core/ledger/index.ts'
 import type { ElectionWithCeremony } from '../types.ts'
 import type { Act } from './types.ts'
@@ -139,7 +140,7 @@ export function joinedWork(election: ElectionWithCeremony, acts: readonly Act[])
     if (standing === 'going-on' && election.record.review !== undefined)
       return [{ ...rest, text: 'announced a shuffle or decryption that the validators have yet to verify' }]
     const parts = length === 1 ? 'the first part' : `${length} parts`
-    const others = election.record.phase === 'decrypting' ? 'others are to follow' : 'the rest never came'
+    const others = statusOf(election.record) === 'decrypting' ? 'others are to follow' : 'the rest never came'
     const text =
       standing === 'going-on'
         ? `published ${parts} of a shuffle or decryption; ${others}`

@@ -10,6 +10,8 @@ import { fromHex, toHex } from '../../core/base/index.ts'
 import type { AnyBallot } from '../../core/election/index.ts'
 import { groupOf, isReserveOf } from '../../core/election/internal.ts'
 import {
+  hasResult,
+  isVoid,
   provenCiphertexts,
   provenCredentials,
   strikesWeight,
@@ -107,9 +109,9 @@ async function exchangeOf(
 ): Promise<CertifiedExchange | undefined> {
   for (const exchange of ticket === undefined ? [] : exchanges) {
     const { record } = exchange.read
-    if (record.phase !== 'tallied' || groupOf(ticket!, exchange.groups) !== exchange.group) continue
+    if (!hasResult(record) || groupOf(ticket!, exchange.groups) !== exchange.group) continue
     const first = exchanges.find((other) => isReserveOf(exchange, other))
-    if (exchange.isReserve && first?.read.record.phase !== 'abandoned') continue
+    if (exchange.isReserve && !isVoid(first?.read.record)) continue
     if ((await readVoter(reader, record.draft.uuid, ticket!)).isOnRoll) return exchange
   }
   return undefined

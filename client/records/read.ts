@@ -9,6 +9,7 @@ import {
   type Conviction,
   closingOf,
   decodeTransaction,
+  hasEnded,
   isElectionAct,
   isEncodedBallot,
   openingOf,
@@ -229,10 +230,9 @@ async function complete(
   collection: Collection,
   convictions: readonly Conviction[],
 ): Promise<ElectionRecords> {
-  const { phase } = read.record
   const heights = [...collection.blocks.keys()].sort((a, b) => a - b)
   const first = heights[0] ?? Number.POSITIVE_INFINITY
-  const isOver = phase === 'tallied' || phase === 'abandoned'
+  const isOver = hasEnded(read.record)
   const last = isOver ? (heights.at(-1) ?? 0) : read.height
   for (const { height } of convictions) {
     if (height < first || height > last || collection.has(height)) continue

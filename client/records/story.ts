@@ -16,6 +16,7 @@ import {
   isRoster,
   lacksReturnKey,
   placeOfOwner,
+  statusOf,
 } from '../../core/ledger/index.ts'
 import type { CertifiedElection } from '../types.ts'
 import { counted, inAttempt } from './acts.ts'
@@ -45,10 +46,10 @@ interface Placed {
  */
 export function turnsOf(read: CertifiedElection): readonly (keyof Turns)[] {
   const { record, ceremony } = read
-  const { board, phase, course = {} } = record
+  const { board, course = {} } = record
   if (board !== undefined)
     return (course.cancelledAt ?? read.time) < closingOf(record) ? ['opening'] : ['opening', 'closing']
-  if (phase !== 'abandoned' || course.cancelledAt !== undefined || wasGivenUp(read)) return []
+  if (statusOf(record) !== 'abandoned' || wasGivenUp(read)) return []
   return course.awaitsOpening && ceremony.step === 'done' ? ['closing'] : ['opening']
 }
 
@@ -56,7 +57,7 @@ export function turnsOf(read: CertifiedElection): readonly (keyof Turns)[] {
 export function storyOf(read: CertifiedElection, all: readonly Act[], turns: Turns): readonly Act[] {
   const acts = joinedWork(read, all)
   const { record, ceremony } = read
-  const { roll, phase, board, ballots, voted } = record
+  const { roll, board, ballots, voted } = record
   const placed: Placed[] = acts.map((act, order) => ({ act, order }))
   const add = (kind: Act['kind'], text: string, place: number): void => {
     placed.push(after(acts, place, kind, text))
@@ -93,14 +94,14 @@ export function storyOf(read: CertifiedElection, all: readonly Act[], turns: Tur
   const byHand = changes.find(({ act }) => act.request?.kind === 'open')
   if (byHand !== undefined) add('opened', `The ${voting} began`, Math.floor(byHand.order))
   else if (board !== undefined) addAt('opened', `The ${voting} began`, turns.opening)
-  const isCancelled = record.course?.cancelledAt !== undefined
+  const isCancelled = statusOf(record) === 'cancelled'
   const hasEnded = board !== undefined && turns.closing !== undefined
-  if (hasEnded && (phase === 'open' || isCancelled))
+  if (hasEnded && (statusOf(record) === 'on-hold' || isCancelled))
     addAt('held', `The voting ended with ${counted(ballots, 'ballot')}; no count began`, turns.closing)
   else if (hasEnded) {
     const fixed = record.mixing === undefined ? 'their encrypted sum was fixed' : 'these were fixed'
     // In `sorting`, more voters can still be struck off by their tickets.
-    const counting = phase === 'sorting' ? '' : `, of which ${voted} count; ${fixed}`
+    const counting = statusOf(record) === 'sorting' ? '' : `, of which ${voted} count; ${fixed}`
     const text = `The ${voting} ended with ${counted(ballots, 'ballot')}${counting}`
     addAt('closed', text, turns.closing)
     placed.push(...passedOver(read, acts, turns.closing ?? 0))
@@ -114,7 +115,7 @@ export function storyOf(read: CertifiedElection, all: readonly Act[], turns: Tur
     )
   if (turns.closing !== undefined && roll !== undefined && isRoster(record))
     addAt('meetingEnded', 'The time for the meeting ended', turns.closing)
-  else if (phase === 'abandoned' && !isCancelled) {
+  else if (statusOf(record) === 'abandoned') {
     const text = `The election was abandoned: ${record.reason ?? 'no reason is given'}`
     const fault = endOf(ceremony)
     if (board !== undefined) add('abandoned', text, lastDecryption)

@@ -14,11 +14,15 @@ import {
   type CeremonyStep,
   type ElectionDraft,
   faultText,
+  isDraft,
+  isSorted,
+  isVoid,
   type MixingFaultKind,
   memberNumber,
   missingDecryptions,
   ownerOf,
   placeOfOwner,
+  statusOf,
   stepText,
 } from '../../core/ledger/index.ts'
 import { keyHolder, type Offices } from '../custody/holders.ts'
@@ -132,9 +136,9 @@ export function partText(election: ElectionWithCeremony, place: number): string 
   const role = roleOf(election, place)
   const isAwaited = awaitedNow(election).includes(place)
   // A trustee that was left out of the election's ceremony can still hold a share of an exchange's key.
-  if (record.phase === 'sorting' && isAwaited) return 'opening of tickets awaited'
-  if (role === 'left-out' || record.phase === 'abandoned') return ''
-  if (record.phase === 'decrypting' || record.phase === 'tallied') {
+  if (statusOf(record) === 'sorting' && isAwaited) return 'opening of tickets awaited'
+  if (role === 'left-out' || isVoid(record)) return ''
+  if (isSorted(record)) {
     const owner = ownerOf(record.draft, ceremony, place)
     const isIn = (given: readonly { readonly owner: number }[] = []): boolean =>
       given.some((one) => one.owner === owner)
@@ -217,9 +221,9 @@ export function ceremonyText(election: ElectionWithCeremony): string {
 /** Says which trustees an election waits for, and what they must do. Undefined if it waits for no trustee. */
 export function waitingText(election: ElectionWithCeremony): string | undefined {
   const { record, ceremony } = election
-  if (record.phase === 'decrypting') return decryptingText(election)
-  if (record.phase === 'sorting' && awaitsTickets(record)) return ticketsText(election)
-  if (record.phase !== 'draft') return undefined
+  if (statusOf(record) === 'decrypting') return decryptingText(election)
+  if (statusOf(record) === 'sorting' && awaitsTickets(record)) return ticketsText(election)
+  if (!isDraft(record)) return undefined
   return ceremony.step === 'done' ? undefined : ceremonyText(election)
 }
 

@@ -7,7 +7,14 @@
  * and no peer has accepted the ballot.
  */
 import { reasonOf } from '../../core/base/index.ts'
-import { type BallotQuestion, closingOf } from '../../core/ledger/index.ts'
+import {
+  type BallotQuestion,
+  closingOf,
+  hasCountBegun,
+  isUnderWay,
+  isUpcoming,
+  isVoid,
+} from '../../core/ledger/index.ts'
 import type { OfferedTransaction, SubmitOutcome } from '../../network/index.ts'
 import type { CastProgress } from '../api.ts'
 import { PsephosError } from '../error.ts'
@@ -115,8 +122,8 @@ async function provedRefusal(reader: Reader, question: BallotQuestion): Promise<
   const { value, head } = await readBallot(reader, question)
   if (value === undefined || value.onBoard !== undefined) return undefined
   const { election, counting } = value
-  if (election.phase === 'draft' || election.phase === 'frozen') return undefined
-  if (election.phase !== 'open' && election.phase !== 'abandoned')
+  if (isUpcoming(election)) return undefined
+  if (hasCountBegun(election))
     return new PsephosError(
       'not-open',
       `election ${uuid} takes no more ballots: it is in phase ${election.phase}`,
@@ -127,7 +134,7 @@ async function provedRefusal(reader: Reader, question: BallotQuestion): Promise<
   const { height, time } = head.header
   // A hold proves nothing if it began after the proof about the ballot, or may have ended before that proof.
   const isHeld = read.height >= height && time >= closingOf(read.record)
-  const closed = isHeld || read.record.phase === 'abandoned' ? notOpenText(read.record) : undefined
+  const closed = isHeld || isVoid(read.record) ? notOpenText(read.record) : undefined
   if (closed !== undefined) return new PsephosError('not-open', closed)
-  return election.phase === 'open' ? voterRefusal(reader, read, counting, height) : undefined
+  return isUnderWay(election) ? voterRefusal(reader, read, counting, height) : undefined
 }

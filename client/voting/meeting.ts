@@ -3,9 +3,16 @@
  * at a time for a small summary, which is the same for all voters and which web servers cache. It reads a
  * motion and the voter's status only after the summary has changed.
  */
-import { decodeSummaryProof, type ElectionSummary, verifySummary } from '../../core/ledger/index.ts'
+import {
+  decodeSummaryProof,
+  type ElectionStatus,
+  type ElectionSummary,
+  hasEnded,
+  statusOf,
+  verifySummary,
+} from '../../core/ledger/index.ts'
 import { encodeUuid, type PeerName } from '../../network/index.ts'
-import type { Election, Following, OwnPaper, Phase } from '../api.ts'
+import type { Election, Following, OwnPaper } from '../api.ts'
 import { PsephosError } from '../error.ts'
 import { MEETING_PAUSE_MS, MEETING_ROUNDS_PER_SURVEY, READ_PEERS } from '../limits.ts'
 import { askCertified, credible, provedQuestion, type Reader } from '../reads.ts'
@@ -29,7 +36,7 @@ export async function followMeeting(reader: Reader, following: Following): Promi
     members[number] = member
     hasNews = true
     // A telephone that has slept can be several motions behind.
-    if (isOver(member)) await update(members.length, peers)
+    if (hasEnded(member.election)) await update(members.length, peers)
   }
   for (let round = 0; !signal.aborted; round++) {
     try {
@@ -40,7 +47,7 @@ export async function followMeeting(reader: Reader, following: Following): Promi
       if (isSurvey && other !== undefined) await update(other, 1)
       if (hasNews && !signal.aborted) onChange(motionsAmong(members))
       hasNews = false
-      if (members.length > 0 && members.every(isOver)) return
+      if (members.length > 0 && members.every(({ election }) => hasEnded(election))) return
     } catch (error) {
       if (!(error instanceof PsephosError) || !['no-peer', 'untrusted-answer'].includes(error.code))
         throw error
@@ -51,31 +58,27 @@ export async function followMeeting(reader: Reader, following: Following): Promi
   }
 }
 
-function isOver({ election: { phase } }: OwnPaper): boolean {
-  return phase === 'tallied' || phase === 'abandoned'
-}
-
 /** Returns the numbers of the members that will probably change next, and of all others that can change. */
 function awaited(
   members: readonly OwnPaper[],
   round: number,
 ): readonly [readonly number[], readonly number[]] {
-  const live = [...members.keys()].filter((number) => !isOver(members[number]!))
-  const motionsIn = (...phases: readonly Phase[]): readonly number[] =>
-    phases.flatMap((phase) =>
-      live.filter((number) => number > 0 && members[number]!.election.phase === phase),
+  const live = [...members.keys()].filter((number) => !hasEnded(members[number]!.election))
+  const motionsIn = (...statuses: readonly ElectionStatus[]): readonly number[] =>
+    statuses.flatMap((status) =>
+      live.filter((number) => number > 0 && members[number]!.election.status === status),
     )
   const [next = members.length] = motionsIn('open', 'frozen', 'draft')
   // The chair may open motions in any order, so also ask about each of the other waiting ones in turn.
   const waiting = motionsIn('open').length > 0 ? [] : motionsIn('frozen', 'draft').slice(1)
   const inTurn = waiting.filter((_, place) => place === round % waiting.length)
-  const urgent = [next, ...inTurn, ...motionsIn('sorting', 'decrypting').slice(-1)]
+  const urgent = [next, ...inTurn, ...motionsIn('on-hold', 'sorting', 'decrypting').slice(-1)]
   return [urgent, [...live, members.length].filter((number) => !urgent.includes(number))]
 }
 
 function differs(summary: ElectionSummary | undefined, known: Election | undefined): boolean {
   if (summary === undefined) return false
-  return summary.phase !== known?.phase || summary.course?.heldUntil !== known.heldUntil
+  return statusOf(summary) !== known?.status || summary.course?.heldUntil !== known.heldUntil
 }
 
 /** Returns a function that reads an election's summary from some peers. It asks the peers in turn. */

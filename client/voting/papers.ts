@@ -2,7 +2,14 @@
  * Finds a voter's elections in a series. The client asks each roll for the voter's public credential, so the
  * peers that it asks can tell that these credentials belong to one voter.
  */
-import { isSeriesId, membershipOf, memberUuid, memberUuids } from '../../core/ledger/index.ts'
+import {
+  isDraft,
+  isSeriesId,
+  isVoid,
+  membershipOf,
+  memberUuid,
+  memberUuids,
+} from '../../core/ledger/index.ts'
 import type { OwnPaper, OwnPapers, SeriesLetter } from '../api.ts'
 import { PsephosError } from '../error.ts'
 import { readStatus, readVoter } from '../questions/ballots.ts'
@@ -49,7 +56,7 @@ async function findPaper(
   const entry = await readVoter(reader, uuid, credentialOf(uuid, code).credential).catch(unlessMissing)
   if (entry === undefined) return 'unready'
   // Most papers are those of other wards. Do not load them.
-  if (!entry.isOnRoll && entry.phase !== 'draft' && entry.phase !== 'abandoned') return 'other'
+  if (!entry.isOnRoll && !isDraft(entry) && !isVoid(entry)) return 'other'
   let paper = await paperOf(reader, uuid, code)
   let wasListed = false
   while (paper.election.successor !== undefined) {

@@ -20,6 +20,7 @@ import {
   companionOf,
   type ElectionRecord,
   electionOf,
+  isUnderWay,
   provisionsOf,
 } from '../../core/ledger/index.ts'
 import type { CastBallot, CastOptions, PreparedBallot } from '../api.ts'
@@ -65,17 +66,17 @@ async function readBoth(
   if (read !== undefined) return { read, voter }
   // Reuse the election record in `known` if it is still current. To find out, check the election's hash and
   // phase, which come with the voter's status.
-  const { phase, electionHash } = voter.value?.election ?? {}
+  const { electionHash } = voter.value?.election ?? {}
   const hash = known?.record.electionHash
   const isSame = hash !== undefined && electionHash !== undefined && equalBytes(hash, electionHash)
   const isCurrent =
     known !== undefined &&
     isSame &&
-    phase === 'open' &&
+    isUnderWay(voter.value?.election) &&
     !known.record.course?.awaitsOpening &&
     voter.head.header.time < closingOf(known.record)
   return isCurrent
-    ? { read: { ...known, record: { ...known.record, phase } }, voter }
+    ? { read: { ...known, record: { ...known.record, phase: 'open' } }, voter }
     : { read: await electionWithoutVotes(reader, uuid), voter }
 }
 

@@ -21,7 +21,7 @@ import {
   textShape,
   tracker,
 } from '../../core/election/index.ts'
-import { MAX_UUID_LENGTH } from '../../core/ledger/index.ts'
+import { isVoid, MAX_UUID_LENGTH } from '../../core/ledger/index.ts'
 import type { Way } from '../light/way.ts'
 import { RECEIPT_CHARACTERS_MAX } from '../limits.ts'
 import type { ProvedBallot } from '../reads.ts'
@@ -92,6 +92,6 @@ export function verifyReceipt(
     return refuse('bad-proof', 'it does not prove that the ballot is on the board')
   const { height, time } = verified.value.header
   const { weight } = counting.entry
-  const counts = election.phase !== 'abandoned' && equalBytes(counting.ballotId, ballotId)
+  const counts = !isVoid(election) && equalBytes(counting.ballotId, ballotId)
   return ok({ election: uuid, tracker: tracker(ballotId), credential, weight, height, time, counts })
 }

@@ -7,8 +7,11 @@ import {
   closingOf,
   countingIn,
   type ElectionRecord,
+  isUpcoming,
+  isVoid,
   openingOf,
   provisionsOf,
+  takesBallots,
 } from '../../core/ledger/index.ts'
 import { PsephosError } from '../error.ts'
 import { invalidText, whyInvalidOf } from '../questions/status.ts'
@@ -17,14 +20,14 @@ import type { CertifiedElection } from '../types.ts'
 
 /** Returns why an election takes no ballots now; undefined if it takes them. */
 export function notOpenText(record: ElectionRecord): string | undefined {
-  const { draft, phase, course } = record
+  const { draft, course } = record
   const election = `election ${draft.uuid}`
-  if (phase === 'abandoned') return `${election} ${endText(record)}`
+  if (isVoid(record)) return `${election} ${endText(record)}`
   if (course?.awaitsOpening) return `${election} opens when the registrars open it`
-  if (phase === 'draft' || phase === 'frozen') return `${election} opens at ${isoTime(openingOf(record))}`
+  if (isUpcoming(record)) return `${election} opens at ${isoTime(openingOf(record))}`
+  if (takesBallots(record)) return undefined
   const closed = `${election} closed at ${isoTime(closingOf(record))}`
-  if (phase !== 'open') return closed
-  if (course?.heldUntil === undefined) return undefined
+  if (course?.heldUntil === undefined) return closed
   return (
     `${closed}, and its count is on hold until ${isoTime(course.heldUntil)}. ` +
     'If the registrars reopen it, a ballot that was sent too late can still arrive'

@@ -8,6 +8,7 @@ import { type BlockId, maxFaulty } from '../../consensus/index.ts'
 import { RecentMap } from '../../core/base/index.ts'
 import {
   electionCeremony,
+  isDraft,
   liveElections,
   nextTurnOf,
   restsUntil,
@@ -103,9 +104,9 @@ export function maxDelayMs(round: number): number {
 export function isDueWithin(state: State, from: number, to: number): boolean {
   const isWithin = (time: number): boolean => from < time && time <= to
   return liveElections(state).some((record) => {
-    const { phase, draft } = record
+    const { draft } = record
     if (isWithin(nextTurnOf(record))) return true
-    if (phase !== 'draft') return false
+    if (!isDraft(record)) return false
     const deadline = electionCeremony(state, draft.uuid)?.deadline
     return isWithin(draft.opensAt) || (deadline !== undefined && isWithin(deadline))
   })

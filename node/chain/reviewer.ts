@@ -26,6 +26,7 @@ import {
   reviewInput,
   reviewJob,
   signTransaction,
+  statusOf,
   type Transaction,
 } from '../../core/ledger/index.ts'
 import type { Timer } from '../clock.ts'
@@ -105,7 +106,7 @@ export class Reviewer {
     if (this.#abort.signal.aborted) return
     this.#timer?.cancel()
     this.#timer = clock.setTimer(REVIEW_RETRY_MS, () => this.look())
-    const next = due.find(({ record }) => record.phase === 'decrypting') ?? due[0]
+    const next = due.find(({ record }) => statusOf(record) === 'decrypting') ?? due[0]
     if (next === undefined || this.#job !== undefined || clock.monotonic() < this.#retryAt) return
     this.#job = this.#verify(next.record, next.count, next.work).then(() => {
       this.#job = undefined
@@ -118,7 +119,7 @@ export class Reviewer {
     const { accepted, waiting, arriving } = record.review!
     const work = accepted[count.verified] ?? waiting[0] ?? arriving.find(({ kind }) => kind === 'result')
     const { latest } = count
-    if (work === undefined && record.phase !== 'decrypting') this.#counts.delete(record.draft.uuid)
+    if (work === undefined && statusOf(record) !== 'decrypting') this.#counts.delete(record.draft.uuid)
     if (work === undefined || latest === undefined || !isSameWork(latest.work, work)) return work
     if (work.outcome === undefined) this.#stateFinding(record, latest)
     else if (!equalBytes(outcomeRoot(work.outcome), outcomeRoot(latest.outcome)))

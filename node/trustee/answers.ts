@@ -16,7 +16,7 @@
 
 import type { ElectionWithCeremony } from '../../client/index.ts'
 import { ok, RecentMap, type Result, reasonOf, refuse, toHex } from '../../core/base/index.ts'
-import type { ElectionRecord, Transaction } from '../../core/ledger/index.ts'
+import { type ElectionRecord, isDraft, type Transaction } from '../../core/ledger/index.ts'
 import type { Clock } from '../clock.ts'
 import type { CeremonyAnswers, Decryptions } from '../home/trustee-decryptions.ts'
 import { recordNumber, trusteePublicKey } from '../keys/trustee-secrets.ts'
@@ -60,7 +60,7 @@ export class Answers {
    * recorded for the election.
    */
   async note(record: ElectionRecord): Promise<Admitted> {
-    if (record.phase === 'draft') return await this.#change(record, ok)
+    if (isDraft(record)) return await this.#change(record, ok)
     const hash = toHex(draftHash(this.#actor.networkId, record))
     if (this.#ended.has(hash)) return ok(undefined)
     const noted = await this.#change(record, (known) => ok({ ...known, isEnded: true, steps: {} }))

@@ -9,12 +9,14 @@ import { exchangeUuid } from '../../core/election/internal.ts'
 import {
   decodeTransaction,
   type ElectionRecord,
+  type ElectionStatus,
   electionCeremony,
   electionRecord,
   flatRows,
   isLastCounting,
   liveElections,
   rowsToShuffle,
+  statusOf,
   type TicketBatch,
   type Transaction,
 } from '../../core/ledger/index.ts'
@@ -90,20 +92,20 @@ export function createChainBoard({
   readonly reviewer?: Pick<Reviewer, 'rows'>
 }): TrusteeBoard {
   const areVerified = (): boolean => chain.proofsVerifiedTo() >= chain.state().head.height
-  const inPhases = (phases: readonly string[]): readonly ElectionWithCeremony[] => {
+  const withStatus = (statuses: readonly ElectionStatus[]): readonly ElectionWithCeremony[] => {
     const state = chain.state()
     return liveElections(state).flatMap((record) => {
-      const ceremony = phases.includes(record.phase) && electionCeremony(state, record.draft.uuid)
+      const ceremony = statuses.includes(statusOf(record)) && electionCeremony(state, record.draft.uuid)
       return ceremony ? [{ record, ceremony }] : []
     })
   }
   return {
     isExecuted: true,
     elections: async () =>
-      inPhases(areVerified() ? ['draft', 'decrypting'] : ['draft']).filter(
+      withStatus(areVerified() ? ['draft', 'decrypting'] : ['draft']).filter(
         ({ record }) => record.review === undefined || reviewer?.rows(record) !== undefined,
       ),
-    decrypting: () => inPhases(['decrypting']),
+    decrypting: () => withStatus(['decrypting']),
     batches: async () => {
       const state = chain.state()
       if (!areVerified()) return []

@@ -7,9 +7,11 @@ import {
   awaitedPlaces,
   awaitsFindings,
   type CeremonyStep,
+  isDraft,
   neededOwners,
   ownerOf,
   type Publication,
+  statusOf,
   trusteePlace,
 } from '../../core/ledger/index.ts'
 
@@ -52,16 +54,16 @@ export function owedDutyOf(
   { record, ceremony }: ElectionWithCeremony,
   publicKey: Uint8Array,
 ): Duty | undefined {
-  const { draft, phase } = record
+  const { draft } = record
   const place = trusteePlace(draft, publicKey)
   if (place === undefined) return undefined
-  if (phase === 'draft' && ceremony.step !== 'done' && awaitedPlaces(ceremony).includes(place)) {
+  if (isDraft(record) && ceremony.step !== 'done' && awaitedPlaces(ceremony).includes(place)) {
     const isKey = ceremony.step === 'dealings' && place < draft.mandatoryTrustees.length
     return { kind: isKey ? 'key' : DUTY_OF[ceremony.step], place }
   }
   // The state has only one tally for an election. It covers all finalised ballots and was computed when the
   // election closed (T22).
-  const owner = phase === 'decrypting' ? ownerOf(draft, ceremony, place) : undefined
+  const owner = statusOf(record) === 'decrypting' ? ownerOf(draft, ceremony, place) : undefined
   if (owner === undefined) return undefined
   const isNeeded = neededOwners(record, ceremony).includes(owner)
   if (record.mixing === undefined) return isNeeded ? { kind: 'decryption', place } : undefined

@@ -19,6 +19,7 @@ import {
   type ElectionRecord,
   electionCeremony,
   electionRecord,
+  isVoid,
   memberNumber,
   trusteePlace,
 } from '../../core/ledger/index.ts'
@@ -120,7 +121,7 @@ export class EnvelopeAnswers {
     const state = chain.state()
     const record = electionRecord(state, uuid)
     if (record?.returnKey === undefined) throw refusal('this node knows no key of return codes for it')
-    if (record.phase === 'abandoned') throw refusal('the election is cancelled or abandoned')
+    if (isVoid(record)) throw refusal('the election is cancelled or abandoned')
     const member = this.#members.get(uuid) ?? this.#findMember(record) ?? 'none'
     this.#members.set(uuid, member)
     if (member === 'none') throw refusal('this node has no share of the key of the return codes')

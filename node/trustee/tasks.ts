@@ -2,7 +2,7 @@
 
 import type { ElectionWithCeremony } from '../../client/index.ts'
 import { ok, toHex } from '../../core/base/index.ts'
-import { isPaused, ownerOf, signTransaction, withStep } from '../../core/ledger/index.ts'
+import { isDraft, isPaused, ownerOf, signTransaction, statusOf, withStep } from '../../core/ledger/index.ts'
 import { trusteeSigningKey } from '../keys/trustee-secrets.ts'
 import type { Logger } from '../log.ts'
 import { type Act, type Actor, act } from './acts.ts'
@@ -71,7 +71,7 @@ export class Tasks {
    */
   #keepWork(elections: readonly ElectionWithCeremony[]): void {
     const owed = elections.flatMap((election) => {
-      const duty = election.record.phase === 'decrypting' && owedDutyOf(election, this.#publicKey)
+      const duty = statusOf(election.record) === 'decrypting' && owedDutyOf(election, this.#publicKey)
       return duty ? [{ election, duty }] : []
     })
     this.#gate.keepChecks(owed.map(({ election }) => election))
@@ -85,7 +85,7 @@ export class Tasks {
     if (duty === undefined) return []
     const { record, ceremony } = election
     const { kind, mixing } = duty
-    const isCeremony = record.phase === 'draft'
+    const isCeremony = isDraft(record)
     const work = workView(this.#actor.networkId, duty, election)
     // Each part of a shuffle or decryption is a separate transaction, whose signature covers the trustee's
     // step counter. So the key includes that counter, and the digest of the parts that are already final.

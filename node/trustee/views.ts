@@ -12,6 +12,7 @@ import {
   type ElectionDraft,
   type ElectionRecord,
   encodeTransaction,
+  isDraft,
   ownerOf,
 } from '../../core/ledger/index.ts'
 import type { Duty } from './duty.ts'
@@ -120,7 +121,7 @@ export function workView(
   election: ElectionWithCeremony,
 ): string {
   const { record, ceremony } = election
-  if (record.phase === 'draft') return hashOf(kind, stepView(networkId, kind, election))
+  if (isDraft(record)) return hashOf(kind, stepView(networkId, kind, election))
   // Include how often the ledger has rejected this work as false, so that the trustee makes it anew after
   // each rejection.
   const owner = ownerOf(record.draft, ceremony, place)

@@ -3,12 +3,12 @@ import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import type { LibraryEntry } from '../../scripts/build/settings.ts'
 
-const ADDED_TO_CLIENT: readonly string[] = []
+const ADDED_TO_CLIENT: readonly string[] = ['ElectionStatus']
 
 /** Values and types that are new since the last release. The next release promises them for good. */
 export const ADDED: Readonly<Record<LibraryEntry, readonly string[]>> = {
   election: [],
-  ledger: [],
+  ledger: ['ElectionStatus', 'statusOf'],
   consensus: [],
   client: ADDED_TO_CLIENT,
   'client (browser)': ADDED_TO_CLIENT,

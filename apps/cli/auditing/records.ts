@@ -10,11 +10,11 @@ import {
   hasPaperBallots,
   recordFigures,
 } from '../../../client/index.ts'
-import { provisionsOf } from '../../../core/ledger/index.ts'
+import { provisionsOf, statusOf } from '../../../core/ledger/index.ts'
 import { type ExportOptions, exportArchives } from '../../office/audit/export.ts'
 import { writeHints } from '../../office/audit/hints.ts'
 import { auditFailure } from '../../office/audit/verify.ts'
-import { courseFields, phaseText } from '../../office/changes/course.ts'
+import { courseFields, statusText } from '../../office/changes/course.ts'
 import { orFail } from '../../office/error.ts'
 import { requireFree, writeNewFile } from '../../office/files.ts'
 import { type Connection, type NetworkOptions, withNetwork } from '../../office/network.ts'
@@ -48,7 +48,7 @@ export async function runExport(
       const { spares, withdrawals } = provisionsOf(record)
       const hintsOption = hints[i] === undefined ? '' : ` --hints ${hints[i]}`
       context.say(
-        `${archive}: ${bytes} bytes, ${ballots} ballots, phase ${phaseText(record)}; ` +
+        `${archive}: ${bytes} bytes, ${ballots} ballots, phase ${statusText(record)}; ` +
           'its last event is certified by a quorum.',
         ...(isUpdate ? ['It extends the earlier archive in this file: nothing is missing or changed.'] : []),
         ...(proofs === undefined
@@ -63,7 +63,7 @@ export async function runExport(
         `Recount it: psephos audit ${archive}${hintsOption}`,
       )
       const events = (board?.height ?? -1) + 1
-      const about = { election: draft.uuid, archive, bytes, phase, events, ballots }
+      const about = { election: draft.uuid, archive, bytes, phase, status: statusOf(record), events, ballots }
       return {
         ...(of === 'poll' && { electorate }),
         ...about,

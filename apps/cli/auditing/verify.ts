@@ -8,8 +8,10 @@ import {
   type ElectionRecord,
   isRoster,
   isSeriesId,
+  isUnderWay,
   madeChanges,
   provisionsOf,
+  statusOf,
 } from '../../../core/ledger/index.ts'
 import { withFile } from '../../office/audit/file-source.ts'
 import { auditText } from '../../office/audit/timed-audit.ts'
@@ -73,9 +75,9 @@ async function verifyOne(uuid: string, options: VerifyOptions, context: Context)
   const { height, time, record } = certified
   const { phase, board } = record
   const hasPaper = hasPaperBallots(recordFigures(record))
-  const isEarly = problem === undefined && phase === 'open' && (record.paper?.withdrawn ?? 0) > 0
+  const isEarly = problem === undefined && isUnderWay(record) && (record.paper?.withdrawn ?? 0) > 0
   const counted = isEarly ? record.voted : audit.report.counted
-  context.say(auditText(audit, record.course?.cancelledAt === undefined ? counted : 'cancelled'))
+  context.say(auditText(audit, statusOf(record) === 'cancelled' ? 'cancelled' : counted))
   const hasRevoked = madeChanges(record).some(({ hadBallot }) => hadBallot)
   const whose = hasRevoked ? 'revoked codes and of any struck-off voters' : 'struck-off voters'
   if (hasPaper && audit.report.result !== undefined)
@@ -101,6 +103,7 @@ async function verifyOne(uuid: string, options: VerifyOptions, context: Context)
     ...(hasPaper && { lacksPaperBallots: true }),
     ok: problem === undefined,
     phase,
+    status: statusOf(record),
     ...courseFields(record.course),
     height,
     time: isoTime(time),
@@ -126,7 +129,7 @@ function urnText({ ballots, leftOut, revoked = 0, struck }: Urn): string {
 function checkedLines(record: ElectionRecord): readonly string[] {
   const { spares, oneBallot } = provisionsOf(record)
   const signed = madeChanges(record).length > 0 ? ['Enough registrars have signed each change.'] : []
-  if (record.course?.cancelledAt !== undefined) return signed
+  if (statusOf(record) === 'cancelled') return signed
   return [
     ...signed,
     ...(spares ? ['By the certified order of ballots, no spare code voted before it was given out.'] : []),

@@ -8,6 +8,7 @@ import {
   isRoster,
   isSameChange,
   isSeriesId,
+  isVoid,
   type MadeChange,
   madeChanges,
   type Withdrawal,
@@ -130,7 +131,7 @@ function obstacleTo({ record, change }: Wish, key: SigningKey): string | undefin
 /** Returns the earlier change that fulfils a wish, so that a repeated command does not fail. */
 function fulfilmentOf({ record, change }: Wish): MadeChange | undefined {
   if (faultOfChange(record, change, Date.now()) === undefined) return undefined
-  if (record.phase === 'abandoned' && change.kind !== 'cancel') return undefined
+  if (isVoid(record) && change.kind !== 'cancel') return undefined
   const made = madeChanges(record)
   if (change.kind !== 'move' && change.kind !== 'close')
     return made.find(({ request }) => isSameChange(request.change, change))

@@ -7,7 +7,7 @@
 import { type Client, invalidText } from '../../../client/index.ts'
 import { fromHex } from '../../../core/base/index.ts'
 import { credentialSecret, parseCredential, publicCredential } from '../../../core/election/index.ts'
-import { eligibleOf } from '../../../core/ledger/index.ts'
+import { eligibleOf, isVoid } from '../../../core/ledger/index.ts'
 import { OfficeError, orFail } from '../../office/error.ts'
 import { localTime } from '../../office/local-time.ts'
 import { type NetworkOptions, withNetwork } from '../../office/network.ts'
@@ -30,7 +30,7 @@ export async function runCheck(
   const point = publicCredential(credentialSecret(uuid, credential.value))
   await withNetwork(options, context, async ({ client }) => {
     const { record } = orFail(await client.election(uuid))
-    if (record.phase === 'abandoned') throw abandoned(`election ${uuid}`, record.reason)
+    if (isVoid(record)) throw abandoned(`election ${uuid}`, record.reason)
     if (record.roll === undefined) throw await withoutRoll(client, uuid, enrolled, complaint)
     const { whyInvalid } = orFail(await client.status(uuid, point))
     if (whyInvalid) throw new OfficeError('code-invalid', invalidText(whyInvalid))
@@ -101,7 +101,7 @@ async function withoutRoll(
       const { record } = orFail(await client.election(election))
       const isOnRoll =
         record.roll !== undefined && orFail(await client.voter(election, fromHex(credential)!)).isOnRoll
-      const isHeld = record.phase !== 'abandoned'
+      const isHeld = !isVoid(record)
       return { isOnRoll, isHeld, hasRoll: record.roll !== undefined, ...record.draft, reason: record.reason }
     }),
   )

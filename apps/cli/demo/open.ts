@@ -7,7 +7,7 @@ import { letterLink, recordFigures } from '../../../client/index.ts'
 import { decide } from '../../../client/verdict/index.ts'
 import { type AnyElection, credentialSecret } from '../../../core/election/index.ts'
 import { createAnyBallot } from '../../../core/election/internal.ts'
-import type { ElectionDraft } from '../../../core/ledger/index.ts'
+import { type ElectionDraft, takesBallots } from '../../../core/ledger/index.ts'
 import { systemRandom } from '../../../node/random.ts'
 import { OfficeError, orFail } from '../../office/error.ts'
 import { resultText } from '../../office/records/result-text.ts'
@@ -58,7 +58,7 @@ export async function holdOpenElection(
   const held = await holdInTime(stage, { slowness, openForMs: minutes * 60_000 }, async (draft) => {
     const prepared = await prepareElection(stage, draft.uuid)
     const waitMs = Math.max(0, draft.opensAt - Date.now()) + STEP_TIMEOUT_S * 1000
-    orFail(await connection.client.waitFor(draft.uuid, ({ phase }) => phase === 'open', waitMs))
+    orFail(await connection.client.waitFor(draft.uuid, takesBallots, waitMs))
     return { draft, ...prepared }
   })
   const { uuid, closesAt } = held.draft

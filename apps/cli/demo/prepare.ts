@@ -7,11 +7,15 @@ import { join } from 'node:path'
 import { thresholdText } from '../../../client/index.ts'
 import { quorum } from '../../../consensus/index.ts'
 import { type AnyElection, createUuid, publicCredentialsJson } from '../../../core/election/index.ts'
-import type { Ceremony, ElectionDraft, ElectionRecord } from '../../../core/ledger/index.ts'
 import {
+  type Ceremony,
   draftBody,
+  type ElectionDraft,
+  type ElectionRecord,
   electionOf,
   faultText,
+  isBeforeClosing,
+  isVoid,
   NEWEST_VERSION,
   signTransaction,
 } from '../../../core/ledger/index.ts'
@@ -25,7 +29,7 @@ import { type IssuedCredential, issueCredentials } from '../../office/voters/cre
 import { readRoll } from '../../office/voters/roll.ts'
 import { publishRoll, signRoll } from '../../office/voters/roll-transactions.ts'
 import { measureBallot, planTimes } from './plan.ts'
-import { isOver, isTransient, STEP_TIMEOUT_S, type Stage, seconds, withRetries } from './stage.ts'
+import { isTransient, STEP_TIMEOUT_S, type Stage, seconds, withRetries } from './stage.ts'
 
 /**
  * Maximum factor by which the demo stretches an election's planned times. If that is still too short, the
@@ -64,9 +68,9 @@ export async function holdInTime<T>(
       const { record } = await withRetries(stage.context, async () =>
         orFail(await client.election(draft.uuid)),
       )
-      const wasLate = isOver(record.phase) || Date.now() >= draft.closesAt || isTransient(error)
+      const wasLate = !isBeforeClosing(record) || Date.now() >= draft.closesAt || isTransient(error)
       if (!wasLate || patience >= PATIENCE_MAX) throw error
-      const what = record.phase === 'abandoned' ? 'its key and roll were ready' : 'all ballots were final'
+      const what = isVoid(record) ? 'its key and roll were ready' : 'all ballots were final'
       stage.context.warn(`the time ran out before ${what}; starting another election with twice the time`)
     }
   }

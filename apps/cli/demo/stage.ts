@@ -3,7 +3,6 @@
  * network's speed.
  */
 import { setTimeout as wait } from 'node:timers/promises'
-import type { ElectionRecord } from '../../../core/ledger/index.ts'
 import { decodeStatus } from '../../../network/index.ts'
 import { interrupted, OfficeError } from '../../office/error.ts'
 import type { Connection } from '../../office/network.ts'
@@ -31,10 +30,6 @@ const TRANSIENT: ReadonlySet<string> = new Set(['no-peer', 'untrusted-answer', '
 
 export function isTransient(error: unknown): boolean {
   return error instanceof OfficeError && TRANSIENT.has(error.code)
-}
-
-export function isOver(phase: ElectionRecord['phase']): boolean {
-  return phase === 'sorting' || phase === 'decrypting' || phase === 'tallied' || phase === 'abandoned'
 }
 
 /** Repeats `act` while it fails with a transient error, for at most {@link STEP_TIMEOUT_S}. */

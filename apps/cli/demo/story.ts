@@ -6,12 +6,19 @@
 import { type CertifiedElection, trusteeViews } from '../../../client/index.ts'
 import { type AnyBallot, type AnyElection, credentialSecret } from '../../../core/election/index.ts'
 import { createAnyBallot } from '../../../core/election/internal.ts'
-import type { ElectionDraft, ElectionRecord } from '../../../core/ledger/index.ts'
+import {
+  type ElectionDraft,
+  type ElectionRecord,
+  hasResult,
+  isBeforeClosing,
+  isSorted,
+  isUpcoming,
+} from '../../../core/ledger/index.ts'
 import { systemRandom } from '../../../node/random.ts'
 import { OfficeError, orFail } from '../../office/error.ts'
 import { send } from '../../office/transact.ts'
 import type { IssuedCredential } from '../../office/voters/credentials.ts'
-import { isOver, pause, STEP_TIMEOUT_S, type Stage, seconds, withRetries } from './stage.ts'
+import { pause, STEP_TIMEOUT_S, type Stage, seconds, withRetries } from './stage.ts'
 
 export interface Voting {
   readonly cast: number
@@ -43,9 +50,9 @@ export async function castBallots(
   const last = voters.length - 1
   const first = await prepareBallots(stage, election, issued, 0, last)
   const again = await prepareBallots(stage, election, issued, 1, voters.length)
-  const isOpen = ({ phase }: ElectionRecord): boolean => phase === 'open' || isOver(phase)
+  const hasOpened = (record: ElectionRecord): boolean => !isUpcoming(record)
   const openingMs = Math.max(0, draft.opensAt - Date.now()) + STEP_TIMEOUT_S * 1000
-  orFail(await client.waitFor(uuid, isOpen, openingMs))
+  orFail(await client.waitFor(uuid, hasOpened, openingMs))
   context.progress('open: ballots are accepted')
   await handIn(stage, draft, first, { before: 0, total })
   const choice = voters[last]?.choices[0] ?? []
@@ -67,13 +74,11 @@ export async function awaitResult(stage: Stage, draft: ElectionDraft): Promise<C
   const { context, connection } = stage
   const leftMs = Math.max(0, draft.closesAt - Date.now())
   context.progress(`closing in ${seconds(leftMs)} s`)
-  const isClosed = ({ phase }: ElectionRecord): boolean => phase === 'decrypting' || phase === 'tallied'
-  const closed = orFail(await connection.client.waitFor(draft.uuid, isClosed, leftMs + STEP_TIMEOUT_S * 1000))
+  const closed = orFail(await connection.client.waitFor(draft.uuid, isSorted, leftMs + STEP_TIMEOUT_S * 1000))
   const isMixed = closed.record.mixing !== undefined
   const task = isMixed ? 'shuffle and decrypt them' : 'decrypt the sum'
   context.progress(`tally: closed with ${closed.record.ballots} ballots, the trustees ${task}`)
-  const isTallied = ({ phase }: ElectionRecord): boolean => phase === 'tallied'
-  const tallied = orFail(await connection.client.waitFor(draft.uuid, isTallied, STEP_TIMEOUT_S * 1000))
+  const tallied = orFail(await connection.client.waitFor(draft.uuid, hasResult, STEP_TIMEOUT_S * 1000))
   if (isMixed) context.progress(`tally: shuffled by ${shufflersOf(tallied).join(', ')}`)
   context.progress(`tally: decrypted by ${decryptersOf(tallied).join(', ')}`)
   return tallied
@@ -132,9 +137,10 @@ async function handIn(
     await look()
   }
   for (;;) {
-    const { phase, ballots: final } = await look()
+    const turnout = await look()
+    const final = turnout.ballots
     if (final >= before + ballots.length) return
-    if (isOver(phase))
+    if (!isBeforeClosing(turnout))
       throw new OfficeError('not-open', `the election closed with ${final} of ${total} ballots final`)
     await pause(context, LOOK_INTERVAL_MS)
   }

@@ -8,6 +8,7 @@ import {
   type ElectionRecord,
   isRoster,
   isSeriesId,
+  isVoid,
   membershipOf,
   pollIdIn,
   provisionsOf,
@@ -38,7 +39,7 @@ export function runWithdraw(
 ): Promise<void> {
   const reason = checkedReason(options.reason)
   return withOffice('administrator', options, context, async (connection, key) => {
-    const records = (await electionsOf(connection.client, id)).filter(({ phase }) => phase !== 'abandoned')
+    const records = (await electionsOf(connection.client, id)).filter((one) => !isVoid(one))
     for (const record of records) requireWithdrawable(record, key)
     if (records.length === 0) {
       context.say(`${id} has ended already, so nothing is left to withdraw.`)

@@ -7,8 +7,8 @@ import { type CertifiedGenesis, type CertifiedPoll, custodyOf, recordFigures } f
 import { decide, POLL_HEADING, pollRows, resultHeading, resultRows } from '../../../client/verdict/index.ts'
 import { addCounts } from '../../../core/election/index.ts'
 import { checkedExchangesAmong, exchangeIn } from '../../../core/election/internal.ts'
-import { agreedTotals, type ElectionRecord, isSeriesId } from '../../../core/ledger/index.ts'
-import { changedFields, changedLines, courseFields, phaseText } from '../../office/changes/course.ts'
+import { agreedTotals, type ElectionRecord, isSeriesId, statusOf } from '../../../core/ledger/index.ts'
+import { changedFields, changedLines, courseFields, statusText } from '../../office/changes/course.ts'
 import { OfficeError, orFail } from '../../office/error.ts'
 import { organiserField } from '../../office/letters/organiser.ts'
 import { sheetsField } from '../../office/letters/sheets.ts'
@@ -47,7 +47,7 @@ export async function runList(options: NetworkOptions, context: Context): Promis
   context.say(
     elections.length === 0
       ? 'No election yet. An administrator drafts one: psephos election draft --help'
-      : table([['uuid', 'phase', 'name'], ...elections.map((one) => [one.uuid, phaseText(one), one.name])]),
+      : table([['uuid', 'phase', 'name'], ...elections.map((one) => [one.uuid, statusText(one), one.name])]),
   )
   if (exchanges.size > 0)
     context.say(
@@ -66,10 +66,12 @@ export async function runList(options: NetworkOptions, context: Context): Promis
       : `\nThis list leaves out ${omitted} older elections that have ended. ` +
           'psephos election show ID shows any of them.',
   )
-  const views = elections.map(({ uuid, name, phase, roll, course, ballots, voted }) => {
+  const views = elections.map((election) => {
+    const { uuid, name, phase, roll, course, ballots, voted } = election
+    const status = statusOf(election)
     const exchangeFor = exchanges.get(uuid)
     const voters = (course?.eligible ?? roll)?.voters ?? 0
-    const common = { uuid, name, phase, voters, ballots, voted, ...courseFields(course) }
+    const common = { uuid, name, phase, status, voters, ballots, voted, ...courseFields(course) }
     return exchangeFor === undefined ? common : { ...common, exchangeFor }
   })
   context.end({ ok: true, height, elections: views, polls, ...(omitted > 0 && { omitted }) })

@@ -1,6 +1,6 @@
 /** `psephos load run UUID`: casts prepared ballots at a fixed rate and reports what happened to them. */
 import { equalBytes, toHex } from '../../../core/base/index.ts'
-import { closingOf, type ElectionRecord } from '../../../core/ledger/index.ts'
+import { closingOf, type ElectionRecord, statusOf, takesBallots } from '../../../core/ledger/index.ts'
 import { type Clock, systemClock } from '../../../node/clock.ts'
 import { OfficeError, ofFile, orFail } from '../../office/error.ts'
 import { readInput } from '../../office/files.ts'
@@ -87,10 +87,10 @@ function requirePurpose(
     )
   const { uuid, opensAt } = record.draft
   const closesAt = closingOf(record)
-  if (record.phase === 'frozen' && !record.course?.awaitsOpening)
+  if (statusOf(record) === 'frozen' && !record.course?.awaitsOpening)
     throw new OfficeError('not-open', `election ${uuid} opens on ${localTime(opensAt)}`)
-  if (record.phase !== 'open')
-    throw new OfficeError('not-open', `election ${uuid} is in phase ${record.phase}`)
+  if (!takesBallots(record))
+    throw new OfficeError('not-open', `election ${uuid} is in phase ${statusOf(record)}`)
   if (Date.now() + 1000 * (warmUp + seconds) >= closesAt)
     throw new OfficeError('closes-too-soon', `election ${uuid} already closes on ${localTime(closesAt)}`)
 }

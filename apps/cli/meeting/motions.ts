@@ -10,7 +10,14 @@ import {
   turnoutOf,
 } from '../../../client/index.ts'
 import { decide } from '../../../client/verdict/index.ts'
-import { companionOf, openRequests, supportersOf, type WithCompanion } from '../../../core/ledger/index.ts'
+import {
+  companionOf,
+  hasResult,
+  isVoid,
+  openRequests,
+  supportersOf,
+  type WithCompanion,
+} from '../../../core/ledger/index.ts'
 import { answerLines, quorumPreview, rulePreview, ruleText } from '../../office/drafts/preview.ts'
 import { OfficeError, orFail, usageError } from '../../office/error.ts'
 import {
@@ -89,11 +96,7 @@ export function runClose(
     if (state !== 'made') return
     context.progress('the closing is signed; waiting for the verdict')
     const { client } = seat.connection
-    const counted = await client.waitFor(
-      record.draft.uuid,
-      ({ phase }) => phase === 'tallied',
-      seat.timeout * 1000,
-    )
+    const counted = await client.waitFor(record.draft.uuid, hasResult, seat.timeout * 1000)
     if (!counted.ok) context.warn(counted.error.detail)
   })
 }
@@ -184,9 +187,9 @@ function standingLines({ record, time, number, stage }: Motion): readonly string
 }
 
 function report({ id, roster, motions }: Proceedings, context: Context): void {
-  const { draft, phase } = roster.record
+  const { draft } = roster.record
   const current = currentMotion(motions)
-  const isOver = phase === 'abandoned'
+  const isOver = isVoid(roster.record)
   const rows = motions.map(({ record, stage }) => [record.draft.uuid, record.draft.name, stage])
   context.say(oneLine(draft.name), ...(isOver ? ['The meeting is over.'] : []), '')
   if (current === undefined) context.say('No motion has been worded.')

@@ -4,7 +4,15 @@ import { courseLines, ENGLISH_CHANGES } from '../../../client/changes/index.ts'
 import { custodyOf, recordFigures } from '../../../client/index.ts'
 import { decide } from '../../../client/verdict/index.ts'
 import { isoTime } from '../../../core/base/index.ts'
-import { closingOf, type ElectionRecord, eligibleOf, openingOf } from '../../../core/ledger/index.ts'
+import {
+  closingOf,
+  type ElectionRecord,
+  eligibleOf,
+  isVoid,
+  openingOf,
+  statusOf,
+} from '../../../core/ledger/index.ts'
+import { statusText } from '../../office/changes/course.ts'
 import { OfficeError, orFail, usageError } from '../../office/error.ts'
 import { organiserField } from '../../office/letters/organiser.ts'
 import { sheetsField } from '../../office/letters/sheets.ts'
@@ -71,7 +79,7 @@ function standingLines(record: ElectionRecord): readonly string[] {
     voters === undefined ? 'no accepted roll' : `${record.voted} of ${voters} have voted electronically`
   return [
     `${record.draft.uuid}, from ${clockTime(openingOf(record))} to ${clockTime(closingOf(record))}`,
-    ...(record.course?.cancelledAt === undefined ? [`${record.phase}; ${turnout}`] : []),
+    ...(statusOf(record) !== 'cancelled' ? [`${statusText(record)}; ${turnout}`] : []),
     ...courseLines(record, ENGLISH_CHANGES),
   ]
 }
@@ -87,14 +95,14 @@ export async function runPapersResult(
     )
   await withNetwork(options, context, async ({ client }) => {
     const { series, papers } = await fetchPapers(client, id)
-    const awaited = papers.find(({ record }) => record.phase !== 'abandoned') ?? papers[0]!
+    const awaited = papers.find(({ record }) => !isVoid(record)) ?? papers[0]!
     if (papers.every(({ record }) => record.result === undefined))
       throw new OfficeError('not-tallied', whyNoResult(awaited))
     context.say(oneLine(series.name))
     const views: object[] = []
     for (const read of papers) {
       const { draft, phase } = read.record
-      const paper = { election: draft.uuid, name: draft.name, phase }
+      const paper = { election: draft.uuid, name: draft.name, phase, status: statusOf(read.record) }
       context.say(`\nBALLOT PAPER: ${oneLine(draft.name)}\n`)
       if (read.record.result === undefined) {
         context.say(`No result: ${whyNoResult(read)}`)

@@ -1,7 +1,7 @@
 /** Tells a voter at the terminal how an election differs from an ordinary one, before the ballot is cast. */
 import { courseLines, ENGLISH_CHANGES, originLines, withdrawalLines } from '../../../client/changes/index.ts'
 import type { Client } from '../../../client/index.ts'
-import { provisionsOf, withdrawalsOf } from '../../../core/ledger/index.ts'
+import { provisionsOf, takesBallots, withdrawalsOf } from '../../../core/ledger/index.ts'
 import { oneLine } from '../../office/text.ts'
 import type { Context } from '../context.ts'
 
@@ -12,7 +12,7 @@ export async function tellChanges(
   context: Pick<Context, 'progress'>,
 ): ReturnType<Client['election']> {
   const read = await client.election(uuid)
-  if (!read.ok || read.value.record.phase !== 'open') return read
+  if (!read.ok || !takesBallots(read.value.record)) return read
   const { record } = read.value
   for (const linesOf of [originLines, courseLines, withdrawalLines])
     for (const line of linesOf(record, ENGLISH_CHANGES)) context.progress(oneLine(line))

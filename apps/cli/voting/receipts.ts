@@ -13,7 +13,7 @@ import {
   verifyReceipt,
 } from '../../../client/index.ts'
 import { fromBase64, isoTime, toHex } from '../../../core/base/index.ts'
-import { closingOf, type ElectionRecord, provisionsOf } from '../../../core/ledger/index.ts'
+import { closingOf, type ElectionRecord, isVoid, provisionsOf } from '../../../core/ledger/index.ts'
 import { OfficeError, ofFile, orFail } from '../../office/error.ts'
 import { readText } from '../../office/files.ts'
 import { localTime } from '../../office/local-time.ts'
@@ -39,7 +39,7 @@ export async function runReceiptCheck(
   })
   const failure = failureOf(standing, receipt, record)
   sayStanding(standing, record, context)
-  const { election, tracker, height, phase, counts, isOnBoard, isStruckOff, replacedBy } = standing
+  const { election, tracker, height, phase, status, counts, isOnBoard, isStruckOff, replacedBy } = standing
   context.end({
     ok: failure === undefined,
     election,
@@ -51,6 +51,7 @@ export async function runReceiptCheck(
     ...(standing.whyInvalid && { whyInvalid: standing.whyInvalid }),
     ...(record.course?.successor !== undefined && { successor: record.course.successor }),
     phase,
+    status,
     height,
     time: isoTime(standing.time),
   })
@@ -73,12 +74,12 @@ function ballotOf({ election, tracker }: ReceiptContent): Pick<BallotName, 'uuid
 }
 
 function failureOf(
-  { isOnBoard, counts, isStruckOff, height, replacedBy, whyInvalid, phase }: Standing,
+  { isOnBoard, counts, isStruckOff, height, replacedBy, whyInvalid, status }: Standing,
   receipt: ReceiptContent | undefined,
   record: ElectionRecord,
 ): OfficeError | undefined {
   if (counts) return undefined
-  if (isOnBoard && phase === 'abandoned')
+  if (isOnBoard && isVoid({ status }))
     return new OfficeError('not-open', notOpenText(record) ?? 'the election was cancelled')
   if (isOnBoard && whyInvalid !== undefined) return new OfficeError('code-invalid', invalidText(whyInvalid))
   if (isOnBoard && isStruckOff)
@@ -118,24 +119,26 @@ function sayStanding(standing: Standing, record: ElectionRecord, context: Contex
     `${oneLine(record.draft.name)}\n\n  ${tracker}\n`,
     `At height ${height} (${localTime(time)}), certified by a quorum, this ballot ${where}${counting}.`,
     ...(isStruckOff ? ['It does not count, because its voter was struck off after voting on paper.'] : []),
-    phaseText(standing, record),
+    statusText(standing, record),
     ...courseLines(record, ENGLISH_CHANGES).map((line) => oneLine(line)),
   )
 }
 
-function phaseText({ phase, isStruckOff, whyInvalid }: Standing, record: ElectionRecord): string {
+function statusText({ status, isStruckOff, whyInvalid }: Standing, record: ElectionRecord): string {
   const closesAt = closingOf(record)
-  switch (phase) {
+  switch (status) {
+    case 'on-hold':
+      return `The election closed on ${localTime(closesAt)}.`
     case 'open':
-      if (record.course?.heldUntil !== undefined) return `The election closed on ${localTime(closesAt)}.`
       if (isStruckOff || whyInvalid || provisionsOf(record).oneBallot)
         return `The election is open until ${localTime(closesAt)}.`
       return (
         `The election is open until ${localTime(closesAt)}: ` +
         'a later ballot of this credential would count in its place.'
       )
+    case 'cancelled':
+      return 'The ballot does not count.'
     case 'abandoned':
-      if (record.course?.cancelledAt !== undefined) return 'The ballot does not count.'
       return 'The election was abandoned: no ballot of it is counted.'
     case 'draft':
     case 'frozen':

@@ -1,5 +1,6 @@
 /** `psephos vote SERIES`: lists a voter's ballot papers or motions, and leads through the open ones. */
 import { type Client, invalidText, type OwnPaper } from '../../../client/index.ts'
+import { isUpcoming, isVoid, takesBallots } from '../../../core/ledger/index.ts'
 import { OfficeError, orFail, usageError } from '../../office/error.ts'
 import { oneLine } from '../../office/text.ts'
 import type { Context } from '../context.ts'
@@ -43,12 +44,12 @@ export async function voteInSeries(
 }
 
 function stateOf({ election, status }: OwnPaper): string {
-  const { phase, cancelled, heldUntil } = election
+  const { cancelled } = election
   if (cancelled !== undefined) return `cancelled ("${oneLine(cancelled.reason)}")`
-  if (phase === 'abandoned') return 'abandoned'
+  if (isVoid(election)) return 'abandoned'
   if (!status.isOnRoll) return 'your code is not valid for it; ask the registrars'
   if (status.isStruckOff) return 'you voted on paper'
   if (status.tracker !== undefined) return `ballot ${status.tracker} counts`
-  if (phase === 'draft' || phase === 'frozen') return 'not open yet'
-  return phase === 'open' && heldUntil === undefined ? DUE : 'closed; no ballot'
+  if (isUpcoming(election)) return 'not open yet'
+  return takesBallots(election) ? DUE : 'closed; no ballot'
 }

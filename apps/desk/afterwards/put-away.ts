@@ -4,7 +4,7 @@
  */
 
 import { isoTime } from '../../../core/base/index.ts'
-import { closingOf, type ElectionRecord } from '../../../core/ledger/index.ts'
+import { closingOf, type ElectionRecord, isBeforeCount, isVoid } from '../../../core/ledger/index.ts'
 import { type Html, html } from '../../office/html.ts'
 import { deletePrivate } from '../../office/voters/forget.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'
@@ -32,7 +32,6 @@ import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit 
 import { paperLinks } from '../series/parts.ts'
 import { letters } from '../tasks/before.ts'
 import { hasDigits, withoutReturnKey } from '../tasks/digits.ts'
-import { CLOSED } from '../tasks/task.ts'
 import { sharedCodesHtml } from '../voters/shared-codes.ts'
 import { type Afterwards, afterwardsFile, contestDay, isCurrent, placesLeft } from './journal.ts'
 import { KEPT, type KeptFile, type KeptId, keptFiles, zippedFiles, zipWith } from './kept.ts'
@@ -115,7 +114,7 @@ function placeIn(text: string | undefined): PlaceId | undefined {
 
 /** Whether voting is over. From then on, the voting codes and the lists of voters may be deleted. */
 function isOver(record: ElectionRecord | undefined): record is ElectionRecord {
-  return record !== undefined && (record.phase === 'abandoned' || CLOSED.includes(record.phase))
+  return record !== undefined && !isBeforeCount(record)
 }
 
 /**
@@ -129,19 +128,17 @@ function mayDelete({ reading, situation }: ElectionVisit, id: PlaceId): boolean 
 
 /** Whether people have voted or could vote, even if the election was cancelled afterwards. */
 function mayBeContested(record: ElectionRecord): boolean {
-  return record.phase !== 'abandoned' || record.ballots > 0 || isPastMeeting(record)
+  return !isVoid(record) || record.ballots > 0 || isPastMeeting(record)
 }
 
 /** Returns the day from which a group of private files can be deleted, such as `2027-06-14`. */
 async function dayOf(id: PlaceId, folder: ElectionFolder, record: ElectionRecord): Promise<string> {
-  const { phase, draft } = record
   const own = await PLACES[id].until?.(folder)
   if (own !== undefined && own !== '') return own
   if (mayBeContested(record) && PLACES[id].isEvidence)
     return contestDay(await afterwardsFile(folder).read(), record)
-  return isoTime(
-    phase === 'abandoned' ? (record.course?.cancelledAt ?? draft.opensAt) : closingOf(record),
-  ).slice(0, 10)
+  const end = isVoid(record) ? (record.course?.cancelledAt ?? record.draft.opensAt) : closingOf(record)
+  return isoTime(end).slice(0, 10)
 }
 
 async function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistakes = {}): Promise<Screen> {

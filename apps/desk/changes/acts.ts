@@ -8,6 +8,7 @@ import {
   isRoster,
   type PlanChange,
   provisionsOf,
+  statusOf,
   type Withdrawal,
 } from '../../../core/ledger/index.ts'
 import { registrarIndex, type Wish } from '../../office/changes/requests.ts'
@@ -26,9 +27,9 @@ export const ACTS = ['reopen', 'count', 'move', 'close', 'withdraw', 'draft', 'c
 export type Act = (typeof ACTS)[number]
 
 /** Returns the act that a registrar's change amounts to; undefined if another page asks for it. */
-export function actOf({ course }: ElectionRecord, kind: PlanChange['kind']): Act | undefined {
-  if (course?.heldUntil !== undefined && kind === 'move') return 'reopen'
-  if (course?.heldUntil !== undefined && kind === 'close') return 'count'
+export function actOf(record: ElectionRecord, kind: PlanChange['kind']): Act | undefined {
+  if (statusOf(record) === 'on-hold' && kind === 'move') return 'reopen'
+  if (statusOf(record) === 'on-hold' && kind === 'close') return 'count'
   return ACTS.find((act) => act === kind)
 }
 

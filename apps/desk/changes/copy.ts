@@ -2,7 +2,7 @@
 
 import { withdrawnName } from '../../../client/changes/index.ts'
 import { equalBytes } from '../../../core/base/index.ts'
-import { type ElectionRecord, withdrawalsOf } from '../../../core/ledger/index.ts'
+import { type ElectionRecord, statusOf, withdrawalsOf } from '../../../core/ledger/index.ts'
 import { copyOf, originalOf, whyUncorrectable } from '../../office/drafts/copy.ts'
 import type { Html } from '../../office/html.ts'
 import { lineHtml } from '../../office/report/custody.ts'
@@ -65,7 +65,7 @@ export async function copyHtml(visit: Visit, election: ElectionVisit, record: El
   const mayCopy = (await correctionOf(visit, election)) !== undefined
   // The desk keeps only the codes of an accepted roll.
   const hasCodes = mayCopy && !situation.files.logsIn && record.roll !== undefined
-  const from = (record.course?.cancelledAt && (await pollDraftOf(visit, uuid))) || uuid
+  const from = (statusOf(record) === 'cancelled' && (await pollDraftOf(visit, uuid))) || uuid
   const words = await changeWords(visit.texts, record)
   const withdrawn = withdrawalsOf(record).map((one) => words.name(withdrawnName(one, record.draft)))
   return stack([

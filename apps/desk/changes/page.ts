@@ -1,6 +1,12 @@
 /** The page "Change plans": the waiting requests, the changes that are possible, and those that were made. */
 import { type ChangeWords, courseLines, madeText, standstillLines } from '../../../client/changes/index.ts'
-import { type ElectionRecord, madeChanges, provisionsOf } from '../../../core/ledger/index.ts'
+import {
+  type ElectionRecord,
+  isBeforeClosing,
+  isVoid,
+  madeChanges,
+  provisionsOf,
+} from '../../../core/ledger/index.ts'
 import { foreign, type Html } from '../../office/html.ts'
 import { lineHtml } from '../../office/report/custody.ts'
 import { electionPage } from '../elections/election-page.ts'
@@ -45,7 +51,7 @@ async function show(visit: Visit, election: ElectionVisit): Promise<Screen> {
     isRegistrar(situation) &&
     record.roll &&
     provisionsOf(record).spares &&
-    !record.course?.heldUntil
+    isBeforeClosing(record)
   )
     offers.unshift(link(linkTo('spares', { election: uuid }), t.voters))
   const changed = scope.all.filter((one) => madeChanges(one).length > 0)
@@ -58,9 +64,7 @@ async function show(visit: Visit, election: ElectionVisit): Promise<Screen> {
       await courseHtml(visit, record),
       requests.length > 0 && [heading(t.requests), requests],
       offers.length > 0 && [heading(t.offers), list(offers, 'tasks')],
-      record.phase === 'abandoned'
-        ? await copyHtml(visit, election, record)
-        : offers.length === 0 && paragraph(t.nothing),
+      isVoid(record) ? await copyHtml(visit, election, record) : offers.length === 0 && paragraph(t.nothing),
       changed.length > 0 && heading(words.changes.headings.history),
       changed.map((one) => [
         scope.all.length > 1 && subheading(foreign(one.draft.name)),

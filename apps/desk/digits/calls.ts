@@ -5,7 +5,7 @@
  * A call never removes a ballot. A cheating page sees each vote, so its author could pose as a voter to have
  * an unwanted ballot removed. The count has no names and no times, because a complaint can reveal the vote.
  */
-import { closingOf, type ElectionRecord } from '../../../core/ledger/index.ts'
+import { closingOf, type ElectionRecord, isBeforeClosing } from '../../../core/ledger/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
 import type { Html } from '../../office/html.ts'
 import { afterwardsFile } from '../afterwards/journal.ts'
@@ -49,7 +49,7 @@ async function show({ texts }: Visit, election: ElectionVisit): Promise<Answer> 
   if (!hasDigits(situation)) return { goTo: linkTo('election', { election: uuid }) }
   const t = texts.digits.calls
   const { calls = 0 } = await afterwardsFile(folder).read()
-  const running = recordsOf(election).filter(takesChanges)
+  const running = recordsOf(election).filter(isBeforeClosing)
   const until = running.length > 0 && formatOf(texts).time(Math.min(...running.map(closingOf)))
   const canTest = tasksOf(situation).some(({ id, state }) => id === 'return-key' && state === 'done')
   return {
@@ -72,11 +72,6 @@ async function show({ texts }: Visit, election: ElectionVisit): Promise<Answer> 
       until && counterHtml(texts, uuid, running),
     ],
   }
-}
-
-/** Whether a voter can still get a spare code or vote on paper. */
-function takesChanges({ phase, course }: ElectionRecord): boolean {
-  return ['draft', 'frozen', 'open'].includes(phase) && course?.heldUntil === undefined
 }
 
 function counterHtml(texts: Texts, uuid: string, records: readonly ElectionRecord[]): Html {

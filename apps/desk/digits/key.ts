@@ -2,6 +2,7 @@
  * The page on which the printer sends the key of the return codes to the trustees. The desk keeps no
  * passphrase, so it needs this page unless the key was already due when the printer signed the roll.
  */
+import { isVoid } from '../../../core/ledger/index.ts'
 import { sendReturnKeys } from '../../office/voters/return-key.ts'
 import { testTrustees } from '../../office/voters/trustees-test.ts'
 import { electionPage } from '../elections/election-page.ts'
@@ -73,7 +74,7 @@ async function test({ network, work }: Visit, election: ElectionVisit): Promise<
   const { uuid, papers, reading } = election
   if (taskOf(election)?.state !== 'done') return
   const keyed = (papers?.papers ?? [reading.value!]).filter(
-    ({ record }) => record.returnKey !== undefined && record.phase !== 'abandoned',
+    ({ record }) => record.returnKey !== undefined && !isVoid(record),
   )
   await work.begin(linkTo(PATH, { election: uuid }), async (prompter) => {
     const { client } = await network!.connection()

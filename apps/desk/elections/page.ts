@@ -2,7 +2,15 @@
 
 import { fromHex } from '../../../core/base/index.ts'
 import { checkedExchangesAmong } from '../../../core/election/internal.ts'
-import { type ElectionSummary, isSeriesId, pollIdIn, seriesIdIn } from '../../../core/ledger/index.ts'
+import {
+  type ElectionSummary,
+  isBeforeCount,
+  isSeriesId,
+  isUnderWay,
+  isUpcoming,
+  pollIdIn,
+  seriesIdIn,
+} from '../../../core/ledger/index.ts'
 import { foreign, type Html, html } from '../../office/html.ts'
 import { foundersOf, nameOf } from '../../office/names.ts'
 import { publishedPoll } from '../draft/groups.ts'
@@ -34,7 +42,7 @@ import { dueLists } from '../polling/attendance-file.ts'
 import { withPapersJoined } from '../series/entries.ts'
 import { isAsked } from '../tasks/changes.ts'
 import { membersAmong } from './members.ts'
-import { type Entry, entriesOf, phaseText } from './poll.ts'
+import { type Entry, entriesOf, statusText } from './poll.ts'
 
 export const electionsPage: Page = {
   path: 'elections',
@@ -55,14 +63,14 @@ export const electionsPage: Page = {
       visit,
       entries.map(({ first }) => first.uuid),
     )
-    const rowsIn = (phases: readonly ElectionSummary['phase'][]): readonly Html[] =>
+    const rowsIn = (belongs: (election: ElectionSummary) => boolean): readonly Html[] =>
       entries
-        .filter(({ first }) => phases.includes(first.phase))
+        .filter(({ first }) => belongs(first))
         .map((entry) => row(inZone(visit, zones.get(entry.first.uuid)), entry, authors))
     const groups: readonly (readonly [string, readonly (Html | undefined)[]])[] = [
-      [t.groups.open, rowsIn(['open'])],
-      [t.groups.coming, [...drafts, ...rowsIn(['draft', 'frozen'])]],
-      [t.groups.over, rowsIn(['sorting', 'decrypting', 'tallied', 'abandoned'])],
+      [t.groups.open, rowsIn(isUnderWay)],
+      [t.groups.coming, [...drafts, ...rowsIn(isUpcoming)]],
+      [t.groups.over, rowsIn((one) => !isBeforeCount(one))],
     ]
     const due = await dueLists(folder, now)
     const titleOf = (uuid: string): string => published.find((one) => one.uuid === uuid)?.name ?? t.unnamed
@@ -105,7 +113,7 @@ async function requestReminders(
   if (registrar === undefined) return undefined
   const own = new Set(await electionsIn(folder))
   const live = all
-    .filter(({ phase, hasSafeguards }) => hasSafeguards && ['draft', 'frozen', 'open'].includes(phase))
+    .filter((one) => one.hasSafeguards && isBeforeCount(one))
     .filter(({ uuid }) => own.has(uuid) || own.has(seriesIdIn(uuid) ?? ''))
   const rows = live.slice(-REQUESTS_READ_MAX).map(async ({ uuid, name }) => {
     const { value } = await network!.election(uuid)
@@ -161,7 +169,7 @@ function row(
     groups.length === 0 ? undefined : details(texts.elections.groupsOf({ count: groups.length }), links)
   const author = authors.get(first.uuid)
   const by = author && remark(html`${texts.keys.offices.administrator}: ${foreign(author)}`)
-  return rowOf(id, name, phaseText(texts, first), [by, more])
+  return rowOf(id, name, statusText(texts, first), [by, more])
 }
 
 function rowOf(uuid: string, name: string, about: string, more?: Content): Html {

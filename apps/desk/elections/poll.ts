@@ -3,7 +3,17 @@
  * of elections, and a page that links to each group's tasks.
  */
 
-import { closingOf, type ElectionSummary, pollIdIn } from '../../../core/ledger/index.ts'
+import {
+  closingOf,
+  type ElectionStatus,
+  type ElectionSummary,
+  hasResult,
+  isUpcoming,
+  isVoid,
+  pollIdIn,
+  statusOf,
+  takesBallots,
+} from '../../../core/ledger/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
 import { foreign, type Html } from '../../office/html.ts'
 import { copyLink } from '../draft/links.ts'
@@ -18,7 +28,7 @@ import { visitElection } from './situation.ts'
 
 /**
  * Maximum number of groups for which a poll's page shows the next task. A larger poll shows only each group's
- * phase.
+ * status.
  */
 const GROUPS_READ_MAX = 24
 
@@ -27,7 +37,7 @@ export interface Entry {
   /** The uuid of the election or the id of the poll. */
   readonly id: string
   readonly name: string
-  /** The election whose phase the entry shows. For a poll, this is an open election if there is one. */
+  /** The election whose status the entry shows. For a poll, this is an open election if there is one. */
   readonly first: ElectionSummary
   /** The groups of a poll; empty for an ordinary election. */
   readonly groups: readonly Group[]
@@ -38,14 +48,18 @@ interface Group {
   readonly election: ElectionSummary
 }
 
-const ORDER: readonly ElectionSummary['phase'][] = [
-  'open',
-  'draft',
-  'frozen',
-  'sorting',
-  'decrypting',
-  'tallied',
-]
+/** A poll shows the group whose status has the lowest number. */
+const ORDER: Readonly<Record<ElectionStatus, number>> = {
+  open: 0,
+  'on-hold': 1,
+  draft: 2,
+  frozen: 3,
+  sorting: 4,
+  decrypting: 5,
+  tallied: 6,
+  cancelled: 7,
+  abandoned: 7,
+}
 
 /**
  * Returns the entries for the list of elections, in the network's order. All elections of a poll share one
@@ -62,8 +76,7 @@ export function entriesOf(
     byId.set(key, [...(byId.get(key) ?? []), election])
   }
   return [...byId.values()].map((all): Entry => {
-    const phase = ORDER.find((one) => all.some((election) => election.phase === one))
-    const first = all.find((election) => election.phase === phase) ?? all[0]!
+    const first = all.toSorted((a, b) => ORDER[statusOf(a)] - ORDER[statusOf(b)])[0]!
     if (all.length === 1) return { id: first.uuid, name: first.name, first, groups: [] }
     const name = first.name.split(': ').slice(0, -1).join(': ')
     const groups = all
@@ -74,15 +87,15 @@ export function entriesOf(
 }
 
 /** Says when voting begins, ends or ended, or that the election was abandoned. */
-export function phaseText(texts: Texts, election: ElectionSummary): string {
-  const { phase, opensAt, course } = election
+export function statusText(texts: Texts, election: ElectionSummary): string {
+  const { opensAt, course } = election
   const closesAt = closingOf(election)
   const t = texts.elections
-  if (phase === 'abandoned') return course?.cancelledAt === undefined ? t.abandoned : t.cancelled
-  if (course?.heldUntil !== undefined) return t.obstacles.held
+  if (isVoid(election)) return statusOf(election) === 'cancelled' ? t.cancelled : t.abandoned
+  if (statusOf(election) === 'on-hold') return t.obstacles.held
   if (course?.awaitsOpening) return t.byHand
-  if (phase === 'draft' || phase === 'frozen') return t.from({ time: formatOf(texts).time(opensAt) })
-  return phase === 'open'
+  if (isUpcoming(election)) return t.from({ time: formatOf(texts).time(opensAt) })
+  return takesBallots(election)
     ? t.until({ time: formatOf(texts).time(closesAt) })
     : t.ended({ time: formatOf(texts).time(closesAt) })
 }
@@ -105,7 +118,7 @@ async function groupsScreen(visit: Visit, entry: Entry, elections: readonly List
   const isRead = groups.length <= GROUPS_READ_MAX
   const rows = await Promise.all(
     groups.map(async (group) =>
-      groupRow(group, (isRead && (await nextTask(visit, group))) || phaseText(texts, group.election)),
+      groupRow(group, (isRead && (await nextTask(visit, group))) || statusText(texts, group.election)),
     ),
   )
   return {
@@ -118,7 +131,7 @@ async function groupsScreen(visit: Visit, entry: Entry, elections: readonly List
         paragraph(
           linkButton(linkTo('changes', { election: entry.first.uuid }), texts.plans.title, 'secondary'),
         ),
-      groups.some(({ election }) => election.phase === 'tallied') &&
+      groups.some(({ election }) => hasResult(election)) &&
         paragraph(linkButton(linkTo('poll-result', { poll: id }), texts.afterwards.result.ofAll)),
       paragraph(copyLink(texts, id)),
     ],
@@ -129,8 +142,8 @@ function groupRow({ name, election }: Group, about: string): Html {
   return rowLink(linkTo('election', { election: election.uuid }), foreign(name), about)
 }
 
-async function nextTask(visit: Visit, { election: { uuid, phase } }: Group): Promise<string | undefined> {
-  const election = phase === 'abandoned' ? undefined : await visitElection(visit, uuid)
+async function nextTask(visit: Visit, { election: summary }: Group): Promise<string | undefined> {
+  const election = isVoid(summary) ? undefined : await visitElection(visit, summary.uuid)
   const next =
     election &&
     tasksOf(election.situation).find(({ state, isOptional }) => state === 'todo' && isOptional !== true)

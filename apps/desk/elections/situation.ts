@@ -7,7 +7,7 @@ import { stat } from 'node:fs/promises'
 import type { CertifiedElection } from '../../../client/index.ts'
 import { type Refusal, toHex } from '../../../core/base/index.ts'
 import { isUuid } from '../../../core/election/index.ts'
-import { companionOf } from '../../../core/ledger/index.ts'
+import { companionOf, isDraft } from '../../../core/ledger/index.ts'
 import { readText } from '../../office/files.ts'
 import type { Html } from '../../office/html.ts'
 import { LETTERS_IN_FILE_MAX, ROLL_BYTES_MAX } from '../../office/limits.ts'
@@ -84,7 +84,7 @@ export async function visitElection(visit: Visit, uuid: string): Promise<Electio
     await settleCodes(folder, toHex(accepted.hash))
     await settleComparedList(folder, toHex(accepted.hash))
   }
-  const corrects = read.value?.record.phase === 'draft' && companionOf(read.value.record).corrects
+  const corrects = read.value && isDraft(read.value.record) && companionOf(read.value.record).corrects
   const original = corrects ? (await network!.election(corrects)).value : undefined
   if (original !== undefined) await inheritVoters(visit.folder, original.record, folder)
   const journal = await folder.journal.read()

@@ -3,7 +3,14 @@
  * to act.
  */
 
-import { closingOf, type ElectionRecord, isPollId, madeChanges } from '../../../core/ledger/index.ts'
+import {
+  closingOf,
+  type ElectionRecord,
+  isPollId,
+  isVoid,
+  madeChanges,
+  statusOf,
+} from '../../../core/ledger/index.ts'
 import { type Html, html } from '../../office/html.ts'
 import { isChangeable } from '../changes/acts.ts'
 import { copyHtml } from '../changes/copy.ts'
@@ -38,7 +45,7 @@ import { filesHtml } from '../voters/files.ts'
 import { outdatedListHtml } from '../voters/outdated-list.ts'
 import { tableLinks } from '../voters/table.ts'
 import { unknownElection } from './election-page.ts'
-import { phaseText, pollScreen } from './poll.ts'
+import { pollScreen, statusText } from './poll.ts'
 import { type ElectionVisit, takenId, visitElection } from './situation.ts'
 import { deadlineHtml, TASK_PAGES } from './task-parts.ts'
 
@@ -70,7 +77,7 @@ async function screenOf(visit: Visit, election: ElectionVisit): Promise<Screen> 
   const record = reading.value?.record
   const title = name || t.unnamed
   const back = ['elections', t.title] as const
-  if (record?.phase === 'abandoned') return { title, back, body: await abandoned(visit, election, record) }
+  if (record && isVoid(record)) return { title, back, body: await abandoned(visit, election, record) }
   const series = seriesOfPaper(record)
   const tasks = tasksOf(situation).filter(({ id }) => series === undefined || TASKS_OF_PAPER.includes(id))
   const next = tasks.find(({ state, isOptional }) => state === 'todo' && isOptional !== true)
@@ -114,7 +121,7 @@ async function screenOf(visit: Visit, election: ElectionVisit): Promise<Screen> 
         (isChangeable(record, now) || madeChanges(record).length > 0) &&
         paragraph(linkButton(changes, texts.plans.title, 'secondary')),
       election.papers &&
-        paperLinks(texts, election.papers, 'election', (one) => phaseText(texts, { ...one, ...one.draft })),
+        paperLinks(texts, election.papers, 'election', (one) => statusText(texts, { ...one, ...one.draft })),
       draftLinks(texts, uuid, record),
     ],
   }
@@ -182,7 +189,7 @@ export function awaitedHtml(
 async function abandoned(visit: Visit, election: ElectionVisit, record: ElectionRecord): Promise<Html> {
   const { texts } = visit
   const { uuid, situation, papers } = election
-  const { reason, course } = record
+  const { reason } = record
   const t = texts.elections
   // If roll and election key were ready, only the key of the return codes can have been missing.
   const key = hasDigits(situation) && situation.election!.ceremony.step === 'done' ? 'returnKey' : 'key'
@@ -193,9 +200,9 @@ async function abandoned(visit: Visit, election: ElectionVisit, record: Election
     reason && details(texts.details, paragraph(reason, { lang: 'en', dir: 'ltr' })),
   ]
   return stack([
-    course?.cancelledAt === undefined ? largePanel(why) : await courseHtml(visit, record),
+    statusOf(record) === 'cancelled' ? await courseHtml(visit, record) : largePanel(why),
     await copyHtml(visit, election, record),
-    papers && paperLinks(texts, papers, 'election', (one) => phaseText(texts, { ...one, ...one.draft })),
+    papers && paperLinks(texts, papers, 'election', (one) => statusText(texts, { ...one, ...one.draft })),
     madeChanges(record).length > 0 &&
       paragraph(link(linkTo('changes', { election: uuid }), texts.plans.title)),
     situation.files.voters !== undefined &&

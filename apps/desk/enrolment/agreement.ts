@@ -4,7 +4,7 @@
  */
 
 import { equalBytes, fromHex, toHex } from '../../../core/base/index.ts'
-import type { ElectionRecord } from '../../../core/ledger/index.ts'
+import { type ElectionRecord, isVoid } from '../../../core/ledger/index.ts'
 import { readInput } from '../../office/files.ts'
 import { foreign, type Html, html } from '../../office/html.ts'
 import { ENROLMENTS_BYTES_MAX } from '../../office/limits.ts'
@@ -65,7 +65,7 @@ export async function agreementOf(
       .filter(({ hash }) => (toHex(hash) === hashes.get(draft.uuid)) === isSame)
       .flatMap(({ signers }) => signers)
   const records = enrolledIn(situation)
-  const open = records.filter(({ roll, phase }) => roll === undefined && phase !== 'abandoned')
+  const open = records.filter((one) => one.roll === undefined && !isVoid(one))
   const lacking = records.filter((record) => !signersIn(record, true).some(isMe))
   const others = open.flatMap((record) => signersIn(record, false)).filter((key) => !isMe(key))
   // If the list of voters has changed, the desk counts the evidence again before it signs, and might get

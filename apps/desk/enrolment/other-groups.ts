@@ -5,7 +5,7 @@
  */
 import { equalBytes, toHex } from '../../../core/base/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
-import type { ElectionRecord } from '../../../core/ledger/index.ts'
+import { type ElectionRecord, isVoid } from '../../../core/ledger/index.ts'
 import { exists } from '../../../node/home/home.ts'
 import { nameKey } from '../../office/voters/names.ts'
 import { type Registered, readRegister } from '../../office/voters/register.ts'
@@ -30,7 +30,7 @@ export function otherGroups({ situation }: ElectionVisit, roll: MadeRoll): reado
   const records = (situation.exchanges ?? []).map(({ record }) => record)
   const own = records.find(({ draft }) => draft.uuid === roll.election)
   const stated = own && exchangeIn(own.draft.questions)
-  if (stated === undefined || own?.roll !== undefined || own?.phase === 'abandoned') return []
+  if (stated === undefined || own?.roll !== undefined || isVoid(own)) return []
   return records.filter(({ draft }) => {
     const other = exchangeIn(draft.questions)
     return other?.weight !== stated.weight || other.group !== stated.group
@@ -57,8 +57,7 @@ export async function overlapOf(
   }
   const elsewhere = new Set<string>()
   let isUnknown = false
-  for (const { draft, phase, roll: accepted, rolls } of others) {
-    if (phase === 'abandoned') continue
+  for (const { draft, roll: accepted, rolls } of others.filter((one) => !isVoid(one))) {
     for (const { hash } of accepted === undefined
       ? rolls.filter((one) => one.signers.some(isMe))
       : [accepted]) {

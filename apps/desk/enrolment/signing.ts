@@ -3,7 +3,7 @@
 import type { ElectionWithCeremony } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
-import type { ElectionRecord } from '../../../core/ledger/index.ts'
+import { type ElectionRecord, isVoid } from '../../../core/ledger/index.ts'
 import { OfficeError, orFail } from '../../office/error.ts'
 import { warn } from '../../office/message.ts'
 import { withNetwork } from '../../office/network.ts'
@@ -106,7 +106,7 @@ export async function signOnce(visit: Visit, uuid: string, file: string, prompte
   )
   if (record.roll !== undefined && toHex(record.roll.hash) !== toHex(hash))
     warn(prompter, (t) => t.otherListAccepted({ election: uuid }))
-  if (record.roll !== undefined || record.phase === 'abandoned') return
+  if (record.roll !== undefined || isVoid(record)) return
   const isThere = record.rolls.some((one) => toHex(one.hash) === toHex(hash) && one.received === one.chunks)
   // Signing a reserve's roll is safe here, because `signAll` has left out the reserves that are not needed.
   const choices = { withoutAbandoned: true, earlyReserve: 'sign' } as const

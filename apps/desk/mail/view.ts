@@ -4,7 +4,7 @@
  */
 
 import { parsePageAddress } from '../../../client/index.ts'
-import { closingOf, openingOf, provisionsOf } from '../../../core/ledger/index.ts'
+import { closingOf, isUpcoming, openingOf, provisionsOf, takesBallots } from '../../../core/ledger/index.ts'
 import { timeWriter } from '../../office/letters/language.ts'
 import { phrasesIn } from '../../office/letters/texts.ts'
 import { announcedEnd } from '../../office/local-time.ts'
@@ -90,8 +90,7 @@ export function mailingOf(election: ElectionVisit, name: string): Mailing | unde
 
 /** Whether voting has not opened yet. */
 export function isEarly({ election }: MailVisit): boolean {
-  const phase = election.reading.value?.record.phase
-  return phase === 'draft' || phase === 'frozen'
+  return isUpcoming(election.reading.value?.record)
 }
 
 /**
@@ -99,7 +98,7 @@ export function isEarly({ election }: MailVisit): boolean {
  * mailings may also be sent before voting opens.
  */
 export function isInTime(mails: MailVisit, mailing: Mailing): boolean {
-  if (mails.election.reading.value?.record.phase === 'open') return true
+  if (takesBallots(mails.election.reading.value?.record)) return true
   return isEarly(mails) && (mailing === 'notice' || mailing === 'codes')
 }
 

@@ -2,9 +2,11 @@
 import {
   type ElectionRecord,
   isRoster,
+  isVoid,
   membershipOf,
   memberUuid,
   seriesIdIn,
+  statusOf,
 } from '../../../core/ledger/index.ts'
 import type { Entry } from '../elections/poll.ts'
 import type { NetworkCache } from '../network/network-cache.ts'
@@ -20,15 +22,15 @@ export async function withoutMotions(
     const roster = id === undefined ? undefined : (await network.election(memberUuid(id, 0))).value?.record
     if (roster === undefined || !isRoster(roster)) return [entry]
     if (entry.id !== roster.draft.uuid) return []
-    const hasEnded = isPastMeeting(roster) && roster.course?.cancelledAt === undefined
-    return [hasEnded ? { ...entry, first: { ...entry.first, phase: 'tallied' } } : entry]
+    const wasHeld = isPastMeeting(roster) && statusOf(roster) !== 'cancelled'
+    return [wasHeld ? { ...entry, first: { ...entry.first, phase: 'tallied' } } : entry]
   })
   return (await Promise.all(kept)).flat()
 }
 
 /** Whether a record is the roster of a meeting that had its roll and is over. */
 export function isPastMeeting(record: ElectionRecord): boolean {
-  return isRoster(record) && record.phase === 'abandoned' && record.roll !== undefined
+  return isRoster(record) && isVoid(record) && record.roll !== undefined
 }
 
 /** Leads from a motion or a past meeting to the meeting's page, because neither has tasks of its own. */

@@ -1,6 +1,7 @@
 /** The page of the chair and the registrars during a meeting. It follows the network by itself. */
 import { createReadStream } from 'node:fs'
 import { currentMotion, isOnFloor, type Motion, type Proceedings } from '../../../client/index.ts'
+import { isVoid } from '../../../core/ledger/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { foreign } from '../../office/html.ts'
 import { motionOnFloor, requestOnMotion, signMotion, startMotion } from '../../office/meeting/acts.ts'
@@ -47,10 +48,10 @@ async function show(visit: Visit, meeting: Proceedings): Promise<Answer> {
 async function screenOf(visit: Visit, meeting: Proceedings, mistakes: Mistakes = {}): Promise<Screen> {
   const { texts, work, network } = visit
   const t = texts.meeting
-  const { draft, phase } = meeting.roster.record
+  const { draft } = meeting.roster.record
   const place = linkIn(meeting, 'meeting')
   const motion = currentMotion(meeting.motions)
-  const isOver = phase === 'abandoned' && !meeting.motions.some(isOnFloor)
+  const isOver = isVoid(meeting.roster.record) && !meeting.motions.some(isOnFloor)
   if (isOver) lock(visit, meeting)
   const isWorking = work.at(place)?.state === 'running'
   const above = [
@@ -155,7 +156,7 @@ async function moreLinks(visit: Visit, meeting: Proceedings): Promise<Content> {
       page !== undefined && URL.canParse(page)
         ? link(new URL(hall, page).href, t.hall, NEW_TAB)
         : withDetail(t.hall, hall),
-      meeting.roster.record.phase === 'abandoned'
+      isVoid(meeting.roster.record)
         ? link(linkIn(meeting, 'put-away'), texts.elections.tasks['put-away'])
         : link(linkIn(meeting, 'spares'), t.changes),
       rolls && link(linkIn(meeting, 'meeting', { file: 'yes' }), t.saveFile),

@@ -4,6 +4,7 @@
  * desk reminds the clerk on that day.
  */
 
+import { hasCountBegun } from '../../../core/ledger/index.ts'
 import { LANGUAGES } from '../../locales/index.ts'
 import { foreign, type Html, html, pageHead } from '../../office/html.ts'
 import { VOTERS_BYTES_MAX } from '../../office/limits.ts'
@@ -31,7 +32,7 @@ import { finalNote } from '../frame/final.ts'
 import { workReport } from '../frame/working.ts'
 import { isPassphrase } from '../keys/offices.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
-import { CLOSED, isRegistrar } from '../tasks/task.ts'
+import { isRegistrar } from '../tasks/task.ts'
 import {
   attendanceFile,
   attendanceUntil,
@@ -111,7 +112,7 @@ async function screenOf(
   const until = await attendanceUntil(folder)
   if (until !== undefined) return { ...common, body: [report, await madeHtml(visit, election, until)] }
   const record = situation.election?.record
-  if (record === undefined || !CLOSED.includes(record.phase)) return { ...common, body: panel(t.notYet) }
+  if (record === undefined || !hasCountBegun(record)) return { ...common, body: panel(t.notYet) }
   const { deletedAt } = await attendanceFile(folder).read()
   const gone =
     deletedAt === undefined ? undefined : paragraph(t.deletedOn({ time: formatOf(texts).time(deletedAt) }))
@@ -185,8 +186,7 @@ async function make(visit: Visit, election: ElectionVisit, sent: Form): Promise<
   const place = linkTo('attendance', { election: uuid })
   const isThere = (await attendanceUntil(folder)) !== undefined
   const register = await registerOf(election)
-  const phase = situation.election?.record.phase
-  const mayMake = phase !== undefined && CLOSED.includes(phase) && isRegistrar(situation)
+  const mayMake = hasCountBegun(situation.election?.record) && isRegistrar(situation)
   if (isThere || register === undefined || !mayMake) return { goTo: place }
   const [reason, until] = [sent.text('reason'), sent.text('until')]
   const mistakes = {

@@ -4,7 +4,7 @@
  */
 
 import { csvLine, equalBytes, fromHex } from '../../../core/base/index.ts'
-import { closingOf, type ElectionRecord, undecidedStrikes } from '../../../core/ledger/index.ts'
+import { closingOf, type ElectionRecord, hasResult, undecidedStrikes } from '../../../core/ledger/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
 import { foreign, type Html, html, listed } from '../../office/html.ts'
 import { readHolders } from '../../office/voters/credentials-file.ts'
@@ -186,7 +186,7 @@ async function kindOf(
 ): Promise<Kind | undefined> {
   // For several ballot papers, only a register knows the voters.
   if (situation.papers !== undefined) return 'unknown'
-  const held = heldExchanges(situation).filter(({ record }) => record.phase === 'tallied')
+  const held = heldExchanges(situation).filter(({ record }) => hasResult(record))
   for (const place of [...held.map(({ record }) => record.draft.uuid), uuid]) {
     const { value } = await network.voter(place, credential)
     if (value === undefined) return undefined

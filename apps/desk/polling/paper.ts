@@ -3,7 +3,7 @@
  * ticked-off voters are collected and later struck off together (`strike.ts`).
  */
 
-import { closingOf, undecidedStrikes } from '../../../core/ledger/index.ts'
+import { closingOf, hasCountBegun, isDraft, isVoid, undecidedStrikes } from '../../../core/ledger/index.ts'
 import { foreign, type Html, html } from '../../office/html.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
@@ -29,7 +29,7 @@ import { button, electionForm, field, hidden, rowButton } from '../frame/fields.
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
 import { hasDigits } from '../tasks/digits.ts'
 import { logsIn } from '../tasks/enrolment.ts'
-import { CLOSED, isRegistrar } from '../tasks/task.ts'
+import { isRegistrar } from '../tasks/task.ts'
 import { comparingOf } from '../voters/compare.ts'
 import { nameHtml, uncheckedAmong } from './checked.ts'
 import { lateHtml, lookForTwice } from './late.ts'
@@ -85,11 +85,11 @@ async function screenOf(visit: Visit, election: ElectionVisit, outcome: Outcome 
   const common = { title: t.title, mistakes }
   const record = reading.value?.record
   if (record === undefined) return { ...common, body: panel(texts.errors['no-peer']) }
-  if (record.phase === 'draft' || record.phase === 'abandoned')
+  if (isDraft(record) || isVoid(record))
     return { ...common, body: panel(texts.elections.obstacles['not-ready']) }
   if (!isRegistrar(situation)) return { ...common, body: panel(t.notRegistrar) }
   const file = await paperFileOf(folder).read()
-  if (CLOSED.includes(record.phase)) return { ...common, body: await lateHtml(visit, election, record, file) }
+  if (hasCountBegun(record)) return { ...common, body: await lateHtml(visit, election, record, file) }
   const electorate = await paperElectorateOf(election)
   if (electorate !== undefined && file.offered !== undefined)
     return previewScreen(visit, election, electorate, file)
@@ -228,7 +228,7 @@ async function take(visit: Visit, election: ElectionVisit, sent: Form): Promise<
   const record = situation.election?.record
   if (record === undefined || !isRegistrar(situation)) return { goTo }
   const does = sent.text('does')
-  if (CLOSED.includes(record.phase)) {
+  if (hasCountBegun(record)) {
     if (does === 'twice') await lookForTwice(visit, election, record)
     return { goTo }
   }

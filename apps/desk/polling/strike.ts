@@ -5,7 +5,7 @@
 
 import { fromHex, toHex } from '../../../core/base/index.ts'
 import { isNumbers } from '../../../core/election/index.ts'
-import type { ElectionRecord } from '../../../core/ledger/index.ts'
+import { type ElectionRecord, takesStrikes } from '../../../core/ledger/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
 import type { Html } from '../../office/html.ts'
 import { takesPaperRankings } from '../../office/records/paper-figures.ts'
@@ -83,8 +83,7 @@ export function rankingsHtml(texts: Texts, record: ElectionRecord): Html | undef
 
 /** Whether the clerk can still strike off voters. */
 export function isStrikeable({ election, registrar }: ElectionVisit['situation']): boolean {
-  const phase = election?.record.phase
-  return registrar !== undefined && (phase === 'frozen' || phase === 'open')
+  return registrar !== undefined && takesStrikes(election?.record)
 }
 
 async function take(visit: Visit, election: ElectionVisit, sent: Form): Promise<Answer> {

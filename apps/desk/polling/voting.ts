@@ -3,7 +3,7 @@
  * for voters whose code does not work.
  */
 
-import { closingOf, openingOf } from '../../../core/ledger/index.ts'
+import { closingOf, hasCountBegun, isDraft, isVoid, openingOf, statusOf } from '../../../core/ledger/index.ts'
 import { type Html, html } from '../../office/html.ts'
 import { callsLink } from '../digits/calls.ts'
 import { electionPage } from '../elections/election-page.ts'
@@ -16,7 +16,7 @@ import { publicText, votersTexts } from '../languages.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Visit } from '../page.ts'
 import { paperLinks, seriesOfPaper } from '../series/parts.ts'
 import { isReturnKeyDue } from '../tasks/digits.ts'
-import { CLOSED, isRegistrar } from '../tasks/task.ts'
+import { isRegistrar } from '../tasks/task.ts'
 import { helpHtml, takeHelp } from './look-up.ts'
 import { registerOf } from './people.ts'
 import { turnoutOf, turnoutText } from './turnout.ts'
@@ -38,15 +38,14 @@ async function screenOf(
   const common = { title: t.title, mistakes: help.mistakes ?? {} }
   const { value } = reading
   if (value === undefined) return { ...common, body: panel(texts.errors['no-peer']) }
-  const { phase } = value.record
-  const { cancelledAt, heldUntil } = value.record.course ?? {}
-  if ((cancelledAt ?? heldUntil) !== undefined) return { goTo: linkTo('election', { election: uuid }) }
-  if (phase === 'draft' || phase === 'abandoned')
+  const status = statusOf(value.record)
+  if (status === 'cancelled' || status === 'on-hold') return { goTo: linkTo('election', { election: uuid }) }
+  if (isDraft(value.record) || isVoid(value.record))
     return {
       ...common,
       body: panel(texts.elections.obstacles[isReturnKeyDue(situation) ? 'no-return-key' : 'not-ready']),
     }
-  const isOver = CLOSED.includes(phase)
+  const isOver = hasCountBegun(value.record)
   const mayList = isOver && isRegistrar(situation) && (await registerOf(election)) !== undefined
   return {
     ...common,
@@ -79,12 +78,12 @@ async function turnoutHtml(
   const { electronic, paper } = figures
   const until = formatOf(texts).time(closesAt)
   const [page = ''] = (await folder.settings.read()).page
-  const isComing = record.phase === 'frozen'
+  const isComing = statusOf(record) === 'frozen'
   const own = await votersTexts(visit, journal.letters)
   const news = { election: name, until: formatOf(own).time(closesAt), page, hasPage: page !== '' }
   const text = isComing
     ? own.voting.newsBefore({ ...news, from: formatOf(own).time(opensAt) })
-    : CLOSED.includes(record.phase)
+    : hasCountBegun(record)
       ? own.voting.newsAfter({ election: name, share: turnoutText(own, figures) })
       : own.voting.news({ ...news, share: turnoutText(own, figures), time: formatOf(own).time(time) })
   return stack([
@@ -94,7 +93,7 @@ async function turnoutHtml(
         : [t.voted, html`<strong>${turnoutText(texts, figures)}</strong>`],
       paper > 0 && [t.electronic, formatOf(texts).number(electronic)],
       paper > 0 && [t.paper, formatOf(texts).number(paper)],
-      [CLOSED.includes(record.phase) ? t.ended : t.ends, until],
+      [hasCountBegun(record) ? t.ended : t.ends, until],
     ]),
     readyText(texts, 'news', t.newsLabel, publicText(visit, own, text)),
     textLanguageForm(texts, own, { page: 'voting', id: 'news', query: { election: uuid } }),

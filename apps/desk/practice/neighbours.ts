@@ -2,7 +2,7 @@
 import { assert } from '../../../core/base/index.ts'
 import { credentialSecret, publicCredential } from '../../../core/election/index.ts'
 import { createAnyBallot } from '../../../core/election/internal.ts'
-import { electionOf, type Transaction } from '../../../core/ledger/index.ts'
+import { electionOf, type Transaction, takesBallots } from '../../../core/ledger/index.ts'
 import { exists } from '../../../node/home/home.ts'
 import { systemRandom } from '../../../node/random.ts'
 import { orFail } from '../../office/error.ts'
@@ -28,7 +28,7 @@ export async function neighboursVote({ network }: Visit, folder: ElectionFolder)
   const { uuid } = folder
   const connection = await network.connection()
   const { record } = orFail(await connection.client.election(uuid))
-  if (record.phase !== 'open') return
+  if (!takesBallots(record)) return
   const ballots: Transaction[] = []
   for (const { credential } of (await codeHolders(folder)).slice(1, 1 + NEIGHBOURS_MAX)) {
     const secret = credentialSecret(uuid, credential)

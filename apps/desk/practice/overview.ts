@@ -1,6 +1,15 @@
 /** The first page of the practice. For each election, it leads from the clerk's own ballot to the result. */
 import { letterLink } from '../../../client/index.ts'
-import { type ElectionRecord, faultOfChange, isRoster } from '../../../core/ledger/index.ts'
+import {
+  type ElectionRecord,
+  faultOfChange,
+  hasResult,
+  isRoster,
+  isUnderWay,
+  isVoid,
+  statusOf,
+  takesBallots,
+} from '../../../core/ledger/index.ts'
 import { requestChanges } from '../../office/changes/requests.ts'
 import { orFail } from '../../office/error.ts'
 import { foreign, type Html } from '../../office/html.ts'
@@ -58,9 +67,9 @@ async function screenOf(visit: Visit): Promise<Screen> {
   const readings = await Promise.all((await electionsIn(folder)).map((uuid) => network!.election(uuid)))
   const records = readings
     .flatMap(({ value }) => value?.record ?? [])
-    .filter(({ phase }) => phase !== 'abandoned')
+    .filter((one) => !isVoid(one))
     .sort((one, other) => other.draft.opensAt - one.draft.opensAt)
-  const version = records.map(({ phase }) => phase).join()
+  const version = records.map(statusOf).join()
   return {
     title: t.title,
     body: [
@@ -84,7 +93,7 @@ async function screenOf(visit: Visit): Promise<Screen> {
 /** Draws one election: how many people have voted, and the clerk's next step. */
 export async function electionSection(visit: Visit, record: ElectionRecord): Promise<Html> {
   const t = visit.texts.practice
-  const { phase, draft } = record
+  const { draft } = record
   const { electronic, paper } = turnoutOf(record)
   const election = draft.uuid
   const [page = ''] = (await visit.folder.settings.read()).page
@@ -93,8 +102,9 @@ export async function electionSection(visit: Visit, record: ElectionRecord): Pro
     // Only the motions of a meeting take ballots.
     !isRoster(record) &&
       paragraph(t.voted({ count: electronic + paper }), { id: `voted-${election}`, 'data-live': true }),
-    phase === 'open' && [await votingStep(visit, record, page), closingStep(visit, record)],
-    phase === 'tallied' && paragraph(linkButton(linkTo('result', { election }), t.result)),
+    takesBallots(record) && (await votingStep(visit, record, page)),
+    isUnderWay(record) && closingStep(visit, record),
+    hasResult(record) && paragraph(linkButton(linkTo('result', { election }), t.result)),
     list([
       link(linkTo('election', { election }), t.tasks),
       link(`${page}results.html#${election}`, t.observe, NEW_TAB),
@@ -140,9 +150,9 @@ async function closeAndCount(visit: Visit, uuid: string, prompter: Prompter): Pr
     const { client } = connection
     const { record } = orFail(await client.election(uuid))
     const wish = { record, change: { kind: 'close' } } as const
-    if (record.phase === 'open')
+    if (isUnderWay(record))
       await requestChanges(connection, [wish], visit.texts.practice.title, key, FINALITY_TIMEOUT_S)
-    orFail(await client.waitFor(uuid, ({ phase }) => phase === 'tallied', FINALITY_TIMEOUT_S * 1000))
+    orFail(await client.waitFor(uuid, hasResult, FINALITY_TIMEOUT_S * 1000))
   })
   visit.network!.forget(uuid)
 }

@@ -1,6 +1,7 @@
 /** Takes the clerk's steps for the sample election: draft, list of voters, codes, roll and letters. */
 import { join } from 'node:path'
 import { createUuid } from '../../../core/election/index.ts'
+import { isVoid, takesBallots } from '../../../core/ledger/index.ts'
 import { systemRandom } from '../../../node/random.ts'
 import { draftFromFile } from '../../office/drafts/draft.ts'
 import { OfficeError, orFail } from '../../office/error.ts'
@@ -44,12 +45,10 @@ export async function holdSample(visit: Visit, { progress, ...rest }: Prompter):
       await publishRollFile(uuid, roll, signingOptions(visit, 'registrar'), prompter)
       await prepareLetters(visit, folder)
       progress('opening', 0.6)
-      orFail(
-        await client.waitFor(uuid, ({ phase }) => phase === 'open', (opensInS + FINALITY_TIMEOUT_S) * 1000),
-      )
+      orFail(await client.waitFor(uuid, takesBallots, (opensInS + FINALITY_TIMEOUT_S) * 1000))
     } catch (error) {
       const read = await client.election(uuid)
-      if (read.ok && read.value.record.phase === 'abandoned') continue
+      if (read.ok && isVoid(read.value.record)) continue
       throw error
     }
     progress('neighbours', 0.9)

@@ -11,10 +11,12 @@ import { sha256 } from '../../../core/crypto/index.ts'
 import {
   closingOf,
   type ElectionRecord,
+  type ElectionStatus,
   isSeriesId,
+  isVoid,
   memberUuid,
-  type Phase,
   seriesIdIn,
+  statusOf,
   undecidedStrikes,
 } from '../../../core/ledger/index.ts'
 import { OfficeError } from '../../office/error.ts'
@@ -67,16 +69,18 @@ export async function noteRolls(
   })
 }
 
-/** The phases in the order in which a paper reaches them. */
-export const PHASES: readonly Phase[] = [
-  'draft',
-  'frozen',
-  'open',
-  'sorting',
-  'decrypting',
-  'tallied',
-  'abandoned',
-]
+/** How far a paper has come in each status. */
+export const PROGRESS: Readonly<Record<ElectionStatus, number>> = {
+  draft: 0,
+  frozen: 1,
+  open: 2,
+  'on-hold': 3,
+  sorting: 4,
+  decrypting: 5,
+  tallied: 6,
+  cancelled: 7,
+  abandoned: 7,
+}
 
 /** Returns the one election that stands for all papers. It has no result, and its counts are one paper's. */
 export async function combine(
@@ -84,12 +88,12 @@ export async function combine(
   { id, series, papers }: CertifiedPapers,
 ): Promise<CertifiedElection> {
   const rank = ({ record, ceremony }: CertifiedElection): number =>
-    2 * PHASES.indexOf(record.phase) + Number(ceremony.step === 'done')
+    2 * PROGRESS[statusOf(record)] + Number(ceremony.step === 'done')
   const slowest = papers.toSorted(
     (a, b) => rank(a) - rank(b) || closingOf(b.record) - closingOf(a.record),
   )[0]!
   const records = papers.map(({ record }) => record)
-  const live = records.filter(({ phase }) => phase !== 'abandoned')
+  const live = records.filter((one) => !isVoid(one))
   const [struck] = live.filter(({ paper }) => paper).sort((a, b) => undecidedStrikes(b) - undecidedStrikes(a))
   // A corrected copy has a roll of its own.
   const members = live.filter(({ draft }) => seriesIdIn(draft.uuid) === id)

@@ -1,10 +1,10 @@
 /** Gives several ballot papers one entry in the list of elections. */
-import { seriesIdIn } from '../../../core/ledger/index.ts'
+import { seriesIdIn, statusOf } from '../../../core/ledger/index.ts'
 import type { Entry } from '../elections/poll.ts'
 import type { NetworkCache } from '../network/network-cache.ts'
-import { PHASES, papersAt } from './combined.ts'
+import { PROGRESS, papersAt } from './combined.ts'
 
-/** Replaces the entries of each complete series of papers by one, in the phase of its slowest paper. */
+/** Replaces the entries of each complete series of papers by one, in the status of its slowest paper. */
 export async function withPapersJoined(
   network: NetworkCache,
   entries: readonly Entry[],
@@ -14,7 +14,7 @@ export async function withPapersJoined(
     const { value } = await papersAt(network, id)
     if (value === undefined) continue
     const own = entries.filter((entry) => seriesIdIn(entry.id) === id)
-    const [slowest] = own.toSorted((a, b) => PHASES.indexOf(a.first.phase) - PHASES.indexOf(b.first.phase))
+    const [slowest] = own.toSorted((a, b) => PROGRESS[statusOf(a.first)] - PROGRESS[statusOf(b.first)])
     joined = joined
       .map((entry) => (entry === slowest ? { ...entry, id, name: value.series.name } : entry))
       .filter((entry) => !own.includes(entry))

@@ -1,7 +1,7 @@
 /** Follows a voter from the register of all voters to the voter's ballot papers. */
 import { join } from 'node:path'
 import { toHex } from '../../../core/base/index.ts'
-import { seriesIdIn } from '../../../core/ledger/index.ts'
+import { isVoid, seriesIdIn } from '../../../core/ledger/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { withOffice } from '../../office/offices.ts'
 import type { Prompter } from '../../office/prompter.ts'
@@ -21,7 +21,7 @@ export async function papersRegisters(visit: Visit, election: ElectionVisit): Pr
   const isOwn = (await registerOf(election)) !== undefined
   const papers: RegisteredPaper[] = []
   const cancelled: RegisteredPaper[] = []
-  const live = election.papers!.papers.filter(({ record }) => record.phase !== 'abandoned')
+  const live = election.papers!.papers.filter(({ record }) => !isVoid(record))
   for (const read of [...live, ...election.papers!.cancelled]) {
     const { draft, roll } = read.record
     if (roll === undefined) continue

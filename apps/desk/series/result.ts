@@ -1,12 +1,12 @@
 /** The page with the results of all ballot papers. */
 import { lacksPaperTotals } from '../../../client/index.ts'
-import { closingOf, type ElectionRecord } from '../../../core/ledger/index.ts'
+import { closingOf, type ElectionRecord, isVoid } from '../../../core/ledger/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
 import { foreign } from '../../office/html.ts'
 import { checkedFigures } from '../afterwards/journal.ts'
 import { noticeText, oneLine, resultHtml } from '../afterwards/tables.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'
-import { phaseText } from '../elections/poll.ts'
+import { statusText } from '../elections/poll.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
 import { ElectionFolder } from '../folder/election.ts'
 import { formatOf } from '../format.ts'
@@ -55,9 +55,7 @@ async function resultOf(
   const to = (path: string): string => linkTo(path, { election: uuid })
   if (record.result === undefined) {
     const why = (words: Texts): string =>
-      record.phase === 'abandoned'
-        ? phaseText(words, { ...record, ...record.draft })
-        : words.afterwards.result.notYet
+      isVoid(record) ? statusText(words, { ...record, ...record.draft }) : words.afterwards.result.notYet
     return { content: panel(link(to('election'), why(texts))), notice: oneLine(`${name}: ${why(own)}`) }
   }
   const figures = await checkedFigures(new ElectionFolder(folder, uuid), record)

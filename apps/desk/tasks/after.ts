@@ -7,13 +7,17 @@ import {
   awaitsValidators,
   closingOf,
   type ElectionRecord,
+  hasCountBegun,
+  hasResult,
   isRoster,
+  isVoid,
   missingDecryptions,
+  statusOf,
   votersOnPaper,
 } from '../../../core/ledger/index.ts'
 import { paperStanding } from '../../office/records/paper-standing.ts'
 import { CONTEST_MS } from '../limits.ts'
-import { blocked, CLOSED, done, isRegistrar, type Rule, type Situation, type Task, todo } from './task.ts'
+import { blocked, done, isRegistrar, type Rule, type Situation, type Task, todo } from './task.ts'
 
 /**
  * Whether this desk knows that some people voted on paper. If so, the result needs the totals of the paper
@@ -32,7 +36,7 @@ export function areTotalsDue(record: ElectionRecord, { files }: Situation): bool
  */
 const totals: Rule = (situation) => {
   if (situation.papers !== undefined) {
-    const held = situation.papers.filter(({ record }) => record.phase !== 'abandoned')
+    const held = situation.papers.filter(({ record }) => !isVoid(record))
     const all = held.flatMap((election) => totals({ ...situation, election, papers: undefined }) ?? [])
     return all.find(({ state }) => state === 'todo') ?? all.find(({ state }) => state !== 'done') ?? all[0]
   }
@@ -40,7 +44,7 @@ const totals: Rule = (situation) => {
   const record = election?.record
   if (record === undefined) return undefined
   if (!areTotalsDue(record, situation) && (record.paper?.totals ?? []).length === 0) return undefined
-  if (!CLOSED.includes(record.phase)) return blocked('totals', 'not-closed')
+  if (!hasCountBegun(record)) return blocked('totals', 'not-closed')
   const { agreed, silent, needed } = paperStanding(record)
   if (agreed !== undefined) return done('totals')
   // If all registrars have reported totals but do not agree, every registrar must recount the paper ballots.
@@ -52,13 +56,13 @@ const totals: Rule = (situation) => {
 }
 
 const result: Rule = ({ election, files }) => {
-  const phase = election?.record.phase
-  if (election !== undefined && isRoster(election.record)) return undefined
-  if (phase === 'tallied') return files.isRecounted ? done('result') : todo('result')
-  if (phase === 'abandoned') return blocked('result', 'abandoned')
-  if (election?.record.course?.heldUntil !== undefined) return blocked('result', 'held')
-  if (election === undefined || phase === undefined || !CLOSED.includes(phase))
-    return blocked('result', 'not-closed')
+  if (election === undefined) return blocked('result', 'not-closed')
+  const { record } = election
+  if (isRoster(record)) return undefined
+  if (hasResult(record)) return files.isRecounted ? done('result') : todo('result')
+  if (isVoid(record)) return blocked('result', 'abandoned')
+  if (statusOf(record) === 'on-hold') return blocked('result', 'held')
+  if (!hasCountBegun(record)) return blocked('result', 'not-closed')
   return { id: 'result', state: 'awaited', awaited: awaitedForResult(election) }
 }
 
@@ -66,7 +70,7 @@ const result: Rule = ({ election, files }) => {
 export function awaitedForResult(election: ElectionWithCeremony): NonNullable<Task['awaited']> {
   const { record, ceremony } = election
   if (awaitsValidators(record)) return { names: [], needed: 0, until: 0 }
-  const isSorting = record.phase === 'sorting'
+  const isSorting = statusOf(record) === 'sorting'
   // The trustees shuffle ranked ballots in turn, so during this step the election waits for only one trustee
   // at a time.
   if (!isSorting && (record.mixing?.turn ?? 0) !== 0)
@@ -82,11 +86,10 @@ const putAway: Rule = (situation) => {
   const { election, files, now } = situation
   if (!files.hasDraft && !isRegistrar(situation)) return undefined
   const record = election?.record
-  if (record === undefined || !CLOSED.includes(record.phase)) return blocked('put-away', 'not-closed')
+  if (record === undefined || !hasCountBegun(record)) return blocked('put-away', 'not-closed')
   // The voters' data must be deleted even if the trustees never decrypt the result. So wait for the result
   // only until `CONTEST_MS` after voting closes.
-  if (record.phase !== 'tallied' && now < closingOf(record) + CONTEST_MS)
-    return blocked('put-away', 'no-result')
+  if (!hasResult(record) && now < closingOf(record) + CONTEST_MS) return blocked('put-away', 'no-result')
   return files.isPutAway === true ? done('put-away') : todo('put-away')
 }
 

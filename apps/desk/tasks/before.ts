@@ -2,21 +2,16 @@
 
 import { missingNames } from '../../../client/index.ts'
 import { equalBytes, toHex } from '../../../core/base/index.ts'
-import type { ElectionRecord } from '../../../core/ledger/index.ts'
-import { missingPieces } from '../../../core/ledger/index.ts'
+import {
+  type ElectionRecord,
+  hasCountBegun,
+  isDraft,
+  isVoid,
+  missingPieces,
+} from '../../../core/ledger/index.ts'
 import { hasDigits, hasOtherPrinter, isReturnKeyDue, printsDigits, withoutReturnKey } from './digits.ts'
 import { ENROLMENT, logsIn, onlyWithCodes } from './enrolment.ts'
-import {
-  blocked,
-  CLOSED,
-  done,
-  isRegistrar,
-  passed,
-  type Rule,
-  type Situation,
-  type Task,
-  todo,
-} from './task.ts'
+import { blocked, done, isRegistrar, passed, type Rule, type Situation, type Task, todo } from './task.ts'
 
 const draft: Rule = ({ election, files }) => {
   if (election !== undefined) return done('draft')
@@ -31,7 +26,7 @@ const trial: Rule = ({ election, files }) => {
 
 /** Whether the publication was interrupted before all pictures and documents were final. */
 export function lacksFiles({ election, papers }: Pick<Situation, 'election' | 'papers'>): boolean {
-  return (papers ?? [election]).some((one) => one?.record.phase === 'draft' && missingPieces(one.record) > 0)
+  return (papers ?? [election]).some((one) => one && isDraft(one.record) && missingPieces(one.record) > 0)
 }
 
 const publish: Rule = ({ election, papers, files, administrator }) => {
@@ -132,7 +127,7 @@ function hasCodesElsewhere({ election, files, registrar, papers }: Situation): b
  */
 export function mayMakeCodes(situation: Situation): boolean {
   const { election, files } = situation
-  const isOpen = election?.record.phase === 'draft' && election.record.roll === undefined
+  const isOpen = election !== undefined && isDraft(election.record) && election.record.roll === undefined
   if (!isOpen || !isRegistrar(situation) || logsIn(situation) || files.voters === undefined) return false
   return hasOthersCodes(situation) && !hasCodesElsewhere(situation) && !hasOtherPrinter(situation)
 }
@@ -143,7 +138,7 @@ export function mayMakeCodes(situation: Situation): boolean {
  */
 export function mayReplaceRoll(situation: Situation): boolean {
   const { election, files } = situation
-  const isOpen = election?.record.phase === 'draft' && election.record.roll === undefined
+  const isOpen = election !== undefined && isDraft(election.record) && election.record.roll === undefined
   if (!isOpen || !isRegistrar(situation) || logsIn(situation)) return false
   // All ballot papers need the same codes, so one paper's second signature fixes them.
   if (situation.papers?.some((paper) => paper.record.roll || isCosigned({ ...situation, election: paper })))
@@ -223,7 +218,7 @@ const signatures: Rule = (situation) => {
 const key: Rule = ({ election, exchanges = [] }) => {
   if (election === undefined) return undefined
   const waiting = [...exchanges, election].find(
-    ({ record, ceremony }) => record.phase === 'draft' && ceremony.step !== 'done',
+    ({ record, ceremony }) => isDraft(record) && ceremony.step !== 'done',
   )
   const { record, ceremony } = waiting ?? election
   if (ceremony.step === 'done') return done('key')
@@ -238,7 +233,7 @@ export const letters: Rule = onlyWithCodes((situation) => {
   if (hasCodesElsewhere(situation)) return blocked('letters', 'other-desk')
   if (files.roll === undefined) return blocked('letters', 'no-codes')
   const isSent = files.isPrinted || files.mails?.hasReplacedLetters === true
-  if (election !== undefined && CLOSED.includes(election.record.phase))
+  if (election !== undefined && hasCountBegun(election.record))
     return isSent ? done('letters') : passed('letters')
   const accepted = election?.record.roll
   if (accepted === undefined) return blocked('letters', 'roll-not-accepted')
@@ -248,7 +243,7 @@ export const letters: Rule = onlyWithCodes((situation) => {
 
 /** The task of sending the key of the return codes. The letters do not wait for it. */
 const returnKey: Rule = (situation) => {
-  if (!hasDigits(situation) || situation.election!.record.phase === 'abandoned') return undefined
+  if (!hasDigits(situation) || isVoid(situation.election!.record)) return undefined
   if (withoutReturnKey(situation).length === 0) return done('return-key')
   if (!isReturnKeyDue(situation)) return blocked('return-key', 'not-ready')
   if (printsDigits(situation)) {

@@ -1,5 +1,5 @@
 /** The tasks that arise when plans change. */
-import type { ElectionRecord } from '../../../core/ledger/index.ts'
+import { type ElectionRecord, statusOf } from '../../../core/ledger/index.ts'
 import { registrarIndex } from '../../office/changes/requests.ts'
 import { awaitedBy, waitingRequests } from '../../office/changes/standing.ts'
 import { isRegistrar, type Rule, todo } from './task.ts'
@@ -20,10 +20,9 @@ const requests: Rule = ({ election, papers, registrar, now }) => {
 }
 
 const hold: Rule = (situation) => {
-  const { heldUntil, reopenUntil = 0 } = situation.election?.record.course ?? {}
-  return heldUntil !== undefined && situation.now < reopenUntil && isRegistrar(situation)
-    ? todo('hold')
-    : undefined
+  const record = situation.election?.record
+  if (record === undefined || statusOf(record) !== 'on-hold' || !isRegistrar(situation)) return undefined
+  return situation.now < (record.course?.reopenUntil ?? 0) ? todo('hold') : undefined
 }
 
 export const CHANGES: readonly Rule[] = [requests, hold]

@@ -1,5 +1,5 @@
 /** The deadlines of all tasks. The type of the table makes each new task state whether it has one. */
-import { closingOf, type ElectionRecord, openingOf } from '../../../core/ledger/index.ts'
+import { closingOf, type ElectionRecord, isVoid, openingOf } from '../../../core/ledger/index.ts'
 import { lapsesAt, waitingRequests } from '../../office/changes/standing.ts'
 import { enrolledIn } from './enrolment.ts'
 import type { Situation, Task, TaskId } from './task.ts'
@@ -85,6 +85,6 @@ const FINDERS: Readonly<Record<TaskId, Finder | undefined>> = {
 export function deadlineOf({ id, state, isOptional }: Task, situation: Situation): Deadline | undefined {
   if (state === 'done' || state === 'passed' || (state === 'blocked' && isOptional)) return undefined
   const { election, papers = election ? [election] : [] } = situation
-  const live = papers.map(({ record }) => record).filter(({ phase }) => phase !== 'abandoned')
+  const live = papers.map(({ record }) => record).filter((one) => !isVoid(one))
   return FINDERS[id]?.(situation, live)
 }

@@ -1,17 +1,27 @@
 /** The tasks while people vote. */
-import { closingOf, companionOf, undecidedStrikes } from '../../../core/ledger/index.ts'
+import {
+  closingOf,
+  companionOf,
+  hasCountBegun,
+  isDraft,
+  isVoid,
+  statusOf,
+  undecidedStrikes,
+} from '../../../core/ledger/index.ts'
 import { hasDigits, isReturnKeyDue } from './digits.ts'
-import { blocked, CLOSED, done, isRegistrar, type Rule, type Situation, todo } from './task.ts'
+import { blocked, done, isRegistrar, type Rule, type Situation, todo } from './task.ts'
 
 const voting: Rule = (situation) => {
   const { election, now } = situation
   if (election === undefined) return blocked('voting', 'not-published')
-  const { phase, draft, course } = election.record
-  if (CLOSED.includes(phase)) return done('voting')
-  if (phase === 'draft') return blocked('voting', isReturnKeyDue(situation) ? 'no-return-key' : 'not-ready')
-  if (course?.heldUntil !== undefined) return { id: 'voting', state: 'awaited', obstacle: 'held' }
+  const { draft, course } = election.record
+  if (hasCountBegun(election.record)) return done('voting')
+  if (isDraft(election.record))
+    return blocked('voting', isReturnKeyDue(situation) ? 'no-return-key' : 'not-ready')
+  if (statusOf(election.record) === 'on-hold') return { id: 'voting', state: 'awaited', obstacle: 'held' }
   if (course?.awaitsOpening) return { id: 'voting', state: 'awaited' }
-  const until = phase === 'frozen' && now < draft.opensAt ? draft.opensAt : closingOf(election.record)
+  const until =
+    statusOf(election.record) === 'frozen' && now < draft.opensAt ? draft.opensAt : closingOf(election.record)
   return { id: 'voting', state: 'awaited', awaited: { names: [], needed: 0, until } }
 }
 
@@ -20,7 +30,7 @@ const voting: Rule = (situation) => {
  * registrars, and it misses a ballot paper that has closed or is corrected later.
  */
 export function mayLackStrikes({ election, papers = [] }: Situation): boolean {
-  const live = papers.map(({ record }) => record).filter(({ phase }) => phase !== 'abandoned')
+  const live = papers.map(({ record }) => record).filter((one) => !isVoid(one))
   return (
     undecidedStrikes(election!.record) > 0 ||
     new Set(live.map(closingOf)).size > 1 ||
@@ -36,11 +46,11 @@ export function mayLackStrikes({ election, papers = [] }: Situation): boolean {
 const paper: Rule = (situation) => {
   const { election, files } = situation
   const record = election?.record
-  if (record === undefined || record.phase === 'draft' || !isRegistrar(situation)) return undefined
+  if (record === undefined || isDraft(record) || !isRegistrar(situation)) return undefined
   const { waiting, sent, isChecked } = files.paper ?? { waiting: 0, sent: 0, isChecked: false }
   const named = (record.paper?.named ?? 0) + (record.tickets?.named ?? 0)
   const undecided = undecidedStrikes(record)
-  if (CLOSED.includes(record.phase)) {
+  if (hasCountBegun(record)) {
     if (waiting + sent === 0) return undefined
     return isChecked || (waiting === 0 && !mayLackStrikes(situation)) ? done('paper') : todo('paper')
   }

@@ -6,7 +6,14 @@
 import type { ElectionWithCeremony } from '../../../client/index.ts'
 import { equalBytes, toHex } from '../../../core/base/index.ts'
 import { exchangeIn, isReserveOf } from '../../../core/election/internal.ts'
-import { companionOf, type ElectionRecord } from '../../../core/ledger/index.ts'
+import {
+  companionOf,
+  type ElectionRecord,
+  hasCountBegun,
+  hasResult,
+  isDraft,
+  isVoid,
+} from '../../../core/ledger/index.ts'
 import { awaitedForResult } from './after.ts'
 import { hasDigits } from './digits.ts'
 import { blocked, done, isRegistrar, type Rule, type Situation, type Task, todo } from './task.ts'
@@ -25,7 +32,7 @@ export function mayLogIn(situation: Situation): boolean {
   const { election, files } = situation
   if (election !== undefined && companionOf(election.record).series !== undefined) return false
   if (hasDigits(situation)) return false
-  const isOpen = election?.record.phase === 'draft' && election.record.roll === undefined
+  const isOpen = election !== undefined && isDraft(election.record) && election.record.roll === undefined
   return isOpen && isRegistrar(situation) && !logsIn(situation) && !files.hasDraft && files.roll === undefined
 }
 
@@ -53,7 +60,7 @@ export function heldExchanges({
     if (group.some(hasKey) && !group.some(hasVoters)) return []
     // Also use the reserve if only the reserve has voters. This happens if a group's only voter enrols for
     // the reserve but not for the first exchange.
-    const isLost = first.record.phase === 'abandoned' || (!hasVoters(first) && group.some(hasVoters))
+    const isLost = isVoid(first.record) || (!hasVoters(first) && group.some(hasVoters))
     return isLost ? [reserve ?? first] : [first]
   })
 }
@@ -64,7 +71,7 @@ export function heldExchanges({
  * in a group. The clerk is warned about abandoned exchanges before signing.
  */
 export function livingExchanges(situation: Situation): readonly ElectionWithCeremony[] {
-  return heldExchanges(situation).filter(({ record }) => record.phase !== 'abandoned')
+  return heldExchanges(situation).filter(({ record }) => !isVoid(record))
 }
 
 /**
@@ -137,11 +144,11 @@ const exchange: Rule = (situation) => {
   if (heldExchanges(situation).length === 0) return undefined
   const living = livingExchanges(situation)
   if (living.length === 0) return blocked('exchange', 'exchange-abandoned')
-  if (living.some(({ record }) => record.phase === 'draft')) return blocked('exchange', 'not-enrolled')
-  const waiting = living.find(({ record }) => record.phase !== 'tallied')
+  if (living.some(({ record }) => isDraft(record))) return blocked('exchange', 'not-enrolled')
+  const waiting = living.find(({ record }) => !hasResult(record))
   if (waiting === undefined) return done('exchange')
-  const { phase, draft } = waiting.record
-  const isOver = phase !== 'frozen' && phase !== 'open'
+  const { draft } = waiting.record
+  const isOver = hasCountBegun(waiting.record)
   const awaited = isOver ? awaitedForResult(waiting) : { names: [], needed: 0, until: draft.closesAt }
   return { id: 'exchange', state: 'awaited', awaited }
 }
@@ -153,7 +160,7 @@ const exchanged: Rule = (situation) => {
   if (held.length === 0 || election === undefined || !isRegistrar(situation)) return undefined
   if (election.record.roll !== undefined) return done('exchanged')
   const living = livingExchanges(situation)
-  if (living.length === 0 || living.some(({ record }) => record.phase !== 'tallied'))
+  if (living.length === 0 || living.some(({ record }) => !hasResult(record)))
     return blocked('exchanged', 'not-exchanged')
   return signing('exchanged', situation, [election])
 }

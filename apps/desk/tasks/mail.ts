@@ -3,11 +3,13 @@
  * refused or has bounced.
  */
 import { toHex } from '../../../core/base/index.ts'
+import { isBeforeClosing, takesBallots } from '../../../core/ledger/index.ts'
 import { letters } from './before.ts'
-import { CLOSED, done, type Rule, type Situation, todo } from './task.ts'
+import { done, type Rule, type Situation, todo } from './task.ts'
 
-const isOver = ({ election }: Situation): boolean => CLOSED.some((phase) => phase === election?.record.phase)
-const isOpen = ({ election }: Situation): boolean => election?.record.phase === 'open'
+const isOver = ({ election }: Situation): boolean =>
+  election !== undefined && !isBeforeClosing(election.record)
+const isOpen = ({ election }: Situation): boolean => takesBallots(election?.record)
 
 /**
  * The task of sending e-mails to the voters. E-mails announce or contain the voting codes, so anything that
@@ -24,7 +26,6 @@ const mail: Rule = (situation) => {
 const remind: Rule = (situation) => {
   const { election, files } = situation
   const roll = election?.record.roll
-  if (election?.record.course?.heldUntil !== undefined) return undefined
   if (!isOpen(situation) || roll === undefined || toHex(roll.hash) !== files.roll) return undefined
   return { ...(files.mails?.isReminded === true ? done('remind') : todo('remind')), isOptional: true }
 }

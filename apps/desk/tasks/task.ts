@@ -5,7 +5,6 @@
 
 import type { ElectionWithCeremony } from '../../../client/index.ts'
 import { equalBytes } from '../../../core/base/index.ts'
-import type { Phase } from '../../../core/ledger/index.ts'
 
 /** A summary of the files that this desk keeps for an election. */
 export interface DeskFiles {
@@ -184,6 +183,3 @@ export function isRegistrar({ election, registrar }: Situation): boolean {
   if (registrar === undefined) return false
   return election?.record.draft.registrars.some((one) => equalBytes(one, registrar)) ?? true
 }
-
-/** The phases of an election after voting has closed. */
-export const CLOSED: readonly Phase[] = ['sorting', 'decrypting', 'tallied']

@@ -12,6 +12,7 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { type Client, fateOf, type HandedTicket } from '../../../client/index.ts'
 import { fromHex, fromJson, unwrap } from '../../../core/base/index.ts'
 import { parseAnyBallot } from '../../../core/election/internal.ts'
+import { isUpcoming, isVoid, takesBallots } from '../../../core/ledger/index.ts'
 import type { Logger } from '../../../node/log.ts'
 import { orFail } from '../../office/error.ts'
 import { readInput, replaceFile } from '../../office/files.ts'
@@ -108,30 +109,31 @@ export class BallotSubmitter {
   }
 
   async #cast(client: Client, uuid: string): Promise<void> {
-    const { phase } = orFail(await client.turnout(uuid))
-    if (phase === 'draft' || phase === 'frozen') return
+    const exchange = orFail(await client.turnout(uuid))
+    const { phase } = exchange
+    if (isUpcoming(exchange)) return
     const progress = this.#progress.get(uuid) ?? { sent: new Set(), onBoard: new Set(), notOnRoll: new Set() }
     this.#progress.set(uuid, progress)
     const { onBoard, notOnRoll } = progress
     let ballots = 0
     let waiting: HandedTicket[] = []
     // An abandoned exchange has no board.
-    if (phase !== 'abandoned')
+    if (!isVoid(exchange))
       for await (const ticket of ballotsIn(this.#book, this.#lone, uuid)) {
         ballots++
         if (onBoard.has(ticket.credential) || notOnRoll.has(ticket.credential)) continue
         waiting.push(ticket)
         if (waiting.length < BALLOTS_AT_ONCE) continue
-        await this.#handIn(client, uuid, waiting, phase === 'open')
+        await this.#handIn(client, uuid, waiting, takesBallots(exchange))
         waiting = []
         if (this.#stop.signal.aborted) return
       }
-    await this.#handIn(client, uuid, waiting, phase === 'open')
+    await this.#handIn(client, uuid, waiting, takesBallots(exchange))
     const state = {
       ballots,
       onBoard: onBoard.size,
       notOnRoll: notOnRoll.size,
-      isOver: phase !== 'open' || onBoard.size + notOnRoll.size === ballots,
+      isOver: !takesBallots(exchange) || onBoard.size + notOnRoll.size === ballots,
     }
     const before = this.#states[uuid]
     this.#states[uuid] = state

@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import * as z from 'zod'
 import type { Client } from '../../../client/index.ts'
 import { fromJson, toHex } from '../../../core/base/index.ts'
-import { cancellationOf, membershipOf, provisionsOf } from '../../../core/ledger/index.ts'
+import { cancellationOf, isVoid, membershipOf, provisionsOf } from '../../../core/ledger/index.ts'
 import { OfficeError, orFail } from '../../office/error.ts'
 import { readInput, replaceFile } from '../../office/files.ts'
 import { nameOf } from '../../office/names.ts'
@@ -44,11 +44,11 @@ export async function readFacts(
   uuid: string,
 ): Promise<ElectionFacts | undefined> {
   const election = orFail(await client.election(uuid))
-  const { draft, phase, reason } = election.record
+  const { draft, reason } = election.record
   const cancelled = cancellationOf(election.record)
   if (cancelled !== undefined)
     throw new OfficeError('election-cancelled', `election ${uuid} was cancelled: ${cancelled.request.reason}`)
-  if (phase === 'abandoned')
+  if (isVoid(election.record))
     throw new OfficeError(
       'election-abandoned',
       `election ${uuid} was abandoned: ${reason ?? 'no reason is given'}`,

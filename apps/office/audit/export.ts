@@ -4,8 +4,8 @@ import { stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { type ArchiveSink, type CertifiedExport, type Client, proofsFileOf } from '../../../client/index.ts'
 import { compareArchives } from '../../../core/election/index.ts'
-import { type ElectionRecord, isRoster } from '../../../core/ledger/index.ts'
-import { phaseText } from '../changes/course.ts'
+import { type ElectionRecord, isRoster, statusOf } from '../../../core/ledger/index.ts'
+import { statusText } from '../changes/course.ts'
 import { OfficeError, orFail } from '../error.ts'
 import { fileName, makePrivateDirectory, replaceFileBy } from '../files.ts'
 import { type NetworkOptions, withNetwork } from '../network.ts'
@@ -70,7 +70,7 @@ export function exportArchives(
       const prefix = poll === undefined ? uuid : String(i + 1).padStart(digits, '0')
       const path = join(out, `${prefix}-${fileName(name)}.bel`)
       if (record.board === undefined)
-        prompter.warn(`${oneLine(name)} has no archive: it is ${phaseText(record)}`)
+        prompter.warn(`${oneLine(name)} has no archive: it is ${statusText(record)}`)
       else
         archives.push({
           ...(poll && { electorate: name }),
@@ -120,7 +120,7 @@ export async function fetchArchive(
   prompter: Prompter,
 ): Promise<CertifiedExport> {
   const first = await fetchBoard(client, uuid, sink, prompter)
-  if (first.record.phase !== 'sorting') return first
+  if (statusOf(first.record) !== 'sorting') return first
   await waitForSortedBoard(client, uuid, prompter)
   await sink.restart()
   return fetchArchive(client, uuid, sink, prompter)
@@ -131,7 +131,7 @@ async function waitForSortedBoard(client: Client, uuid: string, prompter: Prompt
   const signal = prompter.signal()
   const read = await client.waitFor(
     uuid,
-    ({ phase }) => signal.aborted || phase !== 'sorting',
+    (one) => signal.aborted || statusOf(one) !== 'sorting',
     SORTING_TIMEOUT_MS,
   )
   if (signal.aborted) throw interrupted()

@@ -12,14 +12,15 @@ import {
   madeChanges,
   openingOf,
   openRequests,
+  statusOf,
+  type WithStatus,
 } from '../../../core/ledger/index.ts'
 import { localTime } from '../local-time.ts'
 import { oneLine } from '../text.ts'
 
-/** Names the phase for people. The ledger calls a cancelled election abandoned, and one on hold open. */
-export function phaseText({ phase, course }: Pick<ElectionRecord, 'phase' | 'course'>): string {
-  if (course?.cancelledAt !== undefined) return 'cancelled'
-  return course?.heldUntil === undefined ? phase : 'on hold'
+/** Names the status for people. */
+export function statusText(election: WithStatus): string {
+  return statusOf(election).replace('-', ' ')
 }
 
 export function openingText(record: ElectionRecord): string {
@@ -39,7 +40,7 @@ export function changedLines(record: ElectionRecord, time: number): readonly str
   ].map(oneLine)
 }
 
-/** Returns the JSON fields that qualify an election's phase. */
+/** Returns the JSON fields that qualify an election's status. */
 export function courseFields(course: ElectionRecord['course'] = {}): object {
   const { cancelledAt, heldUntil, successor, awaitsOpening } = course
   return present({

@@ -8,12 +8,16 @@ import {
   type ChangeRequest,
   type ElectionRecord,
   faultOfChange,
+  hasEnded,
   isSameChange,
   isSameRequest,
+  isSorted,
+  isVoid,
   MAX_CHANGE_REASON_BYTES,
   madeChanges,
   type PlanChange,
   signTransaction,
+  statusOf,
 } from '../../../core/ledger/index.ts'
 import { OfficeError, orFail, usageError } from '../error.ts'
 import { PROMPT_REQUEST_MS, REQUEST_MS } from '../limits.ts'
@@ -144,7 +148,8 @@ async function act(
   for (const { record: before, request } of signings) {
     // The count can begin, or another request can make the same change, before the signature is in a block.
     const isOvertaken = (record: ElectionRecord): boolean =>
-      !['draft', 'frozen', 'open', 'sorting'].includes(record.phase) ||
+      isSorted(record) ||
+      hasEnded(record) ||
       (!isRetraction &&
         madeChanges(record)
           .slice(madeChanges(before).length)
@@ -192,12 +197,12 @@ export async function withdrawDrafts(
     signTransaction(network.trust.networkId, { ...body, uuid: draft.uuid }, key.privateKey),
   )
   await send(network, signed).catch((error) => partly(error, records))
-  const isSettled = ({ course, roll }: ElectionRecord): boolean =>
-    course?.cancelledAt !== undefined || roll !== undefined
+  const isSettled = (record: ElectionRecord): boolean =>
+    statusOf(record) === 'cancelled' || record.roll !== undefined
   const withdrawn: ElectionRecord[] = []
   for (const { draft } of records) {
     const { record } = orFail(await network.client.waitFor(draft.uuid, isSettled, timeoutS * 1000))
-    if (record.phase !== 'abandoned')
+    if (!isVoid(record))
       partly(refused(record, 'the registrars accepted its roll first, so only they can cancel it'), records)
     withdrawn.push(record)
   }

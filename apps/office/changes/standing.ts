@@ -5,6 +5,7 @@ import {
   type ChangeRequest,
   closingOf,
   type ElectionRecord,
+  isBeforeCount,
   isSameRequest,
   madeChanges,
   openRequests,
@@ -67,7 +68,7 @@ export function waitingRequests(
 /** Returns the signed requests for a closing that are impossible now. More ballots can make one possible. */
 export function dormantRequests(records: readonly ElectionRecord[]): readonly Outcome[] {
   return records
-    .filter(({ phase }) => ['draft', 'frozen', 'open'].includes(phase))
+    .filter(isBeforeCount)
     .flatMap((record) => (record.changes?.pending ?? []).map(({ request }) => outcomeOf({ record, request })))
     .filter(
       ({ state, signers, request }) =>

@@ -8,6 +8,7 @@ import {
   type PlanChange,
   pollIdIn,
   seriesIdIn,
+  statusOf,
 } from '../../../core/ledger/index.ts'
 import { localTime } from '../local-time.ts'
 import { count, oneLine } from '../text.ts'
@@ -33,7 +34,7 @@ export function consequenceLines(signings: readonly Signing[], id: string): read
 }
 
 function consequencesOf({ record, request: { change } }: Signing): readonly string[] {
-  const { heldUntil } = record.course ?? {}
+  const isOnHold = statusOf(record) === 'on-hold'
   switch (change.kind) {
     case 'cancel':
       return [
@@ -42,14 +43,14 @@ function consequencesOf({ record, request: { change } }: Signing): readonly stri
       ]
     case 'close':
       return [
-        heldUntil === undefined
-          ? 'Voters who have not voted yet can then no longer vote.'
-          : 'The count then no longer waits for a reopening after the standstill.',
+        isOnHold
+          ? 'The count then no longer waits for a reopening after the standstill.'
+          : 'Voters who have not voted yet can then no longer vote.',
       ]
     case 'move':
       return [
-        ...(heldUntil === undefined ? [] : ['This reopens the voting.']),
-        `Have all signatures before ${localTime(Math.min(change.to, heldUntil ?? closingOf(record)))}.`,
+        ...(isOnHold ? ['This reopens the voting.'] : []),
+        `Have all signatures before ${localTime(Math.min(change.to, record.course?.heldUntil ?? closingOf(record)))}.`,
         'Letters that are sent name the old closing, so tell the voters.',
       ]
     case 'withdraw':

@@ -12,6 +12,7 @@ import {
   type ElectionRecord,
   type Genesis,
   hasFinalTally,
+  isVoid,
   membershipOf,
   officersText,
   type Party,
@@ -72,7 +73,7 @@ export function whyUncorrectable(record: ElectionRecord): string | undefined {
     return 'belongs to a meeting; word a new motion instead'
   if (hasFinalTally(record)) return 'has reached its count; draft a new election instead'
   const command = record.roll === undefined ? 'election withdraw' : 'change cancel'
-  if (record.phase !== 'abandoned') return `is not cancelled; first give psephos ${command}`
+  if (!isVoid(record)) return `is not cancelled; first give psephos ${command}`
   const successor = record.course?.successor
   return successor && `is corrected already by election ${successor}`
 }

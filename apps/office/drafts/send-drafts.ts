@@ -9,8 +9,10 @@ import {
   type AccompaniedDraft,
   draftBody,
   type ElectionRecord,
+  isDraft,
   missingPieces,
   signTransaction,
+  statusOf,
   type TransactionOf,
   transactionId,
 } from '../../../core/ledger/index.ts'
@@ -68,8 +70,9 @@ export async function unfinishedUuids(
   if (draft.files === undefined) return []
   const { elections, administrators } = orFail(await client.elections())
   const uuids: string[] = []
-  for (const [i, { uuid, name, phase }] of elections.entries()) {
-    if (phase !== 'draft' || name !== draft.name || administrators[i] !== toHex(publicKey)) continue
+  for (const [i, listed] of elections.entries()) {
+    const { uuid, name } = listed
+    if (!isDraft(listed) || name !== draft.name || administrators[i] !== toHex(publicKey)) continue
     const { record } = orFail(await client.election(uuid))
     if (missingPieces(record) > 0 && contentOf(record.draft) === contentOf({ ...draft, uuid }))
       uuids.push(uuid)
@@ -124,11 +127,11 @@ function requireOwn(record: ElectionRecord, sent: SignedDraft): void {
 }
 
 /** Fails if an earlier run of the command has drafted this election, and it was cancelled since. */
-export function requireUncancelled({ draft, course }: ElectionRecord): void {
-  if (course?.cancelledAt === undefined) return
+export function requireUncancelled(record: ElectionRecord): void {
+  if (statusOf(record) !== 'cancelled') return
   throw new OfficeError(
     'election-exists',
-    `"${draft.name}" was drafted before and has ended by a cancellation; ` +
+    `"${record.draft.name}" was drafted before and has ended by a cancellation; ` +
       'give the new draft another name or other times',
   )
 }

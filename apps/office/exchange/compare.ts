@@ -4,7 +4,7 @@ import type { Client } from '../../../client/index.ts'
 import { durationText, equalBytes, toHex } from '../../../core/base/index.ts'
 import { type HashedRoll, rollEntries } from '../../../core/election/index.ts'
 import { exchangeIn, groupOf, isReserveOf } from '../../../core/election/internal.ts'
-import { type ElectionRecord, exchangeFault } from '../../../core/ledger/index.ts'
+import { type ElectionRecord, exchangeFault, isVoid } from '../../../core/ledger/index.ts'
 import { OfficeError, orFail } from '../error.ts'
 import { EXCHANGE_FAIR_MS, EXCHANGE_VOTERS_MIN } from '../limits.ts'
 import { localTime } from '../local-time.ts'
@@ -93,7 +93,7 @@ export async function confirmReserve(
   if (stated?.isReserve !== true || roll !== undefined) return
   const election = orFail(await client.election(stated.election))
   const first = orFail(await client.exchanges(election)).find((one) => isReserveOf(stated, one))
-  if (first?.read.record.phase === 'abandoned') return
+  if (isVoid(first?.read.record)) return
   warn(prompter, (t) => t.reserveNotNeeded({ exchange: draft.uuid }))
   if (!refuses && (await prompter.confirms(['You are about to sign its roll all the same.']))) return
   throw new OfficeError('not-confirmed', 'nothing was signed. Sign when the first exchange is abandoned')

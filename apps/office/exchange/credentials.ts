@@ -13,6 +13,7 @@ import {
   type RollEntry,
 } from '../../../core/election/index.ts'
 import { isReserveOf } from '../../../core/election/internal.ts'
+import { hasResult, isVoid } from '../../../core/ledger/index.ts'
 import { auditFailure, type VerifyOptions, verifyElection } from '../audit/verify.ts'
 import { OfficeError } from '../error.ts'
 import { localTime } from '../local-time.ts'
@@ -149,14 +150,13 @@ function heldAmong(
   all: readonly CertifiedExchange[],
   { withoutAbandoned = false, listed }: ListedExchangeOptions,
 ): readonly CertifiedExchange[] {
-  const phaseOf = ({ read }: CertifiedExchange): string => read.record.phase
   return all
     .filter(({ isReserve }) => !isReserve)
     .flatMap((first) => {
       const reserve = all.find((other) => isReserveOf(other, first))
-      const next = phaseOf(first) === 'abandoned' ? reserve : first
-      if (next !== undefined && phaseOf(next) === 'tallied') return [next]
-      if (next !== undefined && phaseOf(next) !== 'abandoned') {
+      const next = isVoid(first.read.record) ? reserve : first
+      if (next !== undefined && hasResult(next.read.record)) return [next]
+      if (next !== undefined && !isVoid(next.read.record)) {
         const { draft, phase, roll } = next.read.record
         if (next.isReserve && roll === undefined)
           throw new OfficeError(

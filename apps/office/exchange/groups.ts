@@ -19,7 +19,7 @@ import type { CertifiedExchange, Client } from '../../../client/index.ts'
 import { equalBytes, toHex } from '../../../core/base/index.ts'
 import { compareCredentials, type RollEntry } from '../../../core/election/index.ts'
 import { type Exchange, exchangeIn, groupOf, isReserveOf } from '../../../core/election/internal.ts'
-import type { ElectionRecord } from '../../../core/ledger/index.ts'
+import { type ElectionRecord, hasResult, isVoid } from '../../../core/ledger/index.ts'
 import { exists } from '../../../node/home/home.ts'
 import { OfficeError, orFail } from '../error.ts'
 import { makePrivateDirectory, readText, replaceFile } from '../files.ts'
@@ -226,8 +226,7 @@ export async function requireOneGroupEach(
   prompter: Pick<Prompter, 'warn'>,
 ): Promise<readonly string[]> {
   const isUnused = (one: CertifiedExchange): boolean =>
-    one.read.record.phase === 'abandoned' ||
-    others.some((first) => isReserveOf(one, first) && first.read.record.phase === 'tallied')
+    isVoid(one.read.record) || others.some((first) => isReserveOf(one, first) && hasResult(first.read.record))
   const rivals = others.filter((one) => groupKey(one) !== groupKey(own.exchange) && !isUnused(one))
   const uuids = rivals.map(({ read }) => read.record.draft.uuid)
   const noted = signer === undefined ? [] : await notedHolders(signer, rivals, list)
@@ -259,7 +258,7 @@ export async function warnOfUncomparedGroups(
   prompter: Pick<Prompter, 'warn'>,
 ): Promise<void> {
   const all = orFail(await client.exchanges(orFail(await client.election(uuid))))
-  const held = all.filter(({ read }) => read.record.phase === 'tallied')
+  const held = all.filter(({ read }) => hasResult(read.record))
   if (new Set(held.map(groupKey)).size < 2) return
   const lines = await comparedLines(key)
   if (lines.some((line) => held.every((one) => isAmong(one, line.split(' '))))) return

@@ -4,6 +4,7 @@
  */
 import type { CertifiedExchange } from '../../../client/index.ts'
 import { isReserveOf } from '../../../core/election/internal.ts'
+import { isVoid } from '../../../core/ledger/index.ts'
 import type { Message } from '../message.ts'
 import { groupsWithoutExchange, weightsWithoutExchange } from './weights.ts'
 
@@ -16,7 +17,7 @@ export function abandonedMessages(all: readonly CertifiedExchange[], listed?: Li
     if (first.isReserve) return []
     const reserve = all.find((other) => isReserveOf(other, first))?.read.record
     const records = [first.read.record, ...(reserve ? [reserve] : [])]
-    if (records.some(({ phase }) => phase !== 'abandoned')) return []
+    if (records.some((one) => !isVoid(one))) return []
     const { draft, reason = 'no reason is given' } = first.read.record
     const tickets = records.flatMap(({ roll }) => roll?.voters ?? [])
     return (t) =>

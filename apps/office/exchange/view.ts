@@ -3,7 +3,7 @@
 import type { CertifiedExchange } from '../../../client/index.ts'
 import { isoTime } from '../../../core/base/index.ts'
 import { type Exchange, exchangeIn, isReserveOf } from '../../../core/election/internal.ts'
-import type { ElectionDraft } from '../../../core/ledger/index.ts'
+import { type ElectionDraft, type ElectionStatus, hasResult, statusOf } from '../../../core/ledger/index.ts'
 import { clockTime } from '../local-time.ts'
 import { table, toInteger } from '../text.ts'
 
@@ -39,22 +39,30 @@ export function exchangeText({ questions }: Pick<ElectionDraft, 'questions'>): s
 /** Returns the state of an exchange, including how many tickets and ballots it has. */
 export function standingView({ read, ...exchange }: CertifiedExchange): ListedExchange & {
   readonly phase: string
+  readonly status: ElectionStatus
   readonly tickets: number
   readonly ballots: number
 } {
   const { draft, phase, roll, voted } = read.record
   const { uuid, opensAt, closesAt } = draft
   const times = { opensAt: isoTime(opensAt), closesAt: isoTime(closesAt) }
-  return { uuid, ...exchangeView(exchange), ...times, phase, tickets: roll?.voters ?? 0, ballots: voted }
+  return {
+    uuid,
+    ...exchangeView(exchange),
+    ...times,
+    phase,
+    status: statusOf(read.record),
+    tickets: roll?.voters ?? 0,
+    ballots: voted,
+  }
 }
 
 export function exchangesTable(exchanges: readonly CertifiedExchange[]): string {
-  const hasResult = ({ read }: CertifiedExchange): boolean => read.record.phase === 'tallied'
   return table([
     ['exchange', 'weight', 'group', 'opens', 'closes', 'phase', 'tickets', 'ballots'],
     ...exchanges.map((one) => {
-      const { uuid, group, groups, opensAt, closesAt, phase, tickets, ballots } = standingView(one)
-      const isNeeded = !exchanges.some((first) => isReserveOf(one, first) && hasResult(first))
+      const { uuid, group, groups, opensAt, closesAt, status, tickets, ballots } = standingView(one)
+      const isNeeded = !exchanges.some((first) => isReserveOf(one, first) && hasResult(first.read.record))
       const reserveMark = one.isReserve ? ' (in reserve)' : ''
       return [
         `${uuid}${reserveMark}`,
@@ -62,7 +70,7 @@ export function exchangesTable(exchanges: readonly CertifiedExchange[]): string 
         `${group + 1} of ${groups}`,
         clockTime(Date.parse(opensAt)),
         clockTime(Date.parse(closesAt)),
-        isNeeded ? phase : 'not needed',
+        isNeeded ? status : 'not needed',
         tickets,
         ballots,
       ]

@@ -8,7 +8,7 @@ import type { CertifiedElection, Client } from '../../../client/index.ts'
 import { fromHex, present, toHex } from '../../../core/base/index.ts'
 import { credentialSecret, placeOnRoll, publicCredential } from '../../../core/election/index.ts'
 import { digitsOf, faultOfLines, isKeyOf } from '../../../core/election/return-codes/index.ts'
-import { companionOf, type ElectionRecord, provisionsOf } from '../../../core/ledger/index.ts'
+import { companionOf, type ElectionRecord, isVoid, provisionsOf } from '../../../core/ledger/index.ts'
 import { TRANSLATIONS_FIELD } from '../drafts/translations.ts'
 import { OfficeError, orFail } from '../error.ts'
 import { belongsTo, type ReturnSecret, returnSecretsIn } from '../voters/return-secret.ts'
@@ -48,7 +48,7 @@ export const SHEETS: z.ZodType<Sheets> = z.object({
 /** Returns the JSON field `sheets` for an election, or for all papers of a series. It needs return codes. */
 export function sheetsField(networkId: Uint8Array, records: readonly ElectionRecord[]): { sheets?: object } {
   const papers = records
-    .filter((record) => provisionsOf(record).returnCodes && record.phase !== 'abandoned')
+    .filter((record) => provisionsOf(record).returnCodes && !isVoid(record))
     .map((record) => {
       const { uuid: election, name, questions } = record.draft
       const { translations, corrects } = companionOf(record)
@@ -75,7 +75,7 @@ export async function certifiedSheets(
     throw unfit(
       'the network has other questions or answers than the file of --draft, or the election has ended',
     )
-  const live = reads.filter(({ record }) => record.phase !== 'abandoned')
+  const live = reads.filter(({ record }) => !isVoid(record))
   for (const { record } of live) {
     const own = secrets.find(({ election }) => election === record.draft.uuid)
     if (own !== undefined) await requireInUse(own, record)

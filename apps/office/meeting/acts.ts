@@ -6,6 +6,8 @@ import {
   type ChangeRequest,
   type ElectionRecord,
   faultOfChange,
+  isDraft,
+  isVoid,
   openRequests,
   supportersOf,
 } from '../../../core/ledger/index.ts'
@@ -97,8 +99,8 @@ export async function startMotion(
     )
   let record = await signMotion(seat, rolls, motion)
   if (record.roll === undefined) return
-  if (record.phase === 'draft') {
-    const hasKey = ({ phase }: ElectionRecord): boolean => phase !== 'draft'
+  if (isDraft(record)) {
+    const hasKey = (one: ElectionRecord): boolean => !isDraft(one)
     record = orFail(
       await seat.connection.client.waitFor(record.draft.uuid, hasKey, seat.timeout * 1000),
     ).record
@@ -147,6 +149,6 @@ export async function requestOnMotion(
 }
 
 function requireSitting({ roster: { record } }: Proceedings): void {
-  if (record.phase === 'abandoned') throw new OfficeError('motion-moved-on', 'the meeting is over')
+  if (isVoid(record)) throw new OfficeError('motion-moved-on', 'the meeting is over')
   acceptedRoll(record)
 }

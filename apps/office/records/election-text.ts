@@ -27,12 +27,15 @@ import {
   closingOf,
   companionOf,
   type ElectionRecord,
+  type ElectionStatus,
   eligibleOf,
+  isDraft,
   madeChanges,
   missingPieces,
   openingOf,
+  statusOf,
 } from '../../../core/ledger/index.ts'
-import { changedFields, changedLines, openingText, phaseText } from '../changes/course.ts'
+import { changedFields, changedLines, openingText, statusText } from '../changes/course.ts'
 import { answerLines, provisionsPreview, quorumPreview, rulePreview, ruleText } from '../drafts/preview.ts'
 import { exchangesTable, exchangeText, exchangeView, standingView } from '../exchange/view.ts'
 import { localTime, machineTimeZone } from '../local-time.ts'
@@ -86,6 +89,7 @@ export function electionJson(
     description: splitDescription(draft.description).text,
     ...(exchange && { exchange: { election: exchange.election, ...exchangeView(exchange) } }),
     phase: record.phase,
+    status: statusOf(record),
     ...(record.reason !== undefined && { reason: record.reason }),
     ...(waiting !== undefined && { waiting }),
     missing: missingNames(read),
@@ -153,7 +157,7 @@ export function electionText(
     ['uuid', draft.uuid],
     ['name', draft.name],
     ['organiser', companionOf(record).appearance?.organiser?.name],
-    ['phase', reason === undefined || cancellationOf(record) ? phaseText(record) : `${phase}: ${reason}`],
+    ['phase', reason === undefined || cancellationOf(record) ? statusText(record) : `${phase}: ${reason}`],
     ['waiting', waitingText(read)],
     ['files', filesText(record)],
     ['exchange', exchangeText(draft)],
@@ -183,7 +187,7 @@ export function electionText(
           'These exchanges make the roll, ' +
             'so that registrars do not learn who votes unless the trustees help them (psephos roll exchange).',
           indent(exchangesTable(exchanges)),
-          ...(phaseText(record) === 'abandoned' && roll === undefined ? [LATE_EXCHANGE] : []),
+          ...(statusOf(record) === 'abandoned' && roll === undefined ? [LATE_EXCHANGE] : []),
         ]
   const changed = changedLines(record, time)
   const plans = [
@@ -223,7 +227,7 @@ export function questionsText(uuid: string, decision: Decision): string {
 function filesText(record: ElectionRecord): string | undefined {
   const missing = missingPieces(record)
   if (missing === 0) return record.pieces && 'complete; psephos election files saves them'
-  const advice = record.phase === 'draft' ? '; the administrator must repeat psephos election draft' : ''
+  const advice = isDraft(record) ? '; the administrator must repeat psephos election draft' : ''
   return `${count(missing, 'piece')} missing${advice}`
 }
 
@@ -235,27 +239,25 @@ function pendingRolls({ rolls }: ElectionRecord): string {
 }
 
 export function whyNoResult(read: CertifiedElection): string {
-  const { phase, draft, reason, course = {} } = read.record
+  const { draft, reason, course = {} } = read.record
   const cancelled = cancellationOf(read.record)
   const copy = course.successor === undefined ? '' : ` (its corrected copy is ${course.successor})`
-  if (cancelled !== undefined)
-    return `election ${draft.uuid} was cancelled and is not counted${copy}: ${oneLine(cancelled.request.reason)}`
-  if (course.heldUntil !== undefined)
-    return `election ${draft.uuid} is closed, but its count is on hold until ${localTime(course.heldUntil)}`
   const when = course.awaitsOpening ? 'by hand' : `on ${localTime(draft.opensAt)}`
   const waiting = waitingText(read)
   const opening = `opens ${when}${waiting === undefined ? '' : `; ${waiting}`}`
-  const reasons: Readonly<Record<ElectionRecord['phase'], string>> = {
+  const reasons: Readonly<Record<ElectionStatus, string>> = {
     draft: opening,
     frozen: opening,
     open: `is open until ${localTime(closingOf(read.record))}; there is no result before then`,
+    'on-hold': `is closed, but its count is on hold until ${localTime(course.heldUntil ?? 0)}`,
     sorting:
       waiting !== undefined
         ? `is closed and ${waiting}`
         : `is closed, and the ballots of voters who voted on paper are being removed from its board; ask again in a minute`,
     decrypting: `is closed and ${waiting}; ask again when they have decrypted`,
+    cancelled: `was cancelled and is not counted${copy}: ${oneLine(cancelled?.request.reason ?? '')}`,
     abandoned: `was abandoned: ${reason ?? 'no reason is given'}`,
     tallied: 'has no result',
   }
-  return `election ${draft.uuid} ${reasons[phase]}`
+  return `election ${draft.uuid} ${reasons[statusOf(read.record)]}`
 }

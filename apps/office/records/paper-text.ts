@@ -7,8 +7,10 @@ import { isNumbers } from '../../../core/election/index.ts'
 import {
   agreedTotals,
   type ElectionRecord,
+  isSorted,
   madeChanges,
   type PaperTotals,
+  statusOf,
   undecidedStrikes,
   votersOnPaper,
 } from '../../../core/ledger/index.ts'
@@ -85,7 +87,7 @@ export function votersAre(voters: number): string {
 }
 
 export function paperText(record: ElectionRecord): string | undefined {
-  const { paper, draft, phase } = record
+  const { paper, draft } = record
   if (!usesPaper(record)) return undefined
   const { struck = 0 } = paper ?? {}
   const undecided = undecidedStrikes(record)
@@ -99,16 +101,16 @@ export function paperText(record: ElectionRecord): string | undefined {
         `because fewer than ${draft.registrarThreshold} registrars have named them.`
       : ''
   const said = struckOff + ticketsText(record) + waiting
-  return phase === 'decrypting' || phase === 'tallied' ? `${said} ${countText(record)}` : said
+  return isSorted(record) ? `${said} ${countText(record)}` : said
 }
 
 /**
  * Describes the voters who are not struck off even though the registrars have asked for their tickets to be
  * opened. Either the trustees have yet to open the ticket, or the voter never got a credential.
  */
-function ticketsText({ tickets, phase }: ElectionRecord): string {
-  const { waiting = 0, absent = 0 } = tickets ?? {}
-  const when = phase === 'sorting' ? ', and the count waits for that' : ''
+function ticketsText(record: ElectionRecord): string {
+  const { waiting = 0, absent = 0 } = record.tickets ?? {}
+  const when = statusOf(record) === 'sorting' ? ', and the count waits for that' : ''
   return [
     waiting === 0 ? '' : ` ${waiting} more will be once the trustees have opened their tickets${when}.`,
     absent === 0 ? '' : ` ${absent} more had no credential with which to vote electronically.`,

@@ -7,16 +7,19 @@ import { decide } from '../../../client/verdict/index.ts'
 import { assert } from '../../../core/base/index.ts'
 import type { Counts } from '../../../core/election/index.ts'
 import { addCounts } from '../../../core/election/index.ts'
-import type { ElectionRecord, ElectionSummary, PaperTotals } from '../../../core/ledger/index.ts'
 import {
   closingOf,
+  type ElectionRecord,
+  type ElectionSummary,
   electorateUuid,
   eligibleOf,
   isIdTaken,
   isPollId,
+  type PaperTotals,
   pollIdIn,
+  statusOf,
 } from '../../../core/ledger/index.ts'
-import { changedLines, courseFields, phaseText } from '../changes/course.ts'
+import { changedLines, courseFields, statusText } from '../changes/course.ts'
 import { provisionsPreview } from '../drafts/preview.ts'
 import { OfficeError, orFail } from '../error.ts'
 import { localTime, machineTimeZone } from '../local-time.ts'
@@ -92,11 +95,11 @@ export function pollText(poll: CertifiedPoll): string {
   )
   const rows = poll.electorates.map(({ name, read: { record } }) => {
     const voted = record.voted + (record.paper?.struck ?? 0)
-    return [name, record.draft.uuid, phaseText(record), eligibleOf(record)?.voters ?? 0, voted]
+    return [name, record.draft.uuid, statusText(record), eligibleOf(record)?.voters ?? 0, voted]
   })
   const waiting = poll.electorates.flatMap(({ name, read }) => {
     const text = read.record.reason ?? waitingText(read)
-    const awaited = text === undefined || read.record.course?.cancelledAt !== undefined ? [] : [text]
+    const awaited = text === undefined || statusOf(read.record) === 'cancelled' ? [] : [text]
     return [...awaited, ...changedLines(read.record, read.time)].map((line) => `${oneLine(name)}: ${line}`)
   })
   return [
@@ -155,7 +158,16 @@ export function pollResultJson(poll: CertifiedPoll): object {
     electorates: poll.electorates.map(({ name, read: { record }, result, paper }) => {
       const { draft, phase, ballots, voted } = record
       const counted = { ...resultJson(result, paper), ...resultFields(decide(recordFigures(record))) }
-      return { name, election: draft.uuid, phase, ...courseFields(record.course), ballots, voted, ...counted }
+      return {
+        name,
+        election: draft.uuid,
+        phase,
+        status: statusOf(record),
+        ...courseFields(record.course),
+        ballots,
+        voted,
+        ...counted,
+      }
     }),
   }
 }
@@ -194,7 +206,7 @@ function resultJson(result: Counts | undefined, paper: PaperTotals | undefined):
 function sumText({ electorates }: CertifiedPoll): string {
   const silent = electorates.filter(({ result }) => result === undefined)
   const missing = [
-    ...silent.map(({ name, read }) => `${oneLine(name)} (${phaseText(read.record)})`),
+    ...silent.map(({ name, read }) => `${oneLine(name)} (${statusText(read.record)})`),
     ...electorates
       .filter(isPaperMissing)
       .map(({ name }) => `the paper ballots of ${oneLine(name)} (not counted yet)`),

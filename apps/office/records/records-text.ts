@@ -15,8 +15,8 @@ import {
 } from '../../../client/index.ts'
 import { type DecisionField, decide, decisionField } from '../../../client/verdict/index.ts'
 import { isoTime, toBase64 } from '../../../core/base/index.ts'
-import { type ElectionRecord, isRoster } from '../../../core/ledger/index.ts'
-import { changedFields, changedLines, phaseText } from '../changes/course.ts'
+import { type ElectionRecord, isRoster, statusOf } from '../../../core/ledger/index.ts'
+import { changedFields, changedLines, statusText } from '../changes/course.ts'
 import { clockTime, localTime, machineTimeZone } from '../local-time.ts'
 import { oneLine, pairs } from '../text.ts'
 import { custodyText } from './custody.ts'
@@ -44,6 +44,7 @@ export function recordsJson({ read, genesis, acts, blocks }: ElectionRecords, pr
     election: record.draft.uuid,
     name: record.draft.name,
     phase: record.phase,
+    status: statusOf(record),
     height,
     time: isoTime(time),
     ballots: record.ballots,
@@ -83,7 +84,7 @@ export function recordsText({ read, genesis, acts, blocks, days }: ElectionRecor
   const paper = record.paper && paperText(record)
   const people = new Map(acts.flatMap(({ by }) => (by ? [[by.publicKey, `${by.name} (${by.office})`]] : [])))
   return [
-    `${oneLine(record.draft.name)} (${record.draft.uuid}): ${isRoster(record) ? 'roster' : phaseText(record)}`,
+    `${oneLine(record.draft.name)} (${record.draft.uuid}): ${isRoster(record) ? 'roster' : statusText(record)}`,
     ...[...originLines(record, ENGLISH_CHANGES), ...provisionLines(record, ENGLISH_CHANGES)].map(oneLine),
     ...changedLines(record, time),
     ...(paper === undefined ? [] : [paper]),

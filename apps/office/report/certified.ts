@@ -15,7 +15,7 @@ import {
   recordFigures,
 } from '../../../client/index.ts'
 import type { ByteSource } from '../../../core/election/index.ts'
-import { companionOf } from '../../../core/ledger/index.ts'
+import { companionOf, statusOf } from '../../../core/ledger/index.ts'
 import type { Language } from '../../locales/index.ts'
 import { writeCompanion } from '../audit/companion.ts'
 import { fetchArchive } from '../audit/export.ts'
@@ -182,7 +182,7 @@ function contentOf(
 
 /**
  * Maximum number of attempts to read an election's acts and its archive so that both show the same state. An
- * attempt fails only if the phase or the plans change, or a decryption arrives, between the two reads.
+ * attempt fails only if the status or the plans change, or a decryption arrives, between the two reads.
  */
 const TRIES_MAX = 5
 
@@ -202,8 +202,9 @@ async function readAtOnce(
     if (record.board === undefined) return { records }
     await archive.restart()
     const certified = await fetchArchive(client, uuid, archive, prompter)
-    const { phase, decryptions } = certified.record
-    if (phase !== record.phase || decryptions.length !== record.decryptions.length) continue
+    const { decryptions } = certified.record
+    if (statusOf(certified.record) !== statusOf(record) || decryptions.length !== record.decryptions.length)
+      continue
     if (certified.record.changes?.made.length !== record.changes?.made.length) continue
     // More ballots may have arrived between the two reads, so use the record that was certified with the
     // archive.

@@ -10,7 +10,7 @@ import { assert } from '../../../core/base/index.ts'
 import type { AuditReport } from '../../../core/election/audit/index.ts'
 import type { Picture } from '../../../core/election/files/index.ts'
 import type { Companion, Organiser, Provisions } from '../../../core/election/rules/index.ts'
-import { companionOf, madeChanges, provisionsOf } from '../../../core/ledger/index.ts'
+import { companionOf, madeChanges, provisionsOf, statusOf } from '../../../core/ledger/index.ts'
 import { type Html, html } from '../html.ts'
 import type { ArchiveFacts } from './archive.ts'
 import type { Words } from './words.ts'
@@ -72,7 +72,7 @@ export function exceptionsIn(...contents: readonly ReportContent[]): Exceptions 
   const records = contents.map(({ chain }) => chain?.records.read.record)
   return {
     isOneBallot: contents.some((content) => provisionsIn(content).oneBallot),
-    isCancelled: records.every((record) => record?.course?.cancelledAt !== undefined),
+    isCancelled: records.every((record) => record !== undefined && statusOf(record) === 'cancelled'),
     hasRevoked: records.some((record) => record && madeChanges(record).some(({ hadBallot }) => hadBallot)),
   }
 }

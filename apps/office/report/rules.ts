@@ -17,10 +17,12 @@ import type { TrusteeKind } from '../../../core/election/index.ts'
 import {
   closingOf,
   type ElectionRecord,
+  hasResult,
   isRoster,
   madeChanges,
   type Office,
   openingOf,
+  statusOf,
 } from '../../../core/ledger/index.ts'
 import { foreign, type Html, html, listed, type Part } from '../html.ts'
 import { namesOf } from '../names.ts'
@@ -126,18 +128,19 @@ function periodOf(record: ElectionRecord, words: Words): Readonly<Record<'from' 
 /** Describes the state of an election. */
 export function standingHtml(record: ElectionRecord, words: Words): Part {
   const t = words.texts.standing
-  const { phase, reason, draft, course = {} } = record
-  const isStopped = course.cancelledAt !== undefined || course.heldUntil !== undefined
+  const { reason, draft, course = {} } = record
+  const status = statusOf(record)
+  const isStopped = status === 'cancelled' || status === 'on-hold'
   if (!isStopped && isRoster(record)) return lineHtml(originLines(record, words.changes).join(' '))
-  if (isStopped || (phase === 'frozen' && course.awaitsOpening))
+  if (isStopped || (status === 'frozen' && course.awaitsOpening))
     return courseLines(record, words.changes).map((line) => html`${lineHtml(line)}<br>`)
-  if (phase === 'sorting' && madeChanges(record).some(({ hadBallot }) => hadBallot))
+  if (status === 'sorting' && madeChanges(record).some(({ hadBallot }) => hadBallot))
     return words.texts.changes.sorting
-  if (phase === 'frozen') return t.frozen({ time: timeText(words, draft.opensAt) })
-  if (phase === 'open') return t.open({ time: timeText(words, closingOf(record)) })
-  if (phase === 'abandoned')
+  if (status === 'frozen') return t.frozen({ time: timeText(words, draft.opensAt) })
+  if (status === 'open') return t.open({ time: timeText(words, closingOf(record)) })
+  if (status === 'abandoned')
     return html`${t.abandoned} ${reason === undefined ? t.noReason : inEnglish(words, reason)}.`
   const figures = recordFigures(record)
-  if (phase !== 'tallied' || !lacksPaperVotes(figures)) return t[phase]
+  if (!hasResult(record) || !lacksPaperVotes(figures)) return t[status]
   return figures.paper?.totals === undefined ? t.withoutPaper : t.withoutPaperRankings
 }

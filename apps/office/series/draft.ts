@@ -1,5 +1,6 @@
 /** Drafts several ballot papers. */
 
+import { isVoid } from '../../../core/ledger/index.ts'
 import { sendFiles } from '../appearance/send.ts'
 import { draftPreview } from '../drafts/preview.ts'
 import { knownUuids, sendDrafts } from '../drafts/send-drafts.ts'
@@ -29,7 +30,7 @@ export async function draftPapers(
 ): Promise<void> {
   const known = await knownUuids(connection)
   for (const { uuid, name } of drafts.filter((draft) => known.has(draft.uuid)))
-    if (orFail(await connection.client.election(uuid)).record.phase === 'abandoned')
+    if (isVoid(orFail(await connection.client.election(uuid)).record))
       throw new OfficeError(
         'election-exists',
         `you have drafted this file before, and its paper "${name}" has ended without a result. ` +

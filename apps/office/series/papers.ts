@@ -12,6 +12,7 @@ import {
   type ElectionRecord,
   eligibleOf,
   isSeriesId,
+  isVoid,
   type Membership,
   madeChanges,
   membershipOf,
@@ -19,6 +20,7 @@ import {
   openingOf,
   provisionsOf,
   seriesIdIn,
+  statusOf,
 } from '../../../core/ledger/index.ts'
 import { isYes } from '../drafts/provisions.ts'
 import { repeatedIn } from '../drafts/return-codes.ts'
@@ -49,7 +51,7 @@ export function papersIn({ id, series, members }: CertifiedSeries): CertifiedPap
   const spares = Math.min(...papers.map(({ record }) => provisionsOf(record).spares ?? 0))
   const cancelled = members
     .flatMap(({ corrected, read }) => [...corrected, read])
-    .filter(({ record }) => record.phase === 'abandoned')
+    .filter(({ record }) => isVoid(record))
     .filter(({ record }) => madeChanges(record).some(({ request }) => 'spare' in request.change))
   // A corrected copy can differ from the other papers, but has codes of its own then.
   const returnCodes = members.some(
@@ -79,7 +81,7 @@ export async function fetchPapers(client: Pick<Client, 'election'>, id: string):
 export function requireSameTerms({ id, papers }: CertifiedPapers): void {
   const records = papers
     .map(({ record }) => record)
-    .filter(({ draft, phase }) => seriesIdIn(draft.uuid) === id && phase !== 'abandoned')
+    .filter((one) => seriesIdIn(one.draft.uuid) === id && !isVoid(one))
   for (const record of records) {
     const fault = faultOfTerms(record, records[0]!) ?? faultOfName(record, records)
     if (fault === undefined) continue
@@ -119,7 +121,7 @@ export async function paperOf(
 
 /** Returns `oneBallot` for the letters if any paper has it. A corrected copy can differ from the others. */
 export function oneBallotField({ papers }: CertifiedPapers): { readonly oneBallot?: true } {
-  const live = papers.map(({ record }) => record).filter(({ phase }) => phase !== 'abandoned')
+  const live = papers.map(({ record }) => record).filter((one) => !isVoid(one))
   return live.some((record) => provisionsOf(record).oneBallot) ? { oneBallot: true } : {}
 }
 
@@ -127,7 +129,7 @@ export function oneBallotField({ papers }: CertifiedPapers): { readonly oneBallo
 export function papersJson(read: CertifiedPapers): object {
   const { id, series, spares, papers } = read
   const records = papers.map(({ record }) => record)
-  const live = records.filter(({ phase }) => phase !== 'abandoned')
+  const live = records.filter((one) => !isVoid(one))
   const timed = live.length > 0 ? live : records
   return {
     election: id,
@@ -144,6 +146,7 @@ export function papersJson(read: CertifiedPapers): object {
       election: record.draft.uuid,
       name: record.draft.name,
       phase: record.phase,
+      status: statusOf(record),
       ...(record.roll && { roll: toHex(record.roll.hash), voters: eligibleOf(record)?.voters }),
       voted: record.voted,
     })),

@@ -1,6 +1,7 @@
 /** Finds the credentials that a voter has on each ballot paper. */
 import type { CertifiedElection, Client } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
+import { isVoid } from '../../../core/ledger/index.ts'
 import { OfficeError, usageError } from '../error.ts'
 import { addedVoters, type Registers } from '../spares/added.ts'
 import { oneLine } from '../text.ts'
@@ -36,7 +37,7 @@ export async function withPapersRegisters<T>(
   const ofCopies = new Map<string | undefined, string>()
   for (const file of loose) ofCopies.set((await readRegisterFile('', file)).proven()?.uuid, file)
   return withRegisters(packed, certified, (files) => {
-    const live = certified.papers.filter(({ record }) => record.phase !== 'abandoned')
+    const live = certified.papers.filter(({ record }) => !isVoid(record))
     const registered = (read: CertifiedElection): RegisteredPaper => {
       const { uuid, name } = read.record.draft
       const register = files.get(uuid)?.register ?? ofCopies.get(uuid)

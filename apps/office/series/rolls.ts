@@ -5,7 +5,7 @@
 import { dirname } from 'node:path'
 import { type Client, custodyOf } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
-import type { ElectionRecord } from '../../../core/ledger/index.ts'
+import { type ElectionRecord, isDraft, isVoid } from '../../../core/ledger/index.ts'
 import { OfficeError, usageError } from '../error.ts'
 import type { Connection } from '../network.ts'
 import { type OfficeOptions, withOffice } from '../offices.ts'
@@ -54,7 +54,7 @@ export async function comparePapers(
     throw usageError(`leave out --register and --missing: ${file} has the registers of all voters`)
   requireSameTerms(certified)
   for (const { record } of certified.papers)
-    if (record.phase === 'draft') await requireFitForReturnCodes(client, record).catch(ofPaper(record))
+    if (isDraft(record)) await requireFitForReturnCodes(client, record).catch(ofPaper(record))
   const list = options.voters === undefined ? undefined : await votersIn(options.voters, options, prompter)
   const places = list && (await confirmAllotment(certified.series, list, prompter))
   const compare = async (
@@ -83,7 +83,7 @@ export async function comparePapers(
     const papers: PaperRoll[] = []
     for (const [i, { record }] of certified.papers.entries()) {
       const own = files.get(record.draft.uuid)
-      if (own === undefined || record.phase === 'abandoned') continue
+      if (own === undefined || isVoid(record)) continue
       const listed = places?.[i]?.map((place) => list!.voters[place]!)
       const paper = { ...(await compare(own, listed, record).catch(ofPaper(record))), record }
       requireSameLines(lines, paper)

@@ -1,6 +1,6 @@
 /** Strikes voters who voted on paper off all their ballot papers. An interrupted run can be repeated. */
 import { equalBytes } from '../../../core/base/index.ts'
-import type { ElectionRecord } from '../../../core/ledger/index.ts'
+import { type ElectionRecord, isBeforeCount } from '../../../core/ledger/index.ts'
 import { OfficeError } from '../error.ts'
 import { warn } from '../message.ts'
 import type { Connection } from '../network.ts'
@@ -58,7 +58,7 @@ export async function strikeOffPapers(
   const theirs = all
     .map((paper) => ({ paper, record: paper.read.record, credentials: onPaper(paper, voters) }))
     .filter(({ credentials }) => credentials.length > 0)
-  const over = theirs.filter(({ record }) => !['draft', 'frozen', 'open'].includes(record.phase))
+  const over = theirs.filter(({ record }) => !isBeforeCount(record))
   const papers = theirs.filter((paper) => !over.includes(paper))
   for (const { record } of papers.length > 0 ? papers : over) requireOpen(record)
   for (const { record } of over) warn(prompter, (t) => t.papers.closed({ paper: oneLine(record.draft.name) }))

@@ -4,6 +4,7 @@ import {
   currentCredential,
   type ElectionRecord,
   firstCredential,
+  isBeforeCount,
   issueOf,
   isVoterChange,
   madeChanges,
@@ -118,7 +119,7 @@ export interface Entry {
 }
 
 export function isLive({ record }: Sheet): boolean {
-  return ['draft', 'frozen', 'open'].includes(record.phase)
+  return isBeforeCount(record)
 }
 
 /** Whether an election lacks a person's change, or lets the person's new letter vote for another. */

@@ -6,7 +6,9 @@ import type { Client } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import {
   hasFinalTally,
+  isBeforeClosing,
   isSameChange,
+  isVoid,
   madeChanges,
   provisionsOf,
   type VoterChange,
@@ -82,7 +84,7 @@ export async function planChange(
   const live = book.sheets.filter(isLive)
   if (kind === 'add' && noted && live.length === 0)
     return { wishes: [], spare: undefined, hasBallot: false, held: undefined }
-  if (!live.some(({ record }) => record.roll && provisionsOf(record).spares && !record.course?.heldUntil))
+  if (!live.some(({ record }) => record.roll && provisionsOf(record).spares && isBeforeClosing(record)))
     throw new Impossible((t) => t.spares.fixed)
   await requireAllPapers(client, book)
   const missed = await missedPapers(client, book)
@@ -151,7 +153,7 @@ export async function missedPapers(
   const { papers } = await fetchPapers(client, member.id)
   const warnings: Message[] = []
   for (const { record } of papers)
-    if (record.phase === 'abandoned' && !hasFinalTally(record))
+    if (isVoid(record) && !hasFinalTally(record))
       warnings.push((t) => t.spares.missed({ paper: oneLine(record.draft.name) }))
   return warnings
 }

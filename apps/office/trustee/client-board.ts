@@ -26,7 +26,12 @@ import {
   closingOf,
   decodeTransaction,
   type ElectionRecord,
+  hasEnded,
+  hasResult,
+  isDraft,
   isLastCounting,
+  statusOf,
+  type WithStatus,
 } from '../../../core/ledger/index.ts'
 import type { Clock } from '../../../node/clock.ts'
 import { NodeError } from '../../../node/error.ts'
@@ -93,10 +98,10 @@ export function createClientBoard(
   }
 
   const keep = (read: CertifiedElection): void => {
-    const { draft, phase } = read.record
+    const { draft } = read.record
     unread.delete(draft.uuid)
     const isOurs = allTrustees(draft).some((trustee) => equalBytes(trustee.publicKey, publicKey))
-    if (!isOurs || isOver(phase)) {
+    if (!isOurs || hasEnded(read.record)) {
       own.delete(draft.uuid)
       settled.set(draft.uuid, true)
     } else if (!settled.has(draft.uuid) && (own.get(draft.uuid)?.height ?? -1) <= read.height)
@@ -108,13 +113,15 @@ export function createClientBoard(
     const listed = await list()
     if (!listed.ok) return !isAlone(listed.error)
     const { elections, administrators = [] } = listed.value
-    for (const [i, { uuid, phase }] of elections.entries())
-      if (isOver(phase)) unread.delete(uuid)
+    for (const [i, election] of elections.entries()) {
+      const { uuid } = election
+      if (hasEnded(election)) unread.delete(uuid)
       else if (!own.has(uuid) && !settled.has(uuid)) unread.set(uuid, administrators[i] ?? '')
-    const wanted = new Set(elections.filter(({ phase }) => mayHaveDuty(phase)).map(({ uuid }) => uuid))
+    }
+    const wanted = new Set(elections.filter(mayHaveDuty).map(({ uuid }) => uuid))
     const known = [...own.values()].filter(
       ({ record }) =>
-        mayHaveDuty(record.phase) ||
+        mayHaveDuty(record) ||
         wanted.has(record.draft.uuid) ||
         clock.now() >= closingOf(record) ||
         hasExchange.get(record.draft.uuid) === true,
@@ -144,7 +151,7 @@ export function createClientBoard(
   const lookForExchanges = (): Promise<boolean> => {
     for (const uuid of hasExchange.keys()) if (!own.has(uuid)) hasExchange.delete(uuid)
     const unknown = ownRecords().filter(
-      ({ roll, phase, draft }) => roll !== undefined && !mayHaveDuty(phase) && !hasExchange.has(draft.uuid),
+      (one) => one.roll !== undefined && !mayHaveDuty(one) && !hasExchange.has(one.draft.uuid),
     )
     return exchangeReads.run(
       readsFor(unknown, async ({ draft: { uuid } }) => {
@@ -164,7 +171,7 @@ export function createClientBoard(
     const read = await client.election(uuid)
     if (!read.ok) isAlone(read.error)
     // Do not cache an exchange that has no result yet. The answer may have come from a peer that is behind.
-    if (!read.ok || read.value.record.phase !== 'tallied') return undefined
+    if (!read.ok || !hasResult(read.value.record)) return undefined
     exchanges.set(uuid, read.value)
     return read.value
   }
@@ -203,9 +210,9 @@ export function createClientBoard(
     elections: async () => {
       // If no peer answers, the trustee continues with the elections that were certified earlier.
       if (await look()) tell(true, '')
-      return [...own.values()].filter(({ record }) => mayHaveDuty(record.phase))
+      return [...own.values()].filter(({ record }) => mayHaveDuty(record))
     },
-    resting: () => ownRecords().filter(({ phase }) => phase !== 'draft'),
+    resting: () => ownRecords().filter((one) => !isDraft(one)),
     batches: async () => {
       const elections = ownRecords().filter((election) => batchesOf(election).length > 0)
       await batchReads.run(readsFor(elections, readBatches))
@@ -265,12 +272,8 @@ function batchesOf(election: ElectionRecord): (Pick<OpenBatch, 'election' | 'bat
   }))
 }
 
-function isOver(phase: string): boolean {
-  return phase === 'tallied' || phase === 'abandoned'
-}
-
-function mayHaveDuty(phase: string): boolean {
-  return phase === 'draft' || phase === 'decrypting'
+function mayHaveDuty(election: WithStatus): boolean {
+  return isDraft(election) || statusOf(election) === 'decrypting'
 }
 
 /**

@@ -12,7 +12,13 @@ import { access, constants, stat } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { toHex } from '../../../core/base/index.ts'
 import { type Exchange, isReserveOf } from '../../../core/election/internal.ts'
-import type { ElectionRecord } from '../../../core/ledger/index.ts'
+import {
+  type ElectionRecord,
+  hasResult,
+  isUpcoming,
+  isVoid,
+  type WithStatus,
+} from '../../../core/ledger/index.ts'
 import { exists } from '../../../node/home/home.ts'
 import { OfficeError } from '../error.ts'
 import { readText, replaceFile } from '../files.ts'
@@ -28,8 +34,8 @@ import type { Registered } from './register.ts'
  * voter has already been struck off. If the first strike-off were the deadline, one registrar could strike
  * off a voter early and so prevent all the other registrars from saving their fingerprints.
  */
-export function mayFixRegister({ phase }: ElectionRecord): boolean {
-  return phase === 'draft' || phase === 'frozen'
+export function mayFixRegister(record: ElectionRecord): boolean {
+  return isUpcoming(record)
 }
 
 /**
@@ -92,10 +98,10 @@ export async function fixRegisters(
  * abandoned. Unused exchanges are left out, because their registers could list the same voters with different
  * tickets.
  */
-export function heldExchanges<T extends Pick<ElectionRecord, 'phase'>>(
+export function heldExchanges<T extends WithStatus>(
   exchanges: readonly (Exchange & { readonly read: { readonly record: T } })[],
 ): readonly T[] {
-  const live = exchanges.filter(({ read }) => read.record.phase !== 'abandoned')
+  const live = exchanges.filter(({ read }) => !isVoid(read.record))
   return live.filter((one) => !live.some((first) => isReserveOf(one, first))).map(({ read }) => read.record)
 }
 
@@ -115,6 +121,6 @@ export async function fixedRegisters(
  * even if the registrars have signed it.
  */
 export function canBeExchanged(held: readonly ElectionRecord[], voters: number): boolean {
-  const ballots = held.reduce((sum, { phase, voted }) => sum + (phase === 'tallied' ? voted : 0), 0)
+  const ballots = held.reduce((sum, one) => sum + (hasResult(one) ? one.voted : 0), 0)
   return held.length > 0 && voters <= ballots
 }

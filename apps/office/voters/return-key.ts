@@ -8,6 +8,8 @@ import { equalBytes } from '../../../core/base/index.ts'
 import { isKeyOf } from '../../../core/election/return-codes/index.ts'
 import {
   type ElectionRecord,
+  isDraft,
+  isVoid,
   lacksReturnKey,
   printerOf,
   provisionsOf,
@@ -47,7 +49,7 @@ export function isPrinter({ draft }: ElectionRecord, registrar: Uint8Array): boo
 
 /** Whether an election cannot open until its printer sends the return key. */
 export function awaitsReturnKey(record: ElectionRecord): boolean {
-  return record.phase === 'draft' && lacksReturnKey(record)
+  return isDraft(record) && lacksReturnKey(record)
 }
 
 /** Fails if an election has return codes, but its draft would not keep their promise. */
@@ -155,8 +157,8 @@ async function stateOf(
   { record, ceremony }: CertifiedElection,
   own: ReturnSecret,
 ): Promise<KeyStanding['state'] | 'due'> {
-  const { returnKey, roll, phase } = record
-  if (returnKey && phase !== 'abandoned' && isKeyOf(own.secret, returnKey)) return 'sent'
+  const { returnKey, roll } = record
+  if (returnKey && !isVoid(record) && isKeyOf(own.secret, returnKey)) return 'sent'
   if (!awaitsReturnKey(record)) return 'unneeded'
   if (roll === undefined) return 'awaits-roll'
   if (!(await belongsTo(own, roll.hash))) return 'unneeded'

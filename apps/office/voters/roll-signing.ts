@@ -4,7 +4,7 @@ import { dirname } from 'node:path'
 import { type Custody, custodyOf } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
-import { type ElectionRecord, eligibleOf, membershipOf } from '../../../core/ledger/index.ts'
+import { type ElectionRecord, eligibleOf, isVoid, membershipOf } from '../../../core/ledger/index.ts'
 import { OfficeError, orFail } from '../error.ts'
 import {
   confirmReserve,
@@ -115,10 +115,10 @@ export async function signRollFile(
   return withOffice('registrar', options, prompter, async (connection, registrar) => {
     const record = await lookUntil(
       async () => orFail(await connection.client.election(uuid)).record,
-      (read) => read.phase === 'abandoned' || read.roll !== undefined || standingOf(read, own) !== undefined,
+      (read) => isVoid(read) || read.roll !== undefined || standingOf(read, own) !== undefined,
     )
     const roll = asAccepted(own, record)
-    if (record.phase === 'abandoned')
+    if (isVoid(record))
       throw new OfficeError(
         'refused',
         `election ${uuid} was abandoned: ${record.reason ?? 'no reason is given'}; ` +

@@ -12,12 +12,16 @@ import { equalBytes, toHex } from '../../../core/base/index.ts'
 import {
   currentCredential,
   type ElectionRecord,
+  hasResult,
+  isDraft,
   isRoster,
   MIN_BATCH_TICKETS,
   provisionsOf,
   signTransaction,
   splitStrikes,
   splitTicketStrikes,
+  statusOf,
+  takesStrikes,
 } from '../../../core/ledger/index.ts'
 import { OfficeError, orFail } from '../error.ts'
 import type { Connection } from '../network.ts'
@@ -244,7 +248,7 @@ async function splitByKind(
   if (exchanges.length === 0 && voters.every(({ others }) => others === undefined))
     return { credentials: voters, tickets: [], held: [] }
   const { uuid } = election.record.draft
-  const held = heldExchanges(exchanges).filter(({ phase }) => phase === 'tallied')
+  const held = heldExchanges(exchanges).filter(hasResult)
   const isExchanged = canBeExchanged(heldExchanges(exchanges), election.record.roll?.voters ?? 0)
   const tell = slowProgress(prompter)
   const [credentials, tickets]: [PaperVoter[], PaperVoter[]] = [[], []]
@@ -289,19 +293,20 @@ function ticketsText(tickets: number): readonly string[] {
 
 /** Fails unless voters can be struck off now. */
 export function requireOpen(record: ElectionRecord): void {
-  const { phase, draft } = record
+  const { draft } = record
   if (isRoster(record))
     throw new OfficeError(
       'refused',
       'a meeting has no votes on paper: a member who is struck off its roster could still vote on every ' +
         "motion. To revoke a member's code, use psephos change remove",
     )
-  if (phase === 'frozen' || phase === 'open') return
+  if (takesStrikes(record)) return
   throw new OfficeError(
     'wrong-phase',
-    phase === 'draft'
+    isDraft(record)
       ? `election ${draft.uuid} is not ready; strike off voters once it has its key and its roll`
-      : `election ${draft.uuid} is in phase ${phase}; voters can only be struck off before it closes`,
+      : `election ${draft.uuid} is in phase ${statusOf(record)}; ` +
+          'voters can only be struck off before it closes',
   )
 }
 

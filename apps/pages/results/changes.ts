@@ -12,26 +12,25 @@ import { exchangeIn } from '../../../core/election/internal.ts'
 import {
   companionOf,
   type ElectionRecord,
+  hasResult,
   isRoster,
+  isVoid,
   madeChanges,
   membershipOf,
+  statusOf,
 } from '../../../core/ledger/index.ts'
 import { type Child, element } from '../parts/element.ts'
 import { bullets, linkTo, section, type Words } from './words.ts'
 
-/** Names the phase in a few words. The ledger calls a cancelled election abandoned, and one on hold open. */
-export function phaseText({ texts, plans }: Words, { phase, course }: ElectionRecord): string {
-  if (course?.cancelledAt !== undefined) return plans.changes.states.cancelled
-  return course?.heldUntil === undefined ? texts.phases[phase] : plans.changes.states.held
-}
-
-export function takesBallots({ phase, course }: ElectionRecord): boolean {
-  return phase === 'open' && course?.heldUntil === undefined
+/** Names the status in a few words. */
+export function statusText({ texts, plans }: Words, record: ElectionRecord): string {
+  const { cancelled, held } = plans.changes.states
+  return { ...texts.phases, cancelled, 'on-hold': held }[statusOf(record)]
 }
 
 /** Whether voting has begun, and its ballots can count. */
-export function hasTurnout({ board, phase }: ElectionRecord): boolean {
-  return board !== undefined && phase !== 'abandoned'
+export function hasTurnout(record: ElectionRecord): boolean {
+  return record.board !== undefined && !isVoid(record)
 }
 
 /** Describes the state of an election, with the changes that a reader of its result must know. */
@@ -49,15 +48,16 @@ export function standingParts(words: Words, record: ElectionRecord): readonly Ch
 
 function standingLines(words: Words, record: ElectionRecord): readonly string[] {
   const { texts } = words
-  const { phase, course, reason, draft, roll } = record
-  if (course?.cancelledAt !== undefined || course?.heldUntil !== undefined) return [phaseText(words, record)]
+  const { reason, draft, roll } = record
+  const status = statusOf(record)
+  if (status === 'cancelled' || status === 'on-hold') return [statusText(words, record)]
   // A meeting's roster never opens, so the ledger abandons it when the meeting ends.
-  if (isRoster(record) && roll !== undefined) return phase === 'abandoned' ? [texts.hall.over] : []
-  if (phase === 'abandoned') return [texts.standing.abandoned, ...(reason ? [texts.reason({ reason })] : [])]
+  if (isRoster(record) && roll !== undefined) return isVoid(record) ? [texts.hall.over] : []
+  if (isVoid(record)) return [texts.standing.abandoned, ...(reason ? [texts.reason({ reason })] : [])]
   if (exchangeIn(draft.questions) !== undefined) return [texts.exchange]
-  if (phase === 'decrypting' && record.mixing !== undefined) return [texts.mixing]
+  if (status === 'decrypting' && record.mixing !== undefined) return [texts.mixing]
   const figures = recordFigures(record)
-  if (phase !== 'tallied' || !lacksPaperVotes(figures)) return [texts.standing[phase]]
+  if (!hasResult(record) || !lacksPaperVotes(figures)) return [texts.standing[status]]
   return [figures.paper?.totals === undefined ? texts.withoutPaper : texts.withoutPaperRankings]
 }
 

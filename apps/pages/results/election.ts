@@ -1,5 +1,5 @@
 /**
- * Draws the page on which observers follow an election. The page shows the phase, pending steps, result,
+ * Draws the page on which observers follow an election. The page shows the status, pending steps, result,
  * turnout, questions, dates, trustees and registrars.
  */
 
@@ -26,16 +26,22 @@ import {
   awaitsValidators,
   closingOf,
   type ElectionRecord,
+  hasCountBegun,
+  hasResult,
+  isDraft,
   isRoster,
+  isSorted,
   missingDecryptions,
   openingOf,
   placeOfOwner,
+  statusOf,
+  takesBallots,
 } from '../../../core/ledger/index.ts'
 import { rangeValues } from '../../locales/index.ts'
 import { type Child, element, foreign } from '../parts/element.ts'
 import type { Screen } from '../parts/frame.ts'
 import { prose } from '../parts/prose.ts'
-import { changeSections, hasTurnout, originParts, standingParts, takesBallots } from './changes.ts'
+import { changeSections, hasTurnout, originParts, standingParts } from './changes.ts'
 import { translationsSection } from './translations.ts'
 import { turnoutParts } from './turnout.ts'
 import { drawnLater } from './verdict/place.ts'
@@ -96,9 +102,8 @@ export function electionScreen(words: Words, view: ElectionView): Screen {
  * most likely to want is styled as a button.
  */
 function actionsOf({ texts }: Words, record: ElectionRecord, isExchange: boolean): HTMLElement {
-  const { phase, board } = record
+  const { board } = record
   const { uuid } = record.draft
-  const hasResult = phase === 'tallied'
   return element(
     'p',
     { class: 'actions' },
@@ -106,11 +111,11 @@ function actionsOf({ texts }: Words, record: ElectionRecord, isExchange: boolean
       !isExchange &&
       element('a', { class: 'button', href: votingAddress(uuid) }, texts.toVoting),
     board !== undefined &&
-      phase !== 'sorting' &&
+      statusOf(record) !== 'sorting' &&
       element(
         'a',
-        { class: hasResult && 'button', href: `#${uuid}/recount` },
-        hasResult ? texts.recount.here : texts.recount.soFar,
+        { class: hasResult(record) && 'button', href: `#${uuid}/recount` },
+        hasResult(record) ? texts.recount.here : texts.recount.soFar,
       ),
     element('a', { href: `#${uuid}/records` }, texts.records.see),
   )
@@ -119,7 +124,7 @@ function actionsOf({ texts }: Words, record: ElectionRecord, isExchange: boolean
 /** Shows the times that apply after all changes. None apply to a cancelled election. */
 function datesSection({ texts, format }: Words, record: ElectionRecord): Child {
   const { draft, course } = record
-  if (course?.cancelledAt !== undefined) return undefined
+  if (statusOf(record) === 'cancelled') return undefined
   const [from, to] = [format.timeWithZone(openingOf(record)), format.timeWithZone(closingOf(record))]
   if (exchangeIn(draft.questions) !== undefined)
     return section(texts.dates, times([[texts.exchange, `${from} – ${to}`]]))
@@ -137,11 +142,11 @@ function times(rows: readonly (readonly [name: string, time: string])[]): HTMLEl
 /** Lists the steps that the election is waiting for, and who must take each one. */
 function awaitedOf({ texts, format, custody }: Words, { read, genesis }: ElectionView): readonly Child[] {
   const { record, ceremony } = read
-  const { draft, phase, roll, paper } = record
+  const { draft, roll, paper } = record
   const names = (places: readonly number[]): readonly string[] =>
     places.map((place) => holderText(keyHolder(allTrustees(draft)[place]!, genesis), custody))
   const lines: string[] = []
-  if (phase === 'draft') {
+  if (isDraft(record)) {
     const places = awaitedPlaces(ceremony)
     const isTimed = places.some((place) => place >= ceremony.mandatory.length)
     const until = isTimed ? ceremony.deadline : draft.opensAt
@@ -158,7 +163,7 @@ function awaitedOf({ texts, format, custody }: Words, { read, genesis }: Electio
   else if (turn !== 0) {
     const name = format.all(names([placeOfOwner(draft, ceremony, turn)]))
     lines.push(texts.awaitsShuffle({ name, until: format.timeWithZone(deadline) }))
-  } else if (phase === 'decrypting') {
+  } else if (statusOf(record) === 'decrypting') {
     const { mandatory, members, needed } = missingDecryptions(record, ceremony)
     if (mandatory.length > 0) lines.push(texts.awaitsMandatory({ names: format.all(names(mandatory)) }))
     if (members.length > 0)
@@ -174,7 +179,7 @@ function awaitedOf({ texts, format, custody }: Words, { read, genesis }: Electio
     ].join(' ')
     if (!lines.includes(line)) lines.push(line)
   }
-  const isOver = phase === 'decrypting' || phase === 'tallied'
+  const isOver = isSorted(record)
   if (isOver && (paper?.struck ?? 0) > 0 && agreedTotals(record) === undefined)
     lines.push(texts.awaitsPaper({ needed: format.number(draft.registrarThreshold) }))
   return [bullets(lines)]
@@ -210,8 +215,8 @@ function answerItem({ format }: Words, answer: string, at: number, rule: Questio
 }
 
 function keyHolders({ texts, custody }: Words, { read, genesis }: ElectionView): readonly Child[] {
-  const { draft, phase } = read.record
-  const isCounting = phase === 'sorting' || phase === 'decrypting' || phase === 'tallied'
+  const { draft } = read.record
+  const isCounting = hasCountBegun(read.record)
   const names = allTrustees(draft).map((party) => holderText(keyHolder(party, genesis), custody))
   const holders = custodyOf(read, genesis)
   const parts = holders.alone.length === 0 ? texts.parts : { ...texts.parts, member: texts.wholeKey }

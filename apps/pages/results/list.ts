@@ -5,12 +5,14 @@ import { exchangesAmong } from '../../../core/election/internal.ts'
 import type { Series } from '../../../core/election/rules/index.ts'
 import {
   closingOf,
+  type ElectionStatus,
   type ElectionSummary,
   electorateUuid,
   isIdTaken,
   MAX_ELECTORATES,
   pollIdIn,
   seriesIdIn,
+  statusOf,
 } from '../../../core/ledger/index.ts'
 import { element, foreign } from '../parts/element.ts'
 import type { Screen } from '../parts/frame.ts'
@@ -22,13 +24,15 @@ const SEARCHED_FROM = 12
 /** The parts of the list, from top to bottom. */
 const SHOWN = ['open', 'held', 'counting', 'tallied', 'coming', 'meetings', 'cancelled', 'abandoned'] as const
 type Group = (typeof SHOWN)[number]
-const GROUPS: Readonly<Record<ElectionSummary['phase'], Group>> = {
+const GROUPS: Readonly<Record<ElectionStatus, Group>> = {
   draft: 'coming',
   frozen: 'coming',
   open: 'open',
+  'on-hold': 'held',
   sorting: 'counting',
   decrypting: 'counting',
   tallied: 'tallied',
+  cancelled: 'cancelled',
   abandoned: 'abandoned',
 }
 
@@ -157,9 +161,8 @@ function pollName(electionName: string): string {
   return electionName.split(': ').slice(0, -1).join(': ')
 }
 
-function groupOf({ phase, course }: ElectionSummary): Group {
-  if (course?.cancelledAt !== undefined) return 'cancelled'
-  return course?.heldUntil === undefined ? GROUPS[phase] : 'held'
+function groupOf(election: ElectionSummary): Group {
+  return GROUPS[statusOf(election)]
 }
 
 const ORDER: readonly Group[] = ['open', 'held', 'counting', 'coming', 'tallied', 'cancelled', 'abandoned']

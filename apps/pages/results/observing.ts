@@ -9,6 +9,7 @@ import type { Series } from '../../../core/election/rules/index.ts'
 import {
   type ElectionRecord,
   type ElectionSummary,
+  hasResult,
   isPollId,
   isSeriesId,
   membershipOf,
@@ -76,10 +77,10 @@ export async function observe({ client }: Network, id: string, words: () => Word
   // election with the id of an existing poll.
   if (poll !== undefined && poll.error.code !== 'unknown-election') await answered(Promise.resolve(poll))
   const [election, genesis] = await Promise.all([read(id), answered(client.genesis())])
-  const { phase, paper, course } = election.record
+  const { paper, course } = election.record
   await checkResult(client, election.record)
   // An abandoned election can still get a corrected copy.
-  const isOver = course?.successor !== undefined || (phase === 'tallied' && paper === undefined)
+  const isOver = course?.successor !== undefined || (hasResult(election.record) && paper === undefined)
   return {
     draw: () => electionScreen(words(), { read: election, genesis }),
     record: election.record,
@@ -91,8 +92,9 @@ export async function observe({ client }: Network, id: string, words: () => Word
 const recomputed = new Set<string>()
 
 /** Recomputes a result from the trustees' decryptions. Throws if it differs from the certified one. */
-async function checkResult(client: Client, { phase, draft: { uuid } }: ElectionRecord): Promise<void> {
-  if (phase !== 'tallied' || recomputed.has(uuid)) return
+async function checkResult(client: Client, record: ElectionRecord): Promise<void> {
+  const { uuid } = record.draft
+  if (!hasResult(record) || recomputed.has(uuid)) return
   await answered(client.result(uuid))
   recomputed.add(uuid)
 }

@@ -16,7 +16,7 @@ import { eligibleOf, madeChanges } from '../../../core/ledger/index.ts'
 import { element, foreign } from '../parts/element.ts'
 import type { Screen } from '../parts/frame.ts'
 import { prose } from '../parts/prose.ts'
-import { hasTurnout, phaseText } from './changes.ts'
+import { hasTurnout, statusText } from './changes.ts'
 import { questionsSection } from './election.ts'
 import { quorumPart, turnoutParts } from './turnout.ts'
 import { drawnLater } from './verdict/place.ts'
@@ -37,7 +37,7 @@ export function pollScreen(words: Words, poll: CertifiedPoll, genesis: Certified
     const isKnown = roll !== undefined && hasTurnout(read.record)
     return [
       element('a', { href: `#${draft.uuid}` }, foreign(name)),
-      phaseText(words, read.record),
+      statusText(words, read.record),
       isKnown
         ? texts.numberOf({
             number: format.number(votedOnRoll),

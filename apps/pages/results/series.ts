@@ -1,6 +1,6 @@
 /** Draws the page of a series: the state and result of each ballot paper, or of each motion of a meeting. */
 import { type CertifiedSeries, recordFigures, type SeriesMember } from '../../../client/index.ts'
-import { closingOf } from '../../../core/ledger/index.ts'
+import { closingOf, isVoid } from '../../../core/ledger/index.ts'
 import { type Child, element, foreign } from '../parts/element.ts'
 import type { Screen } from '../parts/frame.ts'
 import { setTranslations } from '../parts/original.ts'
@@ -23,7 +23,7 @@ function meetingParts(
 ): readonly Child[] {
   const { series: t, hall } = words.texts
   const { record } = roster!.read
-  const isOver = record.phase === 'abandoned'
+  const isOver = isVoid(record)
   return [
     (isOver || motions.length === 0) && element('p', {}, isOver ? hall.over : hall.none),
     element('p', { class: 'actions' }, linkTo(`${id}/hall`, t.hall), linkTo(record.draft.uuid, t.roster)),

@@ -24,6 +24,7 @@ import { TRIAL_FILES } from './files.ts'
 const STEP_MS = 900
 /** The block height that the stand-in reports in all its answers. */
 const HEAD = { height: 1 } as const
+const OPEN = { phase: 'open', status: 'open' } as const
 /** The number of characters in a ballot's tracker or commitment. */
 const TRACKER_LENGTH = 43
 
@@ -33,7 +34,7 @@ export function createTrialVoter(file: () => TrialFile, own: OwnBallots): Voters
     const draft = file().elections.find((one) => one.uuid === uuid)
     if (draft === undefined) throw new PageError('unknown-election', 'this desk has no such draft')
     const counts = { voters: 1, voted: 0, ballots: 0, struckOff: 0 }
-    return { ...draft, ...counts, ...HEAD, time: Date.now(), phase: 'open' }
+    return { ...draft, ...counts, ...HEAD, time: Date.now(), ...OPEN }
   }
   const find: VotersClient['find'] = async (ballot) => standingOf(own, ballot)
   return {
@@ -43,11 +44,11 @@ export function createTrialVoter(file: () => TrialFile, own: OwnBallots): Voters
     // A trial has only one voting code, so all ballots have the same owner.
     ownerOf: () => 'trial',
     methodOf: (question: TrialQuestion) => question.method,
-    elections: async () => file().elections.map(({ uuid, name }) => ({ uuid, name, phase: 'open' })),
+    elections: async () => file().elections.map(({ uuid, name }) => ({ uuid, name, ...OPEN })),
     ballotOf: async ({ election: uuid, credential }) => {
       const tracker = own.of(uuid)?.arrived?.tracker
       const isOnRoll = plain(credential) === plain(file().code)
-      const about = { election: uuid, phase: 'open', isStruckOff: false, isOnRoll } as const
+      const about = { election: uuid, ...OPEN, isStruckOff: false, isOnRoll } as const
       return { ...about, ...HEAD, time: Date.now(), ...(tracker !== undefined && { tracker }) }
     },
     prepare: async ({ election: uuid, answers }) => preparedBallot(uuid, JSON.stringify(answers)),
@@ -75,7 +76,7 @@ function standingOf(
   { election, tracker }: { readonly election: string; readonly tracker: string },
 ): Standing {
   const isOwn = own.of(election)?.arrived?.tracker === tracker
-  const about = { election, tracker, phase: 'open', isStruckOff: false } as const
+  const about = { election, tracker, ...OPEN, isStruckOff: false } as const
   return { ...about, ...HEAD, time: Date.now(), isOnBoard: isOwn, counts: isOwn }
 }
 

@@ -4,6 +4,7 @@
  * screen's data is gone, for example after a reload, an earlier screen is shown instead.
  */
 
+import { takesBallots } from '../../../core/ledger/index.ts'
 import type { Screen } from '../parts/frame.ts'
 import { laterPart } from '../parts/opening.ts'
 import { codeOf } from '../parts/problem.ts'
@@ -19,15 +20,7 @@ import { doneScreen } from './screens/done.ts'
 import { questionScreen } from './screens/question.ts'
 import { receiptScreen } from './screens/receipt.ts'
 import { failureScreen, listScreen, openingScreen, startScreen } from './screens/start.ts'
-import {
-  electionOf,
-  emptyMemory,
-  ownBallot,
-  type Step,
-  takesBallots,
-  type Visit,
-  type Wanted,
-} from './visit.ts'
+import { electionOf, emptyMemory, ownBallot, type Step, type Visit, type Wanted } from './visit.ts'
 
 /** An entry in the browser's history. */
 interface Entry {

@@ -3,6 +3,7 @@
  * candidates, or one ballot only. The page loads this file only if an election can need it.
  */
 import type { Election } from '../../../client/pages.ts'
+import { isBeforeClosing, isVoid } from '../../../core/ledger/index.ts'
 import { loadTexts, TEXTS, type Texts } from '../../locales/compiled/vote-notices.ts'
 import { type Child, element, foreign } from '../parts/element.ts'
 import { writeTime } from '../parts/times.ts'
@@ -18,9 +19,10 @@ export async function loadNotices(visit: Visit, methodOf: MethodOf): Promise<Not
     electionOf(visit).withdrawn?.filter(({ question }) => question === place) ?? []
   return {
     wording: () => wordingOf(visit.election, texts()),
-    changes: ({ correction, moved, closesAt, phase, series, provisions, heldUntil }) => {
-      if (phase === 'abandoned' || series?.kind === 'meeting') return []
-      const isVoting = ['draft', 'frozen', 'open'].includes(phase) && heldUntil === undefined
+    changes: (election) => {
+      const { correction, moved, closesAt, series, provisions } = election
+      if (isVoid(election) || series?.kind === 'meeting') return []
+      const isVoting = isBeforeClosing(election)
       const earliest = provisions?.closing?.earliest ?? closesAt
       return [
         correction &&
@@ -37,7 +39,8 @@ export async function loadNotices(visit: Visit, methodOf: MethodOf): Promise<Not
         isVoting && earliest < closesAt && paragraph(texts().mayEndEarly({ time: time(earliest) })),
       ]
     },
-    waiting: ({ phase, heldUntil, closesAt, awaitsOpening }) => {
+    waiting: (election) => {
+      const { heldUntil, closesAt, awaitsOpening } = election
       const { ended, endedAt, notOpenYet, keepCode } = visit.texts()
       if (heldUntil !== undefined)
         return [
@@ -45,7 +48,7 @@ export async function loadNotices(visit: Visit, methodOf: MethodOf): Promise<Not
           paragraph(endedAt({ time: time(closesAt) })),
           paragraph(texts().held({ time: time(heldUntil) })),
         ]
-      if (!awaitsOpening || phase === 'abandoned') return undefined
+      if (!awaitsOpening || isVoid(election)) return undefined
       return [lead(notOpenYet), paragraph(texts().opensByHand), paragraph(keepCode)]
     },
     withdrawals: (place, chosen): Child => {

@@ -1,5 +1,6 @@
 /** Reads what the page needs before its first screen: the election, and the fate of a ballot that was sent. */
 import type { Election, ListedElection, Question } from '../../../client/pages.ts'
+import { isBeforeCount, isUnderWay, takesBallots } from '../../../core/ledger/index.ts'
 import { laterPart } from '../parts/opening.ts'
 import { UNKNOWN_OWNER } from './receipts.ts'
 import { lookingScreen } from './screens/casting.ts'
@@ -47,7 +48,7 @@ export async function readElection(visit: Visit, voter: VotersClient, uuid: stri
   if (election.appearance !== undefined)
     visit.appearance ??= await (await loadAppearance()).loadAppearance(visit, voter)
   // The first ballot paper of a series may not be one of this voter's.
-  if (election.phase === 'open' && uuid !== election.seriesId) visit.appearance?.preload(election)
+  if (takesBallots(election) && uuid !== election.seriesId) visit.appearance?.preload(election)
   if (questions.every(({ kind }) => kind === undefined)) return election
   visit.kinds ??= await (await loadKinds()).openKinds(visit.addTexts, voter.methodOf)
   return Object.assign(election, { questions: questions.map(visit.kinds.allowed) })
@@ -61,18 +62,16 @@ export async function onlyElection(visit: Visit, voter: VotersClient): Promise<s
   const listed = await voter.elections()
   visit.exchangeHints = listed.flatMap(({ exchangeFor }) => exchangeFor ?? [])
   const all = listed.filter(({ exchangeFor }) => exchangeFor === undefined)
-  const inPhase = (...phases: readonly string[]): typeof all =>
-    all.filter(({ phase }) => phases.includes(phase))
+  const ready = all.filter(({ status }) => status === 'frozen')
   // Treat an election as open while its exchange is open, although the election itself is still a draft.
-  const exchanged = new Set(
-    listed.filter(({ phase }) => phase === 'open').flatMap(({ exchangeFor }) => exchangeFor ?? []),
-  )
-  const open = all.filter(({ phase, uuid }) => phase === 'open' || exchanged.has(uuid))
+  const exchanged = new Set(listed.filter(takesBallots).flatMap(({ exchangeFor }) => exchangeFor ?? []))
+  // An election on hold stays on the list, because its voters must learn whether it reopens.
+  const open = all.filter((one) => isUnderWay(one) || exchanged.has(one.uuid))
   // A meeting that waits for its next motion has no open election.
-  const waiting = inPhase('frozen').filter(({ seriesId }) => seriesId !== undefined)
-  const current = open.length > 0 ? [...open, ...waiting] : inPhase('frozen')
+  const waiting = ready.filter(({ seriesId }) => seriesId !== undefined)
+  const current = open.length > 0 ? [...open, ...waiting] : ready
   // If the site has enrolment desks, list drafts too, because voters enrol before the election opens.
-  const live = visit.enrolments?.hasDesks === true ? inPhase('draft', 'frozen', 'open') : current
+  const live = visit.enrolments?.hasDesks === true ? all.filter(isBeforeCount) : current
   const since = Date.now() - CANCELLED_LISTED_MS
   const cancelled = all.filter(
     ({ cancelledAt = 0, successor }) => cancelledAt > since && successor === undefined,

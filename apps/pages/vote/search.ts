@@ -2,13 +2,17 @@
  * Searches several elections for a ballot, because a voter who comes back later might open the page of a
  * different election than the one they voted in.
  */
+import type { ListedElection } from '../../../client/pages.ts'
+import { hasCountBegun, isUnderWay } from '../../../core/ledger/index.ts'
 import type { Visit, VotersClient } from './visit.ts'
 
 /** Maximum number of other elections to search. Each election takes one or two requests to the network. */
 const SEARCHED_MAX = 20
 
-/** The phases in which an election can have ballots. */
-const PHASES: ReadonlySet<string> = new Set(['open', 'sorting', 'decrypting', 'tallied'])
+/** Whether an election can have ballots. A listed one has `cancelledAt` only if it had a roll. */
+function mayHaveBallots(election: ListedElection): boolean {
+  return isUnderWay(election) || hasCountBegun(election) || election.cancelledAt !== undefined
+}
 
 /**
  * Calls `ask` for the current election, then for the other elections from newest to oldest. Returns the first
@@ -23,10 +27,7 @@ export async function searchVotes<T>(
   const found = chosen === undefined ? undefined : await ask(voter, chosen)
   if (found !== undefined) return found
   const others = (await voter.elections())
-    .filter(
-      ({ uuid, phase, exchangeFor, cancelledAt }) =>
-        uuid !== chosen && exchangeFor === undefined && (PHASES.has(phase) || cancelledAt !== undefined),
-    )
+    .filter((one) => one.uuid !== chosen && one.exchangeFor === undefined && mayHaveBallots(one))
     .reverse()
   for (const { uuid } of others.slice(0, SEARCHED_MAX)) {
     const answer = await ask(voter, uuid)

@@ -246,11 +246,6 @@ export function electionOf({ election }: Visit): Election {
   return election
 }
 
-/** Whether an election is open and not on hold. */
-export function takesBallots({ phase, heldUntil }: Election): boolean {
-  return phase === 'open' && heldUntil === undefined
-}
-
 /** Whether a voter's first ballot in the current election is final. */
 export function isOneBallot({ election }: Visit): boolean {
   return election?.provisions?.oneBallot === true

@@ -21,9 +21,11 @@ export type ElectionStatus =
 export type WithStatus = Pick<ElectionRecord, 'phase' | 'course'> | { readonly status: ElectionStatus }
 
 type Fact =
+  | 'draft'
   | 'upcoming'
   | 'beforeClosing'
   | 'beforeCount'
+  | 'underWay'
   | 'ballots'
   | 'strikes'
   | 'countBegun'
@@ -34,10 +36,10 @@ type Fact =
 
 /** The facts that are true in each status. */
 const FACTS: Readonly<Record<ElectionStatus, readonly Fact[]>> = {
-  draft: ['beforeCount', 'beforeClosing', 'upcoming'],
+  draft: ['beforeCount', 'beforeClosing', 'upcoming', 'draft'],
   frozen: ['beforeCount', 'beforeClosing', 'upcoming', 'strikes'],
-  open: ['beforeCount', 'beforeClosing', 'ballots', 'strikes'],
-  'on-hold': ['beforeCount', 'strikes'],
+  open: ['beforeCount', 'beforeClosing', 'underWay', 'ballots', 'strikes'],
+  'on-hold': ['beforeCount', 'underWay', 'strikes'],
   sorting: ['countBegun'],
   decrypting: ['countBegun', 'sorted'],
   tallied: ['countBegun', 'sorted', 'result', 'ended'],
@@ -53,56 +55,67 @@ export function statusOf(election: WithStatus): ElectionStatus {
   return phase === 'open' && course?.heldUntil !== undefined ? 'on-hold' : phase
 }
 
-function has(election: WithStatus, fact: Fact): boolean {
-  return FACTS[statusOf(election)].includes(fact)
+/** Looks up a fact. None is true of a missing election. */
+function has(election: WithStatus | undefined, fact: Fact): boolean {
+  return election !== undefined && FACTS[statusOf(election)].includes(fact)
+}
+
+/** Whether the election still waits for its key or its roll. */
+export function isDraft(election: WithStatus | undefined): boolean {
+  return has(election, 'draft')
 }
 
 /** Whether the voting is still to begin. */
-export function isUpcoming(election: WithStatus): boolean {
+export function isUpcoming(election: WithStatus | undefined): boolean {
   return has(election, 'upcoming')
 }
 
 /** Whether the voting is running or still to begin. */
-export function isBeforeClosing(election: WithStatus): boolean {
+export function isBeforeClosing(election: WithStatus | undefined): boolean {
   return has(election, 'beforeClosing')
 }
 
 /** Whether the count is still to begin. Until then the election may get ballots, if only by a reopening. */
-export function isBeforeCount(election: WithStatus): boolean {
+export function isBeforeCount(election: WithStatus | undefined): boolean {
   return has(election, 'beforeCount')
 }
 
+/** Whether the voting has begun, and the count has not. */
+export function isUnderWay(election: WithStatus | undefined): boolean {
+  return has(election, 'underWay')
+}
+
 /** Whether voters can vote now. */
-export function takesBallots(election: WithStatus): boolean {
+export function takesBallots(election: WithStatus | undefined): boolean {
   return has(election, 'ballots')
 }
 
 /** Whether registrars can strike voters off the roll now. */
-export function takesStrikes(election: WithStatus): boolean {
+export function takesStrikes(election: WithStatus | undefined): boolean {
   return has(election, 'strikes')
 }
 
 /** Whether the count is running or has given a result. */
-export function hasCountBegun(election: WithStatus): boolean {
+export function hasCountBegun(election: WithStatus | undefined): boolean {
   return has(election, 'countBegun')
 }
 
 /** Whether the count has begun, and has left out the ballots of the voters who were struck off. */
-export function isSorted(election: WithStatus): boolean {
+export function isSorted(election: WithStatus | undefined): boolean {
   return has(election, 'sorted')
 }
 
 /** Whether the electronic ballots are counted. */
-export function hasResult(election: WithStatus): boolean {
+export function hasResult(election: WithStatus | undefined): boolean {
   return has(election, 'result')
 }
 
 /** Whether the election has ended without a result, so that none of its ballots counts. */
-export function isVoid(election: WithStatus): boolean {
+export function isVoid(election: WithStatus | undefined): boolean {
   return has(election, 'void')
 }
 
 /** Whether the election has a result or will never have one. */
-export function hasEnded(election: WithStatus): boolean {
+export function hasEnded(election: WithStatus | undefined): boolean {
   return has(election, 'ended')
 }

@@ -12,7 +12,7 @@ import {
   type PlanChange,
 } from '../../../core/ledger/index.ts'
 
-/** Returns the times that now apply, and the fields that qualify the phase. */
+/** Returns the times that now apply, and the fields that qualify the status. */
 export function courseView(election: Pick<ElectionSummary, 'opensAt' | 'closesAt' | 'course'>): object {
   const { closesAt, cancelledAt, heldUntil, successor, awaitsOpening } = election.course ?? {}
   return present({

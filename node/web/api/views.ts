@@ -28,6 +28,7 @@ import {
   eligibleOf,
   pollIdIn,
   seriesIdIn,
+  statusOf,
 } from '../../../core/ledger/index.ts'
 import { decodeCertifiedAnswer, encodeElectionsRequest, encodeUuid } from '../../../network/index.ts'
 import { courseView, plansView } from './changes.ts'
@@ -85,6 +86,7 @@ function summaryViews(
       uuid,
       name,
       phase,
+      status: statusOf(election),
       ...(poll !== undefined && { poll }),
       ...(exchangeFor !== undefined && { exchangeFor }),
       ...(series !== undefined && { series }),
@@ -111,6 +113,7 @@ export const ELECTIONS_HEADING: readonly string[] = [
   'ballots',
   'paperOnRoll',
   'totalOnRoll',
+  'status',
 ]
 
 /** Returns the rows of the CSV table of elections. */
@@ -132,6 +135,7 @@ export function electionView(read: Read<CertifiedElection>): object {
     name,
     description: splitDescription(description).text,
     phase: record.phase,
+    status: statusOf(record),
     ...(record.reason !== undefined && { reason: record.reason }),
     ...(waiting !== undefined && { waiting }),
     missing: missingNames(read.value),
@@ -155,6 +159,7 @@ export function resultView(read: Read<CertifiedElection & { readonly result: Cou
     uuid,
     name,
     phase: record.phase,
+    status: statusOf(record),
     ...plansView(record),
     questions: votesView(decision),
     ...decisionField(decision),
@@ -204,6 +209,7 @@ export function pollView(read: Read<CertifiedPoll>): object {
         electorate: one.name,
         uuid,
         phase: record.phase,
+        status: statusOf(record),
         ...plansView(record),
         ...(one.result && { questions: votesView(decide(recordFigures(record))) }),
         ...turnoutView(record),

@@ -117,6 +117,7 @@ describe('a voter of the library', () => {
     const at = () => ({
       election,
       phase: 'open',
+      status: 'open',
       height: chain.state.head.height,
       time: chain.state.head.time,
     })

@@ -114,7 +114,9 @@ describe('the stand-in for the client', () => {
   const voter = createTrialVoter(() => ({ elections: [election], code: TRIAL_CODE }), own)
 
   it('knows the draft as an open election, and only the false code', async () => {
-    assert.deepEqual(await voter.elections(), [{ uuid: 'trial', name: DRAFT.name, phase: 'open' }])
+    assert.deepEqual(await voter.elections(), [
+      { uuid: 'trial', name: DRAFT.name, phase: 'open', status: 'open' },
+    ])
     assert.equal((await voter.election('trial')).phase, 'open')
     const isOnRoll = async (credential: string): Promise<boolean> =>
       (await voter.ballotOf({ election: 'trial', credential })).isOnRoll

@@ -128,9 +128,9 @@ describe('the addresses for software', () => {
     const [heading, line] = (await textOf(api, 'elections.csv')).split('\n')
     assert.equal(
       heading,
-      '\ufeffuuid,name,phase,poll,opensAt,closesAt,voters,voted,ballots,paperOnRoll,totalOnRoll',
+      '\ufeffuuid,name,phase,poll,opensAt,closesAt,voters,voted,ballots,paperOnRoll,totalOnRoll,status',
     )
-    assert.ok(line?.startsWith(`${uuids[0]},`) && line.endsWith(',3,2,2,0,2'), line)
+    assert.ok(line?.startsWith(`${uuids[0]},`) && line.endsWith(',3,2,2,0,2,tallied'), line)
   })
 
   it('describe an election, and what it waits for', async () => {
@@ -159,7 +159,7 @@ describe('the addresses for software', () => {
       ['registrar 1', 'registrar 2'].map((name) => aPaperCount(chain, uuid, name, { ballots: 1, counts })),
     )
     const { api } = await anApi(chain)
-    assert.match((await textOf(api, 'elections.csv')).split('\n')[1]!, /,3,2,2,1,3$/)
+    assert.match((await textOf(api, 'elections.csv')).split('\n')[1]!, /,3,2,2,1,3,tallied$/)
     const result = await jsonOf(api, `elections/${uuid}/result.json`)
     const { question, answers } = recordOf(chain, uuid).draft.questions[0]!
     const votes = [
@@ -309,7 +309,10 @@ describe('the addresses for software when plans change', () => {
     replaceCode(chain, uuid, ADA)
     extend(chain, [], atSecond(100))
     const [held] = (await ask(chain, 'elections')).elections
-    assert.deepEqual([held.phase, held.heldUntil, held.voters], ['open', second(110), 3])
+    assert.deepEqual(
+      [held.phase, held.status, held.heldUntil, held.voters],
+      ['open', 'on-hold', second(110), 3],
+    )
     change(chain, uuid, { kind: 'move', from: atSecond(20), to: atSecond(200) })
     const moved = await ask(chain, `elections/${uuid}`)
     assert.deepEqual(

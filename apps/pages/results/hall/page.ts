@@ -12,7 +12,7 @@ import {
   STALE_AFTER_MS,
   turnoutOf,
 } from '../../../../client/index.ts'
-import { cancellationOf, companionOf } from '../../../../core/ledger/index.ts'
+import { cancellationOf, companionOf, hasEnded, isVoid, statusOf } from '../../../../core/ledger/index.ts'
 import { type Child, element, foreign } from '../../parts/element.ts'
 import type { Frame, Screen } from '../../parts/frame.ts'
 import { setTranslations } from '../../parts/original.ts'
@@ -57,7 +57,7 @@ export async function showHall({ words, frame, network, id, isShown }: Hall): Pr
       motion?.number,
       motion?.stage,
       voted,
-      meeting.roster.record.phase,
+      statusOf(meeting.roster.record),
       isStale(),
       innerHeight,
     ].join()
@@ -78,7 +78,7 @@ export async function showHall({ words, frame, network, id, isShown }: Hall): Pr
 
 /** Whether news can still come. After a meeting the network rests, so an old block is no cause for alarm. */
 function canChange({ roster, motions }: Proceedings): boolean {
-  return [roster, ...motions].some(({ record }) => record.phase !== 'abandoned' && record.phase !== 'tallied')
+  return [roster, ...motions].some(({ record }) => !hasEnded(record))
 }
 
 /** Makes the type smaller until a long motion fits, because a projector's picture cannot be scrolled. */
@@ -104,7 +104,7 @@ function hallScreen(words: Words, meeting: Proceedings, isStale: boolean): Scree
   const motion = shownMotion(meeting)
   // The election that was read last may be an unsigned motion, whose translations must not appear.
   setTranslations(companionOf(motion?.record ?? record).translations ?? {})
-  const isOver = record.phase === 'abandoned'
+  const isOver = isVoid(record)
   const hall = element(
     'div',
     { class: 'hall' },
@@ -131,7 +131,7 @@ function motionParts(words: Words, { record, stage }: Motion): readonly Child[] 
     return [wording, drawnLater(words, (drawer) => [...drawer.result(figures), ...drawer.turnout(figures)])]
   const said = texts.hall.stages[stage === 'unsigned' || stage === 'keying' ? 'ready' : stage]
   const standing = element('p', { class: `hall-stage is-${stage}` }, said)
-  if (record.phase === 'abandoned')
+  if (isVoid(record))
     return [wording, standing, element('p', {}, foreign(cancellationOf(record)?.request.reason ?? ''))]
   const { roll = 0, voters } = turnoutOf(figures)
   const voted = texts.hall.voted({ voted: format.number(voters.sum), all: format.number(roll) })

@@ -6,7 +6,7 @@
 import { differenceOf, needsUrn } from '../../../../client/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import { type AuditReport, isNotYet, isPending } from '../../../../core/election/audit/index.ts'
-import type { ElectionRecord } from '../../../../core/ledger/index.ts'
+import { type ElectionRecord, isUnderWay, statusOf } from '../../../../core/ledger/index.ts'
 import { button, type Child, element } from '../../parts/element.ts'
 import type { Screen } from '../../parts/frame.ts'
 import { pairs, table, type Words, ways } from '../words.ts'
@@ -47,7 +47,7 @@ export function outcomeScreen(words: Words, outcome: Outcome, again: () => void)
     title: name === '' ? recount.title : recount.titleOf({ election: name }),
     body: [
       verdictOf(words, outcome),
-      record?.course?.cancelledAt !== undefined && element('p', {}, recount.cancelled),
+      record && statusOf(record) === 'cancelled' && element('p', {}, recount.cancelled),
       ...limitsOf(words, report),
       ...recountedVotes(words, outcome, isCertified(outcome)),
       ballots > 0 &&
@@ -104,7 +104,7 @@ function verdictOf({ texts: { recount } }: Words, outcome: Outcome): HTMLElement
   const difference = differenceOf(record, report)
   // While voting is open, a file without a result might differ from the certified board simply because the
   // file is older.
-  const isOpen = record.phase === 'open' && !isOver
+  const isOpen = isUnderWay(record) && !isOver
   return panel(
     isOpen,
     recount.different,

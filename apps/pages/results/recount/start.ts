@@ -4,7 +4,7 @@
  */
 import { ballotsOnBoard } from '../../../../client/index.ts'
 import { choiceCount, isNumbers } from '../../../../core/election/index.ts'
-import type { ElectionRecord } from '../../../../core/ledger/index.ts'
+import { type ElectionRecord, statusOf } from '../../../../core/ledger/index.ts'
 import { button, element } from '../../parts/element.ts'
 import type { Screen } from '../../parts/frame.ts'
 import { section, type Words, ways } from '../words.ts'
@@ -59,13 +59,13 @@ export function startScreen(
     element('label', { class: 'field', for: 'file' }, recount.file),
     element('input', { type: 'file', id: 'file', multiple: true, onchange: choose }),
   )
-  const hasBoard = record !== undefined && record.phase !== 'sorting'
+  const hasBoard = record !== undefined && statusOf(record) !== 'sorting'
   return {
     title: titleOf(words, record),
     body: [
       isStopped && element('p', { class: 'panel' }, recount.stopped),
       element('p', {}, recount.story),
-      record?.phase === 'sorting' && element('p', { class: 'panel' }, texts.standing.sorting),
+      record && !hasBoard && element('p', { class: 'panel' }, texts.standing.sorting),
       hasBoard &&
         element(
           'p',

@@ -3,6 +3,7 @@
  * (docs/return-codes.md). The page loads this folder only if an election has return codes.
  */
 import type { Election } from '../../../../client/pages.ts'
+import { isVoid } from '../../../../core/ledger/index.ts'
 import { loadTexts, TEXTS } from '../../../locales/compiled/vote-digits.ts'
 import type { OwnBallot } from '../receipts.ts'
 import { panel, paragraph } from '../screens/parts.ts'
@@ -42,9 +43,10 @@ export async function loadDigits(visit: Visit): Promise<Digits> {
   }
   const ownIn = (election: string): OwnBallot | undefined =>
     visit.owner === undefined ? undefined : ownBallots.of(election, visit.owner)
-  const isDue = ({ uuid, provisions, phase }: Election): boolean => {
+  const isDue = (election: Election): boolean => {
+    const { uuid, provisions } = election
     const own = ownIn(uuid)
-    if (own?.arrived === undefined || !provisions?.returnCodes || phase === 'abandoned') return false
+    if (own?.arrived === undefined || !provisions?.returnCodes || isVoid(election)) return false
     // The voter may have passed the screen in another tab, which could not show the numbers.
     return own.isPastDigits !== true || tab.of(own.arrived.tracker) !== undefined
   }

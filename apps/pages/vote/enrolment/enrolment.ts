@@ -9,6 +9,7 @@
  * - This device has a key for the election.
  */
 import type { Election } from '../../../../client/pages.ts'
+import { isDraft, isUpcoming, isVoid } from '../../../../core/ledger/index.ts'
 import { loadTexts, TEXTS } from '../../../locales/compiled/vote-enrolment.ts'
 import type { Visit } from '../visit.ts'
 import { type Key, type Keys, openKeys } from './keys.ts'
@@ -70,7 +71,7 @@ export async function openEnrolment(
   }
   // The exchange is over. The code in the letter was only for the exchange and cannot be used to vote, so
   // clear it from the input field.
-  if (state.exchange !== undefined && election.phase !== 'draft')
+  if (state.exchange !== undefined && !isDraft(election))
     Object.assign(visit.memory, { typed: '', isFromLink: false })
   arrival = undefined
   if (state.arrival === undefined) void findStatus(state)
@@ -111,14 +112,14 @@ function showsKey(view: View, key: Key | undefined): boolean {
 /** Finds out whether the voter is enrolled or can still enrol, and redraws the start screen. */
 async function findStatus(state: State): Promise<void> {
   const { election, addresses } = state
-  const isEarly = election.phase === 'draft'
+  const isEarly = isDraft(election)
   if (!isEarly) await findUnconfirmed(state)
   const key = keyOf(state)
   if (isEarly && state.hasExchange) void lookAtLetters(state)
-  if (isEnrolled(key) && isEarly) state.isVoid = await isVoid(state, key.entry).catch(() => false)
+  if (isEnrolled(key) && isEarly) state.isVoid = await isEntryVoid(state, key.entry).catch(() => false)
   if (isEnrolled(key) && !isEarly) return lookUp(state, key)
   const canEnrol = !isEnrolled(key) || state.isVoid === true
-  if (addresses.length > 0 && canEnrol && (isEarly || election.phase === 'frozen')) return askDesks(state)
+  if (addresses.length > 0 && canEnrol && isUpcoming(election)) return askDesks(state)
   redrawStart(state)
 }
 
@@ -174,10 +175,10 @@ async function lookUp(state: State, key: Key): Promise<void> {
  * Whether every exchange that the entry was made for has been abandoned. If so, the key cannot get on the
  * roll.
  */
-async function isVoid({ visit, election }: State, entry: string): Promise<boolean> {
+async function isEntryVoid({ visit, election }: State, entry: string): Promise<boolean> {
   const { tickets } = JSON.parse(entry) as { readonly tickets: readonly { readonly election: string }[] }
   const exchanges = tickets.map((ticket) => ticket.election).filter((uuid) => uuid !== election.uuid)
   const client = await clientOf(visit)
-  const phases = await Promise.all(exchanges.map(async (uuid) => (await client.election(uuid)).phase))
-  return phases.length > 0 && phases.every((phase) => phase === 'abandoned')
+  const read = await Promise.all(exchanges.map((uuid) => client.election(uuid)))
+  return read.length > 0 && read.every(isVoid)
 }

@@ -4,6 +4,7 @@
  * exchange. As a result, even the office that printed the letter cannot learn who votes.
  */
 import type { Election, PreparedExchange, VoterStatus } from '../../../../client/pages.ts'
+import { isUpcoming, isVoid, takesBallots } from '../../../../core/ledger/index.ts'
 import { codeOf, PageError } from '../../parts/problem.ts'
 import { askToPersist, type Key } from './keys.ts'
 import { clientOf, keyOf, type Letters, redrawStart, type State } from './state.ts'
@@ -35,8 +36,8 @@ export function lettersIn(exchanges: readonly Exchange[], named?: string): Lette
   const all = [...exchanges].sort((a, b) => a.opensAt - b.opensAt)
   const firsts = all.filter(({ opensAt }) => opensAt === all[0]!.opensAt)
   // Reserve exchanges open later, and accept the letters of an abandoned exchange.
-  const possible = firsts.some(({ phase }) => phase === 'abandoned') ? all : firsts
-  const held = possible.filter(({ phase }) => phase !== 'abandoned')
+  const possible = firsts.some(isVoid) ? all : firsts
+  const held = possible.filter((one) => !isVoid(one))
   const current =
     held.find((one) => kindOf(one) === 'open') ?? held.find((one) => kindOf(one) === 'early') ?? held[0]
   if (current === undefined) return { kind: 'void' }
@@ -44,9 +45,9 @@ export function lettersIn(exchanges: readonly Exchange[], named?: string): Lette
   return { kind: kindOf(current), opensAt: current.opensAt, closesAt: current.closesAt, exchanges: uuids }
 }
 
-function kindOf({ phase }: Exchange): 'early' | 'open' | 'over' {
-  if (phase === 'open') return 'open'
-  return phase === 'draft' || phase === 'frozen' ? 'early' : 'over'
+function kindOf(exchange: Exchange): 'early' | 'open' | 'over' {
+  if (takesBallots(exchange)) return 'open'
+  return isUpcoming(exchange) ? 'early' : 'over'
 }
 
 /** Finds the exchange that a letter's code belongs to, and makes a key. Does not submit the key yet. */
@@ -75,10 +76,10 @@ export async function prepareLetter(state: State, code: string): Promise<Prepare
  * reserve exchange opens in the future.
  */
 export function reserveOpening(exchanges: readonly Exchange[]): number | undefined {
-  const times = (phase: Exchange['phase']): readonly number[] =>
-    exchanges.filter((one) => one.phase === phase).map(({ opensAt }) => opensAt)
-  const first = Math.min(...times('abandoned'))
-  const passed = Math.max(first, ...times('open'))
+  const times = (fits: (exchange: Exchange) => boolean): readonly number[] =>
+    exchanges.filter(fits).map(({ opensAt }) => opensAt)
+  const first = Math.min(...times(isVoid))
+  const passed = Math.max(first, ...times(takesBallots))
   return exchanges.find((one) => kindOf(one) === 'early' && one.opensAt > passed)?.opensAt
 }
 

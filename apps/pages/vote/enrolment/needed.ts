@@ -4,6 +4,7 @@
  */
 import type { Election } from '../../../../client/pages.ts'
 import type { Site } from '../../../../client/site.ts'
+import { isBeforeCount, isUpcoming } from '../../../../core/ledger/index.ts'
 
 /** The name under which the browser stores the keys (`keys.ts`). */
 export const KEYS_NAME = 'psephos-keys'
@@ -20,7 +21,7 @@ export function isFromLogIn(hash: string): boolean {
  * a key for it.
  */
 export function needsEnrolment(site: Pick<Site, 'enrolment'> | undefined, election: Election): boolean {
-  const isBeforeEnd = ['draft', 'frozen', 'open'].includes(election.phase)
+  const isBeforeEnd = isBeforeCount(election)
   return (site?.enrolment !== undefined && isBeforeEnd) || hasKey(election.uuid)
 }
 
@@ -32,12 +33,12 @@ export function needsEnrolment(site: Pick<Site, 'enrolment'> | undefined, electi
  * election. The result is therefore true only if `exchangesOf` finds an exchange.
  */
 export async function hasExchange(
-  { phase, uuid }: Pick<Election, 'phase' | 'uuid'>,
+  election: Pick<Election, 'phase' | 'uuid'>,
   exchangesOf: (uuid: string) => Promise<readonly Election[]>,
   hasHint = false,
 ): Promise<boolean> {
-  if (!hasHint && phase !== 'draft' && phase !== 'frozen') return false
-  return (await exchangesOf(uuid)).length > 0
+  if (!hasHint && !isUpcoming(election)) return false
+  return (await exchangesOf(election.uuid)).length > 0
 }
 
 /** Whether a change that another tab made to the storage has removed a key. */

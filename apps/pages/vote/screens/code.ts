@@ -2,19 +2,12 @@
  * Two screens: one asks for the voting code, and the other tells the voter that the code has already been
  * used to vote.
  */
+import { isVoid, takesBallots } from '../../../../core/ledger/index.ts'
 import { type Attributes, button, type Child, element, form } from '../../parts/element.ts'
 import type { Screen } from '../../parts/frame.ts'
 import { codeOf, errorText, MISTAKES, mistakeSummary } from '../../parts/problem.ts'
 import { typoIn, typoText } from '../typing.ts'
-import {
-  currentElection,
-  electionOf,
-  emptyMemory,
-  forgetBallot,
-  isOneBallot,
-  takesBallots,
-  type Visit,
-} from '../visit.ts'
+import { currentElection, electionOf, emptyMemory, forgetBallot, isOneBallot, type Visit } from '../visit.ts'
 import { askCustody } from './custody.ts'
 import { paragraph } from './parts.ts'
 
@@ -139,8 +132,8 @@ export async function admit(visit: Visit, typed: string): Promise<void> {
       provisions && currentElection(visit, election),
     ])
     if (isGone()) return
-    const { isOnRoll, isStruckOff, tracker, whyInvalid, phase } = status
-    if (phase === 'abandoned' || (current && !takesBallots(current))) return await visit.restart()
+    const { isOnRoll, isStruckOff, tracker, whyInvalid } = status
+    if (isVoid(status) || (current && !takesBallots(current))) return await visit.restart()
     if (current !== undefined) visit.election = { ...current, questions }
     if (whyInvalid !== undefined) return refuse(() => texts().invalid[whyInvalid])
     if (!isOnRoll) return await refuseUnknown(visit, isGone)

@@ -4,21 +4,14 @@
  * counts. It is not green if a later ballot or a vote on paper has replaced the ballot, or if only
  * check numbers can show that all is well.
  */
+import { isUnderWay, takesBallots } from '../../../../core/ledger/index.ts'
 import { button, element, foreign } from '../../parts/element.ts'
 import { fileName, saveFile } from '../../parts/files.ts'
 import type { Screen } from '../../parts/frame.ts'
 import { errorText } from '../../parts/problem.ts'
 import { writeTime } from '../../parts/times.ts'
 import type { Arrival } from '../receipts.ts'
-import {
-  electionOf,
-  hasDigits,
-  isOneBallot,
-  removeReceipt,
-  type Step,
-  takesBallots,
-  type Visit,
-} from '../visit.ts'
+import { electionOf, hasDigits, isOneBallot, removeReceipt, type Step, type Visit } from '../visit.ts'
 import { reasonLine } from './parts.ts'
 import { type Verdict, verdictOf } from './receipt.ts'
 
@@ -38,7 +31,7 @@ const findings = new WeakMap<Step, Finding>()
 export function doneScreen(visit: Visit, arrival: Arrival): Screen {
   const texts = visit.texts()
   const election = electionOf(visit)
-  const { name, phase, closesAt } = election
+  const { name, closesAt } = election
   const time = (at: number): string => writeTime(visit.language(), at)
   const { receipt } = arrival
   const voting = visit.enrolment?.voting()
@@ -82,8 +75,8 @@ export function doneScreen(visit: Visit, arrival: Arrival): Screen {
         'details',
         {},
         element('summary', {}, texts.shared),
-        phase === 'open' && voting?.keyWarning,
-        phase === 'open' && element('p', {}, texts.linkStays),
+        isUnderWay(election) && voting?.keyWarning,
+        isUnderWay(election) && element('p', {}, texts.linkStays),
         element('p', {}, texts.sharedHelp),
         element(
           'p',

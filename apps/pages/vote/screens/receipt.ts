@@ -3,12 +3,13 @@
  * by its receipt, its tracking number or the voting code. Each result tells the voter what to do next.
  */
 import type { Standing } from '../../../../client/pages.ts'
+import { isVoid, takesBallots } from '../../../../core/ledger/index.ts'
 import { button, type Child, element, form } from '../../parts/element.ts'
 import type { Screen } from '../../parts/frame.ts'
 import { errorText, MISTAKES, mistakeSummary } from '../../parts/problem.ts'
 import { searchVotes } from '../search.ts'
 import { typoIn, typoText } from '../typing.ts'
-import { isOneBallot, type Say, takesBallots, type Visit } from '../visit.ts'
+import { isOneBallot, type Say, type Visit } from '../visit.ts'
 import { admit, codeField, codeLabel } from './code.ts'
 
 /** An error message, and the field that it belongs to. */
@@ -120,10 +121,10 @@ async function checkCode(visit: Visit, credential: string): Promise<void> {
     })
     if (visit.step !== step) return
     if (found === undefined) return refuse((texts) => texts.notOnRoll)
-    const { isStruckOff, tracker, whyInvalid, phase } = found
+    const { isStruckOff, tracker, whyInvalid } = found
     if (whyInvalid !== undefined) return refuse((texts) => texts.invalid[whyInvalid])
     const kind = isStruckOff ? 'struckOffBallot' : tracker === undefined ? 'noBallot' : 'codeCounts'
-    visit.frame.show(() => answer(visit, phase === 'abandoned' ? 'cancelled' : kind))
+    visit.frame.show(() => answer(visit, isVoid(found) ? 'cancelled' : kind))
   } catch (error) {
     if (visit.step === step) refuse(() => errorText(error, visit.common()))
   }
@@ -134,7 +135,7 @@ export type Verdict = 'counts' | 'replaced' | 'struckOffBallot' | 'missing' | 'c
 
 /** Returns whether a ballot counts, or why it does not, according to the network's certified answer. */
 export function verdictOf(standing: Standing | undefined): Verdict {
-  if (standing?.phase === 'abandoned') return 'cancelled'
+  if (isVoid(standing)) return 'cancelled'
   if (standing?.whyInvalid !== undefined) return 'revoked'
   if (standing?.isStruckOff === true) return 'struckOffBallot'
   if (standing?.isOnBoard !== true) return 'missing'

@@ -2,6 +2,7 @@
  * The first screens: the list of elections, and an election's start screen, which says when and how to vote.
  */
 import type { Election, ListedElection } from '../../../../client/pages.ts'
+import { statusOf, takesBallots } from '../../../../core/ledger/index.ts'
 import { button, type Child, element, foreign } from '../../parts/element.ts'
 import type { Screen } from '../../parts/frame.ts'
 import { errorDetails, errorText } from '../../parts/problem.ts'
@@ -68,14 +69,14 @@ export function listScreen(visit: Visit): Screen {
       }
 }
 
-/** Shows the start screen of one election, in any phase. */
+/** Shows the start screen of one election, in any status. */
 export function startScreen(visit: Visit): Screen {
   const election = electionOf(visit)
   const { name, description } = election
   const about = description !== '' && prose(description)
   const heading = element('h1', {}, foreign(name))
   const { enrolment, notices } = visit
-  const isEnrolling = !hasOtherLink(visit) && election.heldUntil === undefined
+  const isEnrolling = !hasOtherLink(visit)
   const state =
     (isEnrolling ? enrolment?.start() : undefined) ?? notices?.waiting(election) ?? stateOf(visit, election)
   const changes = notices?.changes(election) ?? []
@@ -88,10 +89,10 @@ export function startScreen(visit: Visit): Screen {
 function stateOf(visit: Visit, election: Election): readonly Child[] {
   const texts = visit.texts()
   const time = (at: number): string => writeTime(visit.language(), at)
-  const { uuid, phase, opensAt, closesAt, reason, cancelled } = election
+  const { uuid, opensAt, closesAt, reason, cancelled } = election
   const more = (text: string): HTMLElement =>
     element('div', { class: 'actions' }, element('a', { class: 'button', href: resultsOf(uuid) }, text))
-  switch (phase) {
+  switch (statusOf(election)) {
     case 'draft':
     case 'frozen':
       return [
@@ -102,9 +103,9 @@ function stateOf(visit: Visit, election: Election): readonly Child[] {
     case 'open':
       return openState(visit, time(closesAt))
     case 'abandoned':
-      return cancelled === undefined
-        ? [lead(texts.abandoned), paragraph(texts.abandonedHelp), reasonLine(visit, reason)]
-        : [lead(texts.cancelled), paragraph(texts.cancelledHelp), reasonLine(visit, cancelled.reason)]
+      return [lead(texts.abandoned), paragraph(texts.abandonedHelp), reasonLine(visit, reason)]
+    case 'cancelled':
+      return [lead(texts.cancelled), paragraph(texts.cancelledHelp), reasonLine(visit, cancelled?.reason)]
     case 'tallied':
       return [
         lead(texts.ended),
@@ -112,7 +113,9 @@ function stateOf(visit: Visit, election: Election): readonly Child[] {
         more(texts.toResult),
         otherVote(visit),
       ]
-    default:
+    case 'on-hold':
+    case 'sorting':
+    case 'decrypting':
       return [
         lead(texts.ended),
         element('p', {}, texts.endedAt({ time: time(closesAt) })),
@@ -181,7 +184,7 @@ function openState(visit: Visit, until: string): readonly Child[] {
 
 /** Whether the voter's link contains a voting code that differs from the key stored on this device. */
 function hasOtherLink({ election, enrolment, memory }: Visit): boolean {
-  if (election?.phase !== 'open' || !memory.isFromLink) return false
+  if (!takesBallots(election) || !memory.isFromLink) return false
   const key = enrolment?.voting().code
   return key !== undefined && plainCode(key) !== plainCode(memory.typed)
 }

@@ -3,6 +3,7 @@
  * An overview replaces the screen with the receipt. The page loads this folder only for a series.
  */
 import type { Election } from '../../../../client/pages.ts'
+import { isDraft } from '../../../../core/ledger/index.ts'
 import { loadTexts, TEXTS } from '../../../locales/compiled/vote-series.ts'
 import { findSent } from '../reading.ts'
 import { emptyMemory, type Guide, type Say, type Visit } from '../visit.ts'
@@ -74,7 +75,7 @@ async function admit(way: Way, code: string, isGone: () => boolean): Promise<Say
   const why = (member ?? found)?.whyInvalid
   if (why !== undefined) return (texts) => texts.invalid[why]
   if (member?.isOnRoll === false || found?.papers.length === 0) {
-    const isUnready = found === undefined ? member?.phase === 'draft' : found.unready > 0
+    const isUnready = found === undefined ? isDraft(member) : found.unready > 0
     return (texts) => (isUnready ? way.texts().unready : texts.notOnRoll)
   }
   if (isGone()) return undefined

@@ -1,8 +1,8 @@
 /** Makes the page follow a meeting: to each motion when it opens, and to the verdict when it is counted. */
 import type { OwnPaper } from '../../../../client/pages.ts'
+import { hasResult, takesBallots } from '../../../../core/ledger/index.ts'
 import { errorText } from '../../parts/problem.ts'
 import { panel } from '../screens/parts.ts'
-import { takesBallots } from '../visit.ts'
 import { nextPaper, type Turn, type VerdictOf, type Way } from './state.ts'
 import { enter, forgetCode, leave, refresh } from './steps.ts'
 
@@ -56,7 +56,7 @@ async function addVerdict(
   { election }: OwnPaper,
   verdicts: Promise<VerdictOf>,
 ): Promise<void> {
-  if (election.phase !== 'tallied' || turn.verdicts.has(election.uuid)) return
+  if (!hasResult(election) || turn.verdicts.has(election.uuid)) return
   const { frame, common } = way.visit
   turn.verdicts.set(election.uuid, () => [])
   const draw = await verdicts

@@ -1,5 +1,6 @@
 /** The screens of a series: its start, the overview with all receipts, and the frame of each ballot paper. */
 import type { OwnPaper } from '../../../../client/pages.ts'
+import { hasResult, isUpcoming, isVoid, takesBallots } from '../../../../core/ledger/index.ts'
 import { button, type Child, element, foreign } from '../../parts/element.ts'
 import { fileName, saveFile } from '../../parts/files.ts'
 import type { Screen } from '../../parts/frame.ts'
@@ -9,13 +10,13 @@ import { writeTime } from '../../parts/times.ts'
 import type { Arrival } from '../receipts.ts'
 import { actions, lead, panel, paragraph, reasonLine, resultsOf } from '../screens/parts.ts'
 import { otherLinks } from '../screens/start.ts'
-import { electionOf, hasDigits, removeReceipt, takesBallots } from '../visit.ts'
+import { electionOf, hasDigits, removeReceipt } from '../visit.ts'
 import { canVote, isDue, nextPaper, type Turn, type Way } from './state.ts'
 import { enter, forgetCode, leave } from './steps.ts'
 
 export function seriesStart({ visit, texts, name, isMeeting, first, turn }: Way): Screen {
   const { needLetter, start, interrupted } = visit.texts()
-  const isOver = isMeeting && first.phase === 'abandoned'
+  const isOver = isMeeting && isVoid(first)
   const how = isMeeting ? texts().meetingStart : texts().papersStart
   const begin = (): void => visit.go({ name: isMeeting && turn?.code !== undefined ? 'done' : 'code' })
   return {
@@ -145,7 +146,7 @@ function ownCounts(way: Way, paper: OwnPaper): boolean {
 function paperSection(way: Way, turn: Turn, paper: OwnPaper): HTMLElement {
   const { visit } = way
   const texts = visit.texts()
-  const { uuid, name, phase } = paper.election
+  const { uuid, name } = paper.election
   const { tracker, receipt } = arrivalOf(way, paper) ?? {}
   const place = !way.isMeeting && element('span', { class: 'place' }, way.texts().paper(placeOf(turn, uuid)))
   const act = (id: string, label: string, run: () => unknown): HTMLElement =>
@@ -161,7 +162,7 @@ function paperSection(way: Way, turn: Turn, paper: OwnPaper): HTMLElement {
     canVote(paper) &&
       act('vote', isDue(paper) ? way.texts().vote : texts.change, () => enter(way, turn, paper)),
     receipt !== undefined && act('save', texts.saveReceipt, () => save(receipt)),
-    phase === 'tallied' && element('li', {}, result),
+    hasResult(paper.election) && element('li', {}, result),
   ]
   const number = element('span', { class: 'exact', dir: 'ltr', translate: 'no' }, tracker)
   return element(
@@ -170,8 +171,8 @@ function paperSection(way: Way, turn: Turn, paper: OwnPaper): HTMLElement {
     element('h2', { id: `name-${uuid}` }, place, ' ', foreign(name)),
     ...(turn.verdicts.get(uuid)?.() ?? []),
     ...(visit.notices?.changes(paper.election) ?? []),
-    ...(phase === 'abandoned' ? [] : statusLines(way, paper)),
-    ...phaseLines(way, paper),
+    ...(isVoid(paper.election) ? [] : statusLines(way, paper)),
+    ...electionLines(way, paper),
     tracker !== undefined && paragraph(element('span', { class: 'place' }, texts.tracker), ' ', number),
     links.some(Boolean) && element('ul', { class: 'links' }, ...links),
   )
@@ -187,28 +188,28 @@ function statusLines(way: Way, paper: OwnPaper): readonly Child[] {
   if (ownCounts(way, paper)) return [strong(common.doneHelp)]
   const other = arrivalOf(way, paper) === undefined ? common.codeCounts : common.replaced
   if (status.tracker !== undefined) return [strong(other), paragraph(texts.notFromHere)]
-  if (election.phase === 'draft' || election.phase === 'frozen') return []
+  if (isUpcoming(election)) return []
   return [strong(isDue(paper) ? common.notYet : common.noBallot)]
 }
 
-function phaseLines({ visit, isMeeting }: Way, paper: OwnPaper): readonly Child[] {
+function electionLines({ visit, isMeeting }: Way, paper: OwnPaper): readonly Child[] {
   const texts = visit.texts()
   const { election } = paper
-  const { phase, cancelled, opensAt, closesAt } = election
+  const { cancelled, opensAt, closesAt } = election
   const time = (at: number): { readonly time: string } => ({ time: writeTime(visit.language(), at) })
-  if (phase === 'abandoned')
+  if (isVoid(election))
     return [
       paragraph(element('strong', {}, cancelled ? texts.cancelled : texts.abandoned)),
       paragraph(cancelled ? texts.cancelledHelp : texts.abandonedHelp),
       reasonLine(visit, (cancelled ?? election).reason),
     ]
   if (election.awaitsOpening) return [paragraph(texts.notOpenYet)]
-  if (phase === 'draft' || phase === 'frozen') return [paragraph(texts.opensAt(time(opensAt)))]
+  if (isUpcoming(election)) return [paragraph(texts.opensAt(time(opensAt)))]
   const until = isDue(paper) ? texts.until : texts.changeUntil
   if (takesBallots(election)) return [!isMeeting && canVote(paper) && paragraph(until(time(closesAt)))]
   return (
     visit.notices?.waiting(election) ?? [
-      phase !== 'tallied' && paragraph(texts.ended, ' ', texts.resultLater),
+      !hasResult(election) && paragraph(texts.ended, ' ', texts.resultLater),
     ]
   )
 }

@@ -1,8 +1,9 @@
 /** The state of a voter's way through several ballot papers, or through the motions of a meeting. */
 import type { Election, OwnPaper, Voter } from '../../../../client/pages.ts'
+import { takesBallots } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/vote-series.ts'
 import type { Child } from '../../parts/element.ts'
-import { takesBallots, type Visit, type VotersClient } from '../visit.ts'
+import type { Visit, VotersClient } from '../visit.ts'
 
 /** Recounts a tallied election. Resolves to a function that draws its verdict in the page's language. */
 export type VerdictOf = (election: Election) => Promise<() => readonly Child[]>

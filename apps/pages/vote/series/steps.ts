@@ -1,8 +1,9 @@
 /** Moves a voter between the overview of a series and its ballot papers or motions. */
 import type { OwnPaper } from '../../../../client/pages.ts'
+import { takesBallots } from '../../../../core/ledger/index.ts'
 import { readElection } from '../reading.ts'
 import { askCustody } from '../screens/custody.ts'
-import { emptyMemory, takesBallots } from '../visit.ts'
+import { emptyMemory } from '../visit.ts'
 import { nextPaper, type Turn, type Way } from './state.ts'
 
 /** Shows the first question of a ballot paper, or says that a ballot of the voting code has arrived. */

@@ -197,7 +197,14 @@ describe('what an election waits for, in words', () => {
       `election ${uuid} is closed and ${text}; ask again when they have decrypted`,
     )
     assert.deepEqual(waitingElectionsOf(other.state), [
-      { uuid, name: 'The bridge', phase: 'decrypting', waiting: text, missing: ['trustee 1', 'trustee 3'] },
+      {
+        uuid,
+        name: 'The bridge',
+        phase: 'decrypting',
+        status: 'decrypting',
+        waiting: text,
+        missing: ['trustee 1', 'trustee 3'],
+      },
     ])
     extend(other, [aDecryption(other, uuid, 'trustee 1')])
     assert.equal(waitingText(readOf(other)), undefined)

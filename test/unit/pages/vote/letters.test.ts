@@ -77,6 +77,7 @@ describe('letters of an exchange on the page', () => {
         ballotOf: async ({ credential }: { readonly credential: string }): Promise<VoterStatus> => ({
           election: 'the election',
           phase: 'frozen',
+          status: 'frozen',
           height: 1,
           time: 1,
           isOnRoll: credential === 'second',

@@ -2,6 +2,7 @@
  * Draws the screen that shows an enrolled voter's key. The screen explains where the key is stored, how to
  * make a copy, and how to remove the key.
  */
+import { isUpcoming } from '../../../../../core/ledger/index.ts'
 import { button, type Child, element, foreign } from '../../../parts/element.ts'
 import type { Screen } from '../../../parts/frame.ts'
 import { writeTime } from '../../../parts/times.ts'
@@ -21,8 +22,8 @@ import { remains } from './remains.ts'
 export function keyScreen(state: State, key: Key): Screen {
   const { visit, election } = state
   const texts = state.texts()
-  const { phase, opensAt } = election
-  const isBefore = phase === 'draft' || phase === 'frozen'
+  const { opensAt } = election
+  const isBefore = isUpcoming(election)
   const isFinished = state.hasJustEnrolled === true && key.isCopied === true
   const [title, help] = isFinished ? [texts.enrolled, texts.enrolledHelp] : [texts.deviceKey, texts.ifYou]
   return {

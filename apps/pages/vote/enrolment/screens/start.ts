@@ -3,6 +3,13 @@
  * enrolled, or is on the roll.
  */
 
+import {
+  isBeforeClosing,
+  isBeforeCount,
+  isDraft,
+  statusOf,
+  takesBallots,
+} from '../../../../../core/ledger/index.ts'
 import { button, type Child, element, foreign } from '../../../parts/element.ts'
 import { fileName, saveFile } from '../../../parts/files.ts'
 import { codeOf, errorDetails, errorText } from '../../../parts/problem.ts'
@@ -27,14 +34,14 @@ const actions = (...buttons: readonly Child[]): HTMLElement =>
 export function startOf(state: State): readonly Child[] | undefined {
   const { election, status, exchange, desks } = state
   const key = keyOf(state)
-  if (state.earlierKey !== undefined && ['frozen', 'open'].includes(election.phase))
+  if (state.earlierKey !== undefined && isBeforeClosing(election) && !isDraft(election))
     return [
       ...earlierOffer(state, state.earlierKey),
       isEnrolled(key) &&
         element('details', {}, element('summary', {}, state.texts().notEarlierKey), ...onRoll(state, key)),
-      election.phase === 'open' && otherCode(state),
+      takesBallots(election) && otherCode(state),
     ]
-  switch (election.phase) {
+  switch (statusOf(election)) {
     case 'draft':
       if (isEnrolled(key)) return enrolled(state, key)
       if (state.letters === undefined || (exchange === undefined && desks.kind !== 'none'))
@@ -89,7 +96,7 @@ function earlierOffer({ visit, election, keys, texts }: State, earlier: Key): re
 
 /** Offers to remove the key once voting is over. */
 export function endOf(state: State): Child {
-  const isOver = !['draft', 'frozen', 'open'].includes(state.election.phase)
+  const isOver = !isBeforeCount(state.election)
   if (!isOver || keyOf(state) === undefined) return undefined
   return element('div', { class: 'panel' }, paragraph(state.texts().useless), removeButton(state))
 }

@@ -1,0 +1,46 @@
+/** What the desk offers while the count of an election is on hold. */
+import assert from 'node:assert/strict'
+import { entriesOf } from '../../../apps/desk/elections/poll.ts'
+import { isInTime, type MailVisit } from '../../../apps/desk/mail/view.ts'
+import { MAIL_BEFORE, MAIL_DURING } from '../../../apps/desk/tasks/mail.ts'
+import type { Situation } from '../../../apps/desk/tasks/task.ts'
+import { toHex } from '../../../core/base/index.ts'
+import { type ElectionRecord, electorateUuid, statusOf } from '../../../core/ledger/index.ts'
+import { openWithCodes } from '../../support/client/voters-with-codes.ts'
+import { atSecond, RANGE } from '../../support/ledger/changes.ts'
+import { extend, recordOf } from '../../support/ledger/ledger-builders.ts'
+import { aNewestChain } from '../../support/ledger/newest-chain.ts'
+
+/** Returns the record of one election while it is open, and then on hold. */
+function openThenHeld(): readonly ElectionRecord[] {
+  const chain = aNewestChain()
+  const uuid = openWithCodes(chain, { provisions: { closing: RANGE } })
+  const open = recordOf(chain, uuid)
+  extend(chain, [], atSecond(100))
+  return [open, recordOf(chain, uuid)]
+}
+
+describe('the desk during a hold', () => {
+  it('sends no e-mail that calls people to vote', () => {
+    const maySend = (record: ElectionRecord): boolean =>
+      isInTime({ election: { reading: { value: { record } } } } as MailVisit, 'codes')
+    assert.deepEqual(openThenHeld().map(maySend), [true, false])
+  })
+
+  it('has no task of calling people to vote', () => {
+    const tasks = (record: ElectionRecord): readonly string[] => {
+      const files = { roll: toHex(record.roll!.hash), mails: { unreached: 1 } }
+      const situation = { election: { record }, registrar: record.draft.registrars[0], files } as Situation
+      return [...MAIL_BEFORE, ...MAIL_DURING].flatMap((rule) => rule(situation)?.id ?? [])
+    }
+    assert.deepEqual(openThenHeld().map(tasks), [['mail', 'remind', 'unreached'], []])
+  })
+
+  it('lists a poll as open if a later group can still vote', () => {
+    const groups = openThenHeld()
+      .toReversed()
+      .map((record, i) => ({ ...record, ...record.draft, uuid: electorateUuid('A'.repeat(28), i) }))
+    const [poll] = entriesOf(groups, new Set(groups.map(({ uuid }) => uuid)))
+    assert.equal(statusOf(poll!.first), 'open')
+  })
+})

@@ -25,7 +25,7 @@ import { systemRandom, trusteePublicKey } from '../../node/index.ts'
 import { act } from '../../node/trustee/acts.ts'
 import { dutyOf } from '../../node/trustee/duty.ts'
 import { keyOf } from '../support/basics/parties.ts'
-import { aChain, aDraft, extend, signed } from '../support/ledger/ledger-builders.ts'
+import { aChain, aDraft, aGenesis, extend, signed } from '../support/ledger/ledger-builders.ts'
 import { ceremonyOnDaemons, VALIDATORS } from './ceremony-network.ts'
 import { fastestMs, median, msOf, type Report } from './report.ts'
 
@@ -98,7 +98,7 @@ interface Cost {
 
 async function ceremony(size: number, threshold: number): Promise<Cost> {
   const seeds = Array.from({ length: size }, () => systemRandom(32))
-  const chain = aChain()
+  const chain = aChain(aGenesis({ protocolVersion: 1 }))
   const { networkId } = chain
   const opensAt = chain.state.head.time + HOUR_MS
   const draft = aDraft({

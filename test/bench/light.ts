@@ -75,7 +75,7 @@ export async function run(report: Report): Promise<void> {
 }
 
 function measureReceipt(report: Report, validators: number): void {
-  const chain = aChain(aGenesis({ validators }))
+  const chain = aChain(aGenesis({ validators, protocolVersion: 1 }))
   const uuid = anOpenElection(chain)
   const ballot = aBallot(beleniosOf(chain, uuid), 0)
   extend(chain, [cast(ballot)])

@@ -78,7 +78,7 @@ export interface Plan {
   readonly areDistinct?: boolean
   /** Number of rests before the election is drafted. */
   readonly rests?: number
-  /** The version with which the network begins. */
+  /** The version with which the network begins. Default: 1, with which the published figures were measured. */
   readonly protocolVersion?: number
   /** Instead of the default ones. */
   readonly parameters?: Partial<Parameters>
@@ -156,7 +156,7 @@ type Homes = Omit<MadeNetwork, keyof typeof NO_CHAIN>
 
 async function makeHomes(
   directory: string,
-  { validators, protocolVersion, placeOf, genesis: kept, parameters, rests = 0, logLevel = 'warn' }: Plan,
+  { validators, protocolVersion = 1, placeOf, genesis: kept, parameters, rests = 0, logLevel = 'warn' }: Plan,
 ): Promise<Homes> {
   const known = kept !== undefined && existsSync(kept) ? new Uint8Array(await readFile(kept)) : undefined
   const ports = known === undefined ? await freePorts(2 * validators) : portsIn(known)
@@ -174,7 +174,7 @@ async function makeHomes(
   })
   const trustees = nodes.map(({ name, keys }) => ({ name, publicKey: trusteePublicKey(keys.trusteeSeed) }))
   const genesis = {
-    ...aGenesis({ network: 'bench', registrars: 1, trustees, ...(protocolVersion && { protocolVersion }) }),
+    ...aGenesis({ network: 'bench', registrars: 1, trustees, protocolVersion }),
     time: Date.now() - DAY_MS - rests * longestRestMs(protocolVersion),
     validators: nodes.map(({ name, address }) => ({ name, publicKey: keyOf(name), addresses: [address] })),
     parameters: { ...DEFAULT_PARAMETERS, ...parameters },

@@ -10,7 +10,6 @@ import { methodExtra, type NumbersQuestion, type StatedMethod } from '../../core
 import { countByTool } from '../support/counting/tool-counts.ts'
 import {
   aChain,
-  aGenesis,
   anOpenElection,
   cast,
   closeElection,
@@ -18,12 +17,7 @@ import {
   recordOf,
   thresholdTrustees,
 } from '../support/ledger/ledger-builders.ts'
-import {
-  aLongDecryption,
-  anAnyBallot,
-  aShuffle,
-  WITH_ALL_QUESTIONS,
-} from '../support/ledger/mixing-builders.ts'
+import { aLongDecryption, anAnyBallot, aShuffle } from '../support/ledger/mixing-builders.ts'
 import { requireBeleniosTool } from '../support/programs/belenios-tool.ts'
 
 const ANSWERS = ['Ada', 'Bo', 'Cy']
@@ -61,7 +55,7 @@ describe('rankings and grades of the ledger', () => {
   })
 
   it('have the winners that the official tool finds', async () => {
-    const chain = aChain(aGenesis(), WITH_ALL_QUESTIONS)
+    const chain = aChain()
     const questions = QUESTIONS.map(([question]) => question)
     const draft = { questions, ...thresholdTrustees(3, 2) }
     const uuid = anOpenElection(chain, { voters: BALLOTS.length, draft })

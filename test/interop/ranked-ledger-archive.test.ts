@@ -6,7 +6,6 @@ import { archiveTimestamp, boardEntries, resultOf, type Transaction } from '../.
 import { isContinuationByTool, refusedByTool } from '../support/election/oracle.ts'
 import {
   aChain,
-  aGenesis,
   anOpenElection,
   aStrike,
   cast,
@@ -22,7 +21,6 @@ import {
   anAnyBallot,
   answersOf,
   aShuffle,
-  WITH_ALL_QUESTIONS,
 } from '../support/ledger/mixing-builders.ts'
 import { aClosedCount, pieceLoader, workInTurn } from '../support/ledger/review-builders.ts'
 import { requireBeleniosTool } from '../support/programs/belenios-tool.ts'
@@ -52,7 +50,7 @@ async function archives(
   voters: readonly number[],
   onPaper: readonly number[],
 ): Promise<readonly Uint8Array[]> {
-  const chain = aChain(aGenesis(), WITH_ALL_QUESTIONS)
+  const chain = aChain()
   const draft = { questions: QUESTIONS, ...thresholdTrustees(3, 2) }
   const uuid = anOpenElection(chain, { voters: 4, draft })
   const all = [await archiveOf(chain, uuid)]

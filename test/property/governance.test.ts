@@ -53,7 +53,10 @@ const lastOf = <T>(list: readonly T[], which: number): T | undefined =>
 
 /** A run, judged by what was taken into blocks and nothing else. */
 class Run {
-  readonly chain: TestChain = aChain(aGenesis({ validators: 4, noticeBlocks: NOTICE }), RELEASE)
+  readonly chain: TestChain = aChain(
+    aGenesis({ validators: 4, protocolVersion: 1, noticeBlocks: NOTICE }),
+    RELEASE,
+  )
   readonly motions: TransactionOf<'motion'>[] = []
   readonly sent: Transaction[] = []
   decisions = 0

@@ -32,7 +32,7 @@ interface Stage {
 
 /** Four validators, of whom some have the new release, and a decision for version 2; nobody is there yet. */
 async function aDecidedUpgrade(isNew: readonly boolean[], logger?: Logger): Promise<Stage> {
-  const network = aNodeNetwork(isNew.length, logger, undefined, { noticeBlocks: NOTICE })
+  const network = aNodeNetwork(isNew.length, logger, undefined, { protocolVersion: 1, noticeBlocks: NOTICE })
   for (const [index, next] of isNew.entries()) await network.start(index, {}, next ? NEW : OLD)
   await network.runUntil(() => leastHeight(network) > 0, BLOCKS_MS, 'the first block')
   const from = network.height(0) + 4 * NOTICE

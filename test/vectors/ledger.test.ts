@@ -156,7 +156,7 @@ const encoded = (transaction: Transaction): string => toHex(encodeTransaction(tr
 const decoded = (hex: string): Transaction => unwrap(decodeTransaction(fromHex(hex)!))
 
 function freshInputs(): Inputs {
-  const chain = aChain()
+  const chain = aChain(aGenesis({ protocolVersion: 1 }))
   const uuid = anOpenElection(chain, { voters: 2, weights: [3n, 4n] })
   const ballot = cast(aBallot(beleniosOf(chain, uuid), 0))
   extend(chain, [ballot])
@@ -192,7 +192,7 @@ function freshCeremony(networkId: Uint8Array): CeremonyInputs {
 }
 
 function ceremonyVectors(inputs: CeremonyInputs): Vectors {
-  const chain = aChain()
+  const chain = aChain(aGenesis({ protocolVersion: 1 }))
   const { networkId } = chain
   const { uuid } = CEREMONY_DRAFT
   const vectors: Record<string, string> = {}
@@ -232,7 +232,7 @@ function ceremonyVectors(inputs: CeremonyInputs): Vectors {
 }
 
 function evidenceVectors(): Vectors {
-  const chain = aChain()
+  const chain = aChain(aGenesis({ protocolVersion: 1 }))
   const evidence = evidenceAgainst(chain.networkId, 'validator 2')
   extend(chain, [evidence])
   const { convictions, branch } = proveConvictions(chain.state)
@@ -247,7 +247,7 @@ function evidenceVectors(): Vectors {
 
 /** A motion with one of two approvals, then the other one, and the block at which the version holds. */
 function governanceVectors(): Vectors {
-  const chain = aChain(aGenesis({ noticeBlocks: 2 }), NEXT_RELEASE)
+  const chain = aChain(aGenesis({ protocolVersion: 1, noticeBlocks: 2 }), NEXT_RELEASE)
   const { networkId } = chain
   const motion = aMotion(chain, 'validator 1', { from: 4 })
   const approval = anApproval(chain, 'validator 2', motion)
@@ -287,7 +287,7 @@ function governanceVectors(): Vectors {
 
 /** One of two voters votes and is struck off; then two registrars count the paper. */
 function paperVectors(inputs: Inputs): Vectors {
-  const chain = aChain()
+  const chain = aChain(aGenesis({ protocolVersion: 1 }))
   const { draft, chunks, signatures } = aPreparation(chain.networkId, aDraft(), aRoll(2, [3n, 4n]), true)
   const { uuid, opensAt } = aDraft()
   extend(chain, [draft])
@@ -329,7 +329,7 @@ function safeguardVectors(): Vectors {
   ]
   const part = { kind: 'mixingPart', uuid, trustee, hash: sha256(content), index: 0, content } as const
   const others = [
-    { ...aMotion(chain, 'validator 1'), step: 258 },
+    { ...aMotion(chain, 'validator 1', { version: 2 }), step: 258 },
     { ...part, step: 3, factorProof },
     { kind: 'partialDecryption', uuid, trustee, decryption: content, factorProof } as const,
   ].map((body) => signed(networkId, body, 'validator 1'))
@@ -354,7 +354,7 @@ function safeguardVectors(): Vectors {
 }
 
 function computed(inputs: Inputs): Vectors {
-  const chain = aChain()
+  const chain = aChain(aGenesis({ protocolVersion: 1 }))
   const { networkId, genesis } = chain
   const names = { administratorName: 'Ada', credentialAuthorityName: 'Zoë' }
   const named = aPreparation(networkId, aDraft(names), aRoll(2))

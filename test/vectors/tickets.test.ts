@@ -25,6 +25,7 @@ import type { Tickets } from '../../core/ledger/types.ts'
 import {
   aChain,
   aDraft,
+  aGenesis,
   aPreparation,
   aRoll,
   extend,
@@ -60,7 +61,7 @@ function bytesOf(body: UnsignedTransaction): Vectors {
 }
 
 function computed(): Vectors {
-  const chain = aChain()
+  const chain = aChain(aGenesis({ protocolVersion: 1 }))
   extend(chain, [aPreparation(chain.networkId, aDraft(), aRoll(2)).draft])
   const [registrar, trustee] = ['registrar', 'trustee'].map((name) => sha256(name)) as [
     Uint8Array,

@@ -5,8 +5,7 @@ import { toHex } from '../../../core/base/index.ts'
 import { type ArchiveEntry, writeArchive } from '../../../core/election/index.ts'
 import { archiveTimestamp, boardEntries } from '../../../core/ledger/index.ts'
 import {
-  aChain,
-  aGenesis,
+  aChainOfVersion,
   anOpenElection,
   cast,
   closeElection,
@@ -15,13 +14,7 @@ import {
   type TestChain,
   thresholdTrustees,
 } from '../../support/ledger/ledger-builders.ts'
-import {
-  ALL_TYPES,
-  aLongDecryption,
-  anAnyBallot,
-  aShuffle,
-  WITH_ALL_QUESTIONS,
-} from '../../support/ledger/mixing-builders.ts'
+import { ALL_TYPES, aLongDecryption, anAnyBallot, aShuffle } from '../../support/ledger/mixing-builders.ts'
 import { measured } from '../measured.ts'
 import type { Note } from './note.ts'
 
@@ -51,7 +44,7 @@ const PER_BLOCK = 100
 
 /** The same as `aTalliedMix`, also with more ballots than one block takes. */
 function aLargeMix(voters: number): { readonly chain: TestChain; readonly uuid: string } {
-  const chain = aChain(aGenesis(), WITH_ALL_QUESTIONS)
+  const chain = aChainOfVersion(2)
   const draft = { questions: ALL_TYPES, ...thresholdTrustees(2, 2) }
   const uuid = anOpenElection(chain, { voters, draft })
   for (let from = 0; from < voters; from += PER_BLOCK) {

@@ -33,7 +33,7 @@ const HOUR_MS = 3_600_000
 
 /** Brings a list of voters, makes their codes, and visits the pages that show or search them. */
 export async function holdDesk(voters: number, directory: string, note: Note): Promise<void> {
-  const chain = aChain(aGenesis({ trustees: [aTrustee('trustee 1')], registrars: 1 }))
+  const chain = aChain(aGenesis({ trustees: [aTrustee('trustee 1')], registrars: 1, protocolVersion: 1 }))
   const now = Date.now()
   const draft = aDraft({
     name: 'The bridge',

@@ -191,7 +191,7 @@ function convictionDecoders(): readonly Target[] {
 
 /** What validators decide together, and the first block of a version that they decided on. */
 function governanceDecoders(): readonly Target[] {
-  const chain = aChain(aGenesis({ noticeBlocks: 2 }), NEXT_RELEASE)
+  const chain = aChain(aGenesis({ protocolVersion: 1, noticeBlocks: 2 }), NEXT_RELEASE)
   const motion = aMotion(chain, 'validator 1', { from: 4 })
   const states = [[motion], [anApproval(chain, 'validator 2', motion)], [], []].map(
     (transactions) => extend(chain, transactions).state,

@@ -113,7 +113,7 @@ async function prepare(n: number, prospect: Prospect): Promise<Prepared> {
       network: `simulated network of ${n}`,
       validators: n,
       trustees: parties,
-      ...(version > 1 && { protocolVersion: version }),
+      protocolVersion: version,
     }),
     parameters: PARAMETERS[prospect],
   }

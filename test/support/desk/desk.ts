@@ -138,7 +138,7 @@ export interface SceneOptions {
   readonly registrar?: string
   /** Starts the desk. Default: in this process. */
   readonly start?: (options: DeskOptions) => Promise<Pick<RunningDesk, 'url' | 'stop'>>
-  /** The protocol version of the network. Default: 1. */
+  /** The protocol version of the network. Default: the newest. */
   readonly protocolVersion?: number
   /** The number of administrators in the network. Default: 1. */
   readonly administrators?: number

@@ -52,6 +52,7 @@ import {
   cast,
   closeElection,
   extend,
+  GENESIS_TIME,
   mandatoryCommitmentBy,
   mandatoryKeyBy,
   recordOf,
@@ -76,10 +77,20 @@ export interface StageOptions {
   readonly hasRoll?: boolean
 }
 
+/** These times leave room for several attempts, although each step has a minimum length. */
+export const LATE_OPENING: Pick<ElectionDraft, 'opensAt' | 'closesAt'> = {
+  opensAt: GENESIS_TIME + 300_000,
+  closesAt: GENESIS_TIME + 310_000,
+}
+
 /** Drafts an election with the trustees `trustee 1` to `trustee n`, of whom `threshold` can decrypt. */
 export function aStage(n: number, threshold: number, options: StageOptions = {}): CeremonyStage {
   const chain = options.chain ?? aChain()
-  const draft = aDraft({ ...thresholdTrustees(n, threshold, options.mandatory), ...options.changes })
+  const draft = aDraft({
+    ...thresholdTrustees(n, threshold, options.mandatory),
+    ...LATE_OPENING,
+    ...options.changes,
+  })
   const parts = aPreparation(chain.networkId, draft, aRoll(options.voters ?? 2))
   const roll = options.hasRoll === true ? [...parts.chunks, ...parts.signatures] : []
   extend(chain, [parts.draft, ...roll])

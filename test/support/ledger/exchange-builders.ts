@@ -24,7 +24,6 @@ import {
   type TestChain,
   trusteeScalar,
 } from './ledger-builders.ts'
-import { WITH_ALL_QUESTIONS } from './mixing-builders.ts'
 
 /** The election that voters enrol for. */
 export const ENROLLED: ElectionDraft = aDraft({
@@ -39,8 +38,11 @@ export function anExchangeDraft(
   changes: Partial<ElectionDraft> = {},
 ): ElectionDraft {
   const { uuid: election } = ENROLLED
+  const first = aDraft()
   return {
-    ...aDraft(),
+    ...first,
+    // A reserve counts only if it follows its first exchange.
+    ...(stated.isReserve && { opensAt: first.closesAt, closesAt: 2 * first.closesAt - first.opensAt }),
     uuid: exchangeUuid(election, number),
     name: `Exchange ${number}`,
     questions: [exchangeQuestion({ election, weight: 1n, group: 0, groups: 1, isReserve: false, ...stated })],
@@ -54,7 +56,7 @@ export function anExchangeDraft(
  */
 export function aChainWithExchanges(exchanges: readonly ElectionDraft[], withKeys = true): TestChain {
   const chain = aCopy(emptyChain())
-  for (const one of [ENROLLED, ...exchanges]) {
+  for (const one of [...exchanges, ENROLLED]) {
     const { draft, keys } = aPreparation(chain.networkId, one, aRoll(1))
     extend(chain, [draft])
     if (withKeys) extend(chain, keys)
@@ -80,6 +82,6 @@ export function exchangedBy(chain: TestChain, ballot: AnyBallot): string {
 let made: TestChain | undefined
 
 function emptyChain(): TestChain {
-  made ??= aChain(aGenesis({ validators: 4 }), WITH_ALL_QUESTIONS)
+  made ??= aChain(aGenesis({ validators: 4 }))
   return made
 }

@@ -12,18 +12,21 @@ import {
   transactionId,
   type VersionRules,
 } from '../../../core/ledger/index.ts'
-import { aChain, aGenesis, extend, keyOf, signed, type TestChain } from './ledger-builders.ts'
+import { aChainOfVersion, extend, keyOf, signed, type TestChain } from './ledger-builders.ts'
 
 type Place = Pick<TestChain, 'networkId' | 'state'>
 
 /**
- * Creates a motion to use version 2 from a height on (default 5,000). `decisions` defaults to the number of
- * decisions so far.
+ * Creates a motion to use the next version from a height on (default 5,000). `decisions` defaults to the
+ * number of decisions so far.
  */
 export function aMotion(
   place: Place,
   name: string,
-  { version = 2, from = 5000 }: { readonly version?: number; readonly from?: number } = {},
+  {
+    version = governance(place.state).version + 1,
+    from = 5000,
+  }: { readonly version?: number; readonly from?: number } = {},
   decisions?: number,
 ): TransactionOf<'motion'> {
   return aMotionFor(place, name, { kind: 'upgrade', version, from }, decisions)
@@ -98,7 +101,7 @@ export const LATER_RELEASE: Release = { ...RELEASE, versions: [...RELEASE.versio
 
 /** Creates a chain whose validators have decided to use version 2 from a height on. */
 export function aChainUpgradedAt(from: number): TestChain {
-  const chain = aChain(aGenesis({ noticeBlocks: 2 }))
+  const chain = aChainOfVersion(1)
   const motion = aMotion(chain, 'validator 1', { from })
   extend(chain, [motion, anApproval(chain, 'validator 2', motion)])
   return chain

@@ -42,8 +42,10 @@ import {
   type Genesis,
   genesisFile,
   genesisState,
+  NEWEST_VERSION,
   neededBallots,
   networkIdOf,
+  OLDEST_VERSION,
   type PaperTotals,
   type Party,
   type Release,
@@ -74,10 +76,12 @@ export function aGenesis(
     readonly registrars?: number
     readonly trustees?: readonly Party[]
     readonly noticeBlocks?: number
+    /** Default: the newest. A test names a version only if it is about that version. */
     readonly protocolVersion?: number
     readonly heartbeatMs?: number
   } = {},
 ): Genesis {
+  const { protocolVersion = NEWEST_VERSION } = options
   const party = (name: string): { name: string; publicKey: Uint8Array } => ({
     name,
     publicKey: keyOf(name),
@@ -92,7 +96,8 @@ export function aGenesis(
     administrators: names('administrator', options.administrators ?? 1).map(party),
     registrars: names('registrar', options.registrars ?? 3).map(party),
     trustees: options.trustees ?? [],
-    ...(options.protocolVersion !== undefined && { protocolVersion: options.protocolVersion }),
+    // A genesis of the oldest version does not name it.
+    ...(protocolVersion !== OLDEST_VERSION && { protocolVersion }),
     parameters: {
       blockIntervalMs: 100,
       heartbeatMs: options.heartbeatMs ?? 1000,
@@ -207,6 +212,11 @@ export function aChain(genesis: Genesis = aGenesis(), release?: Release): TestCh
     blocks: [],
     ballots: new Map(),
   }
+}
+
+/** Creates a chain for a test about an older protocol version. Its validators can upgrade it at once. */
+export function aChainOfVersion(protocolVersion: number): TestChain {
+  return aChain(aGenesis({ protocolVersion, noticeBlocks: 2 }))
 }
 
 /** Returns the inputs that a node passes to the execution. By default, nothing was verified before. */

@@ -33,7 +33,6 @@ import {
 import { shareOf } from './ceremony-builders.ts'
 import {
   aChain,
-  aGenesis,
   anOpenElection,
   anyBeleniosOf,
   cast,
@@ -52,7 +51,7 @@ import {
 type Part = Unsigned<TransactionOf<'mixingPart'>>
 
 /** A release whose first version has the rules of version 2, so that tests need not decide on an upgrade. */
-export const WITH_ALL_QUESTIONS: Release = { oldest: 1, versions: RELEASE.versions.slice(1) }
+export const WITH_ALL_QUESTIONS: Release = RELEASE
 
 /** A question of each type: one answer, a list with candidates, a ranking. */
 export const ALL_TYPES: readonly AnyQuestion[] = [
@@ -147,7 +146,7 @@ export function signer(chain: TestChain, uuid: string, name: string): (part: Par
 
 /** Creates a chain with a tallied election that has {@link ALL_TYPES}. */
 export function aTalliedMix(voters = 5): { readonly chain: TestChain; readonly uuid: string } {
-  const chain = aChain(aGenesis(), WITH_ALL_QUESTIONS)
+  const chain = aChain()
   const draft = { questions: ALL_TYPES, ...thresholdTrustees(2, 2) }
   const uuid = anOpenElection(chain, { voters, draft })
   extend(

@@ -22,6 +22,7 @@ import {
   type ElectionDraft,
   electionCeremony,
   factorsIn,
+  NEWEST_VERSION,
   openedCredentials,
   ownerOf,
   splitTicketStrikes,
@@ -145,8 +146,8 @@ function decryptedPoints(chain: TestChain, uuid: string): readonly Point[] {
   return unwrap(combineDecryptions(trusteesOf(record.draft, ceremony), tally, decryptions)).flat()
 }
 
-/** Creates a chain with a protocol version that supports tickets. */
-export function aTicketChain(protocolVersion = 3): TestChain {
+/** Creates a chain of four validators. */
+export function aTicketChain(protocolVersion: number = NEWEST_VERSION): TestChain {
   return aChain(aGenesis({ validators: 4, protocolVersion }))
 }
 

@@ -16,7 +16,7 @@ import {
   signBallot,
   type UnsignedBallot,
 } from '../../../core/election/index.ts'
-import type { ElectionDraft, Release } from '../../../core/ledger/index.ts'
+import type { ElectionDraft } from '../../../core/ledger/index.ts'
 import { aCopy, ballotAnswer, viewOf } from '../client/certified-peers.ts'
 import {
   aChain,
@@ -29,7 +29,7 @@ import {
   seededRandom,
   type TestChain,
 } from './ledger-builders.ts'
-import { ALL_TYPES, WITH_ALL_QUESTIONS } from './mixing-builders.ts'
+import { ALL_TYPES } from './mixing-builders.ts'
 
 /** The election's uuid. */
 export const VOTERS_UUID: string = aDraft().uuid
@@ -60,12 +60,12 @@ export function aVotersElection(): TestChain {
  * type.
  */
 export function aVotersElectionOfAllTypes(): TestChain {
-  madeOfAllTypes ??= makeVotersElection(aDraft({ questions: ALL_TYPES }), WITH_ALL_QUESTIONS)
+  madeOfAllTypes ??= makeVotersElection(aDraft({ questions: ALL_TYPES }))
   return aCopy(madeOfAllTypes)
 }
 
-function makeVotersElection(planned: ElectionDraft, release?: Release): TestChain {
-  const chain = aChain(aGenesis({ validators: 4 }), release)
+function makeVotersElection(planned: ElectionDraft): TestChain {
+  const chain = aChain(aGenesis({ validators: 4 }))
   const roll = CREDENTIALS.map((credential): RollEntry => {
     return { credential: publicOf(credential), weight: 1n }
   }).sort((a, b) => (toHex(a.credential) < toHex(b.credential) ? -1 : 1))

@@ -72,7 +72,7 @@ export async function aDraftOn(
   changes: Partial<ElectionDraft>,
 ): Promise<{ readonly draft: ElectionDraft; readonly registrars: readonly Transaction[] }> {
   const draft = aDraft({
-    opensAt: on.clock.now() + 60_000,
+    opensAt: on.clock.now() + 90_000,
     closesAt: on.clock.now() + 120_000,
     ...changes,
   })

@@ -29,7 +29,7 @@ import { aPerson, type CommandRun, runCommand } from './command-line.ts'
 
 const TRUSTEES = [1, 2, 3].map((i) => aTrustee(`trustee ${i}`))
 const aTown = (protocolVersion = 2): TestChain =>
-  aChain(aGenesis({ trustees: TRUSTEES, registrars: 3, ...(protocolVersion > 1 && { protocolVersion }) }))
+  aChain(aGenesis({ trustees: TRUSTEES, registrars: 3, protocolVersion }))
 
 const hours = (count: number): string => new Date(Date.now() + count * 3_600_000).toISOString()
 const aFile = (exchange: unknown, more: object = {}): string =>

@@ -49,17 +49,18 @@ describe('psephos records', () => {
       assert.equal(exitCode, 0, stderr)
       const lines = stdout.split('\n')
       assert.match(lines[0] ?? '', /^The bridge \(\w+\): tallied$/)
+      const first = lines.findIndex((line) => line.includes('  block '))
       assert.equal(
-        lines[4]?.replace(/^[-\d]{10} [:\d]{8}/, 'TIME'),
+        lines[first]?.replace(/^[-\d]{10} [:\d]{8}/, 'TIME'),
         'TIME  block 1  administrator 1 (administrator) drafted the election, and so fixed everything about it',
       )
-      assert.match(lines[5] ?? '', /^ +transaction [0-9a-f]{64}$/)
+      assert.match(lines[first + 1] ?? '', /^ +transaction [0-9a-f]{64}$/)
       assert.match(
         stdout,
-        /\d {2}by block 7 {2}trustee 2 neither published its key share nor complained, and was/,
+        /\d {2}by block 31 {2}trustee 2 neither published its key share nor complained, and was/,
       )
       assert.match(stdout, /^[0-9a-f]{64} {2}court \(trustee\)$/m)
-      assert.match(stdout, /^14 {2}[0-9a-f]{64} {2}validator 1, validator 2$/m)
+      assert.match(stdout, /^38 {2}[0-9a-f]{64} {2}validator 1, validator 2$/m)
     }))
 
   it('gives programs the same, with header and certificate of each block', () =>

@@ -99,7 +99,7 @@ describe('a letter for an exchange', () => {
   it('is valid for the exchange in reserve, if the first one was abandoned', async () => {
     const chain = aChainWithExchanges([FIRST, RESERVE])
     freeze(chain, RESERVE)
-    extend(chain, [], FIRST.opensAt)
+    extend(chain, [], RESERVE.opensAt)
     await withClient(chain, async (client) => {
       const prepared = unwrap(await client.prepareExchange(FIRST.uuid, CODE))
       await prepared.cast(10_000)

@@ -71,21 +71,21 @@ const WHOLE_LIFE = [
   '4 trusteeKey court',
   ...[1, 2, 3, 4].map((trustee) => `4 ceremonyDealing trustee ${trustee}`),
   ...[1, 3, 4].map((trustee) => `5 ceremonyKey trustee ${trustee}`),
-  '7 latest leftOut',
-  ...[1, 3, 4].map((trustee) => `7 ceremonyCertificate trustee ${trustee}`),
-  '8 ceremonyCommitment court',
-  ...[1, 3, 4].map((trustee) => `8 ceremonyCommitment trustee ${trustee}`),
-  '9 trusteeKey court',
-  ...[1, 3, 4].map((trustee) => `9 ceremonyDealing trustee ${trustee}`),
-  ...[1, 3, 4].map((trustee) => `10 ceremonyKey trustee ${trustee}`),
-  '10 keyMade',
-  '10 frozen',
-  '11 opened',
-  '13 closed',
-  '14 partialDecryption trustee 3',
-  '14 partialDecryption court',
-  '14 partialDecryption trustee 4',
-  '14 tallied',
+  '31 latest leftOut',
+  ...[1, 3, 4].map((trustee) => `31 ceremonyCertificate trustee ${trustee}`),
+  '32 ceremonyCommitment court',
+  ...[1, 3, 4].map((trustee) => `32 ceremonyCommitment trustee ${trustee}`),
+  '33 trusteeKey court',
+  ...[1, 3, 4].map((trustee) => `33 ceremonyDealing trustee ${trustee}`),
+  ...[1, 3, 4].map((trustee) => `34 ceremonyKey trustee ${trustee}`),
+  '34 keyMade',
+  '34 frozen',
+  '35 opened',
+  '37 closed',
+  '38 partialDecryption trustee 3',
+  '38 partialDecryption court',
+  '38 partialDecryption trustee 4',
+  '38 tallied',
 ]
 
 const SILENCES = {
@@ -115,7 +115,7 @@ describe('the records of an election', () => {
       first?.transaction,
       toHex(transactionId(unwrap(decodeTransaction(chain.blocks[0]!.transactions[0]!)))),
     )
-    const opened = records.blocks.find(({ height }) => height === 11)
+    const opened = records.blocks.find(({ height }) => height === 35)
     assert.equal(opened?.time, draft.opensAt)
     for (const { height, blockId: id } of records.blocks)
       assert.equal(id, toHex(blockId(chain.blocks[height - 1]!.header)))
@@ -134,15 +134,15 @@ describe('the records of an election', () => {
     const text = JSON.stringify(acts)
     for (const [id, { credential }] of tallied.chain.ballots)
       for (const hidden of [id, toHex(credential)]) assert.ok(!text.includes(hidden))
-    assert.ok(!blocks.some(({ height }) => height === 12))
+    assert.ok(!blocks.some(({ height }) => height === 36))
   })
 
   it('T25 are refused where peers leave out any of them, with the names of what is missing', async () => {
     const heights = (await recordsOf(tallied)).acts.flatMap(({ transaction, height }) =>
       transaction ? [height] : [],
     )
-    assert.deepEqual([...new Set(heights)], [1, 2, 3, 4, 5, 7, 8, 9, 10, 14])
-    for (const hidden of [1, 2, 5, 10, 14]) {
+    assert.deepEqual([...new Set(heights)], [1, 2, 3, 4, 5, 31, 32, 33, 34, 38])
+    for (const hidden of [1, 2, 5, 34, 38]) {
       const hide: Lies = { acts: (all) => all.filter((height) => height !== hidden) }
       const { client } = await aClient(tallied, hide, hide)
       const read = await client.records(tallied.draft.uuid)
@@ -193,12 +193,12 @@ describe('the records of an election', () => {
       asked.push(from)
       return honest
     }
-    const acts: Lies['acts'] = (heights) => [...heights, 6, 12, 13].sort((a, b) => a - b)
+    const acts: Lies['acts'] = (heights) => [...heights, 6, 36, 37].sort((a, b) => a - b)
     const { client, warnings } = await aClient(tallied, { acts, blocks }, { blocks })
     assert.deepEqual(told(unwrap(await client.records(tallied.draft.uuid))), WHOLE_LIFE)
     assert.deepEqual(warnings.length, 1)
     assert.match(warnings[0] ?? '', /peer-1 is left out: claims that block 6 has acts/)
-    assert.deepEqual(asked, [1, 14])
+    assert.deepEqual(asked, [1, 31, 38])
   })
 
   it('of an election that is under way end where it stands', async () => {

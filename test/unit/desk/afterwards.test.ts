@@ -234,7 +234,8 @@ describe('the result at the desk', () => {
         assert.doesNotMatch(text, /These files prove the result/)
       }
       const corrected = { ballots: 2, counts: [[0n, 2n, 0n]] }
-      extend(chain, [aPaperCount(chain, election, 'registrar 1', corrected, 2)])
+      for (const name of ['registrar 1', 'registrar 2'])
+        extend(chain, [aPaperCount(chain, election, name, corrected, 2)])
       browser = await scene.restart()
       assert.match((await browser.open(place)).text, /Something has changed since the last recount/)
     }))
@@ -338,6 +339,7 @@ async function checkZip(reply: Awaited<ReturnType<Browser['open']>>, own: string
   assert.deepEqual(Object.keys(files).sort(), [
     'README.txt',
     'election.bel',
+    'election.proofs',
     'genesis.json',
     'report.html',
     'result.xlsx',

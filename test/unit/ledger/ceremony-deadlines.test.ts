@@ -24,7 +24,7 @@ import {
   stageRecord,
   vote,
 } from '../../support/ledger/ceremony-stage.ts'
-import { extend, GENESIS_TIME, keyOf } from '../../support/ledger/ledger-builders.ts'
+import { aChainOfVersion, extend, GENESIS_TIME, keyOf } from '../../support/ledger/ledger-builders.ts'
 import { assertLastRefused } from '../../support/ledger/refusals.ts'
 
 const STEPS = ['certificates', 'commitments', 'dealings', 'keys'] as const
@@ -60,9 +60,10 @@ const standing = (stage: CeremonyStage): readonly unknown[] => {
 
 describe('the deadline of a step', () => {
   const deadlineFor = (opensAt: number): number =>
-    stageCeremony(aStage(1, 1, { changes: { opensAt, closesAt: opensAt + 1 } })).deadline
+    stageCeremony(aStage(1, 1, { chain: aChainOfVersion(1), changes: { opensAt, closesAt: opensAt + 1 } }))
+      .deadline
 
-  it('is a third of what is left until the opening, at least a millisecond and at most a day', () => {
+  it('is in version 1 a third of what is left until the opening, at least a millisecond and at most a day', () => {
     for (const [left, step] of [
       [1, 1],
       [2, 1],
@@ -309,8 +310,8 @@ describe('a ceremony with too few who remain', () => {
     assert.equal(toHex(stateRoot(loaded)), toHex(stateRoot(chain.state)))
   })
 
-  it('does not count mandatory trustees, who have no deadline but the opening', () => {
-    const stage = aStage(1, 1, { mandatory: ['court'], hasRoll: true })
+  it('does not count mandatory trustees, who have no deadline but the opening in version 1', () => {
+    const stage = aStage(1, 1, { chain: aChainOfVersion(1), mandatory: ['court'], hasRoll: true })
     playTo(stage, 'dealings')
     playStep(stage, ['court'])
     passTime(stage, stage.draft.opensAt - 1)

@@ -93,7 +93,8 @@ describe('a mandatory trustee in the ceremony', () => {
       playStep(stage, ['court'])
       const before = standing(stage)
       passDeadline(stage)
-      passTime(stage, stage.draft.opensAt - 1000)
+      // Each later step needs 10 s.
+      passTime(stage, stage.draft.opensAt - 20_000)
       assert.deepEqual(standing(stage), before)
       playTo(stage, 'done')
       assert.equal(stageRecord(stage).phase, 'frozen')

@@ -70,7 +70,7 @@ const decryptionBy = ({ chain, draft }: CeremonyStage, name: string): Transactio
 /** What somebody signs as its partial decryption. */
 function decryptionWith({ chain, draft }: CeremonyStage, name: string, decryption: Uint8Array): Transaction {
   const body = { kind: 'partialDecryption', uuid: draft.uuid, trustee: keyOf(name), decryption } as const
-  return signed(chain.networkId, body, name)
+  return signed(chain.networkId, { ...body, factorProof: new Uint8Array(64) }, name)
 }
 
 describe('a tally of a threshold', () => {

@@ -58,7 +58,7 @@ describe('a genesis file', () => {
   it('may name the protocol version of the first block, and otherwise has the bytes of older releases', () => {
     const genesis = aGenesis({ protocolVersion: 2 })
     assert.deepEqual(unwrap(parseGenesis(genesisFile(genesis))), genesis)
-    const file = new TextDecoder().decode(genesisFile(aGenesis()))
+    const file = new TextDecoder().decode(genesisFile(aGenesis({ protocolVersion: 1 })))
     assert.deepEqual(Object.keys(JSON.parse(file) as object), [
       'network',
       'time',

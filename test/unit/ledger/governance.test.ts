@@ -7,6 +7,7 @@ import {
   type GovernanceProof,
   governance,
   loadState,
+  NEWEST_VERSION,
   proveGovernance,
   proveRecord,
   stateRoot,
@@ -19,6 +20,7 @@ import { evidenceAgainst } from '../../support/ledger/evidence-builders.ts'
 import { aMotion, anApproval } from '../../support/ledger/governance-builders.ts'
 import {
   aChain,
+  aChainOfVersion,
   aFrozenElection,
   aGenesis,
   extend,
@@ -51,13 +53,13 @@ describe('governance', () => {
     extend(chain, [anApproval(chain, 'validator 3', motion)])
     const open: Governance = {
       decisions: 0,
-      version: 1,
+      version: NEWEST_VERSION,
       motions: [{ id: transactionId(motion), height: 1, measure: motion.measure, approvals: [0, 2] }],
     }
     assert.deepEqual(governance(chain.state), open)
     extend(chain, [anApproval(chain, 'validator 2', motion)])
-    const upgrade = { version: 2, from: FROM, decided: 3 }
-    assert.deepEqual(governance(chain.state), { decisions: 1, version: 1, upgrade, motions: [] })
+    const upgrade = { version: NEWEST_VERSION + 1, from: FROM, decided: 3 }
+    assert.deepEqual(governance(chain.state), { decisions: 1, version: NEWEST_VERSION, upgrade, motions: [] })
   })
 
   it('decides within one block, and at once where one validator is a quorum', () => {
@@ -142,7 +144,7 @@ describe('governance', () => {
     ]
     assertLastRefused(chain, [...all, anApproval(chain, 'validator 4', other)], 'unknown-motion')
     extend(chain, all)
-    assert.deepEqual(governance(chain.state).upgrade, { version: 2, from: FROM, decided: 1 })
+    assert.deepEqual(governance(chain.state).upgrade, { version: NEWEST_VERSION + 1, from: FROM, decided: 1 })
   })
 
   it('cannot be brought back to a former decision by replaying its motion, nor one that was dropped', () => {
@@ -154,7 +156,7 @@ describe('governance', () => {
     extend(chain, [first, dropped, ...approvalsOf(first)])
     const postponed = aMotion(chain, 'validator 1', { from: 40 })
     extend(chain, [postponed, ...approvalsOf(postponed)])
-    assert.deepEqual(governance(chain.state).upgrade, { version: 2, from: 40, decided: 2 })
+    assert.deepEqual(governance(chain.state).upgrade, { version: NEWEST_VERSION + 1, from: 40, decided: 2 })
     for (const old of [first, dropped]) {
       assertRefused(chain, old, 'stale-motion', 'check')
       assertRefused(chain, approvalsOf(old)[0]!, 'unknown-motion', 'check')
@@ -196,7 +198,7 @@ describe('governance', () => {
 
   it('takes an upgrade to the next version only, within a year', () => {
     const chain = aNetwork()
-    for (const version of [0, 1, 3, 65_535])
+    for (const version of [0, NEWEST_VERSION, NEWEST_VERSION + 2, 65_535])
       assertRefused(
         chain,
         aMotion(chain, 'validator 1', { version }),
@@ -217,8 +219,8 @@ describe('governance in the state', () => {
     const { measure } = aMotion(aNetwork(), 'validator 1')
     const full = (count: number): Governance => ({
       decisions: 1,
-      version: 1,
-      upgrade: { version: 2, from: 9, decided: 1 },
+      version: NEWEST_VERSION,
+      upgrade: { version: NEWEST_VERSION + 1, from: 9, decided: 1 },
       motions: Array.from({ length: count }, (_, i) => ({
         id: sha256(`${i}`),
         height: 1,
@@ -232,8 +234,8 @@ describe('governance in the state', () => {
     assert.equal(decodeGovernance(encodeGovernance(more)).ok, false)
   })
 
-  it('leaves the state root as it is until somebody moves something, and again when nothing came of it', () => {
-    const chain = aNetwork()
+  it('leaves the root of version 1 as it is until somebody moves something, and again when nothing came of it', () => {
+    const chain = aChainOfVersion(1)
     const before = toHex(stateRoot(chain.state))
     extend(chain, [aMotion(chain, 'validator 1', { from: FROM })])
     assert.notEqual(toHex(stateRoot(chain.state)), before)
@@ -263,7 +265,7 @@ describe('governance in the state', () => {
     const chain = aNetwork()
     extend(chain, [])
     const nothing = unwrap(verifyGovernance(headersOf(chain), proveGovernance(chain.state)))
-    assert.deepEqual(nothing.governance, { decisions: 0, version: 1, motions: [] })
+    assert.deepEqual(nothing.governance, { decisions: 0, version: NEWEST_VERSION, motions: [] })
     const uuid = aFrozenElection(chain)
     extend(chain, [aMotion(chain, 'validator 1')])
     const proved = unwrap(verifyGovernance(headersOf(chain), proveGovernance(chain.state)))
@@ -290,7 +292,7 @@ describe('governance in the state', () => {
   })
 
   it('T26 says of a network that decided nothing that version 1 holds, and nothing else can be shown of it', () => {
-    const chain = aNetwork()
+    const chain = aChainOfVersion(1)
     extend(chain, [])
     const proof = proveGovernance(chain.state)
     // `decisions` (4 bytes), then the version.

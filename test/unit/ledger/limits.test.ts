@@ -31,6 +31,7 @@ import {
   aRoll,
   beleniosOf,
   cast,
+  extend,
   inputsOf,
 } from '../../support/ledger/ledger-builders.ts'
 
@@ -105,18 +106,13 @@ describe('the ledger takes no more than its limit', () => {
   })
 
   it('of chunks of one roll', () => {
-    const { networkId, state } = aChain()
-    const { draft, chunks } = aPreparation(networkId, aDraft(), aRoll(1))
+    const chain = aChain()
+    const { draft, chunks } = aPreparation(chain.networkId, aDraft(), aRoll(1))
     assert.ok(draft.kind === 'draft' && chunks[0]?.kind === 'rollChunk')
     const chunk = chunks[0]
-    const chain = aChain()
-    const uuid = anOpenElection(chain, { draft: { uuid: 'Second1Bridge2' } })
-    const election = findElection(chain.state, uuid)!
-    const { roll: _, ...open } = election
-    const drafted = { ...open, record: { ...open.record, phase: 'draft' as const } }
-    const withDraft = withElection(chain.state, drafted)
+    extend(chain, [draft])
     const check = (count: number): string =>
-      codeOf(checkTransaction(withDraft, { ...chunk, uuid, index: count - 1, count }, state.head.time))
+      codeOf(checkTransaction(chain.state, { ...chunk, index: count - 1, count }, chain.state.head.time))
     assert.equal(check(MAX_ROLL_CHUNKS), 'ok')
     assert.equal(check(MAX_ROLL_CHUNKS + 1), 'roll-invalid')
   })

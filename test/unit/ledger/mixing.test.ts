@@ -15,8 +15,8 @@ import {
 } from '../../../core/ledger/index.ts'
 import {
   aChain,
+  aChainOfVersion,
   aDraft,
-  aGenesis,
   anOpenElection,
   aPreparation,
   aRoll,
@@ -36,7 +36,6 @@ import {
   anAnyBallot,
   answersOf,
   aShuffle,
-  WITH_ALL_QUESTIONS,
 } from '../../support/ledger/mixing-builders.ts'
 
 /** Any two of three trustees can decrypt. */
@@ -51,7 +50,7 @@ interface Mixed {
 
 /** An election with a question of each type that is closed now. All voters have voted, one of them twice. */
 function aClosedElection(trustees: Partial<ElectionDraft> = TWO_OF_THREE, onPaper: number[] = []): Mixed {
-  const chain = aChain(aGenesis(), WITH_ALL_QUESTIONS)
+  const chain = aChain()
   const uuid = anOpenElection(chain, { voters: VOTERS, draft: { questions: ALL_TYPES, ...trustees } })
   extend(chain, [cast(anAnyBallot(chain, uuid, 0, answersOf(1), 'earlier ballot'))])
   extend(
@@ -69,7 +68,7 @@ function aClosedElection(trustees: Partial<ElectionDraft> = TWO_OF_THREE, onPape
 
 /** The state is the same after a restart from its durable image. */
 function restart({ genesis, networkId, image, state }: TestChain): void {
-  const loaded = unwrap(loadState(genesis, networkId, image.values(), WITH_ALL_QUESTIONS))
+  const loaded = unwrap(loadState(genesis, networkId, image.values()))
   assert.equal(toHex(stateRoot(loaded)), toHex(stateRoot(state)))
 }
 
@@ -182,14 +181,14 @@ describe('an election with lists and rankings', () => {
 
   it('needs protocol version 2, and a roll without weights', () => {
     const draft = aDraft({ questions: ALL_TYPES, ...TWO_OF_THREE })
-    const old = aChain()
+    const old = aChainOfVersion(1)
     const transaction = signed(
       old.networkId,
       { kind: 'draft', draft, administrator: keyOf('administrator 1') },
       'administrator 1',
     )
     assert.throws(() => extend(old, [transaction]), /wrong-version/)
-    const chain = aChain(aGenesis(), WITH_ALL_QUESTIONS)
+    const chain = aChain()
     const parts = aPreparation(chain.networkId, draft, aRoll(2, [1n, 2n]), true)
     extend(chain, [parts.draft])
     assert.throws(() => extend(chain, parts.chunks), /every voter has one vote/)

@@ -34,6 +34,7 @@ import { MAX_STRIKES } from '../../../core/ledger/limits.ts'
 import {
   aBallot,
   aChain,
+  aChainOfVersion,
   aDecryption,
   aDraft,
   aFrozenElection,
@@ -353,8 +354,8 @@ describe('the count of the paper ballots', () => {
     assertLoads(chain)
   })
 
-  it('has no result where two groups of registrars disagree', () => {
-    const chain = aChain()
+  it('has no result where two groups of registrars disagree, before version 4', () => {
+    const chain = aChainOfVersion(3)
     const uuid = anOpenElection(chain, { voters: 8, draft: { registrarThreshold: 1 } })
     closeElection(chain, uuid)
     extend(chain, [aPaperCount(chain, uuid, 'registrar 1', totals)])

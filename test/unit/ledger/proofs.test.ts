@@ -9,6 +9,7 @@ import {
   convictions,
   elections,
   genesisState,
+  NEWEST_VERSION,
   proveCounting,
   proveOnBoard,
   proveRecord,
@@ -82,6 +83,12 @@ function sszRoot(state: State): string {
     elections: new ListCompositeType(new ByteVectorType(32), 2 ** 20),
     convictions: new ListCompositeType(CONVICTION, 256),
     uuidsRoot: new ByteVectorType(32),
+    governance: new ContainerType({
+      decisions: new UintNumberType(4),
+      version: new UintNumberType(2),
+      upgrade: new ListCompositeType(new ByteVectorType(32), 1),
+      motions: new ListCompositeType(new ByteVectorType(32), 512),
+    }),
   })
   const { validators, administrators, registrars } = state.genesis
   return toHex(
@@ -95,6 +102,7 @@ function sszRoot(state: State): string {
         slot: { ...slot, kind: KINDS.indexOf(slot.kind) },
       })),
       uuidsRoot: uuidsRoot(elections(state).map(({ draft }) => draft.uuid)),
+      governance: { decisions: 0, version: NEWEST_VERSION, upgrade: [], motions: [] },
     }),
   )
 }

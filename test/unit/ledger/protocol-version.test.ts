@@ -34,7 +34,7 @@ const FROM = 5
 
 /** Two validators who have decided that version 2 holds from height 5 on; the chain is at height 4. */
 function beforeUpgrade(release = NEXT_RELEASE): TestChain {
-  const chain = aChain(aGenesis({ noticeBlocks: 2 }), release)
+  const chain = aChain(aGenesis({ protocolVersion: 1, noticeBlocks: 2 }), release)
   const motion = aMotion(chain, 'validator 1', { from: FROM })
   extend(chain, [motion, anApproval(chain, 'validator 2', motion)])
   while (chain.state.head.height < FROM - 1) extend(chain, [])
@@ -92,7 +92,7 @@ describe('a protocol version', () => {
   it('ends motions for itself that are still open when it begins to hold', () => {
     const chain = beforeUpgrade()
     extend(chain, [])
-    const early = aChain(aGenesis({ noticeBlocks: 2 }), NEXT_RELEASE)
+    const early = aChain(aGenesis({ protocolVersion: 1, noticeBlocks: 2 }), NEXT_RELEASE)
     const motion = aMotion(early, 'validator 1', { from: FROM })
     extend(early, [motion, anApproval(early, 'validator 2', motion)])
     const later = aMotion(early, 'validator 1', { from: 50 })

@@ -39,6 +39,7 @@ import {
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
 import { assertRefused } from '../../support/ledger/refusals.ts'
+import { rollChunksBy } from '../../support/ledger/roll-builders.ts'
 
 /** A chain with a draft, and the parts that would freeze it. */
 function drafted(roll: readonly RollEntry[] = aRoll(3)): {
@@ -280,9 +281,9 @@ describe('a roll chunk is refused', () => {
     assertRefused(chain, again, 'roll-exists', 'check', /complete/)
   })
   it('replaces the unfinished roll of the same registrar when it promises another hash', () => {
-    const { chain, parts } = drafted()
+    const { chain } = drafted()
     extend(chain, [chunkWith(chain, { index: 1, count: 2, rollHash: new Uint8Array(32) })])
-    extend(chain, [...parts.chunks])
+    extend(chain, rollChunksBy(chain, uuid, 'registrar 1', 3))
     const { rolls } = recordOf(chain, uuid)
     assert.deepEqual(
       rolls.map(({ received, chunks }) => [received, chunks]),
@@ -366,7 +367,8 @@ describe('a partial decryption is refused', () => {
   it('when its bytes are none', () => {
     const { chain, uuid } = closed()
     const body = { kind: 'partialDecryption', uuid, trustee: keyOf('validator 1') } as const
-    const transaction = signed(chain.networkId, { ...body, decryption: new Uint8Array(9) }, 'validator 1')
+    const zeros = { decryption: new Uint8Array(9), factorProof: new Uint8Array(64) }
+    const transaction = signed(chain.networkId, { ...body, ...zeros }, 'validator 1')
     assertRefused(chain, transaction, 'decryption-invalid', 'verify', new RegExp(toHex(keyOf('validator 1'))))
   })
 })

@@ -5,7 +5,7 @@ import { createManualClock } from '../../support/basics/manual-clock.ts'
 import { atSecond, aVote } from '../../support/ledger/changes.ts'
 import { aMotionFor, anApproval } from '../../support/ledger/governance-builders.ts'
 import {
-  aChain,
+  aChainOfVersion,
   aDraft,
   anOpenElection,
   aPreparation,
@@ -39,7 +39,7 @@ function restOut(chain: TestChain): readonly number[] {
 
 describe('a rest', () => {
   it('does not exist in protocol version 1', () => {
-    assert.equal(restsUntil(aChain().state), undefined)
+    assert.equal(restsUntil(aChainOfVersion(1).state), undefined)
   })
 
   it('lasts ten minutes, ends ten minutes before a closing, and is no standstill', () => {

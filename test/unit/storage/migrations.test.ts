@@ -24,7 +24,6 @@ import { memoryDatabase } from '../../../storage/memory-database.ts'
 import { OLDEST_SCHEMA } from '../../../storage/migrations.ts'
 import { createManualClock } from '../../support/basics/manual-clock.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
-import { aGenesis } from '../../support/ledger/ledger-builders.ts'
 import { createInlineVerifier } from '../../support/node/inline-verifier.ts'
 import { anOldDatabase } from '../../support/releases/old-database.ts'
 import { aTalliedElection } from '../../support/storage/stored-chain.ts'
@@ -39,7 +38,7 @@ describe('a database of an older release', () => {
         const { path, genesisFile } = await anOldDatabase(version, directory)
         const genesis = unwrap(parseGenesis(genesisFile))
         const networkId = networkIdOf(genesisFile)
-        const made = aTalliedElection(aGenesis())
+        const made = aTalliedElection(genesis)
         const store = await openStoredChain(await openLevelDatabase(path), networkId)
         const clock = createManualClock(genesis.time)
         const verifier = createInlineVerifier({ clock })

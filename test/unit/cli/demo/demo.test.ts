@@ -14,7 +14,7 @@ import { FIRST_ATTEMPT_FRACTION } from '../../../../core/ledger/limits.ts'
 import { aHub, aPeer, aSleepClock, type Lies, viewOf } from '../../../support/client/certified-peers.ts'
 import { createClient } from '../../../support/client/client.ts'
 import { aCeremonyRun } from '../../../support/ledger/ceremony-builders.ts'
-import { passDeadline } from '../../../support/ledger/ceremony-stage.ts'
+import { LATE_OPENING, passDeadline } from '../../../support/ledger/ceremony-stage.ts'
 import {
   aChain,
   aDraft,
@@ -224,7 +224,7 @@ describe('a demo on a busy machine', () => {
 describe("a demo's ceremony", () => {
   it('is told part by part, each number once, and begins anew with each attempt', () => {
     const chain = aChain()
-    const draft = aDraft(thresholdTrustees(3, 2))
+    const draft = aDraft({ ...thresholdTrustees(3, 2), ...LATE_OPENING })
     extend(chain, [aPreparation(chain.networkId, draft, aRoll(1)).draft])
     const lines: string[] = []
     const watch = ceremonyWatcher(

@@ -15,10 +15,10 @@ describe('the report of a node', () => {
     const { consensus, ...between } = report
     assert.notEqual(consensus, undefined)
     assert.match(reportText(between), /\. It signs nothing at this moment\.\n/)
-    assert.match(text, /protocol +version 1; this node knows up to version 4\n/)
-    assert.match(text, /At risk: .*one trustee can falsify a decryption.*upgrade to version/s)
-    const upgraded = { ...report, protocol: { version: 4, knownTo: 4 } }
-    assert.doesNotMatch(reportText(upgraded), /At risk/)
+    assert.match(text, /protocol +version 4; this node knows up to version 4\n/)
+    const older = reportText({ ...report, protocol: { version: 1, knownTo: 4 } })
+    assert.match(older, /At risk: .*one trustee can falsify a decryption.*upgrade to version/s)
+    assert.doesNotMatch(text, /At risk/)
     for (const blockTime of [1e300, -1e300, 8.65e15])
       assert.throws(() => readReport(utf8(JSON.stringify({ ...report, blockTime }))), /has an unknown form/)
   })

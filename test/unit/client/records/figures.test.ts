@@ -28,7 +28,9 @@ function withPaper(record: ElectionRecord, votes: bigint): ElectionRecord {
     leftOut: 0,
     totals: record.draft.registrars.map((_, registrar) => ({ registrar, number: 1, totals })),
   }
-  return { ...record, roll: { ...record.roll!, voters: 100, totalWeight: 100n }, paper }
+  const agreement = { totals, numbers: paper.totals.map(({ number }) => number) }
+  const safeguards = { ...record.safeguards!, agreement }
+  return { ...record, roll: { ...record.roll!, voters: 100, totalWeight: 100n }, paper, safeguards }
 }
 
 describe('the figures of elections', () => {

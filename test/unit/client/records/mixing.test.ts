@@ -25,7 +25,6 @@ import { aHub, aPeer, aSleepClock, viewOf } from '../../../support/client/certif
 import { createClient } from '../../../support/client/client.ts'
 import {
   aChain,
-  aGenesis,
   anOpenElection,
   cast,
   closeElection,
@@ -35,13 +34,7 @@ import {
   type TestChain,
   thresholdTrustees,
 } from '../../../support/ledger/ledger-builders.ts'
-import {
-  ALL_TYPES,
-  aLongDecryption,
-  anAnyBallot,
-  aShuffle,
-  WITH_ALL_QUESTIONS,
-} from '../../../support/ledger/mixing-builders.ts'
+import { ALL_TYPES, aLongDecryption, anAnyBallot, aShuffle } from '../../../support/ledger/mixing-builders.ts'
 
 const VOTERS = 5
 
@@ -55,7 +48,7 @@ interface Closed {
  * decrypt.
  */
 function aClosedElection(): Closed {
-  const chain = aChain(aGenesis(), WITH_ALL_QUESTIONS)
+  const chain = aChain()
   const draft = { questions: ALL_TYPES, ...thresholdTrustees(3, 2) }
   const uuid = anOpenElection(chain, { voters: VOTERS, draft })
   extend(

@@ -17,7 +17,13 @@ import { type ElectionDraft, electionCeremony } from '../../../../core/ledger/in
 import { waitingElectionsOf } from '../../../../node/diagnostics.ts'
 import { MAX_WAITING_ELECTIONS } from '../../../../node/health/limits.ts'
 import { anAttempt, certificateBy } from '../../../support/ledger/ceremony-builders.ts'
-import { aCopyOf, passDeadline, playStep, playTo } from '../../../support/ledger/ceremony-stage.ts'
+import {
+  aCopyOf,
+  LATE_OPENING,
+  passDeadline,
+  playStep,
+  playTo,
+} from '../../../support/ledger/ceremony-stage.ts'
 import {
   aChain,
   aDecryption,
@@ -109,7 +115,7 @@ describe('what an election waits for, in words', () => {
   })
 
   it('says who was left out, in which attempt and why, and goes on with the others', () => {
-    const chain = aDraftedChain()
+    const chain = aDraftedChain(aDraft({ ...TRUSTEES, ...LATE_OPENING }))
     const { draft } = recordOf(chain, aDraft().uuid)
     const at = anAttempt(chain.networkId, draft)
     extend(chain, [certificateBy(at, 'trustee 2'), certificateBy(at, 'trustee 3')])

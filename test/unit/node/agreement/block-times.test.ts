@@ -3,6 +3,7 @@ import { electionCeremony } from '../../../../core/ledger/index.ts'
 import { BlockTimes, isDueWithin, maxDelayMs } from '../../../../node/agreement/block-times.ts'
 import { MAX_BLOCK_DELAY_MS, MAX_CLOCK_LEAD_MS } from '../../../../node/agreement/limits.ts'
 import { createManualClock, type ManualClock } from '../../../support/basics/manual-clock.ts'
+import { LATE_OPENING } from '../../../support/ledger/ceremony-stage.ts'
 import {
   aChain,
   aDraft,
@@ -120,14 +121,14 @@ describe('[T2] a new block that comes late', () => {
     const open = aChain()
     anOpenElection(open)
     const drafted = aChain()
-    const draft = aDraft({ ...thresholdTrustees(3, 2), mandatoryTrustees: [] })
+    const draft = aDraft({ ...thresholdTrustees(3, 2), ...LATE_OPENING })
     extend(drafted, [aPreparation(drafted.networkId, draft, aRoll(1)).draft])
     const deadline = electionCeremony(drafted.state, draft.uuid)!.deadline
-    assert.ok(deadline > 0 && deadline < OPENS_AT)
+    assert.ok(deadline > 0 && deadline < draft.opensAt)
     for (const [chain, time] of [
       [frozen, OPENS_AT],
       [open, CLOSES_AT],
-      [drafted, OPENS_AT],
+      [drafted, draft.opensAt],
       [drafted, deadline],
     ] as const) {
       assert.equal(isDueWithin(chain.state, time - 1, time), true)

@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { electionCeremony, type Transaction } from '../../../../core/ledger/index.ts'
 import { dutyOf } from '../../../../node/trustee/duty.ts'
 import { aCeremonyRun } from '../../../support/ledger/ceremony-builders.ts'
-import { passDeadline } from '../../../support/ledger/ceremony-stage.ts'
+import { LATE_OPENING, passDeadline } from '../../../support/ledger/ceremony-stage.ts'
 import {
   aChain,
   aDecryption,
@@ -20,7 +20,7 @@ import {
   thresholdTrustees,
 } from '../../../support/ledger/ledger-builders.ts'
 
-const DRAFT = aDraft(thresholdTrustees(3, 2, ['validator 1']))
+const DRAFT = aDraft({ ...thresholdTrustees(3, 2, ['validator 1']), ...LATE_OPENING })
 const { uuid, opensAt } = DRAFT
 const NAMES = ['validator 1', 'trustee 1', 'trustee 2', 'trustee 3', 'somebody else']
 

@@ -8,7 +8,6 @@ import {
   type ElectionDraft,
   electionCeremony,
   encodeTransaction,
-  NEWEST_VERSION,
   proveNoElection,
   type SummaryProof,
   type Transaction,
@@ -235,12 +234,10 @@ describe('the board of a trustee that runs alone', () => {
 
   it('ends where the network has gone on to a protocol version that is not known here', async () => {
     const chain = aChain(aGenesis({ noticeBlocks: 2 }), LATER_RELEASE)
-    for (let version = 2; version <= NEWEST_VERSION + 1; version++) {
-      const motion = aMotion(chain, 'validator 1', { version, from: chain.state.head.height + 3 })
-      extend(chain, [motion, anApproval(chain, 'validator 2', motion)])
-      extend(chain, [])
-      extend(chain, [])
-    }
+    const motion = aMotion(chain, 'validator 1', { from: chain.state.head.height + 3 })
+    extend(chain, [motion, anApproval(chain, 'validator 2', motion)])
+    extend(chain, [])
+    extend(chain, [])
     const view = viewOf(chain)
     const { board } = await aBoard(chain, [{ view: () => view }, { view: () => view }])
     await assert.rejects(board.elections(), { code: 'upgrade-needed' })

@@ -155,7 +155,9 @@ describe('the report of an election', () => {
     const numbers = { named: 10_001, struck: 9998, withdrawn: 5, leftOut: 6 }
     const paper = { strikesRoot: new Uint8Array(32), lists: [], ...numbers, totals: stated }
     const roll = { ...read.record.roll!, voters: 20_000, totalWeight: 20_000n }
-    const records = { ...chain.records, read: { ...read, record: { ...read.record, roll, paper } } }
+    const safeguards = { ...read.record.safeguards!, agreement: { totals, numbers: [1, 1, 0] } }
+    const record = { ...read.record, roll, paper, safeguards }
+    const records = { ...chain.records, read: { ...read, record } }
     const page = reportPage({ chain: { ...chain, records }, board })
     assert.match(page, /Electronic<\/th>.*On paper<\/th>.*Sum<\/th>/s)
     const [electronic] = read.record.result![0]!

@@ -49,6 +49,8 @@ const BROWSER_ENTRY = 'browser.ts'
 const FOR_PAGES = 'client/pages.ts'
 /** An entry with code of its own: pages read their settings with it before they load the client. */
 const SITE = 'client/site.ts'
+/** Another one: the first script of the voters' page asks for an election's status, and has no ledger. */
+const STATUS = 'core/ledger/elections/status.ts'
 
 /** JavaScript's names for time, randomness and the outside world. */
 const IMPURE_NAMES: readonly string[] = [
@@ -102,6 +104,7 @@ export const SECOND_DOORS: readonly string[] = [
   'core/election/return-codes/index.ts',
   'core/election/rules/index.ts',
   'core/election/verdict/index.ts',
+  STATUS,
   'network/multiaddrs.ts',
   'network/questions.ts',
 ]
@@ -227,7 +230,7 @@ export function checkIndexes(
     const others = files.filter(
       ({ path }) =>
         path === `${folder}/${BROWSER_ENTRY}` ||
-        (SECOND_DOORS.includes(path) && folderOf(path) === folder && path !== SITE),
+        (SECOND_DOORS.includes(path) && folderOf(path) === folder && ![SITE, STATUS].includes(path)),
     )
     return [...index, ...others].flatMap(({ path, code }) => {
       const rest = code.replace(REEXPORT, (found) => found.replace(/[^\n]/g, ' '))

@@ -16,19 +16,12 @@ import {
   isEmptyPlace,
   isInvalidWord,
   isStamp,
+  isWholeNumber,
   numberedHeading,
   placeIn,
   remembering,
   wordKey,
 } from './cells.ts'
-import {
-  AS_VOTES,
-  asAnswers,
-  asPlaces,
-  ONLY_THESE,
-  refusePlacesOrAnswers,
-  refuseStrays,
-} from './column-advice.ts'
 import { isCounts } from './copies.ts'
 import { listText } from './figures.ts'
 import { isLabel, subjectOf } from './headings.ts'
@@ -395,4 +388,44 @@ function refuseGrades(columns: readonly Column[], { rows }: Table): void {
     `its cells seem to have grades; name them, best first: ${optionText('--grades', grades)}. ` +
       asPlaces(columns),
   )
+}
+
+const ONLY_THESE = 'Delete from the option what does not belong there'
+
+function asAnswers(columns: readonly Column[]): string {
+  const headings = columns.map(({ heading }) => heading).filter(Boolean)
+  const answers = headings.length > 0 ? headings : numbered(columns.length)
+  return `If all of these are answers, give ${optionText('--answers', answers)}.`
+}
+
+function asPlaces(columns: readonly Column[]): string {
+  return `If the cells name answers, give ${columnsOption('--places', ...columns)}, with the best place first.`
+}
+
+/** Says how to mend votes that were taken for names, such as "1 (best)". */
+const AS_VOTES = 'If the headings are answers, write marks as x, and numbers without words.'
+
+/** Refuses columns that can be read in both layouts. */
+function refusePlacesOrAnswers(columns: readonly Column[]): never {
+  fault(`${columnText(columns[0]!)} can be a place or an answer. ${asAnswers(columns)} ${asPlaces(columns)}`)
+}
+
+/** Refuses to leave out columns unasked. `otherwise` says how to count them. */
+function refuseStrays(strays: readonly Column[], reason: string, otherwise?: string): void {
+  if (strays.length === 0) return
+  const listed = strays.slice(0, LISTED_MAX)
+  const ways = listed.map(
+    (one) => `To count without ${columnText(one)}, give ${columnsOption('--leave-out', one)}.`,
+  )
+  const counts = listed.filter(({ cells }) =>
+    cells.every((cell) => isWholeNumber(cell) && Number(cell) !== 0),
+  )
+  const copies = counts.slice(0, 1).map(asCopies)
+  fault([`${columnText(strays[0]!)} ${reason}.`, ...ways, otherwise ?? [], ...copies].flat().join(' '))
+}
+
+/** Says how to count each row as often as a column says. */
+export function asCopies(column: Column): string {
+  const option = columnsOption('--copies', column)
+  return `If ${columnText(column)} counts equal ballots, head it "ballots" or give ${option}`
 }

@@ -9,6 +9,7 @@
 
 import type { CertifiedElection } from '../../../client/index.ts'
 import { equalBytes, toHex } from '../../../core/base/index.ts'
+import { exchangeIn, groupOf } from '../../../core/election/internal.ts'
 import {
   currentCredential,
   type ElectionRecord,
@@ -21,21 +22,23 @@ import {
   splitStrikes,
   splitTicketStrikes,
   statusOf,
+  type Transaction,
+  type TransactionOf,
   takesStrikes,
+  type Unsigned,
 } from '../../../core/ledger/index.ts'
 import { OfficeError, orFail } from '../error.ts'
+import { PROPAGATION_MS } from '../limits.ts'
 import type { Connection } from '../network.ts'
 import { type OfficeOptions, type SigningKey, withOffice } from '../offices.ts'
 import { type Prompter, slowProgress } from '../prompter.ts'
 import { rankingsText } from '../records/paper-text.ts'
 import { fetchAdded } from '../spares/added.ts'
 import { oneLine } from '../text.ts'
-import { DoubtfulRefusal } from '../transact.ts'
+import { DoubtfulRefusal, send } from '../transact.ts'
 import { canBeExchanged, fingerprintOf, fixedRegisters, heldExchanges } from './fixed-registers.ts'
 import { listed, type PaperVoter, readPaperVoters, warnOfRepeated } from './paper-voters.ts'
 import { linesIn, readRegisterFile } from './register.ts'
-import { type List, sendKnown } from './strike-lists.ts'
-import { waitForLists } from './strike-wait.ts'
 import { withoutUnusedRegisters } from './unused-registers.ts'
 import type { VoterOptions } from './voter-list.ts'
 
@@ -359,4 +362,116 @@ export async function strikeOff(
   }
   if (doubt !== undefined) throw doubt
   return { record, lists: sent, leftOut }
+}
+
+const UNKNOWN: readonly string[] = ['unknown-credential', 'unknown-ticket', 'strike-invalid']
+
+type List = Unsigned<TransactionOf<'rollStrike'>> | Unsigned<TransactionOf<'ticketStrike'>>
+
+/** Sends a list of paper voters. If it is refused because some are on no roll, resends it without them. */
+async function sendKnown(
+  connection: Pick<Connection, 'client' | 'trust'>,
+  list: List,
+  held: readonly ElectionRecord[],
+  privateKey: SigningKey['privateKey'],
+): Promise<{ readonly taken: readonly List[]; readonly unknown: readonly Uint8Array[] }> {
+  try {
+    return { taken: (await sendList(connection, list, privateKey)) ? [list] : [], unknown: [] }
+  } catch (error) {
+    if (!(error instanceof OfficeError && UNKNOWN.includes(error.code))) throw error
+  }
+  const keys = list.kind === 'rollStrike' ? list.credentials : list.tickets
+  const [known, unknown]: [Uint8Array[], Uint8Array[]] = [[], []]
+  for (const key of keys) {
+    const places = list.kind === 'rollStrike' ? [list.uuid] : exchangesFor(key, held)
+    let isOnRoll = false
+    for (const place of places) isOnRoll ||= await isOfVoter(connection, place, key)
+    const kind = isOnRoll ? known : unknown
+    kind.push(key)
+  }
+  const rest = list.kind === 'rollStrike' ? { ...list, credentials: known } : { ...list, tickets: known }
+  return { taken: known.length > 0 && (await sendList(connection, rest, privateKey)) ? [rest] : [], unknown }
+}
+
+/** Returns the exchanges for the group that a ticket belongs to. The ledger searches only these for it. */
+function exchangesFor(ticket: Uint8Array, held: readonly ElectionRecord[]): readonly string[] {
+  return held.flatMap(({ draft }) => {
+    const stated = exchangeIn(draft.questions)
+    return stated !== undefined && groupOf(ticket, stated.groups) === stated.group ? [draft.uuid] : []
+  })
+}
+
+/** Signs and sends a list. Returns false if all its voters are already struck off. */
+async function sendList(
+  connection: Pick<Connection, 'client' | 'trust'>,
+  list: List,
+  privateKey: SigningKey['privateKey'],
+): Promise<boolean> {
+  try {
+    await send(connection, [signTransaction(connection.trust.networkId, list, privateKey)])
+    return true
+  } catch (error) {
+    if (!(error instanceof OfficeError)) throw error
+    if (error.code === 'already-struck' && !(error instanceof DoubtfulRefusal)) return false
+    if (error.code !== 'wrong-version') throw error
+    throw new OfficeError(
+      error.code,
+      'the network does not know tickets yet: its validators must decide on protocol version 3 (psephos ' +
+        'governance propose upgrade). Until then, only voters who bring their credential can vote on paper',
+      error,
+    )
+  }
+}
+
+/** Whether a voter has or had this credential. Unused spares and removed voters do not count. */
+async function isOfVoter(
+  { client }: Pick<Connection, 'client'>,
+  uuid: string,
+  key: Uint8Array,
+): Promise<boolean> {
+  const { isOnRoll, whyInvalid } = orFail(await client.status(uuid, key))
+  if (whyInvalid !== 'replace' && whyInvalid !== 'proxy') return isOnRoll
+  return currentCredential(orFail(await client.election(uuid)).record, key) !== undefined
+}
+
+/**
+ * Waits until `isDone` returns true for the election's record, or until most peers say that all voters in the
+ * lists are already struck off.
+ *
+ * The second condition is needed because peers can accept a list that never becomes final. That happens if
+ * other registrars have sent lists with the same tickets, and their lists become final first.
+ */
+async function waitForLists(
+  { client }: Pick<Connection, 'client'>,
+  uuid: string,
+  lists: readonly Transaction[],
+  isDone: (record: ElectionRecord) => boolean,
+  timeoutS: number,
+): Promise<ElectionRecord> {
+  const until = performance.now() + timeoutS * 1000
+  for (;;) {
+    const left = Math.max(0, Math.ceil(until - performance.now()))
+    const read = await client.waitFor(uuid, isDone, Math.min(left, PROPAGATION_MS))
+    if (read.ok || read.error.code !== 'not-final-in-time') return orFail(read).record
+    if (await areNeedless({ client }, lists)) return orFail(await client.election(uuid)).record
+    if (performance.now() >= until)
+      throw new OfficeError(
+        read.error.code,
+        `the lists of voters are not final after ${timeoutS} seconds; repeat the command`,
+      )
+  }
+}
+
+/**
+ * Whether all voters in the lists are already struck off. The function finds out by resending the lists. It
+ * stops at the first list that the peers do not reject with `already-struck`.
+ */
+async function areNeedless(
+  connection: Pick<Connection, 'client'>,
+  lists: readonly Transaction[],
+): Promise<boolean> {
+  const isKnown = (error: unknown): boolean =>
+    error instanceof OfficeError && error.code === 'already-struck' && !(error instanceof DoubtfulRefusal)
+  for (const list of lists) if (!(await send(connection, [list]).then(() => false, isKnown))) return false
+  return true
 }

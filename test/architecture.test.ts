@@ -10,6 +10,7 @@ import {
   checkCircles,
   checkFolders,
   checkIndexes,
+  checkLedgerLayers,
   checkListTypes,
   checkPackages,
   checkPurity,
@@ -80,6 +81,20 @@ describe('the architecture', () => {
 
   it('imports across folders in the allowed direction, and only through index.ts', () => {
     assert.deepEqual(checkFolders(PRODUCT), [])
+  })
+
+  it('keeps the folders of the ledger in layers', () => {
+    const planted = [
+      aSourceFile(
+        'core/ledger/state/a.ts',
+        "import type { B } from '../roll/b.ts'\nimport { b } from '../roll/b.ts'",
+      ),
+      aSourceFile('core/ledger/new/a.ts', ''),
+    ]
+    assert.deepEqual(checkLedgerLayers([...PRODUCT, ...planted]), [
+      'core/ledger/state/a.ts:2: imports ../roll/b.ts from a higher layer',
+      'core/ledger/new/a.ts: its folder has no layer',
+    ])
   })
 
   it('keeps clocks, chance, sockets, disks and processes out of the pure folders, and Node out of the client', () => {

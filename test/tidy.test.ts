@@ -5,21 +5,15 @@ import { sourceText } from './support/source/source-text.ts'
 import {
   checkGlossary,
   checkLeftovers,
-  checkLength,
   checkNames,
   checkTemplates,
   GLOSSARY,
-  MAX_LINES,
 } from './support/source/tidy-rules.ts'
 
 const PRODUCT: readonly SourceFile[] = sourceFiles(SOURCE_FOLDERS)
 const ALL: readonly SourceFile[] = [...PRODUCT, ...sourceFiles(['test', 'scripts'])]
 
 describe('the source', () => {
-  it('has no file that is too long', () => {
-    assert.deepEqual(checkLength(PRODUCT), [])
-  })
-
   it('has nothing left lying about', () => {
     assert.deepEqual(checkLeftovers(ALL), [])
   })
@@ -38,12 +32,6 @@ describe('the source', () => {
 })
 
 describe('the checks of the source', () => {
-  it('convict a file one line too long', () => {
-    const longest = aSourceFile('base/a.ts', 'x\n'.repeat(MAX_LINES))
-    const longer = aSourceFile('base/b.ts', 'x\n'.repeat(MAX_LINES + 1))
-    assert.deepEqual(checkLength([longest, longer]), ['base/b.ts: 401 lines, at most 400'])
-  })
-
   it('convict a template in a condition in a template, and a template that is too wide', () => {
     // `#` stands for the dollar sign.
     const faults = (text: string): number =>

@@ -36,7 +36,7 @@
 
 import { quorum, type ValidatorSet, verifyCertificate } from '../../consensus/index.ts'
 import { equalBytes, ok, type Refusal, type Result, refuse, toHex } from '../../core/base/index.ts'
-import { newestOf, RELEASE } from '../../core/ledger/index.ts'
+import { NEWEST_VERSION } from '../../core/ledger/index.ts'
 import { MAX_DRIFT_MS } from '../limits.ts'
 import { isSetOf, type Keys, type LightHead, type SignedHeader } from './block.ts'
 
@@ -103,13 +103,12 @@ export function verifyStep(
  * cannot make the client demand an upgrade.
  */
 function verifyVersion({ header: { height, version = 1 } }: SignedHeader): Result<void, LightRefusal> {
-  const newest = newestOf(RELEASE)
-  return version <= newest
+  return version <= NEWEST_VERSION
     ? ok(undefined)
     : refuse(
         'upgrade-needed',
         `block ${height} is of protocol version ${version}, and this release of psephos knows none ` +
-          `above ${newest}: install a newer one`,
+          `above ${NEWEST_VERSION}: install a newer one`,
       )
 }
 

@@ -1,12 +1,11 @@
 /** Lists the elections of a network, and waits for an election to reach a given state. */
 import { toHex } from '../../core/base/index.ts'
 import {
+  applies,
   type Ceremony,
   type ElectionRecord,
   type ElectionSummary,
   isVoid,
-  RELEASE,
-  rulesOf,
   statusOf,
 } from '../../core/ledger/index.ts'
 import type { ReadAt } from '../api.ts'
@@ -44,7 +43,7 @@ export async function listElections(reader: Reader, from = 0): Promise<ElectionL
     administrators: entries.map(({ administrator }) => toHex(administrator)),
     total,
     omitted: total - from - entries.length,
-    hasSafeguards: rulesOf(RELEASE, head.header.version ?? 1)?.hasSafeguards === true,
+    hasSafeguards: applies('safeguards', head.header.version ?? 1),
     height: head.header.height,
     time: head.header.time,
   }

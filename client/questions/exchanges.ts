@@ -1,5 +1,5 @@
 /**
- * Reads the certified, complete list of an election's valid exchanges. `core/ledger/elections/exchange.ts`
+ * Reads the certified, complete list of an election's valid exchanges. `core/ledger/record/exchange.ts`
  * defines which exchanges are valid.
  */
 import { type Exchange, exchangeIn, exchangeUuid } from '../../core/election/internal.ts'

@@ -60,9 +60,9 @@ export function computeResult(
   decryptions: readonly OwnedDecryption[],
   totalWeight: bigint,
 ): Result<Counts, Refusal<'not-enough-decryptions' | 'logarithm-not-found'>> {
-  const placeText = (question: number, choice: number): string =>
-    `question ${question + 1}, choice ${choice + 1}`
-  return decrypt([], trustees, tally, decryptions, totalWeight, placeText) as Counted<Counts>
+  const noCount = (question: number, choice: number): string =>
+    `question ${question}, choice ${choice}: no count up to ${totalWeight}`
+  return decryptTally([], trustees, tally, decryptions, totalWeight, noCount) as Counted<Counts>
 }
 
 /** Like {@link computeResult}, for questions of any type. Rankings and grades must have been shuffled. */
@@ -73,29 +73,21 @@ export function computeAnyResult(
   decryptions: readonly OwnedDecryption[],
   totalWeight: bigint,
 ): Counted<AnyResult> {
-  return decrypt(
-    questions,
-    trustees,
-    tally,
-    decryptions,
-    totalWeight,
-    (question) => `question ${question + 1}`,
-  )
+  const noCount = (question: number): string => `question ${question}: no count up to ${totalWeight}`
+  return decryptTally(questions, trustees, tally, decryptions, totalWeight, noCount)
 }
 
 /**
  * Decrypts a tally. Each row becomes vote counts, unless its entry in `questions` has rankings or grades.
- *
- * `placeText` describes a ciphertext's position for the detail of a refusal. The ledger stores that detail in
- * its state, so the wording must never change.
+ * `noCount` words the refusal if a choice has no count. It gets numbers that begin at 1.
  */
-function decrypt(
+export function decryptTally(
   questions: readonly AnyQuestion[],
   trustees: readonly TrusteeKind[],
   tally: EncryptedTally,
   decryptions: readonly OwnedDecryption[],
   totalWeight: bigint,
-  placeText: (question: number, choice: number) => string,
+  noCount: (question: number, choice: number) => string,
 ): Counted<AnyResult> {
   if (totalWeight > MAX_TOTAL_WEIGHT)
     return refuse('logarithm-not-found', `total weight ${totalWeight}, at most ${MAX_TOTAL_WEIGHT}`)
@@ -113,7 +105,7 @@ function decrypt(
     for (const [choice, point] of row.entries()) {
       const votes = logarithms.find(point)
       if (votes === undefined)
-        return refuse('logarithm-not-found', `${placeText(at, choice)}: no count up to ${totalWeight}`)
+        return refuse('logarithm-not-found', noCount(at + 1, choice + 1))
       counts.push(votes)
     }
     result.push(counts)

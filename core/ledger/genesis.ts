@@ -6,12 +6,11 @@
  * The parser is strict. It refuses unknown fields, wrong types, parties that share a name or a public key,
  * and values beyond the limits.
  */
-import { fromUtf8, type Refusal, type Result, refuse, toHex, utf8 } from '../base/index.ts'
+import { fromHex, fromUtf8, type Refusal, type Result, refuse, toHex, utf8 } from '../base/index.ts'
 import { checkedJson, fault, list, object } from '../base/json/index.ts'
-import { sha256 } from '../crypto/index.ts'
-import { PARAMETER_NAMES } from './governance/measure.ts'
-import { publicKey } from './json.ts'
+import { PUBLIC_KEY_BYTES, sha256 } from '../crypto/index.ts'
 import * as limits from './limits.ts'
+import { PARAMETER_NAMES } from './parameters.ts'
 import { NEWEST_VERSION, OLDEST_VERSION } from './protocol-version.ts'
 import type { Genesis, GenesisValidator, Parameters, Party } from './types.ts'
 
@@ -174,4 +173,9 @@ export function genesisFile(genesis: Genesis): Uint8Array {
 
 export function networkIdOf(file: Uint8Array): Uint8Array {
   return sha256(file)
+}
+
+export function publicKey(value: unknown, where: string): Uint8Array {
+  const key = typeof value === 'string' ? fromHex(value, PUBLIC_KEY_BYTES) : undefined
+  return key ?? fault(where, `must be ${2 * PUBLIC_KEY_BYTES} lower-case hexadecimal digits`)
 }

@@ -4,6 +4,7 @@
  * are consistent with each other.
  */
 import { assert } from '../base/index.ts'
+import { MAX_SPARES } from '../election/rules/index.ts'
 
 // ---- genesis ----------------------------------------------------------------------------------------------
 
@@ -189,6 +190,23 @@ export const MIXING_MS = 20
 /** Maximum size of the decrypted votes of one election: MAX_NUMBERS bytes for each ciphertext. */
 export const MAX_VOTES_BYTES: number = MAX_MIXED * MAX_NUMBERS
 
+// ---- counts that validators review ------------------------------------------------------------------------
+
+/** Maximum number of ciphertexts whose proofs a block verifies, from protocol version 4 on. */
+export const MAX_BLOCK_MIXED = 2048
+/** Maximum product of voters and ranking or grading questions: four such questions on the largest roll. */
+export const MAX_REVIEWED: number = 2 ** 22
+/** Maximum product of voters, such questions and trustees, because the record lists each trustee's pieces. */
+export const MAX_REVIEWED_BY_ALL: number = 2 ** 28
+/** Maximum number of pieces of one shuffle or decryption. */
+export const MAX_WORK_PIECES = 4096
+/** Maximum number of pieces of the decrypted votes. */
+export const MAX_VOTES_PIECES = 512
+/** How long a trustee may take for each ciphertext beyond `MAX_MIXED`. */
+export const FURTHER_MIXING_MS = 4
+/** Maximum number of a trustee's announcements without a pause between them. It allows for two restarts. */
+export const FREE_ATTEMPTS = 3
+
 // ---- rolls ------------------------------------------------------------------------------------------------
 
 /** Depth of a roll's Merkle tree. The design asks for 1,000,000 voters. */
@@ -217,6 +235,13 @@ export const MAX_ROLL_REPLACEMENTS = 8
  * This equals four rolls of the largest size, or about 200 MB of every node's memory.
  */
 export const MAX_PENDING_CHUNKS: number = 4 * MAX_ROLL_CHUNKS
+
+/**
+ * Number of roll entries that count as one unit of `MAX_BLOCK_POINTS`, from protocol version 4 on. Checking
+ * the entries of a full block takes about 50 ms with the fast arithmetic of `core/crypto/kernel`. Without it,
+ * the checks take two seconds, which is still less than the default timeout of the first round.
+ */
+export const ROLL_ENTRIES_PER_POINT = 4
 
 // ---- paper ------------------------------------------------------------------------------------------------
 
@@ -256,6 +281,41 @@ export const MAX_OPEN_BATCHES = 16
 /** Maximum sizes of a batch's shuffle and partial decryption; see core/election/mixnet/bytes.ts. */
 export const MAX_TICKET_SHUFFLE_BYTES: number = 32 * (9 + 7 * MAX_BATCH_TICKETS)
 export const MAX_TICKET_DECRYPTION_BYTES: number = 96 * MAX_BATCH_TICKETS
+
+/** Size of a pile's count. Each answer of the pile's question adds one byte. */
+export const PILE_COUNT_BYTES = 4
+/**
+ * Maximum size of the piles in one statement, over all questions. This allows 16,384 different rankings of 11
+ * answers, or 7,228 of 30. An election's record keeps one statement of each registrar, and the agreed one.
+ */
+export const MAX_PAPER_PILE_BYTES = 245_760
+
+// ---- changes of plans -------------------------------------------------------------------------------------
+
+/** Maximum size, in UTF-8, of the reason for a change. That is 100 Japanese characters. */
+export const MAX_CHANGE_REASON_BYTES = 300
+/** How long a request may wait for signatures: over a long weekend. */
+export const MAX_REQUEST_MS: number = 4 * 86_400_000
+/** Maximum number of one registrar's waiting requests about voters. Every voter's device reads them. */
+export const MAX_PENDING_REQUESTS = 64
+/** Maximum number of its other waiting requests. A queue of voters must not block a cancellation. */
+export const MAX_OTHER_REQUESTS = 16
+/** Maximum number of times that registrars move one closing. */
+export const MAX_MOVES = 32
+/** Maximum number of candidates that withdraw from one election. */
+export const MAX_WITHDRAWALS = 64
+/** Maximum number of changes: spares, removals, moves, a closing after each, withdrawals, and single acts. */
+export const MAX_MADE_CHANGES: number = 2 * MAX_SPARES + 3 * MAX_MOVES + MAX_WITHDRAWALS + 8
+/** Maximum number of a registrar's signatures under changes, beside those for spares. Records list each. */
+export const MAX_CHANGE_ACTS = 256
+/** Maximum number of further signatures for each spare: to give it out, to remove a voter, and to retry. */
+export const CHANGE_ACTS_PER_SPARE = 4
+/** How long voting goes on after registrars close it by hand, so that ballots on their way still arrive. */
+export const CLOSING_NOTICE_MS = 1000
+/** How long a block must be overdue for a standstill. One failed proposer does not delay a block so long. */
+export const MIN_STANDSTILL_MS = 15_000
+/** Maximum number of standstills that a record lists. */
+export const MAX_STANDSTILLS = 256
 
 // ---- boards -----------------------------------------------------------------------------------------------
 
@@ -395,4 +455,16 @@ assert(
     (MAX_REGISTRARS + 4) * MAX_TRANSACTION_BYTES <=
     MAX_RECORD_BYTES,
   'every record fits its limit',
+)
+assert(225 * MAX_REVIEWED <= MAX_WORK_PIECES * MAX_MIXING_PART_BYTES, 'every shuffle fits its pieces')
+assert(MAX_NUMBERS * MAX_REVIEWED <= MAX_VOTES_PIECES * MAX_MIXING_PART_BYTES, 'all votes fit their pieces')
+assert(MAX_MIXING_PART_BYTES % 128 === 0, 'a piece of a decryption has whole records')
+assert(32 * MAX_WORK_PIECES <= MAX_MIXING_PART_BYTES, 'one part announces all pieces')
+assert(
+  (34 * (224 + 128) * MAX_REVIEWED_BY_ALL) / MAX_MIXING_PART_BYTES < MAX_RECORD_BYTES / 2,
+  'the ids of all pieces fit a record',
+)
+assert(
+  MAX_PAPER_PILE_BYTES + 8 * MAX_CHOICES + 32 * MAX_QUESTIONS + 512 < MAX_TRANSACTION_BYTES,
+  'every statement of paper totals fits a transaction',
 )

@@ -1,21 +1,16 @@
 /**
- * Defines the versions of the protocol and all differences between them. The validators decide at which
- * height a version takes effect (governance.ts), so all nodes switch rules at the same block. The code that
- * executes a block asks this module for the rules at that height. No other module in this folder knows
- * version numbers.
- *
- * A release supports the versions from OLDEST_VERSION to NEWEST_VERSION. To add a version, add its rules to
- * `VERSIONS`, with a field of {@link VersionRules} for each difference. From version 2 on, all block headers
- * have the same fields and end with the version (block.ts). So a release can read the version number even if
- * it does not support that version.
+ * Defines the versions of the protocol and the rules that each one adds. The validators decide at which
+ * height a version takes effect (governance.ts), so all nodes switch at the same block. Code that depends on
+ * the version names its rule and asks {@link applies}. A kind of transaction states its own first version.
  */
 import { assert } from '../base/index.ts'
-import { MAX_BLOCK_MIXED } from './mixing/limits.ts'
-import { ROLL_ENTRIES_PER_POINT } from './roll/limits.ts'
+import { MAX_BLOCK_MIXED, ROLL_ENTRIES_PER_POINT } from './limits.ts'
 import type { TransactionKind } from './transactions/transaction.ts'
+import type { ElectionRecord } from './types.ts'
 
 /** The oldest protocol version that this release supports, and the default version of a new network. */
 export const OLDEST_VERSION = 1
+
 export const NEWEST_VERSION = 4
 
 export interface RestTimes {
@@ -25,24 +20,133 @@ export interface RestTimes {
   readonly quietMs: number
 }
 
-export interface VersionRules {
-  /** Whether a block may contain transactions of this kind. A version can add kinds and remove them. */
-  readonly takes: (kind: TransactionKind) => boolean
-  /** Whether the steps of a key ceremony have a minimum length (ceremony-time.ts). */
+/** The flags and numbers in which versions differ. The tables below say which rules each flag switches on. */
+interface Version {
   readonly hasLeastSteps: boolean
-  /** Whether an election may have questions with lists of candidates, rankings or grades. */
   readonly hasAllQuestions: boolean
-  /**
-   * Whether the safeguards apply: rules that stop a single cheating party from changing or blocking an
-   * election (safeguards.ts).
-   */
+  /** Whether the version stops a single cheating party from changing or blocking an election. */
   readonly hasSafeguards?: boolean
   /** Present if the network rests while nothing is due (rest.ts). */
   readonly rest?: RestTimes
   /** If an election has more ciphertexts to shuffle than this, validators review its count (review.ts). */
   readonly maxBlockMixed?: number
-  /** Number of roll entries that count as one point of a block's work (block.ts). The default is 1. */
+  /** Number of roll entries that count as one point of a block's work (room.ts). The default is 1. */
   readonly rollEntriesPerPoint?: number
+}
+
+/** The versions from OLDEST_VERSION on. Version 3 adds only kinds of transaction. */
+export const VERSIONS: readonly Version[] = [
+  { hasLeastSteps: false, hasAllQuestions: false },
+  { hasLeastSteps: true, hasAllQuestions: true },
+  { hasLeastSteps: true, hasAllQuestions: true },
+  {
+    hasLeastSteps: true,
+    hasAllQuestions: true,
+    hasSafeguards: true,
+    rest: { restMs: 600_000, quietMs: 60_000 },
+    maxBlockMixed: MAX_BLOCK_MIXED,
+    rollEntriesPerPoint: ROLL_ENTRIES_PER_POINT,
+  },
+]
+
+assert(VERSIONS.length === NEWEST_VERSION - OLDEST_VERSION + 1, 'each version that a release knows has rules')
+
+/** The rules that depend on the version of the block. */
+const BLOCK_RULES = {
+  /** The steps of a key ceremony have a minimum length. */
+  leastSteps: 'hasLeastSteps',
+  /** Questions may have lists of candidates, rankings or grades. */
+  allQuestions: 'hasAllQuestions',
+  /** Elections get `safeguards`, and with them the rules of `ELECTION_RULES`. */
+  safeguards: 'hasSafeguards',
+  /** Transactions may have steps, companions, spares, details of paper totals and proofs of factors. */
+  longerForms: 'hasSafeguards',
+  /** The check of a draft does not depend on the JavaScript engine. */
+  portableDrafts: 'hasSafeguards',
+  /** Each administrator, registrar and voter has limits. A pool applies them in every version. */
+  limits: 'hasSafeguards',
+  /** A large key ceremony uses more of a block's room. */
+  ceremonyCosts: 'hasSafeguards',
+  /** Open elections note when the network stood still. */
+  standstills: 'hasSafeguards',
+  /** Round changes may travel between validators without their prepares. */
+  shortRoundChanges: 'hasSafeguards',
+} as const
+
+/** The rules that an election follows from the upgrade on, whenever it was drafted. */
+const ELECTION_RULES = {
+  /** Sequence numbers prevent replays. */
+  steps: 'hasSafeguards',
+  /** A decryption has a proof of its factors. */
+  factorProofs: 'hasSafeguards',
+  /** A registrar signs one roll at a time, cannot replace a roll that another signed, and loses a false one. */
+  strictRolls: 'hasSafeguards',
+  /** Agreed paper totals stand until the registrars agree on others. */
+  standingTotals: 'hasSafeguards',
+  /** A roll may have more voters with rankings or grades than a block can verify. */
+  largeCounts: 'hasSafeguards',
+  /** Exchanges must fit their election and each other, and their ceremonies wait less for slow trustees. */
+  strictExchanges: 'hasSafeguards',
+  /** Some tickets are held back for the last batch, and a ticket counts only once towards the limit. */
+  strictTickets: 'hasSafeguards',
+} as const
+
+/** The rules that an election follows only if it was drafted under them. */
+const DRAFT_RULES = {
+  /** The registrars can cancel the election and change its plans. */
+  changes: 'hasSafeguards',
+  /** A reserve exchange has a minimum length, and its tickets strike off only voters of its weight. */
+  strictReserves: 'hasSafeguards',
+} as const
+
+type RecordRule = keyof typeof ELECTION_RULES | keyof typeof DRAFT_RULES
+type Rule = keyof typeof BLOCK_RULES | RecordRule
+type Recorded = Pick<ElectionRecord, 'safeguards'>
+
+const FLAGS = { ...BLOCK_RULES, ...ELECTION_RULES, ...DRAFT_RULES }
+
+/** A block with the rules of its version. They are undefined if the release does not know that version. */
+export interface Versioned {
+  readonly versionRules: VersionRules | undefined
+  /** Set if a pool asks before the block exists. */
+  readonly isPool?: true
+}
+
+/** Whether a rule applies in a protocol version, in a block, or to the election with this record. */
+export function applies(rule: Rule, where: number | Versioned): boolean
+export function applies(rule: RecordRule, where: Recorded): boolean
+export function applies(rule: Rule, where: number | Versioned | Recorded): boolean {
+  const flag = FLAGS[rule]
+  if (typeof where === 'number') return numbered(where)?.[flag] === true
+  if ('versionRules' in where)
+    return where.versionRules?.[flag] === true || (where.isPool === true && rule === 'limits')
+  // A record does not state a version. It shows only whether and since when it has safeguards.
+  assert(flag === 'hasSafeguards', 'a record shows whether the rule applies')
+  return rule in DRAFT_RULES ? draftedAt(where) > 0 : where.safeguards !== undefined
+}
+
+/** Returns the version with this number. A later version than this release knows counts as the newest. */
+function numbered(version: number): Version | undefined {
+  return VERSIONS[Math.min(version, NEWEST_VERSION) - OLDEST_VERSION]
+}
+
+/**
+ * Returns the time at which an election was drafted. Returns 0 if it was drafted before protocol version 4,
+ * so that it counts as older than all newer drafts.
+ */
+export function draftedAt({ safeguards }: Recorded): number {
+  return safeguards?.draftedAt ?? 0
+}
+
+/** Returns how long a network of this protocol version may rest, in milliseconds; 0 if it never rests. */
+export function longestRestMs(version: number = OLDEST_VERSION): number {
+  return numbered(version)?.rest?.restMs ?? 0
+}
+
+/** One version as a release knows it. */
+export interface VersionRules extends Version {
+  /** Whether a block may contain transactions of this kind. A version can add kinds and remove them. */
+  readonly takes: (kind: TransactionKind) => boolean
 }
 
 /** The versions that a release supports: the rules of all versions from `oldest` on, in order. */
@@ -51,54 +155,10 @@ export interface Release {
   readonly versions: readonly VersionRules[]
 }
 
-/** The protocol version that introduced each kind of transaction, if it is not version 1. */
-const LATER_KINDS: Readonly<Partial<Record<TransactionKind, number>>> = {
-  mixingPart: 2,
-  ticketStrike: 3,
-  ticketShuffle: 3,
-  ticketDecryption: 3,
-  change: 4,
-  draftWithdrawal: 4,
-  filePiece: 4,
-  mixingPiece: 4,
-  finding: 4,
-  returnKey: 4,
-}
-const takenIn =
-  (version: number): VersionRules['takes'] =>
-  (kind) =>
-    (LATER_KINDS[kind] ?? 1) <= version
-
-const REST: RestTimes = { restMs: 600_000, quietMs: 60_000 }
-
-const VERSIONS: readonly VersionRules[] = [
-  { takes: takenIn(1), hasLeastSteps: false, hasAllQuestions: false },
-  { takes: takenIn(2), hasLeastSteps: true, hasAllQuestions: true },
-  { takes: takenIn(3), hasLeastSteps: true, hasAllQuestions: true },
-  {
-    takes: takenIn(4),
-    hasLeastSteps: true,
-    hasAllQuestions: true,
-    hasSafeguards: true,
-    rest: REST,
-    maxBlockMixed: MAX_BLOCK_MIXED,
-    rollEntriesPerPoint: ROLL_ENTRIES_PER_POINT,
-  },
-]
-
-export const RELEASE: Release = { oldest: OLDEST_VERSION, versions: VERSIONS }
-
-assert(VERSIONS.length === NEWEST_VERSION - OLDEST_VERSION + 1, 'each version that a release knows has rules')
-
 export function newestOf({ oldest, versions }: Release): number {
   return oldest + versions.length - 1
 }
 
 export function rulesOf({ oldest, versions }: Release, version: number): VersionRules | undefined {
   return versions[version - oldest]
-}
-
-/** Returns how long a network of this protocol version may rest, in milliseconds; 0 if it never rests. */
-export function longestRestMs(version: number = OLDEST_VERSION): number {
-  return rulesOf(RELEASE, Math.min(version, NEWEST_VERSION))?.rest?.restMs ?? 0
 }

@@ -5,18 +5,18 @@
 
 import type { AnyQuestion, BoardHead, Counts } from '../election/index.ts'
 import type { ReturnKey } from '../election/return-codes/index.ts'
-import type { Changes, Course } from './changes/types.ts'
-import type { Mixing, Review } from './mixing/types.ts'
-import type { Paper, PaperAgreement } from './paper/types.ts'
-import type { Tickets } from './tickets/types.ts'
+import type { Changes, Course } from './types/changes.ts'
+import type { Mixing, Review } from './types/mixing.ts'
+import type { Paper, PaperAgreement } from './types/paper.ts'
+import type { Tickets } from './types/tickets.ts'
 
-export type * from './blocks/types.ts'
-export type * from './ceremony/types.ts'
-export type * from './changes/types.ts'
-export type * from './mixing/types.ts'
-export type * from './paper/types.ts'
-export type * from './proofs/types.ts'
-export type * from './tickets/types.ts'
+export type * from './types/blocks.ts'
+export type * from './types/ceremony.ts'
+export type * from './types/changes.ts'
+export type * from './types/mixing.ts'
+export type * from './types/paper.ts'
+export type * from './types/proofs.ts'
+export type * from './types/tickets.ts'
 
 /** The genesis file. It is byte for byte the same on every node, and its SHA-256 hash is the network id. */
 export interface Genesis {
@@ -233,10 +233,19 @@ export interface Change {
   readonly value: Uint8Array | undefined
 }
 
-/** Says where the pieces of an election's files are (elections/pieces.ts). */
+/** Says where the pieces of an election's files are (drafts/pieces.ts). */
 export interface Pieces {
   /** For each piece, the id of the transaction that holds it; undefined until it is published. */
   readonly ids: readonly (Uint8Array | undefined)[]
   /** The number of pieces that the election does not share with an earlier one. */
   readonly own: number
+}
+
+/** A block's time, with the settings on which deadlines depend. */
+export interface Moment {
+  readonly time: number
+  /** The network's parameters, if the protocol version gives steps a minimum length. */
+  readonly bounds?: Parameters
+  /** The protocol version's rule of the same name. */
+  readonly maxBlockMixed?: number | undefined
 }

@@ -1,6 +1,6 @@
 /**
  * Looks up the validator set of each height, and this node's index in that set. The validators can decide to
- * change the set from a certain height on (core/ledger/governance/amendments.ts). So every lookup takes a
+ * change the set from a certain height on (core/ledger/state/amendments.ts). So every lookup takes a
  * height, and a validator is identified by its key, never by its index.
  */
 

@@ -27,8 +27,8 @@ import {
   type TransactionOf,
 } from '../../core/ledger/index.ts'
 import { BOARD_DEPTH, ROLL_DEPTH } from '../../core/ledger/limits.ts'
-import { EMPTY_TRIE, trieRoot, withId } from '../../core/ledger/state/id-trie.ts'
-import { appended, type ListTree, listRoot, withValue, zeroList } from '../../core/ledger/state/list-tree.ts'
+import { EMPTY_TRIE, trieRoot, withId } from '../../core/ledger/trees/id-trie.ts'
+import { appended, type ListTree, listRoot, withValue, zeroList } from '../../core/ledger/trees/list-tree.ts'
 import { encodeTransactionBatch } from '../../network/index.ts'
 import { dataPaths } from '../../node/home/home.ts'
 import { openChainStore, openLevelDatabase, sizesByKind } from '../../storage/index.ts'

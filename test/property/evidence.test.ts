@@ -16,7 +16,6 @@ import {
 } from '../../consensus/index.ts'
 import { toHex } from '../../core/base/index.ts'
 import { sha256 } from '../../core/crypto/index.ts'
-import { signedStatements } from '../../core/ledger/governance/evidence-ssz.ts'
 import {
   buildBlock,
   checkTransaction,
@@ -27,6 +26,7 @@ import {
   type Transaction,
   verifyTransaction,
 } from '../../core/ledger/index.ts'
+import { signedStatements } from '../../core/ledger/state/evidence-ssz.ts'
 import { evidenceTransaction } from '../../node/agreement/evidence.ts'
 import { evidenceAgainst } from '../support/ledger/evidence-builders.ts'
 import { aChain, inputsOf, keyOf, signAs } from '../support/ledger/ledger-builders.ts'

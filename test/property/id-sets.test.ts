@@ -13,7 +13,7 @@ import {
   trieRoot,
   withId,
   withIds,
-} from '../../core/ledger/state/id-trie.ts'
+} from '../../core/ledger/trees/id-trie.ts'
 
 /** The definition, from all ids at once: their hexadecimal digits say where each goes. */
 function plainRoot(ids: readonly string[], level = 0): Uint8Array {

@@ -7,7 +7,6 @@ import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
 import { toHex, unwrap } from '../../core/base/index.ts'
 import { coefficientPoints, encodeTrusteeCertificate } from '../../core/election/index.ts'
-import { decodeCeremony, encodeCeremony } from '../../core/ledger/ceremony/ceremony-ssz.ts'
 import {
   allTrustees,
   buildBlock,
@@ -19,6 +18,7 @@ import {
   stateRoot,
   type Transaction,
 } from '../../core/ledger/index.ts'
+import { decodeCeremony, encodeCeremony } from '../../core/ledger/record/ceremony-ssz.ts'
 import type { Attempt } from '../support/ledger/ceremony-builders.ts'
 import {
   certificateOf,

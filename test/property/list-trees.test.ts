@@ -6,7 +6,7 @@ import { strict as assert } from 'node:assert'
 import { ByteVectorType, ListCompositeType } from '@chainsafe/ssz'
 import fc from 'fast-check'
 import { toHex } from '../../core/base/index.ts'
-import { NO_VOTERS, voterAt, votersFrom, withVoters } from '../../core/ledger/roll/voter-places.ts'
+import { NO_VOTERS, voterAt, votersFrom, withVoters } from '../../core/ledger/state/voter-places.ts'
 import {
   type ListTree,
   listRoot,
@@ -14,7 +14,7 @@ import {
   withValues,
   withValuesFrom,
   zeroList,
-} from '../../core/ledger/state/list-tree.ts'
+} from '../../core/ledger/trees/list-tree.ts'
 
 /** Four pages. */
 const DEPTH = 7

@@ -23,7 +23,7 @@ import {
   draftCodec,
   RECORD_FIELDS,
   recordRoot,
-} from '../../core/ledger/state/record.ts'
+} from '../../core/ledger/record/record.ts'
 import {
   aBallot,
   aChain,

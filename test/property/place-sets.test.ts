@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
-import { hasPlace, NO_PLACES, withPlaces } from '../../core/ledger/roll/place-set.ts'
+import { hasPlace, NO_PLACES, withPlaces } from '../../core/ledger/state/place-set.ts'
 
 const ANY_PLACE = fc.oneof(fc.nat(20), fc.integer({ min: 4090, max: 4100 }), fc.nat(2 ** 24 - 1))
 

@@ -8,7 +8,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { toHex } from '../../core/base/index.ts'
 import { encodeBooklet, referenceTo } from '../../core/election/files/index.ts'
 import { encodeTransaction, mixingPieces, pollDrafts } from '../../core/ledger/index.ts'
-import { encodeRecord, recordRoot } from '../../core/ledger/state/record.ts'
+import { encodeRecord, recordRoot } from '../../core/ledger/record/record.ts'
 import {
   aDraftWith,
   COMPANION,

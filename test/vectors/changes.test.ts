@@ -7,7 +7,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { toHex } from '../../core/base/index.ts'
 import type { Series } from '../../core/election/rules/index.ts'
 import { encodeTransaction, memberUuid, type PlanChange, seriesId } from '../../core/ledger/index.ts'
-import { encodeRecord, recordRoot } from '../../core/ledger/state/record.ts'
+import { encodeRecord, recordRoot } from '../../core/ledger/record/record.ts'
 import {
   agreed,
   atSecond,

@@ -8,10 +8,6 @@ import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { fromHex, toHex, unwrap } from '../../core/base/index.ts'
 import { sha256 } from '../../core/crypto/index.ts'
-import { ceremonyRoot, encodeCeremony } from '../../core/ledger/ceremony/ceremony-ssz.ts'
-import { signedStatements } from '../../core/ledger/governance/evidence-ssz.ts'
-import { encodeGovernance } from '../../core/ledger/governance/governance-ssz.ts'
-import { encodeMeasure } from '../../core/ledger/governance/measure.ts'
 import {
   type BlockHeader,
   blockId,
@@ -46,7 +42,11 @@ import {
   transactionsRoot,
   validatorsRoot,
 } from '../../core/ledger/index.ts'
-import { recordRoot } from '../../core/ledger/state/record.ts'
+import { ceremonyRoot, encodeCeremony } from '../../core/ledger/record/ceremony-ssz.ts'
+import { recordRoot } from '../../core/ledger/record/record.ts'
+import { signedStatements } from '../../core/ledger/state/evidence-ssz.ts'
+import { encodeGovernance } from '../../core/ledger/state/governance-ssz.ts'
+import { encodeMeasure } from '../../core/ledger/state/measure.ts'
 import { signingBytes } from '../../core/ledger/transactions/transaction-ssz.ts'
 import { aCeremonyRun, anAttempt, complaintBy, dealingBy } from '../support/ledger/ceremony-builders.ts'
 import { evidenceAgainst } from '../support/ledger/evidence-builders.ts'

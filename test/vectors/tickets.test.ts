@@ -18,8 +18,8 @@ import {
   verifyTicketDecryption,
   verifyTicketShuffle,
 } from '../../core/ledger/index.ts'
-import { encodeRecord, recordRoot } from '../../core/ledger/state/record.ts'
-import { encodeNamedTicket } from '../../core/ledger/tickets/ticket-book.ts'
+import { encodeRecord, recordRoot } from '../../core/ledger/record/record.ts'
+import { encodeNamedTicket } from '../../core/ledger/state/ticket-book.ts'
 import { signingBytes, type UnsignedTransaction } from '../../core/ledger/transactions/transaction-ssz.ts'
 import type { Tickets } from '../../core/ledger/types.ts'
 import {

@@ -4,7 +4,7 @@
  * screen's data is gone, for example after a reload, an earlier screen is shown instead.
  */
 
-import { takesBallots } from '../../../core/ledger/elections/status.ts'
+import { takesBallots } from '../../../core/ledger/record/status.ts'
 import type { Screen } from '../parts/frame.ts'
 import { laterPart } from '../parts/opening.ts'
 import { codeOf } from '../parts/problem.ts'

@@ -3,7 +3,7 @@
  * candidates, or one ballot only. The page loads this file only if an election can need it.
  */
 import type { Election } from '../../../client/pages.ts'
-import { isBeforeClosing, isVoid } from '../../../core/ledger/elections/status.ts'
+import { isBeforeClosing, isVoid } from '../../../core/ledger/record/status.ts'
 import { loadTexts, TEXTS, type Texts } from '../../locales/compiled/vote-notices.ts'
 import { type Child, element, foreign } from '../parts/element.ts'
 import { writeTime } from '../parts/times.ts'

@@ -1,6 +1,6 @@
 /** Reads what the page needs before its first screen: the election, and the fate of a ballot that was sent. */
 import type { Election, ListedElection, Question } from '../../../client/pages.ts'
-import { isBeforeCount, isUnderWay, takesBallots } from '../../../core/ledger/elections/status.ts'
+import { isBeforeCount, isUnderWay, takesBallots } from '../../../core/ledger/record/status.ts'
 import { laterPart } from '../parts/opening.ts'
 import { UNKNOWN_OWNER } from './receipts.ts'
 import { lookingScreen } from './screens/casting.ts'

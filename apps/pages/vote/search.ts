@@ -3,7 +3,7 @@
  * different election than the one they voted in.
  */
 import type { ListedElection } from '../../../client/pages.ts'
-import { hasCountBegun, isUnderWay } from '../../../core/ledger/elections/status.ts'
+import { hasCountBegun, isUnderWay } from '../../../core/ledger/record/status.ts'
 import type { Visit, VotersClient } from './visit.ts'
 
 /** Maximum number of other elections to search. Each election takes one or two requests to the network. */

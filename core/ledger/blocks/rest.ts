@@ -3,14 +3,14 @@
  * the state, so all validators can tell a rest from a standstill. An earlier block is always valid.
  */
 import { openRequests } from '../changes/allowed.ts'
-import { nextTurnOf } from '../changes/course.ts'
-import { companionOf } from '../elections/companion.ts'
-import { genesisAt } from '../governance/amendments.ts'
-import { governance, nextRules } from '../governance/governance.ts'
 import type { RestTimes } from '../protocol-version.ts'
+import { companionOf } from '../record/companion.ts'
+import { genesisAt } from '../state/amendments.ts'
 import type { ElectionState } from '../state/election-state.ts'
+import { nextTurnOf } from '../state/life.ts'
 import type { State } from '../state/state.ts'
-import { elementAt } from '../state/vector.ts'
+import { governance, nextRules } from '../state/state.ts'
+import { elementAt } from '../trees/vector.ts'
 
 /** Returns the times of rests, or undefined if the next block's protocol version has no rests. */
 export function restTimesOf(state: State): RestTimes | undefined {

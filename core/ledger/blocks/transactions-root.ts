@@ -10,7 +10,7 @@
 import { hashInto, zeroHash } from '@chainsafe/persistent-merkle-tree'
 import { assert } from '../../base/index.ts'
 import { MAX_BLOCK_TRANSACTIONS, MAX_TRANSACTION_BYTES } from '../limits.ts'
-import { hashPair, lengthChunk, parents, ROOT_BYTES } from '../proofs/merkle.ts'
+import { hashPair, lengthChunk, parents, ROOT_BYTES } from '../trees/merkle.ts'
 
 /** The depth of one transaction's Merkle tree, and the depth of the tree of a block's transactions. */
 const TRANSACTION_DEPTH = Math.log2(MAX_TRANSACTION_BYTES / ROOT_BYTES)

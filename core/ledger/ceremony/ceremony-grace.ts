@@ -9,11 +9,12 @@
  * trustees alike does not start the grace period.
  */
 import { exchangeIn, exchangeUuid } from '../../election/internal.ts'
-import { exchangeFault } from '../elections/exchange.ts'
+import { applies } from '../protocol-version.ts'
+import { exchangeFault } from '../record/exchange.ts'
 import type { ElectionState } from '../state/election-state.ts'
-import type { ElectionRecord } from '../types.ts'
+import type { ElectionRecord, Moment } from '../types.ts'
 import { awaitedPlaces } from './ceremony.ts'
-import { areInTime, type CeremonyMoment, LAST_STEP, leastStepMs } from './ceremony-time.ts'
+import { areInTime, LAST_STEP, leastStepMs } from './ceremony-time.ts'
 
 /**
  * The grace period is the time left for enrolment divided by this number. One member can delay at most four
@@ -29,9 +30,10 @@ const GRACE_LEAST_STEPS = 3
 type FindRecord = (uuid: string) => { readonly record: ElectionRecord } | undefined
 
 /** Brings the step's deadline forward to the end of the grace period, once enough trustees have published. */
-export function withGrace(election: ElectionState, find: FindRecord, at: CeremonyMoment): ElectionState {
+export function withGrace(election: ElectionState, find: FindRecord, at: Moment): ElectionState {
   const { record, ceremony } = election
-  if (record.safeguards === undefined || record.phase !== 'draft' || at.bounds === undefined) return election
+  if (!applies('strictExchanges', record) || record.phase !== 'draft' || at.bounds === undefined)
+    return election
   const awaited = awaitedPlaces(ceremony)
   if (awaited.length === 0 || awaited.some((place) => place < ceremony.mandatory.length)) return election
   const size = ceremony.members.length

@@ -22,20 +22,11 @@
  */
 import { POINT_BYTES } from '../../crypto/index.ts'
 import * as limits from '../limits.ts'
-import type { CeremonyStep, ElectionDraft, Parameters } from '../types.ts'
+import { STEPS } from '../record/ceremony-ssz.ts'
+import type { CeremonyStep, ElectionDraft, Moment, Parameters } from '../types.ts'
 
-/** The steps in order. The index of a step is its number in the encoding. */
-export const STEPS: readonly CeremonyStep[] = ['certificates', 'commitments', 'dealings', 'keys', 'done']
 /** Number of steps in an attempt, without `done`. */
 export const LAST_STEP: number = STEPS.length - 1
-
-export interface CeremonyMoment {
-  readonly time: number
-  /** The network's parameters, if the protocol version gives steps a minimum length. */
-  readonly bounds?: Parameters
-  /** The protocol version's rule of the same name. */
-  readonly maxBlockMixed?: number | undefined
-}
 
 /** Identifies a step within an attempt of a ceremony. `size` is the number of members in that attempt. */
 export interface StepPlace {
@@ -72,7 +63,7 @@ export function leastStepMs(
 }
 
 /** Returns the deadline, in block time, of a step that begins at this moment. */
-export function deadlineOf(draft: ElectionDraft, place: StepPlace, { time, bounds }: CeremonyMoment): number {
+export function deadlineOf(draft: ElectionDraft, place: StepPlace, { time, bounds }: Moment): number {
   const { trusteeThreshold, opensAt } = draft
   const { attempt, step, size } = place
   const left = Math.max(0, opensAt - time)
@@ -102,7 +93,7 @@ export function stepsAfter({ step, size }: Pick<StepPlace, 'step' | 'size'>): nu
 export function areInTime(
   draft: ElectionDraft,
   { steps, size }: { readonly steps: number; readonly size: number },
-  { time, bounds }: CeremonyMoment,
+  { time, bounds }: Moment,
 ): boolean {
   return bounds === undefined || draft.opensAt - time >= steps * leastStepMs(bounds, draft, size)
 }

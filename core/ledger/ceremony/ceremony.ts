@@ -46,10 +46,12 @@
 import { assert, concat, utf8 } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'
 import type { CeremonyContext } from '../../election/index.ts'
-import { allTrustees, missingDecryptions, placeOfOwner } from '../elections/trustees.ts'
 import { TRUSTEES_DEPTH } from '../limits.ts'
-import { type ListTree, listBranch, listOf, listRoot } from '../state/list-tree.ts'
+import { joinedNames, joinedParts, sentence } from '../reasons.ts'
+import { STEPS } from '../record/ceremony-ssz.ts'
+import { allTrustees, missingDecryptions, placeOfOwner } from '../record/trustees.ts'
 import type { CeremonyAct } from '../transactions/transaction.ts'
+import { type ListTree, listBranch, listOf, listRoot } from '../trees/list-tree.ts'
 import type {
   Ceremony,
   CeremonyFault,
@@ -59,16 +61,9 @@ import type {
   ElectionDraft,
   ElectionRecord,
   MandatoryPart,
+  Moment,
 } from '../types.ts'
-import {
-  areInTime,
-  type CeremonyMoment,
-  deadlineOf,
-  LAST_STEP,
-  leastStepMs,
-  STEPS,
-  stepsAfter,
-} from './ceremony-time.ts'
+import { areInTime, deadlineOf, LAST_STEP, leastStepMs, stepsAfter } from './ceremony-time.ts'
 
 /**
  * What each member must publish in a step (`part`), and which fault is recorded if the member stays silent
@@ -101,7 +96,7 @@ export interface CeremonyOutcome {
   readonly failure?: string
 }
 
-export function newCeremony(draft: ElectionDraft, at: CeremonyMoment): Ceremony {
+export function newCeremony(draft: ElectionDraft, at: Moment): Ceremony {
   const mandatory = draft.mandatoryTrustees.length
   const places = draft.trustees.map((_, i) => mandatory + i)
   return { ...attemptOf(draft, places, 1, at), faults: [] }
@@ -118,7 +113,7 @@ function attemptOf(
   draft: ElectionDraft,
   places: readonly number[],
   attempt: number,
-  at: CeremonyMoment,
+  at: Moment,
 ): Omit<Ceremony, 'faults'> {
   const step = firstStep(places.length)
   return {
@@ -163,7 +158,7 @@ export function withPart(
   ceremony: Ceremony,
   place: number,
   part: Omit<CeremonyMember, 'place'>,
-  moment: CeremonyMoment,
+  moment: Moment,
 ): Ceremony {
   const members = ceremony.members.map((member) => (member.place === place ? { ...member, ...part } : member))
   const mandatory = ceremony.mandatory.map((one, i) => (i === place ? { ...one, ...part } : one))
@@ -183,7 +178,7 @@ export function withPart(
 export function atDeadline(
   draft: ElectionDraft,
   ceremony: Ceremony,
-  at: CeremonyMoment & { readonly stalledMs: number },
+  at: Moment & { readonly stalledMs: number },
 ): CeremonyOutcome {
   const { step, attempt, members, mandatory } = ceremony
   const { time, stalledMs } = at
@@ -208,52 +203,32 @@ export function leaveOut(
   draft: ElectionDraft,
   ceremony: Ceremony,
   faults: readonly CeremonyFault[],
-  at: CeremonyMoment,
+  at: Moment,
 ): CeremonyOutcome {
   assert(faults.length > 0, 'somebody is left out')
   const out = new Set(faults.map(({ place }) => place))
   const remaining = ceremony.members.map(({ place }) => place).filter((place) => !out.has(place))
   const all = [...ceremony.faults, ...faults]
-  const failed = (why: string): CeremonyOutcome => ({
-    ceremony: { ...ceremony, faults: all },
-    failure: `${why}: ${all.map((fault) => faultText(draft, fault)).join('; ')}`,
-  })
+  const failed = (failure: string): CeremonyOutcome => ({ ceremony: { ...ceremony, faults: all }, failure })
+  const told = joinedParts(all.map((fault) => faultText(draft, fault)))
   const size = remaining.length
-  if (size < draft.trusteeThreshold)
-    return failed(
-      `the key ceremony needs ${draft.trusteeThreshold} of ${draft.trustees.length} trustees and ${size} remain`,
-    )
+  if (size < draft.trusteeThreshold) {
+    const counts = { threshold: draft.trusteeThreshold, trustees: draft.trustees.length, members: size }
+    return failed(sentence('tooFewTrustees', { ...counts, faults: told }))
+  }
   const steps = stepsAfter({ step: firstStep(size), size }) + 1
   if (at.bounds !== undefined && !areInTime(draft, { steps, size }, at)) {
-    const [left, least] = [draft.opensAt - at.time, leastStepMs(at.bounds, draft, size)].map(
-      (ms) => `${Math.ceil(ms / 1000)} s`,
-    )
-    return failed(
-      `the key ceremony cannot end before the opening, which is in ${left}, since each step needs ${least}`,
-    )
+    const left = Math.ceil((draft.opensAt - at.time) / 1000)
+    const least = Math.ceil(leastStepMs(at.bounds, draft, size) / 1000)
+    return failed(sentence('tooLittleTime', { left, least, faults: told }))
   }
   const next = attemptOf(draft, remaining, ceremony.attempt + 1, at)
   return { ceremony: { ...ceremony, ...next, faults: all } }
 }
 
-/**
- * The description of each kind of fault. These texts must not change, because they are part of the state:
- * they appear in the `reason` of an abandoned election.
- */
-const FAULTS: Readonly<Record<CeremonyFaultKind, (other: string) => string>> = {
-  'no-certificate': () => 'published no certificate',
-  'no-commitment': () => 'published no commitment',
-  'no-dealing': () => 'published no dealing that opens its commitment',
-  'no-key': () => 'neither published its key share nor complained',
-  'late-commitment': () => 'published no commitment in time for the steps after it',
-  'late-key': () => 'revealed no key in time for the steps after it',
-  'bad-share': (other) => `dealt ${other} a bad share`,
-  'false-complaint': (other) => `complained falsely of ${other}`,
-}
-
 export function faultText(draft: ElectionDraft, { place, kind, other }: CeremonyFault): string {
   const nameOf = (at: number | undefined): string => allTrustees(draft)[at ?? -1]?.name ?? 'somebody'
-  return `${nameOf(place)} ${FAULTS[kind](nameOf(other))}`
+  return sentence(kind, { trustee: nameOf(place), other: nameOf(other) })
 }
 
 /**
@@ -277,22 +252,18 @@ export function awaitedTrustees(record: ElectionRecord, ceremony: Ceremony): rea
  */
 export function stepText({ step, members }: Ceremony): string {
   const steps = members.length === 0 ? STEPS.slice(1, 3) : STEPS.slice(0, LAST_STEP)
-  return `step ${steps.indexOf(step) + 1} of ${steps.length} (${step})`
+  return sentence('step', { number: steps.indexOf(step) + 1, steps: steps.length, name: step })
 }
 
-/** Maximum number of trustees that a message lists by name. */
-const NAMED = 4
-
+/** Describes for which trustees the ceremony waits; empty if it is done. */
 export function missingTrusteeParts(draft: ElectionDraft, ceremony: Ceremony): readonly string[] {
+  if (ceremony.step === 'done') return []
   const all = allTrustees(draft)
-  const named = (places: readonly number[]): string => {
-    const names = places.slice(0, NAMED).map((place) => all[place]?.name ?? '')
-    return `${names.join(', ')}${places.length > NAMED ? ` and ${places.length - NAMED} more` : ''}`
-  }
-  const { step, attempt } = ceremony
-  if (step === 'done') return []
-  const where = `${stepText(ceremony)}${attempt > 1 ? `, attempt ${attempt}` : ''}`
-  return [`the key ceremony waits at ${where} for ${named(awaitedPlaces(ceremony))}`]
+  const names = joinedNames(awaitedPlaces(ceremony).map((place) => all[place]?.name ?? ''))
+  const { attempt } = ceremony
+  const step =
+    attempt > 1 ? sentence('laterAttempt', { step: stepText(ceremony), attempt }) : stepText(ceremony)
+  return [sentence('ceremonyWaits', { step, names })]
 }
 
 const COMMITMENT_DOMAIN = utf8('psephos/ceremony-commitment/1')

@@ -6,18 +6,19 @@ import { equalBytes, remembered, unreachable } from '../../base/index.ts'
 import { isLists } from '../../election/index.ts'
 import { exchangeIn } from '../../election/internal.ts'
 import type { ClosingRange } from '../../election/rules/index.ts'
-import { companionOf } from '../elections/companion.ts'
-import { isRoster } from '../elections/series.ts'
+import * as limits from '../limits.ts'
+import { applies } from '../protocol-version.ts'
+import { companionOf } from '../record/companion.ts'
+import * as course from '../record/course.ts'
+import { isRoster } from '../record/series.ts'
 import type { ElectionRecord, PendingChange, PlanChange, VoterChange, Withdrawal } from '../types.ts'
-import * as course from './course.ts'
-import * as limits from './limits.ts'
 
 const exchangeOf = remembered(exchangeIn)
 
 /** Describes why a change cannot be made at `time`; undefined if the record allows it. */
 export function faultOfChange(record: ElectionRecord, change: PlanChange, time: number): string | undefined {
-  const { phase, draft, safeguards } = record
-  if ((safeguards?.draftedAt ?? 0) === 0) return 'the election was drafted before protocol version 4'
+  const { phase, draft } = record
+  if (!applies('changes', record)) return 'the election was drafted before protocol version 4'
   if (exchangeOf(draft.questions) !== undefined) return 'an exchange cannot change; change its election'
   if (phase === 'abandoned') return 'the election is cancelled or abandoned'
   if (phase === 'decrypting' || phase === 'tallied') return 'the count has begun'

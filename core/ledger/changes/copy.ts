@@ -3,11 +3,11 @@
  * names the copy only once registrars have accepted the copy's roll. So the administrator alone cannot lead
  * voters anywhere, and an election has at most one successor.
  */
-import { companionOf, type WithCompanion } from '../elections/companion.ts'
-import { officersText } from '../elections/series.ts'
+import { companionOf, type WithCompanion } from '../record/companion.ts'
+import { hasFinalTally } from '../record/course.ts'
+import { officersText } from '../record/series.ts'
 import type { ElectionState, Find } from '../state/election-state.ts'
-import { hasFinalTally } from './course.ts'
-import { withCourse } from './update.ts'
+import { withCourse } from '../state/update.ts'
 
 /** Describes why a draft cannot be the copy that it claims to be; undefined if it can, or claims nothing. */
 export function faultOfCopy(

@@ -9,21 +9,35 @@
  */
 
 import { equalBytes, toHex } from '../../base/index.ts'
-import { companionOf } from '../elections/companion.ts'
-import { electorateUuid, pollIdIn } from '../elections/poll.ts'
-import { membershipOf, memberUuids, seriesIdIn } from '../elections/series.ts'
-import { MAX_ELECTORATES } from '../limits.ts'
+import { MAX_ELECTORATES, MAX_STANDSTILLS } from '../limits.ts'
+import { draftedAt } from '../protocol-version.ts'
+import { companionOf } from '../record/companion.ts'
+import { closingOf, provisionsOf } from '../record/course.ts'
+import { electorateUuid, pollIdIn } from '../record/poll.ts'
+import { membershipOf, memberUuids, seriesIdIn } from '../record/series.ts'
 import type { ElectionState, Find } from '../state/election-state.ts'
+import { withChanges, withCourse, withoutRequests } from '../state/update.ts'
 import type { ElectionRecord, Standstill } from '../types.ts'
-import { closingOf, provisionsOf } from './course.ts'
-import { MAX_STANDSTILLS } from './limits.ts'
-import { withChanges, withCourse, withoutRequests } from './update.ts'
 
 /** Returns the elections that are counted together with an election. */
 export type Siblings = (record: ElectionRecord) => readonly ElectionRecord[]
 
+/** Notes a standstill in an open election, and begins, prolongs or ends the hold on its count. */
+export function withHold(
+  before: ElectionState,
+  { time, standstill }: { readonly time: number; readonly standstill?: Standstill },
+  siblingsOf: Siblings,
+): ElectionState {
+  const election = standstill === undefined ? before : withStandstill(before, standstill)
+  const { record } = election
+  if (time < closingOf(record)) return election
+  const countable = countableFrom(record, siblingsOf)
+  const heldUntil = time < countable ? countable : undefined
+  return heldUntil === record.course?.heldUntil ? election : withCourse(election, { heldUntil })
+}
+
 /** Notes a standstill in an open election, and starts the time in which registrars can reopen it. */
-export function withStandstill(election: ElectionState, standstill: Standstill): ElectionState {
+function withStandstill(election: ElectionState, standstill: Standstill): ElectionState {
   const noted = withChanges(withoutRequests(election, ['close']), ({ standstills, unlistedStandstills }) => {
     const all = [...standstills, standstill]
     if (all.length <= MAX_STANDSTILLS) return { standstills: all }
@@ -39,14 +53,12 @@ export function withStandstill(election: ElectionState, standstill: Standstill):
 }
 
 /** Returns the time from which an open election may be counted, unless plans change before then. */
-export function countableFrom(record: ElectionRecord, siblingsOf: Siblings): number {
+function countableFrom(record: ElectionRecord, siblingsOf: Siblings): number {
   const { closing } = provisionsOf(record)
   if (closing === undefined) return closingOf(record)
   // An election that was drafted during the voting does not count. It would let the administrator alone
   // delay the result.
-  const others = siblingsOf(record).filter(
-    ({ safeguards }) => (safeguards?.draftedAt ?? 0) < record.draft.opensAt,
-  )
+  const others = siblingsOf(record).filter((other) => draftedAt(other) < record.draft.opensAt)
   return Math.min(closing.latest, Math.max(endOf(record), ...others.map(endOf)))
 }
 

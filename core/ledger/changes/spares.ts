@@ -5,14 +5,15 @@
  */
 import { assert, equalBytes, ok, refuse } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'
-import { numberOf, withoutVote } from '../paper/paper.ts'
-import { ZERO_ROOT } from '../proofs/merkle.ts'
-import { placeOf, type Roll, weightAt } from '../roll/roll.ts'
+import { withoutVote } from '../paper/paper.ts'
+import { eligibleOf, isUnusedSpare, provisionsOf } from '../record/course.ts'
+import { numberOf } from '../record/registrars.ts'
 import { type ElectionState, isStruckOff, type TallyChanges } from '../state/election-state.ts'
+import { placeOf, type Roll, weightAt } from '../state/roll.ts'
+import { changesOf, withChanges, withCourse } from '../state/update.ts'
 import type { Checked } from '../transactions/transaction.ts'
+import { ZERO_ROOT } from '../trees/merkle.ts'
 import type { ElectionRecord, VoterChange } from '../types.ts'
-import { eligibleOf, isUnusedSpare, provisionsOf } from './course.ts'
-import { changesOf, withChanges, withCourse } from './update.ts'
 
 type Spares = readonly number[] | undefined
 

@@ -7,13 +7,29 @@
  * automatically as soon as it has caught up with the chain.
  */
 import { ok, refuse, toHex } from '../../base/index.ts'
+import {
+  type Amendment,
+  awaitedSeat,
+  encodeAmendments,
+  newcomers,
+  SETTLED_AHEAD,
+} from '../state/amendments.ts'
 import { amendmentsKey, type ChangeLog } from '../state/image.ts'
+import type { Amending } from '../state/measure.ts'
 import type { State } from '../state/state.ts'
+import type { Applying, Kind } from '../transactions/kind.ts'
 import type { Checked, TransactionOf } from '../transactions/transaction.ts'
-import { type Amendment, awaitedSeat, encodeAmendments, newcomers, SETTLED_AHEAD } from './amendments.ts'
-import type { Amending } from './measure.ts'
 
-export function checkAcceptance(state: State, { validator, decided }: TransactionOf<'acceptance'>): Checked {
+export const ACCEPTANCE: Kind<'acceptance'> = {
+  since: 1,
+  phases: 'none',
+  check: checkAcceptance,
+  proofs: 'none',
+  apply: applyAcceptance,
+  cost: 'none',
+}
+
+function checkAcceptance(state: State, { validator, decided }: TransactionOf<'acceptance'>): Checked {
   const awaited = awaitedSeat(state, validator)
   if (awaited?.decided !== decided || isTooLate(awaited, state.head.height + 1))
     return refuse('unknown-validator', `no seat decided at height ${decided} waits for ${toHex(validator)}`)
@@ -24,11 +40,7 @@ function isTooLate({ measure }: Amendment, height: number): boolean {
   return measure.from < height + SETTLED_AHEAD
 }
 
-export function applyAcceptance(
-  state: State,
-  { validator }: TransactionOf<'acceptance'>,
-  log: ChangeLog,
-): State {
+function applyAcceptance(state: State, { validator }: TransactionOf<'acceptance'>, { log }: Applying): State {
   const awaited = awaitedSeat(state, validator)
   const list = state.inside.amendments.map((one) => (one === awaited ? { ...one, isAccepted: true } : one))
   return withAmendments(state, list, log)

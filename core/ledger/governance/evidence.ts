@@ -9,11 +9,27 @@
  */
 import { equalBytes, ok, refuse, toHex } from '../../base/index.ts'
 import { verifySignature } from '../../crypto/index.ts'
-import { type ChangeLog, convictionKey } from '../state/image.ts'
+import { hasBeenValidator } from '../state/amendments.ts'
+import {
+  type Conviction,
+  type Equivocation,
+  encodeConviction,
+  signedStatements,
+} from '../state/evidence-ssz.ts'
+import { convictionKey } from '../state/image.ts'
 import { type State, withConvicted } from '../state/state.ts'
+import type { Decoded } from '../transactions/decoded.ts'
+import type { Applying, Kind } from '../transactions/kind.ts'
 import type { Checked } from '../transactions/transaction.ts'
-import { hasBeenValidator } from './amendments.ts'
-import { type Conviction, type Equivocation, encodeConviction, signedStatements } from './evidence-ssz.ts'
+
+export const EVIDENCE: Kind<'evidence'> = {
+  since: 1,
+  phases: 'none',
+  check: checkEvidence,
+  proofs: { verify: (evidence, { state }) => verifyEvidence(state.networkId, evidence), isLasting: true },
+  apply: convict,
+  cost: 'none',
+}
 
 export function convictions(state: State): readonly Conviction[] {
   return state.inside.convictions
@@ -23,7 +39,7 @@ export function convictionOf(state: State, validator: Uint8Array): Conviction | 
   return convictions(state).find((conviction) => equalBytes(conviction.validator, validator))
 }
 
-export function checkEvidence(state: State, { validator }: Equivocation): Checked {
+function checkEvidence(state: State, { validator }: Equivocation): Checked {
   if (!hasBeenValidator(state, validator))
     return refuse('unknown-validator', `no validator has the key ${toHex(validator)}`)
   const before = convictionOf(state, validator)
@@ -32,6 +48,7 @@ export function checkEvidence(state: State, { validator }: Equivocation): Checke
     : refuse('already-convicted', `the validator was convicted at height ${before.height}`)
 }
 
+/** Verifies that the accused has signed both statements. */
 export function verifyEvidence(networkId: Uint8Array, equivocation: Equivocation): Checked {
   const { validator, first, second } = equivocation
   const [one, other] = signedStatements(networkId, equivocation)
@@ -41,13 +58,13 @@ export function verifyEvidence(networkId: Uint8Array, equivocation: Equivocation
     : refuse('bad-signature', 'the accused did not sign both statements in this network')
 }
 
-export function convict(
+function convict(
   state: State,
   { validator, slot }: Equivocation,
-  id: Uint8Array,
-  log: ChangeLog,
+  { log }: Applying,
+  decoded: Decoded,
 ): State {
-  const conviction: Conviction = { validator, slot, height: state.head.height + 1, evidence: id }
+  const conviction: Conviction = { validator, slot, height: state.head.height + 1, evidence: decoded.hash }
   log.put(convictionKey(convictions(state).length), encodeConviction(conviction))
   return withConvicted(state, conviction)
 }

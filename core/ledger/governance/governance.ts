@@ -23,40 +23,38 @@
  */
 import { equalBytes, ok, quorum, type Result, refuse, toHex } from '../../base/index.ts'
 import { MAX_AHEAD_BLOCKS, MAX_MOTIONS_PER_VALIDATOR } from '../limits.ts'
-import { RELEASE, type Release, rulesOf, type VersionRules } from '../protocol-version.ts'
+import { applies, type Release, rulesOf } from '../protocol-version.ts'
+import { type Amendment, genesisAt, setEnds, validatorsAt } from '../state/amendments.ts'
+import { encodeGovernance, type Governance, type OpenMotion, versionAt } from '../state/governance-ssz.ts'
 import { type ChangeLog, governanceKey } from '../state/image.ts'
+import type { Measure } from '../state/measure.ts'
 import type { State } from '../state/state.ts'
+import { governance, protocolVersionAt } from '../state/state.ts'
+import type { Decoded } from '../transactions/decoded.ts'
+import type { Applying, Kind } from '../transactions/kind.ts'
 import { checkStep } from '../transactions/steps.ts'
 import type { Checked, Rejection, TransactionOf } from '../transactions/transaction.ts'
 import type { Genesis } from '../types.ts'
 import { withDecided, withoutLapsed } from './acceptance.ts'
-import { type Amendment, genesisAt, setEnds, validatorsAt } from './amendments.ts'
 import { convictionOf } from './evidence.ts'
-import { encodeGovernance, type Governance, type OpenMotion } from './governance-ssz.ts'
-import type { Measure } from './measure.ts'
 import { checkContent, isSame, noticeBlocks } from './measure-rules.ts'
 
-export function governance(state: State): Governance {
-  return state.inside.governance
+export const MOTION: Kind<'motion'> = {
+  since: 1,
+  phases: 'none',
+  check: checkMotion,
+  proofs: 'none',
+  apply: applyMotion,
+  cost: 'none',
 }
 
-/**
- * Returns the protocol version of a block at or above the state's head, according to the decisions so far.
- */
-export function protocolVersionAt(state: State, height: number): number {
-  return versionAt(governance(state), height)
-}
-
-function versionAt({ version, upgrade }: Governance, height: number): number {
-  return upgrade !== undefined && height >= upgrade.from ? upgrade.version : version
-}
-
-/**
- * Returns the rules for the next block, or undefined if this release does not know that block's protocol
- * version.
- */
-export function nextRules(state: State): VersionRules | undefined {
-  return rulesOf(state.release, protocolVersionAt(state, state.head.height + 1))
+export const APPROVAL: Kind<'approval'> = {
+  since: 1,
+  phases: 'none',
+  check: checkApproval,
+  proofs: 'none',
+  apply: applyApproval,
+  cost: 'none',
 }
 
 /** Returns the last height at which this measure can still be decided. */
@@ -65,7 +63,7 @@ export function lastChance(genesis: Pick<Genesis, 'parameters'>, { from }: Measu
 }
 
 /** Checks that the next block may contain this motion, by rules [G1] to [G5]. */
-export function checkMotion(state: State, motion: TransactionOf<'motion'>): Checked {
+function checkMotion(state: State, motion: TransactionOf<'motion'>): Checked {
   const place = placeOfValidator(state, motion.validator)
   if (!place.ok) return place
   const { decisions, motions } = governance(state)
@@ -94,14 +92,16 @@ export function checkMotion(state: State, motion: TransactionOf<'motion'>): Chec
 export function motionStep(
   decided: { readonly governance: Governance; readonly amendments: readonly Amendment[] },
   height: number,
-  release: Release = RELEASE,
+  release?: Release,
 ): number {
-  if (rulesOf(release, versionAt(decided.governance, height))?.hasSafeguards !== true) return 0
+  const version = versionAt(decided.governance, height)
+  const block = release === undefined ? version : { versionRules: rulesOf(release, version) }
+  if (!applies('steps', block)) return 0
   return decided.amendments.filter(({ measure, isAccepted }) => isAccepted && measure.from <= height).length
 }
 
 /** Checks that the next block may contain this approval [G1]. */
-export function checkApproval(state: State, { validator, motion }: TransactionOf<'approval'>): Checked {
+function checkApproval(state: State, { validator, motion }: TransactionOf<'approval'>): Checked {
   const place = placeOfValidator(state, validator)
   if (!place.ok) return place
   const open = governance(state).motions.find(({ id }) => equalBytes(id, motion))
@@ -155,21 +155,21 @@ export function beginGovernance(before: State, log: ChangeLog): State {
   return withGovernance(state, { ...rest, version, ...(isWaiting ? { upgrade } : {}), motions }, log)
 }
 
-export function applyMotion(
+function applyMotion(
   state: State,
   { validator, measure }: TransactionOf<'motion'>,
-  id: Uint8Array,
-  log: ChangeLog,
+  { log }: Applying,
+  decoded: Decoded,
 ): State {
   const { motions, ...rest } = governance(state)
-  const motion: OpenMotion = { id, height: state.head.height + 1, measure, approvals: [] }
+  const motion: OpenMotion = { id: decoded.hash, height: state.head.height + 1, measure, approvals: [] }
   return approved(state, { ...rest, motions: [...motions, motion] }, motion, validator, log)
 }
 
-export function applyApproval(
+function applyApproval(
   state: State,
   { validator, motion: id }: TransactionOf<'approval'>,
-  log: ChangeLog,
+  { log }: Applying,
 ): State {
   const before = governance(state)
   const motion = before.motions.find((open) => equalBytes(open.id, id))!

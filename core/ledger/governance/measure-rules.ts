@@ -19,13 +19,13 @@ import { equalBytes, ok, refuse, toHex } from '../../base/index.ts'
 import { isStrictPublicKey } from '../../crypto/index.ts'
 import { isAddress, parametersFault } from '../genesis.ts'
 import * as limits from '../limits.ts'
+import { changesValidators, genesisAt, holdersOf, withMeasure } from '../state/amendments.ts'
+import type { Governance } from '../state/governance-ssz.ts'
+import { type Amending, encodeMeasure, type Measure, type OfficeChange } from '../state/measure.ts'
 import type { State } from '../state/state.ts'
 import type { Checked } from '../transactions/transaction.ts'
 import type { Genesis, GenesisValidator } from '../types.ts'
-import { changesValidators, genesisAt, holdersOf, withMeasure } from './amendments.ts'
 import { convictionOf } from './evidence.ts'
-import type { Governance } from './governance-ssz.ts'
-import { type Amending, encodeMeasure, type Measure, type OfficeChange } from './measure.ts'
 
 const invalid = (detail: string): Checked => refuse('measure-invalid', detail)
 

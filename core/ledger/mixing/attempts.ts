@@ -4,10 +4,10 @@
  * The ledger cannot tell a restart from cheating, so it never excludes a trustee. It imposes a pause that
  * doubles with each attempt. A block ends the pause in the record, so a trustee needs no clock to obey it.
  */
-import type { CeremonyMoment } from '../ceremony/ceremony-time.ts'
+
+import { FREE_ATTEMPTS } from '../limits.ts'
 import { type ElectionState, withRecord } from '../state/election-state.ts'
-import type { ElectionRecord, Review } from '../types.ts'
-import { FREE_ATTEMPTS } from './limits.ts'
+import type { ElectionRecord, Moment, Review } from '../types.ts'
 import { turnMs } from './turns.ts'
 
 /** Whether a trustee has announced work so often that it has to wait. */
@@ -16,11 +16,7 @@ export function isPaused({ review }: Pick<ElectionRecord, 'review'>, owner: numb
 }
 
 /** Returns the attempts after one more announcement of this trustee. */
-export function attemptsAfter(
-  election: ElectionState,
-  owner: number,
-  moment: CeremonyMoment,
-): Review['attempts'] {
+export function attemptsAfter(election: ElectionState, owner: number, moment: Moment): Review['attempts'] {
   const { attempts } = election.record.review!
   const times = (attempts.find((one) => one.owner === owner)?.times ?? 0) + 1
   const pausedUntil =
@@ -29,7 +25,7 @@ export function attemptsAfter(
 }
 
 /** Ends the pauses that have run out. Returns the same object if nothing changes. */
-export function atPauseEnd(election: ElectionState, moment: CeremonyMoment): ElectionState {
+export function atPauseEnd(election: ElectionState, moment: Moment): ElectionState {
   const { review, mixing } = election.record
   if (review === undefined || mixing === undefined) return election
   const ended = review.attempts.filter(({ pausedUntil }) => pausedUntil !== 0 && pausedUntil <= moment.time)

@@ -13,14 +13,15 @@ import {
   isNumbersAnswer,
 } from '../../election/index.ts'
 import { anyTallyJson, flatRow, sortRow, withNumbers } from '../../election/internal.ts'
-import { allTrustees } from '../elections/trustees.ts'
-import { MAX_MIXED } from '../limits.ts'
+import { MAX_MIXED, MAX_REVIEWED, MAX_REVIEWED_BY_ALL } from '../limits.ts'
+import { applies } from '../protocol-version.ts'
+import { mixedQuestions } from '../record/needs.ts'
+import { allTrustees } from '../record/trustees.ts'
+import { allNumbers, withNumbersAt } from '../state/cast-numbers.ts'
 import { type ElectionState, isStruckOff, type Mixnet } from '../state/election-state.ts'
 import { type ChangeLog, numbersKey } from '../state/image.ts'
-import { withValues } from '../state/list-tree.ts'
-import type { ElectionDraft, ElectionRecord } from '../types.ts'
-import { allNumbers, withNumbersAt } from './cast-numbers.ts'
-import { MAX_REVIEWED, MAX_REVIEWED_BY_ALL } from './limits.ts'
+import { withValues } from '../trees/list-tree.ts'
+import type { ElectionRecord } from '../types.ts'
 
 export const CIPHERTEXT_BYTES: number = 2 * POINT_BYTES
 
@@ -45,14 +46,10 @@ export function splitRows(rows: FlatRows): Mixnet['rows'] {
 }
 
 /** Returns the largest roll of an election with rankings or grades. All its voters can vote. */
-export function maxMixedVoters({ draft, safeguards }: Pick<ElectionRecord, 'draft' | 'safeguards'>): number {
+export function maxMixedVoters(record: Pick<ElectionRecord, 'draft' | 'safeguards'>): number {
+  const { draft } = record
   const reviewed = Math.min(MAX_REVIEWED, MAX_REVIEWED_BY_ALL / allTrustees(draft).length)
-  return Math.floor((safeguards === undefined ? MAX_MIXED : reviewed) / mixedQuestions(draft))
-}
-
-/** Counts the ranking and grading questions. */
-export function mixedQuestions({ questions }: Pick<ElectionDraft, 'questions'>): number {
-  return questions.filter(isNumbers).length
+  return Math.floor((applies('largeCounts', record) ? reviewed : MAX_MIXED) / mixedQuestions(draft))
 }
 
 /**

@@ -2,10 +2,11 @@
 import { concatAll, fromUtf8 } from '../../base/index.ts'
 import type { LongEntry } from '../../election/index.ts'
 import * as belenios from '../../election/internal.ts'
-import { verificationKeyOf } from '../elections/trustees.ts'
+import { mixedQuestions } from '../record/needs.ts'
+import { verificationKeyOf } from '../record/trustees.ts'
 import type { ElectionState } from '../state/election-state.ts'
 import type { ReviewedWork } from '../types.ts'
-import { CIPHERTEXT_BYTES, mixedQuestions, unsortedRows } from './mixnet.ts'
+import { CIPHERTEXT_BYTES, unsortedRows } from './mixnet.ts'
 import { type LoadPiece, loadWork } from './review-job.ts'
 
 /** Yields each accepted work with its file. Loads a work only when the file before it has been read. */

@@ -14,14 +14,14 @@ import {
 } from '../../base/index.ts'
 import { type AnyElection, decodeTally, FACTOR_PROOF_BYTES } from '../../election/index.ts'
 import * as belenios from '../../election/internal.ts'
-import { trusteesOf, verificationKeyOf } from '../elections/trustees.ts'
 import { MAX_MIXING_PART_BYTES } from '../limits.ts'
+import { outcomeCodec } from '../record/review-ssz.ts'
+import { trusteesOf, verificationKeyOf } from '../record/trustees.ts'
 import { findElection, type State } from '../state/state.ts'
 import { transactionId } from '../transactions/transaction-ssz.ts'
 import type { Ceremony, ElectionRecord, ReviewedWork, WorkOutcome } from '../types.ts'
 import { type FlatRows, unsortedRows } from './mixnet.ts'
 import { mixingPieces } from './review.ts'
-import { outcomeCodec } from './review-ssz.ts'
 
 /** Returns the content of the final `mixingPiece` with this id. */
 export type LoadPiece = (id: Uint8Array) => Promise<Uint8Array>

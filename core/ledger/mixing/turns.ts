@@ -5,16 +5,14 @@
 import { assert } from '../../base/index.ts'
 import { nextEvent, ownedDecryptionJson, payloadHash, sizedTallyJson } from '../../election/index.ts'
 import { shuffleBytes } from '../../election/internal.ts'
-import type { CeremonyMoment } from '../ceremony/ceremony-time.ts'
-import { withFactorProof, withSafeguards } from '../elections/safeguards.ts'
-import { neededOwners, placeOfOwner } from '../elections/trustees.ts'
-import { MAX_MIXED, MAX_MIXING_PART_BYTES, MIXING_MS } from '../limits.ts'
+import { FURTHER_MIXING_MS, MAX_MIXED, MAX_MIXING_PART_BYTES, MIXING_MS } from '../limits.ts'
+import { mixedQuestions } from '../record/needs.ts'
+import { neededOwners, placeOfOwner } from '../record/trustees.ts'
 import { type ElectionState, withRecord } from '../state/election-state.ts'
 import { type ChangeLog, partKey } from '../state/image.ts'
+import { withFactorProof, withSafeguards } from '../state/update.ts'
 import { afterMixingStep } from '../transactions/steps.ts'
-import type { Mixing, MixingFaultKind, Parameters } from '../types.ts'
-import { FURTHER_MIXING_MS } from './limits.ts'
-import { mixedQuestions } from './mixnet.ts'
+import type { Mixing, MixingFaultKind, Moment, Parameters } from '../types.ts'
 
 function mixingOf({ record }: ElectionState): Mixing {
   assert(record.mixing !== undefined, 'the ballots of this election are mixed')
@@ -30,7 +28,7 @@ export function withTallyEvents(election: ElectionState, file: Uint8Array): Elec
 }
 
 /** Gives the turn to the next trustee, or ends the shuffling if enough trustees have shuffled. */
-export function nextTurn(election: ElectionState, moment: CeremonyMoment): ElectionState {
+export function nextTurn(election: ElectionState, moment: Moment): ElectionState {
   const mixing = mixingOf(election)
   const { record, ceremony } = election
   const faultsOf = (owner: number): number =>
@@ -43,7 +41,7 @@ export function nextTurn(election: ElectionState, moment: CeremonyMoment): Elect
 }
 
 /** Returns the length of a turn in this election. */
-export function turnMs({ record }: ElectionState, { bounds }: CeremonyMoment): number {
+export function turnMs({ record }: ElectionState, { bounds }: Moment): number {
   assert(bounds !== undefined, 'protocol versions with a mixnet bound its steps')
   return mixingTurnMs(mixedQuestions(record.draft), record.voted, bounds)
 }
@@ -66,7 +64,7 @@ export function mixingTurnMs(
 /** Skips a trustee whose turn has run out. Returns the same object if nothing changes. */
 export function atTurnEnd(
   election: ElectionState,
-  moment: CeremonyMoment & { readonly stalledMs: number },
+  moment: Moment & { readonly stalledMs: number },
   log: ChangeLog,
 ): ElectionState {
   const { mixing, review } = election.record
@@ -79,7 +77,7 @@ export function atTurnEnd(
 export function passedOver(
   election: ElectionState,
   kind: MixingFaultKind,
-  moment: CeremonyMoment,
+  moment: Moment,
   log: ChangeLog,
 ): ElectionState {
   const { turn } = mixingOf(election)
@@ -123,7 +121,7 @@ interface Hashed {
 export function withShuffled(
   election: ElectionState,
   { hash, file, signature, step }: Hashed & { readonly signature: Uint8Array; readonly step: number },
-  moment: CeremonyMoment,
+  moment: Moment,
 ): ElectionState {
   const mixing = mixingOf(election)
   const { turn: owner, shuffles } = mixing

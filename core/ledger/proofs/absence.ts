@@ -6,12 +6,12 @@
  */
 import { equalBytes, refuse } from '../../base/index.ts'
 import { compareCredentials, type RollEntry } from '../../election/index.ts'
-import { isOnRoll, placeFor, rollBranch, rollEntry } from '../roll/roll.ts'
 import { boardPosition } from '../state/election-state.ts'
-import { type AbsenceProof, isAbsent, proveAbsence, rootOfAbsence } from '../state/id-trie.ts'
+import { isOnRoll, placeFor, rollBranch, rollEntry } from '../state/roll.ts'
 import { findElection, STATE_DEPTH, type State, UUIDS_FIELD, uuidKey, uuidsBranch } from '../state/state.ts'
+import { type AbsenceProof, isAbsent, proveAbsence, rootOfAbsence } from '../trees/id-trie.ts'
+import { isUnder, ROOT_BYTES, type Verified, verdict } from '../trees/merkle.ts'
 import type { ElectionRecord } from '../types.ts'
-import { isUnder, ROOT_BYTES, type Verified, verdict } from './merkle.ts'
 
 /**
  * Proof that no election has a given uuid. It has two parts: the uuid's path in the Merkle tree of all uuids,

@@ -4,8 +4,8 @@
  */
 import * as ssz from '../../base/ssz/index.ts'
 import * as limits from '../limits.ts'
-import { MAX_BUCKET_IDS, MAX_TRIE_SIBLINGS } from '../state/id-trie.ts'
 import { RECORD_BRANCH_LENGTH, STATE_DEPTH } from '../state/state.ts'
+import { MAX_BUCKET_IDS, MAX_TRIE_SIBLINGS } from '../trees/id-trie.ts'
 import type { ProvedEntry } from './absence.ts'
 import type { BallotProof, BoardGrowthProof, ElectionProof, SummaryProof } from './answers.ts'
 import { OUTLINE } from './outline.ts'

@@ -8,8 +8,9 @@
  * election does not exist.
  */
 import { equalBytes, ok, present, refuse } from '../../base/index.ts'
-import type { AbsenceProof } from '../state/id-trie.ts'
 import type { State } from '../state/state.ts'
+import type { AbsenceProof } from '../trees/id-trie.ts'
+import type { Verified } from '../trees/merkle.ts'
 import type { BoardProof, Ceremony, CountingProof, ElectionRecord, RecordProof } from '../types.ts'
 import {
   type NoElectionProof,
@@ -22,7 +23,6 @@ import {
   verifyNotOnRoll,
 } from './absence.ts'
 import { type BoardSize, type GrowthProof, proveExtends, verifyExtends } from './growth.ts'
-import type { Verified } from './merkle.ts'
 import {
   type ElectionSummary,
   type Outline,

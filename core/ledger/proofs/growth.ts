@@ -10,10 +10,10 @@
 import { zeroHash } from '@chainsafe/persistent-merkle-tree'
 import { equalBytes, ok, refuse } from '../../base/index.ts'
 import { BOARD_DEPTH, MAX_BALLOTS } from '../limits.ts'
-import { listBranch, valueAt } from '../state/list-tree.ts'
 import { findElection, type State } from '../state/state.ts'
+import { listBranch, valueAt } from '../trees/list-tree.ts'
+import { isInList, lengthChunk, rootOfBranch, type Verified, ZERO_ROOT } from '../trees/merkle.ts'
 import type { ElectionRecord } from '../types.ts'
-import { isInList, lengthChunk, rootOfBranch, type Verified, ZERO_ROOT } from './merkle.ts'
 
 export type BoardSize = Pick<ElectionRecord, 'ballotsRoot' | 'ballots'>
 

@@ -9,13 +9,13 @@
  */
 import { equalBytes, ok, refuse } from '../../base/index.ts'
 import { ELECTIONS_DEPTH } from '../limits.ts'
-import { RECORD_FIELDS } from '../state/record.ts'
+import { RECORD_FIELDS } from '../record/record.ts'
 import type { State } from '../state/state.ts'
-import { elementAt } from '../state/vector.ts'
+import { lengthChunk, type Verified } from '../trees/merkle.ts'
+import { elementAt } from '../trees/vector.ts'
 import type { ElectionRecord } from '../types.ts'
 import { proveNoElection, verifyNoElections } from './absence.ts'
 import type { SummaryProof } from './answers.ts'
-import { lengthChunk, type Verified } from './merkle.ts'
 import { type ElectionSummary, proveOutline, SUMMARY_FIELDS, verifyOutline } from './outline.ts'
 
 export interface Listed {

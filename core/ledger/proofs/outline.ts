@@ -10,11 +10,11 @@ import { hashInto } from '@chainsafe/persistent-merkle-tree'
 import { assert, equalBytes, ok, refuse, remembered } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
 import { MAX_DRAFT_BYTES, MAX_RECORD_BYTES } from '../limits.ts'
-import { type AnnexedRecord, annexed } from '../state/annex.ts'
-import { DRAFT_FIELDS, fieldCount, RECORD_FIELDS } from '../state/record.ts'
+import { type AnnexedRecord, annexed } from '../record/annex.ts'
+import { DRAFT_FIELDS, fieldCount, RECORD_FIELDS } from '../record/record.ts'
 import { findElection, isRecordIn, RECORD_BRANCH_LENGTH, recordBranch, type State } from '../state/state.ts'
+import { isBranch, isZero, ROOT_BYTES, type Verified } from '../trees/merkle.ts'
 import type { ElectionDraft, ElectionRecord } from '../types.ts'
-import { isBranch, isZero, ROOT_BYTES, type Verified } from './merkle.ts'
 
 /**
  * Every field that an outline can prove: the fields of the record and of its draft. No two fields have the

@@ -3,31 +3,30 @@
  * functions are safe to call with hostile input.
  */
 import { equalBytes, ok, refuse } from '../../base/index.ts'
-import { ceremonyRoot, decodeCeremony, encodeCeremony } from '../ceremony/ceremony-ssz.ts'
+import { BOARD_DEPTH, ROLL_DEPTH } from '../limits.ts'
+import { ceremonyRoot, decodeCeremony, encodeCeremony } from '../record/ceremony-ssz.ts'
+import { decodeRecord, encodeRecord, recordRoot } from '../record/record.ts'
 import {
   type Amendment,
   amendmentsRoot,
   decodeAmendments,
   encodeAmendments,
   validatorsAt,
-} from '../governance/amendments.ts'
+} from '../state/amendments.ts'
+import { boardPosition, STRUCK_OFF } from '../state/election-state.ts'
 import {
   type Conviction,
   convictionsRoot,
   decodeConvictions,
   encodeConvictions,
-} from '../governance/evidence-ssz.ts'
+} from '../state/evidence-ssz.ts'
 import {
   decodeGovernance,
   encodeGovernance,
   type Governance,
   governanceRoot,
-} from '../governance/governance-ssz.ts'
-import { BOARD_DEPTH, ROLL_DEPTH } from '../limits.ts'
-import { isOnRoll, placeOf, rollBranch, rollEntry } from '../roll/roll.ts'
-import { boardPosition, STRUCK_OFF } from '../state/election-state.ts'
-import { listBranch, valueAt } from '../state/list-tree.ts'
-import { decodeRecord, encodeRecord, recordRoot } from '../state/record.ts'
+} from '../state/governance-ssz.ts'
+import { isOnRoll, placeOf, rollBranch, rollEntry } from '../state/roll.ts'
 import {
   CONVICTIONS_FIELD,
   convictionsBranch,
@@ -40,6 +39,8 @@ import {
   type State,
   validatorsRoot,
 } from '../state/state.ts'
+import { listBranch, valueAt } from '../trees/list-tree.ts'
+import { hashPair, isInList, isUnder, isZero, type Verified, verdict } from '../trees/merkle.ts'
 import type {
   BlockHeader,
   BoardProof,
@@ -49,7 +50,6 @@ import type {
   ElectionRecord,
   RecordProof,
 } from '../types.ts'
-import { hashPair, isInList, isUnder, isZero, type Verified, verdict } from './merkle.ts'
 
 export function proveRecord(state: State, uuid: string): RecordProof | undefined {
   const election = findElection(state, uuid)

@@ -22,10 +22,6 @@ import { assert, changed, equalBytes, remembered } from '../../base/index.ts'
 import { BYTES32, type Codec, codecOf, listOf } from '../../base/ssz/index.ts'
 import { sha256 } from '../../crypto/index.ts'
 import type { AnyBallot, AnyElection } from '../../election/index.ts'
-import { type UsedPlaces, withPlacesOf } from '../elections/used-places.ts'
-import { type Amendment, amendmentsRoot, genesisAt } from '../governance/amendments.ts'
-import { type Conviction, convictionsRoot } from '../governance/evidence-ssz.ts'
-import { type Governance, governanceFrom, governanceRoot } from '../governance/governance-ssz.ts'
 import {
   ELECTIONS_DEPTH,
   MAX_ELECTIONS,
@@ -34,15 +30,22 @@ import {
   MAX_VALIDATORS,
   MAX_VOTERS,
 } from '../limits.ts'
-import { hashPair, isUnder } from '../proofs/merkle.ts'
-import { RELEASE, type Release } from '../protocol-version.ts'
-import { placeOf, voterOf } from '../roll/roll.ts'
+import type { Versioned, VersionRules } from '../protocol-version.ts'
+import { type Release, rulesOf } from '../protocol-version.ts'
+import { recordRoot } from '../record/record.ts'
+import { hasEnded } from '../record/status.ts'
+import { type UsedPlaces, withPlacesOf } from '../record/used-places.ts'
+import { EMPTY_TRIE, type IdTrie, positionOf, trieRoot, withId } from '../trees/id-trie.ts'
+import { appended, type ListTree, listBranch, listRoot, withValue, zeroList } from '../trees/list-tree.ts'
+import { hashPair, isUnder } from '../trees/merkle.ts'
+import { elementAt, elementsOf, emptyVector, type Vector, withElement } from '../trees/vector.ts'
 import type { Ceremony, ElectionRecord, Genesis } from '../types.ts'
+import { type Amendment, amendmentsRoot, genesisAt } from './amendments.ts'
+import type { Find } from './election-state.ts'
 import { boardPosition, countingBallot, type ElectionState } from './election-state.ts'
-import { EMPTY_TRIE, type IdTrie, positionOf, trieRoot, withId } from './id-trie.ts'
-import { appended, type ListTree, listBranch, listRoot, withValue, zeroList } from './list-tree.ts'
-import { recordRoot } from './record.ts'
-import { elementAt, elementsOf, emptyVector, type Vector, withElement } from './vector.ts'
+import { type Conviction, convictionsRoot } from './evidence-ssz.ts'
+import { type Governance, governanceFrom, governanceRoot, versionAt } from './governance-ssz.ts'
+import { placeOf, voterOf } from './roll.ts'
 
 /**
  * One version of the state. Immutable; versions share their structure, so a block copies only the parts that
@@ -112,7 +115,8 @@ export function validatorsRoot(keys: readonly Uint8Array[]): Uint8Array {
   return validatorKeys.root(keys)
 }
 
-export function genesisState(genesis: Genesis, networkId: Uint8Array, release: Release = RELEASE): State {
+/** Returns the state before the first block, for a node that runs this release. */
+export function firstState(genesis: Genesis, networkId: Uint8Array, release: Release): State {
   assert(networkId.length === 32, 'a network id has 32 bytes')
   return {
     networkId,
@@ -239,6 +243,11 @@ export function findElection(state: State, uuid: string): ElectionState | undefi
   return elementAt(elections, at)
 }
 
+/** Returns a function that finds the elections of this state. */
+export function finderIn(state: State): Find {
+  return (uuid) => findElection(state, uuid)
+}
+
 /**
  * Stores the new version of an election, or appends a new election. Pass the election through `sealed` first.
  */
@@ -247,7 +256,7 @@ export function withElection(state: State, election: ElectionState): State {
   const { index, record } = election
   const isNew = index === elections.length
   const root = recordRoot(record)
-  const isLive = record.phase !== 'tallied' && record.phase !== 'abandoned'
+  const isLive = !hasEnded(record)
   const wasLive = live.includes(index)
   const inside = changed(state.inside, {
     elections: withElement(elections, index, election),
@@ -312,4 +321,28 @@ export function isOnBoard(state: State, uuid: string, ballotId: Uint8Array): boo
 
 export function isRegistered(parties: Genesis['registrars'], key: Uint8Array): boolean {
   return parties.some((party) => equalBytes(party.publicKey, key))
+}
+
+export function governance(state: State): Governance {
+  return state.inside.governance
+}
+
+/**
+ * Returns the protocol version of a block at or above the state's head, according to the decisions so far.
+ */
+export function protocolVersionAt(state: State, height: number): number {
+  return versionAt(governance(state), height)
+}
+
+/**
+ * Returns the rules for the next block, or undefined if this release does not know that block's protocol
+ * version.
+ */
+export function nextRules(state: State): VersionRules | undefined {
+  return rulesOf(state.release, protocolVersionAt(state, state.head.height + 1))
+}
+
+/** Returns the next block, for questions to `applies`. */
+export function nextBlock(state: State): Versioned {
+  return { versionRules: nextRules(state) }
 }

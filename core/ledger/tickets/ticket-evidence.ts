@@ -6,9 +6,10 @@
 import { equalBytes, ok, type Refusal, type Result, refuse, toHex } from '../../base/index.ts'
 import { type AnyBallot, type AnyElection, isNumbersAnswer, verifyAnyBallots } from '../../election/index.ts'
 import { exchangeIn, sortedRow } from '../../election/internal.ts'
-import { exchangeFault } from '../elections/exchange.ts'
-import { neededOwners, ownerOf, trusteePlace, verificationKeyOf } from '../elections/trustees.ts'
-import { electionOf } from '../state/election-state.ts'
+import { applies } from '../protocol-version.ts'
+import { electionOf } from '../record/belenios-election.ts'
+import { exchangeFault } from '../record/exchange.ts'
+import { neededOwners, ownerOf, trusteePlace, verificationKeyOf } from '../record/trustees.ts'
 import { verifyAuthor } from '../transactions/sign.ts'
 import type { TransactionOf } from '../transactions/transaction.ts'
 import type { Ceremony, ElectionRecord, TicketBatch } from '../types.ts'
@@ -159,7 +160,7 @@ export function provenCredentials(
  * time of drafting so that clients do not need to know when a batch was opened.
  */
 export function strikesWeight(election: ElectionRecord, exchange: ElectionRecord, weight: bigint): boolean {
-  if ((election.safeguards?.draftedAt ?? 0) === 0) return true
+  if (!applies('strictReserves', election)) return true
   const stated = exchangeIn(exchange.draft.questions)
   return stated?.isReserve !== true || stated.weight === weight
 }

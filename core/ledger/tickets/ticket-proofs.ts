@@ -40,7 +40,7 @@ import {
   exchangedCredentials,
   shuffleProblem,
 } from '../../election/internal.ts'
-import { trusteesOf } from '../elections/trustees.ts'
+import { trusteesOf } from '../record/trustees.ts'
 import type { Ceremony, ElectionRecord, TicketBatch } from '../types.ts'
 
 /** The exchange to which the tickets belong. */

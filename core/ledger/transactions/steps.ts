@@ -21,10 +21,11 @@
  * will. Step 0 is omitted, so a transaction at step 0 has the same bytes as in older protocol versions.
  */
 import { equalBytes, ok, refuse } from '../../base/index.ts'
-import { withSafeguards } from '../elections/safeguards.ts'
-import { trusteePlace } from '../elections/trustees.ts'
-import { numberOf } from '../paper/paper.ts'
+import { applies } from '../protocol-version.ts'
+import { numberOf } from '../record/registrars.ts'
+import { trusteePlace } from '../record/trustees.ts'
 import type { ElectionState } from '../state/election-state.ts'
+import { withSafeguards } from '../state/update.ts'
 import type { ElectionRecord, RollProgress } from '../types.ts'
 import type { Checked, TransactionOf } from './transaction.ts'
 import type { Unsigned } from './transaction-ssz.ts'
@@ -38,8 +39,10 @@ interface Standing extends Pick<ElectionRecord, 'draft' | 'safeguards'> {
 }
 
 /** Returns the step (sequence number) that a transaction must name now; 0 before protocol version 4. */
-export function stepOf({ draft, safeguards, rolls }: Standing, body: Stepped): number {
-  if (safeguards === undefined) return 0
+export function stepOf(record: Standing, body: Stepped): number {
+  if (!applies('steps', record)) return 0
+  const { draft, rolls } = record
+  const safeguards = record.safeguards!
   if (body.kind === 'mixingPart') {
     const next = safeguards.mixingSteps[trusteePlace(draft, body.trustee) ?? -1] ?? 0
     return body.index > 0 ? Math.max(0, next - 1) : next

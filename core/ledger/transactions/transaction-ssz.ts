@@ -18,15 +18,15 @@ import * as ssz from '../../base/ssz/index.ts'
 import { SIGNATURE_BYTES, sha256 } from '../../crypto/index.ts'
 import { ballotId, decodeAnyBallot, encodeAnyBallot, type RollEntry } from '../../election/index.ts'
 import { PIECE_BYTES } from '../../election/rules/index.ts'
-import { CHANGE_REASON, REQUEST, SPARES } from '../changes/changes-ssz.ts'
-import { decodeEquivocation, encodeEquivocation } from '../governance/evidence-ssz.ts'
-import { MEASURE } from '../governance/measure.ts'
 import * as limits from '../limits.ts'
-import { OUTCOME } from '../mixing/review-ssz.ts'
-import { PAPER_DETAILS } from '../paper/details.ts'
-import { ENTRY_BYTES, entriesIn, flatEntries } from '../roll/roll.ts'
-import { COMPANION } from '../state/annex.ts'
-import { COUNTS, DRAFT, FACTOR_PROOF, PAPER_TOTALS, RETURN_KEY } from '../state/record.ts'
+import { COMPANION } from '../record/annex.ts'
+import { CHANGE_REASON, REQUEST, SPARES } from '../record/changes-ssz.ts'
+import { PAPER_DETAILS } from '../record/paper-details.ts'
+import { COUNTS, DRAFT, FACTOR_PROOF, PAPER_TOTALS, RETURN_KEY } from '../record/record.ts'
+import { OUTCOME } from '../record/review-ssz.ts'
+import { decodeEquivocation, encodeEquivocation } from '../state/evidence-ssz.ts'
+import { MEASURE } from '../state/measure.ts'
+import { ENTRY_BYTES, entriesIn, flatEntries } from '../state/roll.ts'
 import type { PaperTotals } from '../types.ts'
 import type { Transaction, TransactionKind, TransactionOf } from './transaction.ts'
 
@@ -41,60 +41,51 @@ export type UnsignedTransaction = Unsigned<Transaction>
 const SIGNING_DOMAIN = utf8('psephos/transaction/1')
 const ID_DOMAIN = utf8('psephos/transaction-id/1')
 
-/**
- * The kinds of transaction up to protocol version 3. A kind's position determines its first byte, so never
- * reorder them or reuse a position.
- */
-const KINDS: readonly TransactionKind[] = [
-  'draft',
-  'trusteeKey',
-  'rollChunk',
-  'rollSignature',
-  'ballot',
-  'partialDecryption',
-  'ceremonyCertificate',
-  'ceremonyCommitment',
-  'ceremonyDealing',
-  'ceremonyKey',
-  'ceremonyComplaint',
-  'evidence',
-  'motion',
-  'approval',
-  'acceptance',
-  'rollStrike',
-  'paperTotals',
-  'mixingPart',
-  'ticketStrike',
-  'ticketShuffle',
-  'ticketDecryption',
-]
-/**
- * The kinds of transaction to which protocol version 4 adds fields. A transaction that has such a field
- * begins with a different byte. The values of these bytes continue the numbering of KINDS.
- */
-const LONGER_KINDS = [
-  'rollChunk',
-  'rollSignature',
-  'motion',
-  'mixingPart',
-  'partialDecryption',
-  'draft',
-  'paperTotals',
-] as const
-type LongerKind = (typeof LONGER_KINDS)[number]
-/** The kind for each first byte. The kinds that protocol version 4 adds come last. */
-const NUMBERED: readonly TransactionKind[] = [
-  ...KINDS,
-  ...LONGER_KINDS,
-  'change',
-  'draftWithdrawal',
-  'filePiece',
-  'mixingPiece',
-  'finding',
-  'returnKey',
-]
-/** Kinds are numbered from 1, so that a buffer of zeros is not a valid transaction. */
-const FIRST_KIND = 1
+/** The first byte of each kind. It is never 0, so that a buffer of zeros is not a valid transaction. */
+const NUMBERS: Readonly<Record<TransactionKind, number>> = {
+  draft: 1,
+  trusteeKey: 2,
+  rollChunk: 3,
+  rollSignature: 4,
+  ballot: 5,
+  partialDecryption: 6,
+  ceremonyCertificate: 7,
+  ceremonyCommitment: 8,
+  ceremonyDealing: 9,
+  ceremonyKey: 10,
+  ceremonyComplaint: 11,
+  evidence: 12,
+  motion: 13,
+  approval: 14,
+  acceptance: 15,
+  rollStrike: 16,
+  paperTotals: 17,
+  mixingPart: 18,
+  ticketStrike: 19,
+  ticketShuffle: 20,
+  ticketDecryption: 21,
+  change: 29,
+  draftWithdrawal: 30,
+  filePiece: 31,
+  mixingPiece: 32,
+  finding: 33,
+  returnKey: 34,
+}
+/** The first byte of each longer form. */
+const LONGER_NUMBERS = {
+  rollChunk: 22,
+  rollSignature: 23,
+  motion: 24,
+  mixingPart: 25,
+  partialDecryption: 26,
+  draft: 27,
+  paperTotals: 28,
+} as const
+type LongerKind = keyof typeof LONGER_NUMBERS
+
+const FORMS = [...Object.entries(NUMBERS), ...Object.entries(LONGER_NUMBERS)]
+const KIND_BY_NUMBER = new Map(FORMS.map(([kind, number]) => [number, kind as TransactionKind]))
+assert(KIND_BY_NUMBER.size === FORMS.length, 'no two forms begin with the same byte')
 
 type Body<K extends TransactionKind> = Omit<TransactionOf<K>, 'kind' | 'signature'>
 const bodyOf = <T extends object>(fields: ssz.Fields<NoInfer<T>>): ssz.Codec<T> =>
@@ -247,8 +238,13 @@ const BODIES: { readonly [K in AuthoredTransaction['kind']]: ssz.Codec<ShortBody
   acceptance: bodyOf({ validator: ssz.BYTES32, decided: ssz.UINT64 }),
 }
 
+/** Whether transactions of this kind carry their author's signature. */
+export function hasAuthor(transaction: Transaction): transaction is AuthoredTransaction {
+  return transaction.kind in BODIES
+}
+
 function hasLongerForm(kind: TransactionKind): kind is LongerKind {
-  return LONGER_KINDS.some((longer) => longer === kind)
+  return kind in LONGER_NUMBERS
 }
 
 /** Whether a transaction has a field that protocol version 4 added. */
@@ -266,12 +262,11 @@ function encodeBody(body: UnsignedTransaction): readonly [Uint8Array, Uint8Array
   const { kind } = body
   if (!hasLongerForm(kind) || !isInLongerForm(body))
     return [kindByte(kind), BODIES[kind].encode(body as never)]
-  const number = FIRST_KIND + KINDS.length + LONGER_KINDS.indexOf(kind)
-  return [Uint8Array.of(number), LONGER_BODIES[kind].encode(body as never)]
+  return [Uint8Array.of(LONGER_NUMBERS[kind]), LONGER_BODIES[kind].encode(body as never)]
 }
 
 function kindByte(kind: TransactionKind): Uint8Array {
-  return Uint8Array.of(NUMBERED.indexOf(kind) + FIRST_KIND)
+  return Uint8Array.of(NUMBERS[kind])
 }
 
 export function signingBytes(networkId: Uint8Array, body: UnsignedTransaction): Uint8Array {
@@ -290,7 +285,7 @@ export function encodeTransaction(transaction: Transaction): Uint8Array {
 }
 
 export function isEncodedBallot(transaction: Uint8Array): boolean {
-  return KINDS[(transaction[0] ?? 0) - FIRST_KIND] === 'ballot'
+  return transaction[0] === NUMBERS.ballot
 }
 
 /** Offset of a ballot's compact form in its transaction: after the kind. */
@@ -304,9 +299,7 @@ export function encodedBallot(transaction: Uint8Array): Uint8Array {
 export const decodeTransaction: ssz.Decode<Transaction> = (bytes) => {
   if (bytes.length > limits.MAX_TRANSACTION_BYTES)
     return refuse('malformed', `${bytes.length} bytes, at most ${limits.MAX_TRANSACTION_BYTES}`)
-  const number = (bytes[0] ?? 0) - FIRST_KIND
-  const longer = LONGER_KINDS[number - KINDS.length]
-  const kind = NUMBERED[number]
+  const kind = KIND_BY_NUMBER.get(bytes[0] ?? 0)
   if (kind === undefined) return refuse('malformed', `no kind of transaction is numbered ${bytes[0] ?? 'so'}`)
   if (kind === 'ballot') {
     if (bytes.length > 1 + limits.MAX_BALLOT_BYTES)
@@ -323,12 +316,11 @@ export const decodeTransaction: ssz.Decode<Transaction> = (bytes) => {
     return piece.ok ? ok({ kind, ...piece.value }) : piece
   }
   if (bytes.length < 1 + SIGNATURE_BYTES) return refuse('malformed', 'too short for a signature')
-  const body = (longer === undefined ? BODIES[kind] : LONGER_BODIES[longer]).decode(
-    bytes.slice(1 + SIGNATURE_BYTES),
-  )
+  const isLonger = hasLongerForm(kind) && bytes[0] === LONGER_NUMBERS[kind]
+  const body = (isLonger ? LONGER_BODIES[kind] : BODIES[kind]).decode(bytes.slice(1 + SIGNATURE_BYTES))
   if (!body.ok) return body
   const transaction = { kind, ...body.value, signature: bytes.slice(1, 1 + SIGNATURE_BYTES) } as Transaction
-  return longer === undefined || isInLongerForm(transaction)
+  return !isLonger || isInLongerForm(transaction)
     ? ok(transaction)
     : refuse('malformed', 'the longer form of a transaction that does not need it')
 }

@@ -5,8 +5,8 @@
 import type { Refusal, Result } from '../../base/index.ts'
 import type { AnyBallot, RollEntry } from '../../election/index.ts'
 import type { ReturnKey } from '../../election/return-codes/index.ts'
-import type { Equivocation } from '../governance/evidence-ssz.ts'
-import type { Measure } from '../governance/measure.ts'
+import type { Equivocation } from '../state/evidence-ssz.ts'
+import type { Measure } from '../state/measure.ts'
 import type { ChangeRequest, ElectionDraft, PaperTotals, WorkOutcome } from '../types.ts'
 
 export type Transaction =

@@ -1,8 +1,9 @@
 /** Decoders of the ledger: transactions, blocks, states, drafts, the genesis file. */
 import { concat, equalBytes, fromHex, toHex, unwrap } from '../../../core/base/index.ts'
 import { anyQuestionsJson } from '../../../core/election/index.ts'
-import { ceremonyRoot, decodeCeremony, encodeCeremony } from '../../../core/ledger/ceremony/ceremony-ssz.ts'
-import { decodeAmendments, encodeAmendments } from '../../../core/ledger/governance/amendments.ts'
+import * as ledger from '../../../core/ledger/index.ts'
+import { ceremonyRoot, decodeCeremony, encodeCeremony } from '../../../core/ledger/record/ceremony-ssz.ts'
+import { decodeAmendments, encodeAmendments } from '../../../core/ledger/state/amendments.ts'
 import {
   type Conviction,
   decodeConviction,
@@ -11,12 +12,11 @@ import {
   encodeConviction,
   encodeConvictions,
   encodeEquivocation,
-} from '../../../core/ledger/governance/evidence-ssz.ts'
-import { decodeGovernance, encodeGovernance } from '../../../core/ledger/governance/governance-ssz.ts'
-import { decodeMeasure, encodeMeasure } from '../../../core/ledger/governance/measure.ts'
-import * as ledger from '../../../core/ledger/index.ts'
+} from '../../../core/ledger/state/evidence-ssz.ts'
+import { decodeGovernance, encodeGovernance } from '../../../core/ledger/state/governance-ssz.ts'
 import { headCodec } from '../../../core/ledger/state/image.ts'
-import { decodeNamedTicket, encodeNamedTicket } from '../../../core/ledger/tickets/ticket-book.ts'
+import { decodeMeasure, encodeMeasure } from '../../../core/ledger/state/measure.ts'
+import { decodeNamedTicket, encodeNamedTicket } from '../../../core/ledger/state/ticket-book.ts'
 import { stageCeremony, stageRecord } from '../../support/ledger/ceremony-stage.ts'
 import { aChange, aMotion, anApproval, NEXT_RELEASE } from '../../support/ledger/governance-builders.ts'
 import { aChain, aGenesis, aTrustee, extend } from '../../support/ledger/ledger-builders.ts'
@@ -126,7 +126,7 @@ export function chainDecoders(): readonly Target[] {
     ofBytes(
       {
         name: 'named ticket',
-        covers: 'core/ledger/tickets/ticket-book.ts decodeNamedTicket',
+        covers: 'core/ledger/state/ticket-book.ts decodeNamedTicket',
         samples: ([0, 2] as const).map((signers) =>
           encodeNamedTicket({
             ticket: new Uint8Array(32).fill(7),
@@ -159,7 +159,7 @@ function convictionDecoders(): readonly Target[] {
     ofBytes(
       {
         name: 'evidence on the chain',
-        covers: 'core/ledger/governance/evidence-ssz.ts decodeEquivocation',
+        covers: 'core/ledger/state/evidence-ssz.ts decodeEquivocation',
         form: 'bytes',
         samples: evidence,
       },
@@ -169,7 +169,7 @@ function convictionDecoders(): readonly Target[] {
     ofBytes(
       {
         name: 'conviction',
-        covers: 'core/ledger/governance/evidence-ssz.ts decodeConviction',
+        covers: 'core/ledger/state/evidence-ssz.ts decodeConviction',
         form: 'bytes',
         samples: [1, 2].map((number) => encodeConviction(conviction(number))),
       },
@@ -179,7 +179,7 @@ function convictionDecoders(): readonly Target[] {
     ofBytes(
       {
         name: 'convictions',
-        covers: 'core/ledger/governance/evidence-ssz.ts decodeConvictions',
+        covers: 'core/ledger/state/evidence-ssz.ts decodeConvictions',
         form: 'bytes',
         samples: [[], [conviction(1), conviction(2)]].map(encodeConvictions),
       },
@@ -201,7 +201,7 @@ function governanceDecoders(): readonly Target[] {
     ofBytes(
       {
         name: 'measure',
-        covers: 'core/ledger/governance/measure.ts decodeMeasure',
+        covers: 'core/ledger/state/measure.ts decodeMeasure',
         form: 'bytes',
         samples: [motion.measure, ...AMENDING].map(encodeMeasure),
       },
@@ -211,7 +211,7 @@ function governanceDecoders(): readonly Target[] {
     ofBytes(
       {
         name: 'amendments',
-        covers: 'core/ledger/governance/amendments.ts decodeAmendments',
+        covers: 'core/ledger/state/amendments.ts decodeAmendments',
         samples: [
           encodeAmendments(AMENDING.map((measure, i) => ({ measure, decided: i, isAccepted: i > 0 }))),
         ],
@@ -222,7 +222,7 @@ function governanceDecoders(): readonly Target[] {
     ofBytes(
       {
         name: 'governance',
-        covers: 'core/ledger/governance/governance-ssz.ts decodeGovernance',
+        covers: 'core/ledger/state/governance-ssz.ts decodeGovernance',
         samples: states.map((state) => encodeGovernance(ledger.governance(state))),
       },
       decodeGovernance,
@@ -258,7 +258,7 @@ export function stateDecoders(): readonly Target[] {
     ofBytes(
       {
         name: 'record',
-        covers: 'core/ledger/state/record.ts decodeRecord',
+        covers: 'core/ledger/record/record.ts decodeRecord',
         samples: stages.map((stage) => ledger.encodeRecord(stageRecord(stage))),
       },
       ledger.decodeRecord,
@@ -268,7 +268,7 @@ export function stateDecoders(): readonly Target[] {
     ofBytes(
       {
         name: 'ceremony',
-        covers: 'core/ledger/ceremony/ceremony-ssz.ts decodeCeremony',
+        covers: 'core/ledger/record/ceremony-ssz.ts decodeCeremony',
         samples: stages.map((stage) => encodeCeremony(stageCeremony(stage))),
       },
       decodeCeremony,
@@ -300,7 +300,7 @@ export function stateDecoders(): readonly Target[] {
       headCodec.encode,
     ),
     ofBytes(
-      { name: 'image of a state', covers: 'core/ledger/state/load.ts loadState', samples: images },
+      { name: 'image of a state', covers: 'core/ledger/loading/load.ts loadState', samples: images },
       (bytes) => ledger.loadState(chain.genesis, chain.networkId, unpackedEntries(bytes)),
     ),
   ]
@@ -400,7 +400,7 @@ export function paperDecoders(): readonly Target[] {
       },
     ),
     ofJson(
-      { name: 'draft', covers: 'core/ledger/elections/draft.ts parseDraft', samples: drafts },
+      { name: 'draft', covers: 'core/ledger/drafts/draft.ts parseDraft', samples: drafts },
       ledger.parseDraft,
     ),
   ]

@@ -10,7 +10,7 @@ import {
   genesisFile,
   proveElection,
 } from '../../../core/ledger/index.ts'
-import { recordRoot } from '../../../core/ledger/state/record.ts'
+import { recordRoot } from '../../../core/ledger/record/record.ts'
 import {
   decodeHeights,
   encodeActsRequest,

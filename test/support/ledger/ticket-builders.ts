@@ -15,7 +15,6 @@ import {
   exchangeQuestion,
   exchangeUuid,
 } from '../../../core/election/internal.ts'
-import { trusteesOf } from '../../../core/ledger/elections/trustees.ts'
 import {
   createTicketDecryption,
   createTicketShuffle,
@@ -30,6 +29,7 @@ import {
   type Transaction,
   trusteePlace,
 } from '../../../core/ledger/index.ts'
+import { trusteesOf } from '../../../core/ledger/record/trustees.ts'
 import { findElection } from '../../../core/ledger/state/state.ts'
 import { shareOf } from './ceremony-builders.ts'
 import {

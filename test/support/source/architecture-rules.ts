@@ -50,7 +50,7 @@ const FOR_PAGES = 'client/pages.ts'
 /** An entry with code of its own: pages read their settings with it before they load the client. */
 const SITE = 'client/site.ts'
 /** Another one: the first script of the voters' page asks for an election's status, and has no ledger. */
-const STATUS = 'core/ledger/elections/status.ts'
+const STATUS = 'core/ledger/record/status.ts'
 
 /** JavaScript's names for time, randomness and the outside world. */
 const IMPURE_NAMES: readonly string[] = [
@@ -157,6 +157,39 @@ export function checkFolders(files: readonly SourceFile[]): readonly string[] {
       if (target === FOR_PAGES && own === 'apps/pages') return []
       return [`${place}: imports ${target} past ${folder}/index.ts`]
     })
+  })
+}
+
+/** The folders of the ledger, from the lowest layer up. The files at its top count as `types`. */
+const LEDGER_LAYERS: readonly string[] = [
+  ...['types', 'trees', 'record', 'state', 'transactions'],
+  ...[
+    'governance',
+    'ceremony',
+    'paper',
+    'tickets',
+    'mixing',
+    'changes',
+    'drafts',
+    'roll',
+    'ballots',
+    'count',
+  ],
+  ...['kinds', 'blocks', 'proofs', 'loading'],
+]
+
+/** Finds files of the ledger that import more than types from a higher layer, or that have no layer. */
+export function checkLedgerLayers(files: readonly SourceFile[]): readonly string[] {
+  const layerOf = (path: string): number =>
+    LEDGER_LAYERS.indexOf(/^core\/ledger\/([^/]+)\//.exec(path)?.[1] ?? 'types')
+  const inside = files.filter(({ path }) => /^core\/ledger\/(?!index\.ts|public\.ts)/.test(path))
+  return inside.flatMap((file) => {
+    if (layerOf(file.path) < 0) return [`${file.path}: its folder has no layer`]
+    const lines = file.text.split('\n')
+    return importsOf(file)
+      .filter(({ line }) => !lines[line - 1]!.startsWith('import type '))
+      .filter(({ specifier }) => layerOf(resolveImport(file.path, specifier) ?? '') > layerOf(file.path))
+      .map(({ specifier, line }) => `${file.path}:${line}: imports ${specifier} from a higher layer`)
   })
 }
 

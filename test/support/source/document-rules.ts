@@ -59,7 +59,7 @@ export function checkScripts(
 }
 
 /**
- * Finds source files that are named in backticks, such as `core/ledger/transactions/check.ts`, but do not
+ * Finds source files that are named in backticks, such as `core/ledger/kinds/check.ts`, but do not
  * exist.
  */
 export function checkFileNames(

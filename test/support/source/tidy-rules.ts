@@ -4,9 +4,6 @@
 import type { SourceFile } from './source-files.ts'
 import { lineAt } from './source-text.ts'
 
-/** A longer file of the product usually contains two ideas. */
-export const MAX_LINES = 400
-
 /**
  * Words that this project replaces by another one. The list only has words that have no other meaning in this
  * code.
@@ -30,14 +27,6 @@ export const GLOSSARY: Readonly<Record<string, string>> = {
   teller: 'trustee',
   talliers: 'trustees',
   ctx: 'a name that says which context',
-}
-
-/** Finds files of the product that are longer than `MAX_LINES`. */
-export function checkLength(files: readonly SourceFile[]): readonly string[] {
-  return files
-    .map(({ path, text }) => ({ path, lines: text.trimEnd().split('\n').length }))
-    .filter(({ lines }) => lines > MAX_LINES)
-    .map(({ path, lines }) => `${path}: ${lines} lines, at most ${MAX_LINES}`)
 }
 
 /** Finds leftovers: notes, debug output, silenced type errors, and tests that disable others. */

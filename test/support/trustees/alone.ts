@@ -7,7 +7,6 @@ import { createClientBoard } from '../../../apps/office/trustee/client-board.ts'
 import { createRecount, type ElectionWithCeremony } from '../../../client/index.ts'
 import { toHex, unwrap } from '../../../core/base/index.ts'
 import { computeResult, decodePartialDecryption, decodeTally } from '../../../core/election/index.ts'
-import { trusteesOf } from '../../../core/ledger/elections/trustees.ts'
 import {
   decodeTransaction,
   type Genesis,
@@ -16,6 +15,7 @@ import {
   type TransactionOf,
   trusteePlace,
 } from '../../../core/ledger/index.ts'
+import { trusteesOf } from '../../../core/ledger/record/trustees.ts'
 import {
   decodeIds,
   decodeLightRequest,

@@ -2,6 +2,7 @@ import { strict as assert } from 'node:assert'
 import { type BoardMark, type Client, ELECTIONS_PIECE_MIN } from '../../../client/index.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import { ballotId, tracker } from '../../../core/election/index.ts'
+import { newCeremony } from '../../../core/ledger/ceremony/ceremony.ts'
 import {
   electionCeremony,
   governance as governanceOf,
@@ -227,7 +228,8 @@ describe('the list of all elections', () => {
     let state: State = chain.state
     for (let index = 1; index < count; index++) {
       const draft = aDraft({ uuid: `Made${String(index).replaceAll('0', 'z').padStart(10, 'A')}` })
-      state = withElection(state, sealed(newElection(index, draft, keyOf('administrator 1'), { time: 0 })))
+      const ceremony = newCeremony(draft, { time: 0 })
+      state = withElection(state, sealed(newElection(index, draft, keyOf('administrator 1'), ceremony)))
     }
     const header = { ...chain.blocks.at(-1)!.header, stateRoot: stateRoot(state) }
     return { chain, view: { ...viewOf(chain), state, head: certify(chain, header) } }

@@ -3,7 +3,6 @@ import type { Client } from '../../../client/index.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import { encodePoint, GENERATOR, multiply, randomScalar } from '../../../core/crypto/index.ts'
 import { createTrusteeKey, createUuid, encodeTrusteeKey } from '../../../core/election/index.ts'
-import { encodeCeremony } from '../../../core/ledger/ceremony/ceremony-ssz.ts'
 import {
   type ElectionRecord,
   electionCeremony,
@@ -11,6 +10,7 @@ import {
   proveNoElection,
   verifyCeremony,
 } from '../../../core/ledger/index.ts'
+import { encodeCeremony } from '../../../core/ledger/record/ceremony-ssz.ts'
 import { NetworkError } from '../../../network/index.ts'
 import {
   aCopy,

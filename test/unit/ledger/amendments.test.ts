@@ -1,7 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { toHex, unwrap } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
-import { decodeAmendments, encodeAmendments } from '../../../core/ledger/governance/amendments.ts'
 import {
   type Amending,
   checkTransaction,
@@ -22,6 +21,7 @@ import {
   validatorsRoot,
   verifyGovernance,
 } from '../../../core/ledger/index.ts'
+import { decodeAmendments, encodeAmendments } from '../../../core/ledger/state/amendments.ts'
 import { evidenceAgainst } from '../../support/ledger/evidence-builders.ts'
 import { aChange, aMotionFor, anAcceptance, anApproval } from '../../support/ledger/governance-builders.ts'
 import {

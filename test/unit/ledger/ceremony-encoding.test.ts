@@ -14,7 +14,6 @@ import {
 } from '@chainsafe/ssz'
 import { concat, toHex, unwrap } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
-import { ceremonyRoot, decodeCeremony, encodeCeremony } from '../../../core/ledger/ceremony/ceremony-ssz.ts'
 import {
   buildBlock,
   type Ceremony,
@@ -30,7 +29,8 @@ import {
   MAX_TRUSTEES,
   TRUSTEES_DEPTH,
 } from '../../../core/ledger/limits.ts'
-import { isInList } from '../../../core/ledger/proofs/merkle.ts'
+import { ceremonyRoot, decodeCeremony, encodeCeremony } from '../../../core/ledger/record/ceremony-ssz.ts'
+import { isInList } from '../../../core/ledger/trees/merkle.ts'
 import { stepBy } from '../../support/ledger/ceremony-forgeries.ts'
 import {
   aCopyOf,

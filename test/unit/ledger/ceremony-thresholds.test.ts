@@ -1,8 +1,8 @@
 /** One number says how many trustees decrypt: the draft's. Everything else has it from there (T21). */
 import { strict as assert } from 'node:assert'
 import { canCombine, type TrusteeKind } from '../../../core/election/index.ts'
-import { areDecryptionsComplete, trusteesOf } from '../../../core/ledger/elections/trustees.ts'
 import { contextOf, missingDecryptions } from '../../../core/ledger/index.ts'
+import { areDecryptionsComplete, trusteesOf } from '../../../core/ledger/record/trustees.ts'
 import {
   aStage,
   type CeremonyStage,

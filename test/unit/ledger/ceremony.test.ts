@@ -10,7 +10,6 @@ import {
   pointToHex,
 } from '../../../core/crypto/index.ts'
 import { trusteesJson, verifyTrustees } from '../../../core/election/index.ts'
-import { polynomialOf, trusteesOf } from '../../../core/ledger/elections/trustees.ts'
 import {
   buildBlock,
   type Ceremony,
@@ -21,6 +20,7 @@ import {
   type Transaction,
   verifyCeremony,
 } from '../../../core/ledger/index.ts'
+import { polynomialOf, trusteesOf } from '../../../core/ledger/record/trustees.ts'
 import { aCeremonyRun, memberPolynomial } from '../../support/ledger/ceremony-builders.ts'
 import {
   aCopyOf,

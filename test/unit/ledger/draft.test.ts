@@ -15,7 +15,7 @@ import {
   MAX_TRUSTEES,
   MAX_UUID_LENGTH,
 } from '../../../core/ledger/limits.ts'
-import { draftCodec } from '../../../core/ledger/state/record.ts'
+import { draftCodec } from '../../../core/ledger/record/record.ts'
 import {
   aDraft,
   aTrustee,

@@ -1,7 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { toHex, unwrap } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
-import { decodeGovernance, encodeGovernance } from '../../../core/ledger/governance/governance-ssz.ts'
 import {
   type Governance,
   type GovernanceProof,
@@ -16,6 +15,7 @@ import {
   verifyRecord,
 } from '../../../core/ledger/index.ts'
 import { MAX_AHEAD_BLOCKS, MAX_MOTIONS_PER_VALIDATOR, MAX_VALIDATORS } from '../../../core/ledger/limits.ts'
+import { decodeGovernance, encodeGovernance } from '../../../core/ledger/state/governance-ssz.ts'
 import { evidenceAgainst } from '../../support/ledger/evidence-builders.ts'
 import { aMotion, anApproval } from '../../support/ledger/governance-builders.ts'
 import {

@@ -8,6 +8,8 @@ import {
   decodeTransaction,
   type State,
 } from '../../../core/ledger/index.ts'
+import { checkIn } from '../../../core/ledger/kinds/check.ts'
+import { RELEASE } from '../../../core/ledger/kinds/release.ts'
 import {
   BOARD_DEPTH,
   MAX_BALLOT_BYTES,
@@ -17,11 +19,10 @@ import {
   MAX_RECORD_BYTES,
   MAX_ROLL_CHUNKS,
 } from '../../../core/ledger/limits.ts'
-import { NO_VOTERS } from '../../../core/ledger/roll/voter-places.ts'
 import { withRecord } from '../../../core/ledger/state/election-state.ts'
-import { zeroList } from '../../../core/ledger/state/list-tree.ts'
 import { findElection, withElection } from '../../../core/ledger/state/state.ts'
-import { checkIn } from '../../../core/ledger/transactions/check.ts'
+import { NO_VOTERS } from '../../../core/ledger/state/voter-places.ts'
+import { zeroList } from '../../../core/ledger/trees/list-tree.ts'
 import {
   aBallot,
   aChain,
@@ -52,8 +53,9 @@ describe('the ledger takes no more than its limit', () => {
         live: Array.from({ length: live }, (_, i) => i),
       },
     })
+    const block = { versionRules: RELEASE.versions[0], find: () => undefined, time: state.head.time }
     const check = (length: number, live: number): string =>
-      codeOf(checkIn(sized(length, live), () => undefined, draft, state.head.time, false))
+      codeOf(checkIn(draft, { ...block, state: sized(length, live) }))
     assert.equal(check(MAX_ELECTIONS - 1, 0), 'ok')
     assert.equal(check(MAX_ELECTIONS, 0), 'draft-invalid')
     assert.equal(check(MAX_LIVE_ELECTIONS, MAX_LIVE_ELECTIONS - 1), 'ok')

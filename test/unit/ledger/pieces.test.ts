@@ -7,7 +7,6 @@ import {
   MAX_DOCUMENT_BYTES,
   PIECE_BYTES,
 } from '../../../core/election/rules/index.ts'
-import { placesOf } from '../../../core/ledger/elections/used-places.ts'
 import {
   type AccompaniedDraft,
   checkTransaction,
@@ -15,6 +14,7 @@ import {
   missingPieces,
   type Transaction,
 } from '../../../core/ledger/index.ts'
+import { placesOf } from '../../../core/ledger/record/used-places.ts'
 import { aDocument } from '../../support/ledger/appearance.ts'
 import { aDraftWith, draftBy } from '../../support/ledger/companions.ts'
 import {

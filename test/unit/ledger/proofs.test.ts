@@ -21,7 +21,7 @@ import {
   verifyOnBoard,
   verifyRecord,
 } from '../../../core/ledger/index.ts'
-import { recordRoot } from '../../../core/ledger/state/record.ts'
+import { recordRoot } from '../../../core/ledger/record/record.ts'
 import { evidenceAgainst } from '../../support/ledger/evidence-builders.ts'
 import {
   aBallot,

@@ -12,7 +12,7 @@ import {
   resultOf,
   type Transaction,
 } from '../../../core/ledger/index.ts'
-import { allNumbers, NO_NUMBERS, numbersAt, withNumbersAt } from '../../../core/ledger/mixing/cast-numbers.ts'
+import { allNumbers, NO_NUMBERS, numbersAt, withNumbersAt } from '../../../core/ledger/state/cast-numbers.ts'
 import { aCopy } from '../../support/client/certified-peers.ts'
 import { aChange, aMotionFor, anApproval } from '../../support/ledger/governance-builders.ts'
 import { extend, recordOf } from '../../support/ledger/ledger-builders.ts'

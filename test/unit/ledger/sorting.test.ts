@@ -5,11 +5,12 @@
 import { strict as assert } from 'node:assert'
 import { toHex, unwrap } from '../../../core/base/index.ts'
 import { ballotId, nextEvent } from '../../../core/election/index.ts'
-import { closed, sorted, sortedBallots } from '../../../core/ledger/elections/sorting.ts'
+import { sorted, sortedBallots } from '../../../core/ledger/count/sorting.ts'
 import { boardEntries, loadState, stateRoot } from '../../../core/ledger/index.ts'
+import { encodeRecord } from '../../../core/ledger/record/record.ts'
 import { type ElectionState, sealed, setupHead } from '../../../core/ledger/state/election-state.ts'
 import { headCodec, headKey, recordKey } from '../../../core/ledger/state/image.ts'
-import { encodeRecord } from '../../../core/ledger/state/record.ts'
+import { sortingBegun } from '../../../core/ledger/state/life.ts'
 import { findElection, withElection } from '../../../core/ledger/state/state.ts'
 import {
   aBallot,
@@ -51,7 +52,7 @@ describe('a board without the ballots of voters struck off', () => {
     let head = setupHead(open)
     for (const id of left) head = nextEvent(head, 'Ballot', id).head
     for (const room of [1, 2, 3, 5, 100]) {
-      let election = closed(open, AT)
+      let election = sortingBegun(open)
       const boards: (string | undefined)[] = []
       for (let blocks = 0; election.record.phase === 'sorting'; blocks++) {
         assert.ok(blocks < 5)
@@ -67,13 +68,13 @@ describe('a board without the ballots of voters struck off', () => {
     closeElection(chain, uuid)
     const { board, phase } = recordOf(chain, uuid)
     assert.equal(phase, 'decrypting')
-    assert.equal(toHex(board!.hash), toHex(sorted(closed(open, AT), 100, AT).record.board!.hash))
+    assert.equal(toHex(board!.hash), toHex(sorted(sortingBegun(open), 100, AT).record.board!.hash))
     assert.equal(nextEvent(head, 'EndBallots').head.height, board!.height - 1)
   })
 
   it('can be read, and loaded from the durable image, while it is made', async () => {
     const { chain, uuid } = aMixedBoard()
-    const half: ElectionState = sealed(sorted(closed(findElection(chain.state, uuid)!, AT), 3, AT))
+    const half: ElectionState = sealed(sorted(sortingBegun(findElection(chain.state, uuid)!), 3, AT))
     assert.equal(half.record.phase, 'sorting')
     const state = withElection(chain.state, half)
     const kinds: string[] = []

@@ -7,7 +7,7 @@ import {
   type TicketStanding,
   ticketPosition,
   withTickets,
-} from '../../../core/ledger/tickets/ticket-book.ts'
+} from '../../../core/ledger/state/ticket-book.ts'
 
 const ticket = (number: number): Uint8Array => sha256(`ticket ${number}`)
 

@@ -20,7 +20,6 @@ import {
   writeArchive,
 } from '../../../core/election/index.ts'
 import { decodeRow, encodeLongDecryption, exchangeUuid } from '../../../core/election/internal.ts'
-import { verificationKeyOf } from '../../../core/ledger/elections/trustees.ts'
 import {
   archiveTimestamp,
   boardEntries,
@@ -31,8 +30,9 @@ import {
   ticketRow,
 } from '../../../core/ledger/index.ts'
 import { MAX_BATCH_TICKETS } from '../../../core/ledger/limits.ts'
-import { valueAt } from '../../../core/ledger/state/list-tree.ts'
+import { verificationKeyOf } from '../../../core/ledger/record/trustees.ts'
 import { findElection } from '../../../core/ledger/state/state.ts'
+import { valueAt } from '../../../core/ledger/trees/list-tree.ts'
 import {
   aBallot,
   aDecryption,

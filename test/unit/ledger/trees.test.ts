@@ -11,7 +11,6 @@ import { sha256 } from '../../../core/crypto/index.ts'
 import { compareCredentials } from '../../../core/election/index.ts'
 import { transactionsRoot } from '../../../core/ledger/blocks/transactions-root.ts'
 import { CHUNK_ENTRIES, MAX_BLOCK_TRANSACTIONS, MAX_TRANSACTION_BYTES } from '../../../core/ledger/limits.ts'
-import { isInList } from '../../../core/ledger/proofs/merkle.ts'
 import {
   buildRoll,
   flatEntries,
@@ -20,8 +19,8 @@ import {
   placeFor,
   placeOf,
   rollBranch,
-} from '../../../core/ledger/roll/roll.ts'
-import { EMPTY_TRIE, positionOf, withId } from '../../../core/ledger/state/id-trie.ts'
+} from '../../../core/ledger/state/roll.ts'
+import { EMPTY_TRIE, positionOf, withId } from '../../../core/ledger/trees/id-trie.ts'
 import {
   appended,
   listBranch,
@@ -33,8 +32,9 @@ import {
   withValue,
   withValues,
   zeroList,
-} from '../../../core/ledger/state/list-tree.ts'
-import { elementAt, elementsOf, emptyVector, withElement } from '../../../core/ledger/state/vector.ts'
+} from '../../../core/ledger/trees/list-tree.ts'
+import { isInList } from '../../../core/ledger/trees/merkle.ts'
+import { elementAt, elementsOf, emptyVector, withElement } from '../../../core/ledger/trees/vector.ts'
 import { aRoll } from '../../support/ledger/ledger-builders.ts'
 
 const BYTES32 = new ByteVectorType(32)

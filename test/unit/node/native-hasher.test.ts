@@ -4,7 +4,7 @@ import { hasher as portable } from '@chainsafe/persistent-merkle-tree/hasher/as-
 import { toHex } from '../../../core/base/index.ts'
 import { blockId } from '../../../core/ledger/blocks/block.ts'
 import { transactionsRoot } from '../../../core/ledger/blocks/transactions-root.ts'
-import { listFrom, listRoot } from '../../../core/ledger/state/list-tree.ts'
+import { listFrom, listRoot } from '../../../core/ledger/trees/list-tree.ts'
 import { hashNatively } from '../../../node/native-hasher.ts'
 import { aForgedBlock } from '../../support/ledger/forged-blocks.ts'
 import { aChain, seededRandom } from '../../support/ledger/ledger-builders.ts'

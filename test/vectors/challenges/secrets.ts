@@ -14,9 +14,9 @@ import { credentialSecret, nextEvent } from '../../../core/election/index.ts'
 import { logInNonce } from '../../../core/election/log-in.ts'
 import { withCompanionLine } from '../../../core/election/rules/index.ts'
 import { commitmentTo, sharesRoot } from '../../../core/ledger/ceremony/ceremony.ts'
-import { pollDrafts } from '../../../core/ledger/elections/poll.ts'
-import { seriesId } from '../../../core/ledger/elections/series.ts'
 import type { ElectionDraft } from '../../../core/ledger/index.ts'
+import { pollDrafts } from '../../../core/ledger/record/poll.ts'
+import { seriesId } from '../../../core/ledger/record/series.ts'
 import { seal } from '../../../node/keys/keystore.ts'
 import {
   type CeremonyPlace,

@@ -3,7 +3,7 @@
  * (docs/return-codes.md). The page loads this folder only if an election has return codes.
  */
 import type { Election } from '../../../../client/pages.ts'
-import { isVoid } from '../../../../core/ledger/elections/status.ts'
+import { isVoid } from '../../../../core/ledger/record/status.ts'
 import { loadTexts, TEXTS } from '../../../locales/compiled/vote-digits.ts'
 import type { OwnBallot } from '../receipts.ts'
 import { panel, paragraph } from '../screens/parts.ts'

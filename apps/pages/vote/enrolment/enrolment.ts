@@ -9,7 +9,7 @@
  * - This device has a key for the election.
  */
 import type { Election } from '../../../../client/pages.ts'
-import { isDraft, isUpcoming, isVoid } from '../../../../core/ledger/elections/status.ts'
+import { isDraft, isUpcoming, isVoid } from '../../../../core/ledger/record/status.ts'
 import { loadTexts, TEXTS } from '../../../locales/compiled/vote-enrolment.ts'
 import type { Visit } from '../visit.ts'
 import { type Key, type Keys, openKeys } from './keys.ts'

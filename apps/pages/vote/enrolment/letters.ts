@@ -4,7 +4,7 @@
  * exchange. As a result, even the office that printed the letter cannot learn who votes.
  */
 import type { Election, PreparedExchange, VoterStatus } from '../../../../client/pages.ts'
-import { isUpcoming, isVoid, takesBallots } from '../../../../core/ledger/elections/status.ts'
+import { isUpcoming, isVoid, takesBallots } from '../../../../core/ledger/record/status.ts'
 import { codeOf, PageError } from '../../parts/problem.ts'
 import { askToPersist, type Key } from './keys.ts'
 import { clientOf, keyOf, type Letters, redrawStart, type State } from './state.ts'

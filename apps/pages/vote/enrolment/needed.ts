@@ -4,7 +4,7 @@
  */
 import type { Election } from '../../../../client/pages.ts'
 import type { Site } from '../../../../client/site.ts'
-import { isBeforeCount, isUpcoming } from '../../../../core/ledger/elections/status.ts'
+import { isBeforeCount, isUpcoming } from '../../../../core/ledger/record/status.ts'
 
 /** The name under which the browser stores the keys (`keys.ts`). */
 export const KEYS_NAME = 'psephos-keys'

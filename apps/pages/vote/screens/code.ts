@@ -2,7 +2,7 @@
  * Two screens: one asks for the voting code, and the other tells the voter that the code has already been
  * used to vote.
  */
-import { isVoid, takesBallots } from '../../../../core/ledger/elections/status.ts'
+import { isVoid, takesBallots } from '../../../../core/ledger/record/status.ts'
 import { type Attributes, button, type Child, element, form } from '../../parts/element.ts'
 import type { Screen } from '../../parts/frame.ts'
 import { codeOf, errorText, MISTAKES, mistakeSummary } from '../../parts/problem.ts'

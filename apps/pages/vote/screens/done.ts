@@ -4,7 +4,7 @@
  * counts. It is not green if a later ballot or a vote on paper has replaced the ballot, or if only
  * check numbers can show that all is well.
  */
-import { isUnderWay, takesBallots } from '../../../../core/ledger/elections/status.ts'
+import { isUnderWay, takesBallots } from '../../../../core/ledger/record/status.ts'
 import { button, element, foreign } from '../../parts/element.ts'
 import { fileName, saveFile } from '../../parts/files.ts'
 import type { Screen } from '../../parts/frame.ts'

@@ -3,7 +3,7 @@
  * by its receipt, its tracking number or the voting code. Each result tells the voter what to do next.
  */
 import type { Standing } from '../../../../client/pages.ts'
-import { isVoid, takesBallots } from '../../../../core/ledger/elections/status.ts'
+import { isVoid, takesBallots } from '../../../../core/ledger/record/status.ts'
 import { button, type Child, element, form } from '../../parts/element.ts'
 import type { Screen } from '../../parts/frame.ts'
 import { errorText, MISTAKES, mistakeSummary } from '../../parts/problem.ts'

@@ -2,7 +2,7 @@
  * The first screens: the list of elections, and an election's start screen, which says when and how to vote.
  */
 import type { Election, ListedElection } from '../../../../client/pages.ts'
-import { statusOf, takesBallots } from '../../../../core/ledger/elections/status.ts'
+import { statusOf, takesBallots } from '../../../../core/ledger/record/status.ts'
 import { button, type Child, element, foreign } from '../../parts/element.ts'
 import type { Screen } from '../../parts/frame.ts'
 import { errorDetails, errorText } from '../../parts/problem.ts'

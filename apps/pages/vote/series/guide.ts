@@ -3,7 +3,7 @@
  * An overview replaces the screen with the receipt. The page loads this folder only for a series.
  */
 import type { Election } from '../../../../client/pages.ts'
-import { isDraft } from '../../../../core/ledger/elections/status.ts'
+import { isDraft } from '../../../../core/ledger/record/status.ts'
 import { loadTexts, TEXTS } from '../../../locales/compiled/vote-series.ts'
 import { findSent } from '../reading.ts'
 import { emptyMemory, type Guide, type Say, type Visit } from '../visit.ts'

@@ -1,6 +1,6 @@
 /** Makes the page follow a meeting: to each motion when it opens, and to the verdict when it is counted. */
 import type { OwnPaper } from '../../../../client/pages.ts'
-import { hasResult, takesBallots } from '../../../../core/ledger/elections/status.ts'
+import { hasResult, takesBallots } from '../../../../core/ledger/record/status.ts'
 import { errorText } from '../../parts/problem.ts'
 import { panel } from '../screens/parts.ts'
 import { nextPaper, type Turn, type VerdictOf, type Way } from './state.ts'

@@ -1,6 +1,6 @@
 /** The screens of a series: its start, the overview with all receipts, and the frame of each ballot paper. */
 import type { OwnPaper } from '../../../../client/pages.ts'
-import { hasResult, isUpcoming, isVoid, takesBallots } from '../../../../core/ledger/elections/status.ts'
+import { hasResult, isUpcoming, isVoid, takesBallots } from '../../../../core/ledger/record/status.ts'
 import { button, type Child, element, foreign } from '../../parts/element.ts'
 import { fileName, saveFile } from '../../parts/files.ts'
 import type { Screen } from '../../parts/frame.ts'

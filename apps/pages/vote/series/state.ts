@@ -1,6 +1,6 @@
 /** The state of a voter's way through several ballot papers, or through the motions of a meeting. */
 import type { Election, OwnPaper, Voter } from '../../../../client/pages.ts'
-import { takesBallots } from '../../../../core/ledger/elections/status.ts'
+import { takesBallots } from '../../../../core/ledger/record/status.ts'
 import type { Texts } from '../../../locales/compiled/vote-series.ts'
 import type { Child } from '../../parts/element.ts'
 import type { Visit, VotersClient } from '../visit.ts'

@@ -1,6 +1,6 @@
 /** Moves a voter between the overview of a series and its ballot papers or motions. */
 import type { OwnPaper } from '../../../../client/pages.ts'
-import { takesBallots } from '../../../../core/ledger/elections/status.ts'
+import { takesBallots } from '../../../../core/ledger/record/status.ts'
 import { readElection } from '../reading.ts'
 import { askCustody } from '../screens/custody.ts'
 import { emptyMemory } from '../visit.ts'

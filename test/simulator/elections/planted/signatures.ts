@@ -9,16 +9,16 @@ export const SIGNATURES: readonly PlantedBug[] = [
     rule: "an exchange counts only with its election's registrars, and once for a weight and group",
     edits: [
       {
-        file: 'core/ledger/elections/exchange.ts',
+        file: 'core/ledger/record/exchange.ts',
         find: 'if (registrarsText(exchange.draft) === registrarsText(election.draft)) return undefined',
         replace: 'return undefined',
       },
       {
-        file: 'core/ledger/elections/exchange.ts',
-        find: 'return safeguards?.draftedAt ?? 0',
-        replace: 'return 0',
+        file: 'core/ledger/record/exchange.ts',
+        find: 'return draftedAt(one) > draftedAt(other)',
+        replace: 'return false',
       },
-      { file: 'core/ledger/elections/exchange.ts', find: 'if (isVacant(stated, counting)) ', replace: '' },
+      { file: 'core/ledger/record/exchange.ts', find: 'if (isVacant(stated, counting)) ', replace: '' },
     ],
     // The registrars also compare the total weight with their list. If they refuse the roll, the election
     // never opens.
@@ -58,7 +58,7 @@ export const SIGNATURES: readonly PlantedBug[] = [
     name: 'institution-named-falsely',
     rule: "a draft cannot give an institution's name to another key",
     edits: [
-      { file: 'core/ledger/elections/new-draft.ts', find: 'faultOfNames(draft, genesis) ??', replace: '' },
+      { file: 'core/ledger/drafts/new-draft.ts', find: 'faultOfNames(draft, genesis) ??', replace: '' },
     ],
     convictedBy: ['limits'],
     profile: 'false-name',

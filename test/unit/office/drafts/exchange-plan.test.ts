@@ -15,7 +15,7 @@ import {
 import { toHex, unwrap } from '../../../../core/base/index.ts'
 import { sha256 } from '../../../../core/crypto/index.ts'
 import { exchangeIn, exchangeUuid } from '../../../../core/election/internal.ts'
-import { newSafeguards } from '../../../../core/ledger/elections/safeguards.ts'
+import { newSafeguards } from '../../../../core/ledger/drafts/safeguards.ts'
 import { checkDraft, encodeTransaction, MAX_VOTERS, maxMixedVoters } from '../../../../core/ledger/index.ts'
 import { MAX_TRUSTEES } from '../../../../core/ledger/limits.ts'
 import { aDraft, aGenesis, aTrustee, keyOf, signed } from '../../../support/ledger/ledger-builders.ts'

@@ -2,7 +2,6 @@ import { strict as assert } from 'node:assert'
 import { createClientBoard } from '../../../../apps/office/trustee/client-board.ts'
 import { equalBytes } from '../../../../core/base/index.ts'
 import { createUuid } from '../../../../core/election/index.ts'
-import { encodeCeremony } from '../../../../core/ledger/ceremony/ceremony-ssz.ts'
 import {
   type Ceremony,
   type ElectionDraft,
@@ -13,6 +12,7 @@ import {
   type Transaction,
   transactionId,
 } from '../../../../core/ledger/index.ts'
+import { encodeCeremony } from '../../../../core/ledger/record/ceremony-ssz.ts'
 import type { TrusteeBoard } from '../../../../node/trustee/board.ts'
 import { MAX_NEW_READS, MAX_OWN_READS } from '../../../../node/trustee/limits.ts'
 import { createManualClock, type ManualClock } from '../../../support/basics/manual-clock.ts'

@@ -2,7 +2,7 @@
  * Draws the screen that shows an enrolled voter's key. The screen explains where the key is stored, how to
  * make a copy, and how to remove the key.
  */
-import { isUpcoming } from '../../../../../core/ledger/elections/status.ts'
+import { isUpcoming } from '../../../../../core/ledger/record/status.ts'
 import { button, type Child, element, foreign } from '../../../parts/element.ts'
 import type { Screen } from '../../../parts/frame.ts'
 import { writeTime } from '../../../parts/times.ts'

@@ -9,7 +9,7 @@ import {
   isDraft,
   statusOf,
   takesBallots,
-} from '../../../../../core/ledger/elections/status.ts'
+} from '../../../../../core/ledger/record/status.ts'
 import { button, type Child, element, foreign } from '../../../parts/element.ts'
 import { fileName, saveFile } from '../../../parts/files.ts'
 import { codeOf, errorDetails, errorText } from '../../../parts/problem.ts'

@@ -1,0 +1,241 @@
+/**
+ * Presents an election's bulletin board as a Belenios archive (specification 4.4): all data and events so
+ * far, in order. The board is append-only (T25), with one exception: when the election closes, the ballots of
+ * struck-off voters are removed (sorting.ts).
+ */
+
+import { assert, equalBytes, toHex, unwrap } from '../../base/index.ts'
+import * as belenios from '../../election/index.ts'
+import { anyDecryptionJson, anyResultJson, shuffleJson } from '../../election/internal.ts'
+import { BOARD_DEPTH, ROLL_DEPTH } from '../limits.ts'
+import { castTallyJson } from '../mixing/mixnet.ts'
+import { reviewedFiles } from '../mixing/review-files.ts'
+import type { LoadPiece } from '../mixing/review-job.ts'
+import { hasFinalTally } from '../record/course.ts'
+import { resultOf } from '../record/result.ts'
+import { trusteesOf } from '../record/trustees.ts'
+import { type ElectionState, isStruckOff } from '../state/election-state.ts'
+import { rollTextLength, rollTexts } from '../state/roll.ts'
+import { findElection, type State } from '../state/state.ts'
+import { voterAt } from '../state/voter-places.ts'
+import { EMPTY_TRIE } from '../trees/id-trie.ts'
+import { listFrom, listRoot, valueAt, valuesOf, zeroList } from '../trees/list-tree.ts'
+import type { ElectionRecord, ReviewedWork } from '../types.ts'
+import { sortedBallots } from './sorting.ts'
+
+/** Returns the timestamp for an archive's header: the election's opening time in whole seconds since 1970. */
+export function archiveTimestamp(record: ElectionRecord): number {
+  return Math.floor(record.draft.opensAt / 1000)
+}
+
+/** Returns the ids of all ballots in board order, including those of voters struck off. */
+export function boardIds(state: State, uuid: string): Iterable<Uint8Array> {
+  const election = findElection(state, uuid)
+  return election === undefined ? [] : valuesOf(election.ballots)
+}
+
+/**
+ * Yields the ballots that were removed from the board when the election closed, because their voters are
+ * struck off. Searches the list of all ballots from position `from` up to, but not including, `to`.
+ */
+export function* leftOutBallots(
+  state: State,
+  uuid: string,
+  from = 0,
+  to: number = Number.POSITIVE_INFINITY,
+): Iterable<{ readonly position: number; readonly id: Uint8Array }> {
+  const found = findElection(state, uuid)
+  if (found === undefined || (found.record.paper?.leftOut ?? 0) === 0) return
+  const end = Math.min(to, sortedBallots(found.record))
+  for (let position = from; position < end; position++)
+    if (isStruckOff(found, voterAt(found.voters, position)))
+      yield { position, id: valueAt(found.ballots, position) }
+}
+
+export function ballotsRootOf(ids: Pick<readonly Uint8Array[], 'length' | 'at'>): Uint8Array {
+  return listRoot(listFrom(BOARD_DEPTH, ids.length, (position) => ids.at(position)))
+}
+
+/**
+ * Yields an election's whole board as archive entries. Yields nothing if the election has not opened yet. The
+ * callback `ballot` loads a ballot by its id. `piece` is needed if the record has a `review`.
+ */
+export async function* boardEntries(
+  state: State,
+  uuid: string,
+  ballot: (id: Uint8Array) => Promise<belenios.AnyBallot>,
+  piece?: LoadPiece,
+): AsyncIterable<belenios.ArchiveEntry> {
+  const text = async (id: Uint8Array): Promise<string> => {
+    const content = await ballot(id)
+    assert(equalBytes(belenios.ballotId(content), id), `the ballot given is the one asked for: ${toHex(id)}`)
+    return belenios.anyBallotJson(content)
+  }
+  for await (const entry of boardStream(state, uuid, text, piece))
+    yield entry.kind === 'long'
+      ? { kind: 'data', json: [...entry.texts].join('') }
+      : { kind: entry.kind, json: entry.json }
+}
+
+/**
+ * Streams the same entries as {@link boardEntries}, but yields long files in pieces, for slow readers. `text`
+ * returns a ballot's JSON, given its id.
+ */
+export function boardStream(
+  state: State,
+  uuid: string,
+  text: (id: Uint8Array) => Promise<string>,
+  piece?: LoadPiece,
+): AsyncIterable<belenios.HashedEntry | belenios.LongEntry> {
+  const found = findElection(state, uuid)
+  return found?.record.board === undefined ? NO_ENTRIES : entriesOf(withoutVotes(found), text, piece)
+}
+
+const NO_ENTRIES: AsyncIterable<never> = {
+  [Symbol.asyncIterator]: () => ({ next: async () => ({ done: true, value: undefined }) }),
+}
+
+/**
+ * If the election is open, returns a copy without the tables of ballot ids and struck-off voters. The ledger
+ * makes new versions of these tables as ballots arrive. A slow stream that held on to the old versions would
+ * keep them in memory.
+ */
+function withoutVotes(found: ElectionState): ElectionState {
+  return found.record.phase === 'open'
+    ? { ...found, seen: EMPTY_TRIE, counting: zeroList(ROLL_DEPTH), strikes: zeroList(ROLL_DEPTH) }
+    : found
+}
+
+async function* entriesOf(
+  found: ElectionState,
+  text: (id: Uint8Array) => Promise<string>,
+  piece: LoadPiece | undefined,
+): AsyncGenerator<belenios.HashedEntry | belenios.LongEntry> {
+  const { board } = found.record
+  const chain = eventChain()
+  yield* setupEntries(found, chain)
+  for (const id of keptBallots(found)) {
+    yield data(await text(id), id)
+    yield chain.event('Ballot', id)
+  }
+  if (hasFinalTally(found.record)) yield* countEntries(found, chain, piece)
+  const head = chain.head()
+  assert(
+    head !== undefined && board !== undefined && equalBytes(head.hash, board.hash),
+    'the board ends in the head that the record has',
+  )
+}
+
+/**
+ * Yields the ballots on the Belenios board. A closed board omits the ballots of voters who are struck off.
+ */
+function* keptBallots(found: ElectionState): Iterable<Uint8Array> {
+  const { record, ballots, voters } = found
+  const isWhole = (record.paper?.leftOut ?? 0) === 0
+  const length = sortedBallots(record)
+  for (let position = 0; position < length; position++)
+    if (isWhole || !isStruckOff(found, voterAt(voters, position))) yield valueAt(ballots, position)
+}
+
+interface EventChain {
+  event(type: belenios.EventType, payload?: Uint8Array): belenios.HashedEntry
+  head(): belenios.BoardHead | undefined
+}
+
+function eventChain(from?: belenios.BoardHead): EventChain {
+  let head = from
+  return {
+    event: (type, payload) => {
+      const next = belenios.nextEvent(head, type, payload)
+      head = next.head
+      return { kind: 'event', json: next.json, hash: next.head.hash }
+    },
+    head: () => head,
+  }
+}
+
+function data(json: string, hash: Uint8Array = belenios.payloadHash(json)): belenios.HashedEntry {
+  return { kind: 'data', json, hash }
+}
+
+function* setupEntries(
+  found: ElectionState,
+  chain: EventChain,
+): Iterable<belenios.HashedEntry | belenios.LongEntry> {
+  const { election, roll, record, ceremony } = found
+  assert(
+    election !== undefined && roll !== undefined && record.roll !== undefined,
+    'an election that was opened has its key and roll',
+  )
+  const trustees = belenios.trusteesJson(trusteesOf(record.draft, ceremony))
+  yield data(election.json)
+  yield data(trustees)
+  const { hash, isWeighted } = record.roll
+  yield { kind: 'long', hash, length: rollTextLength(roll, isWeighted), texts: rollTexts(roll, isWeighted) }
+  const setup = belenios.setupJson(election.hash, belenios.payloadHash(trustees), record.roll.hash)
+  yield data(setup)
+  yield chain.event('Setup', belenios.payloadHash(setup))
+}
+
+type Work = Pick<ReviewedWork, 'kind' | 'owner'>
+
+/** Yields the files of the tally, the shuffles, the decryptions and the result, each with its events. */
+async function* countEntries(
+  found: ElectionState,
+  chain: EventChain,
+  piece: LoadPiece | undefined,
+): AsyncIterable<belenios.HashedEntry | belenios.LongEntry> {
+  const { record } = found
+  const files = record.review === undefined ? filesInState(found) : piece && reviewedFiles(found, piece)
+  assert(files !== undefined, 'the board of a large count is read with a loader for its pieces')
+  for await (const [work, file] of files) {
+    if (work.kind === 'tally') yield chain.event('EndBallots')
+    yield file
+    yield* entriesAfter(record, work, file.hash, chain)
+  }
+}
+
+function* filesInState(election: ElectionState): Iterable<readonly [Work, belenios.HashedEntry]> {
+  const { record, mixnet } = election
+  const { questions } = record.draft
+  yield [{ kind: 'tally', owner: 0 }, data(castTallyJson(election))]
+  for (const [i, shuffle] of (mixnet?.shuffles ?? []).entries())
+    yield [{ kind: 'shuffle', owner: record.mixing!.shuffles[i]!.owner }, data(shuffleJson(shuffle))]
+  for (const [i, { owner, decryption }] of record.decryptions.entries()) {
+    const partial = mixnet?.decryptions[i] ?? unwrap(belenios.decodePartialDecryption(decryption))
+    yield [{ kind: 'decryption', owner }, data(anyDecryptionJson(questions, partial))]
+  }
+  const counted = resultOf(record)
+  if (counted !== undefined) yield [{ kind: 'result', owner: 0 }, data(anyResultJson(questions, counted))]
+}
+
+const EVENT_OF = { tally: 'EncryptedTally', shuffle: 'Shuffle', decryption: 'PartialDecryption' } as const
+
+/** Returns the entries that follow a work's file: a payload that names the file, and the events. */
+function entriesAfter(
+  { voted, votedWeight, mixing }: ElectionRecord,
+  { kind, owner }: Work,
+  file: Uint8Array,
+  chain: EventChain,
+): readonly belenios.HashedEntry[] {
+  if (kind === 'result') return [chain.event('Result', file)]
+  const payload = data(
+    kind === 'tally'
+      ? belenios.sizedTallyJson(voted, votedWeight, file)
+      : belenios.ownedDecryptionJson(owner, file),
+  )
+  const entries = [payload, chain.event(EVENT_OF[kind], payload.hash)]
+  const isLastShuffle = kind === 'shuffle' && mixing?.turn === 0 && mixing.shuffles.at(-1)?.owner === owner
+  return isLastShuffle ? [...entries, chain.event('EndShuffles')] : entries
+}
+
+/** Computes the head of a reviewed count's board from its event `EndBallots` and the accepted work. */
+export function headAfterReview(
+  record: ElectionRecord,
+  endOfBallots: belenios.BoardHead,
+): belenios.BoardHead {
+  const chain = eventChain(endOfBallots)
+  for (const work of record.review?.accepted ?? [])
+    if (work.outcome !== undefined) entriesAfter(record, work, work.outcome.hash, chain)
+  return chain.head() ?? endOfBallots
+}

@@ -1,0 +1,117 @@
+/** A trustee's partial decryption of the tally. The last one that is needed gives the result. */
+
+import { assert, ok, refuse, toHex, unwrap } from '../../base/index.ts'
+import {
+  decodePartialDecryption,
+  nextEvent,
+  ownedDecryptionJson,
+  payloadHash,
+  verifyCheckedFactors,
+  verifyPartialDecryption,
+} from '../../election/index.ts'
+import { anyDecryptionJson } from '../../election/internal.ts'
+import { inWords } from '../ballots/ballot.ts'
+import { NO_FACTOR_PROOF, withResult } from '../mixing/mixing.ts'
+import { applies } from '../protocol-version.ts'
+import {
+  areDecryptionsComplete,
+  neededOwners,
+  ownerOf,
+  trusteeName,
+  trusteePlace,
+  verificationKeyOf,
+} from '../record/trustees.ts'
+import { type ElectionState, withRecord } from '../state/election-state.ts'
+import { withFactorProof } from '../state/update.ts'
+import type { Known } from '../transactions/kind.ts'
+import { type Applied, capped, decryptionPoints, type Kind } from '../transactions/kind.ts'
+import type { Checked, TransactionOf } from '../transactions/transaction.ts'
+
+export const PARTIAL_DECRYPTION: Kind<'partialDecryption'> = {
+  since: 1,
+  phases: ['decrypting'],
+  usesRecordedPhase: true,
+  explainPhase: (_, { record }, { trustee }) =>
+    trusteePlace(record.draft, trustee) === undefined ? refuseStranger(trustee) : ok(undefined),
+  check: checkDecryption,
+  proofs: { verify: verifyDecryption, isLasting: false },
+  apply: applyDecryption,
+  cost: ({ decryption }) => capped(decryptionPoints(decryption)),
+}
+
+function refuseStranger(trustee: Uint8Array): Checked {
+  return refuse('unknown-trustee', `the election has no trustee with the key ${toHex(trustee)}`)
+}
+
+function checkDecryption(
+  { record, ceremony }: ElectionState,
+  { trustee, factorProof }: TransactionOf<'partialDecryption'>,
+): Checked {
+  const { draft, decryptions, mixing } = record
+  const place = trusteePlace(draft, trustee)
+  if (place === undefined) return refuseStranger(trustee)
+  if (mixing !== undefined)
+    return refuse('decryption-invalid', 'decryptions of mixed ballots are published in parts')
+  const owner = ownerOf(draft, ceremony, place)
+  if (owner === undefined)
+    return refuse(
+      'trustee-excluded',
+      `${trusteeName(draft, place)} was left out of the ceremony and has no share`,
+    )
+  if (decryptions.some((given) => given.owner === owner))
+    return refuse('decryption-exists', `${trusteeName(draft, place)} has published its decryption already`)
+  if (applies('factorProofs', record) && factorProof === undefined)
+    return refuse('decryption-invalid', `of ${trusteeName(draft, place)}: ${NO_FACTOR_PROOF}`)
+  return neededOwners(record, ceremony).includes(owner)
+    ? ok(undefined)
+    : refuse(
+        'decryption-exists',
+        `${draft.trusteeThreshold} partial decryptions are there; no more are needed`,
+      )
+}
+
+function verifyDecryption(transaction: TransactionOf<'partialDecryption'>, { find }: Known): Checked {
+  const found = find(transaction.uuid)
+  if (found?.election === undefined || found.tally === undefined)
+    return refuse('wrong-phase', 'the election has no tally yet')
+  const { record, ceremony } = found
+  const place = trusteePlace(record.draft, transaction.trustee)
+  const owner = place === undefined ? undefined : ownerOf(record.draft, ceremony, place)
+  if (place === undefined || owner === undefined)
+    return refuse('unknown-trustee', `the election has no trustee ${toHex(transaction.trustee)}`)
+  const author = trusteeName(record.draft, place)
+  const decoded = decodePartialDecryption(transaction.decryption)
+  if (!decoded.ok) return refuse('decryption-invalid', `of ${author}: ${decoded.error.detail}`)
+  const key = verificationKeyOf(record.draft, ceremony, owner)
+  const verified = verifyPartialDecryption(found.election, found.tally, key, decoded.value)
+  if (!verified.ok) {
+    const { code, detail, place: where } = verified.error
+    return refuse('decryption-invalid', `of ${author}: ${code}: ${detail}${inWords(where)}`)
+  }
+  const { factorProof } = transaction
+  return factorProof === undefined ||
+    verifyCheckedFactors(found.election, found.tally, key, decoded.value.factors, factorProof)
+    ? ok(undefined)
+    : refuse('decryption-invalid', `of ${author}: the proof of its factors does not verify`)
+}
+
+function applyDecryption(
+  election: ElectionState,
+  { trustee, decryption, factorProof }: TransactionOf<'partialDecryption'>,
+): Applied {
+  const { draft } = election.record
+  const place = trusteePlace(draft, trustee)
+  const owner = place === undefined ? undefined : ownerOf(draft, election.ceremony, place)
+  const decoded = decodePartialDecryption(decryption)
+  assert(owner !== undefined && decoded.ok, 'a checked decryption is well-formed and from a trustee')
+  const payload = payloadHash(
+    ownedDecryptionJson(owner, payloadHash(anyDecryptionJson(draft.questions, decoded.value))),
+  )
+  const decryptions = [...election.record.decryptions, { owner, decryption }]
+  const board = nextEvent(election.record.board, 'PartialDecryption', payload).head
+  const next = withRecord(withFactorProof(election, owner, factorProof), { decryptions, board })
+  if (!areDecryptionsComplete(next.record, next.ceremony)) return ok(next)
+  assert(next.tally !== undefined, 'an election is decrypted after its tally')
+  const partials = decryptions.map((given) => unwrap(decodePartialDecryption(given.decryption)))
+  return ok(withResult(next, next.tally, partials))
+}

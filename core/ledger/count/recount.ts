@@ -1,0 +1,84 @@
+/**
+ * Recomputes an election's result using only its certified record and key ceremony. This module derives the
+ * election key from the trustees' keys, and verifies each partial decryption with its author's key. It then
+ * computes the counts from the decryptions and the encrypted tally. So a client need not trust the validators
+ * to have decrypted the tally correctly. Checking that the tally is the sum of the ballots still requires an
+ * audit of the archive.
+ *
+ * An election with rankings or grades cannot be recounted here, because its record has only the hashes of the
+ * shuffles and decryptions. Only an audit of the archive verifies such a result.
+ *
+ * A dishonest quorum could have certified any data. So if the data is contradictory, this module returns a
+ * refusal and never fails an assertion.
+ */
+import { equalBytes, ok, type Refusal, type Result, refuse } from '../../base/index.ts'
+import { encodePoint } from '../../crypto/index.ts'
+import * as belenios from '../../election/index.ts'
+import { electionOf } from '../record/belenios-election.ts'
+import { trusteesOf } from '../record/trustees.ts'
+import type { Ceremony, ElectionRecord } from '../types.ts'
+
+type Recounted = Result<belenios.Counts, Refusal<'no-result' | 'result-wrong'>>
+
+/**
+ * Recomputes the result. Refuses with `no-result` if there is none yet, and with `result-wrong` if something
+ * does not verify.
+ */
+export function recount(record: ElectionRecord, ceremony: Ceremony): Recounted {
+  const { draft, tally: bytes, result } = record
+  if (bytes === undefined || result === undefined)
+    return refuse('no-result', 'the election has no result yet')
+  if (record.mixing !== undefined) return ok(result)
+  const election = electionOf(record)
+  const tally = belenios.decodeTally(draft.questions, bytes)
+  if (election === undefined || !tally.ok || !isReadable(ceremony))
+    return refuse('result-wrong', 'the record contradicts itself')
+  const trustees = trusteesOf(draft, ceremony)
+  const key = encodePoint(belenios.electionKey(trustees))
+  if (record.electionKey === undefined || !equalBytes(key, record.electionKey))
+    return refuse('result-wrong', "the election's key does not follow from the trustees' keys")
+  const decryptions: { readonly owner: number; readonly decryption: belenios.PartialDecryption }[] = []
+  const keys = belenios.verificationKeys(trustees)
+  for (const { owner, decryption } of record.decryptions) {
+    const author = keys[owner - 1]
+    const decoded = belenios.decodePartialDecryption(decryption)
+    if (author === undefined || !decoded.ok)
+      return refuse('result-wrong', `decryption ${owner} is unreadable`)
+    const verified = belenios.verifyPartialDecryption(election, tally.value, author, decoded.value)
+    if (!verified.ok)
+      return refuse('result-wrong', `decryption ${owner} does not verify: ${verified.error.detail}`)
+    const proof = record.safeguards?.factorProofs.find((one) => one.owner === owner)?.proof
+    if (
+      proof !== undefined &&
+      !belenios.verifyCheckedFactors(election, tally.value, author, decoded.value.factors, proof)
+    )
+      return refuse('result-wrong', `decryption ${owner} has false factors`)
+    decryptions.push({ owner, decryption: decoded.value })
+  }
+  const counts = belenios.computeResult(trustees, tally.value, decryptions, record.votedWeight)
+  if (!counts.ok) return refuse('result-wrong', counts.error.detail)
+  return isSame(counts.value, result)
+    ? ok(counts.value)
+    : refuse('result-wrong', 'the decryptions give other counts than the record has')
+}
+
+function isReadable({ members, mandatory }: Ceremony): boolean {
+  const isRead = (bytes: Uint8Array | undefined, decode: (bytes: Uint8Array) => { readonly ok: boolean }) =>
+    bytes !== undefined && decode(bytes).ok
+  return (
+    mandatory.every(({ key }) => isRead(key, belenios.decodeTrusteeKey)) &&
+    members.every(
+      ({ certificate, dealing, key }) =>
+        isRead(certificate, belenios.decodeTrusteeCertificate) &&
+        isRead(dealing?.polynomial, belenios.decodePublicPolynomial) &&
+        isRead(key, belenios.decodeMemberKey),
+    )
+  )
+}
+
+function isSame(a: belenios.Counts, b: belenios.Counts): boolean {
+  return (
+    a.length === b.length &&
+    a.every((counts, i) => counts.length === b[i]?.length && counts.every((count, j) => count === b[i]?.[j]))
+  )
+}

@@ -1,0 +1,56 @@
+/**
+ * Removes the ballots of struck-off voters from the Belenios board when an election closes. This is needed
+ * because an audit of the archive counts every ballot on the board. The list of all ballots (`ballotsRoot`)
+ * does not change, so anyone can see which ballots were removed.
+ *
+ * The board is rebuilt ballot by ballot in the phase `sorting`. Each ballot takes 10 to 20 microseconds, so a
+ * block handles at most MAX_BLOCK_SORTED ballots. The rebuilding starts only after the trustees have
+ * decrypted all tickets of voters who voted on paper (tickets.ts).
+ */
+
+import { assert } from '../../base/index.ts'
+import { nextEvent } from '../../election/index.ts'
+import { countBegun } from '../mixing/mixing.ts'
+import { revocationOf } from '../record/course.ts'
+import { type ElectionState, isStruckOff, withRecord } from '../state/election-state.ts'
+import { rollEntry } from '../state/roll.ts'
+import { withChanges } from '../state/update.ts'
+import { voterAt } from '../state/voter-places.ts'
+import { valueAt } from '../trees/list-tree.ts'
+import type { ElectionRecord, Moment } from '../types.ts'
+
+/**
+ * Counts the ballots that the `sorting` phase has processed so far: those on the rebuilt board plus those
+ * left out. The board's height equals its number of ballots, because the Setup event has height 0.
+ */
+export function sortedBallots({ phase, ballots, board, paper, course }: ElectionRecord): number {
+  // A cancellation can interrupt the sorting.
+  const isUnfinished = phase === 'sorting' || course?.cancelledAt !== undefined
+  return isUnfinished ? (board?.height ?? 0) + (paper?.leftOut ?? 0) : ballots
+}
+
+/**
+ * Continues rebuilding the board with up to `room` more ballots. After the last ballot, appends the closing
+ * events (`EndBallots` and `EncryptedTally`).
+ */
+export function sorted(election: ElectionState, room: number, moment: Moment): ElectionState {
+  const { record, ballots, voters, roll } = election
+  const { board, paper } = record
+  assert(board !== undefined && paper !== undefined, 'what is sorted has a board, and voters struck off')
+  let head = board
+  let { leftOut } = paper
+  const from = sortedBallots(record)
+  const upTo = Math.min(from + room, ballots.length)
+  let revoked = 0
+  for (let position = from; position < upTo; position++) {
+    const place = voterAt(voters, position)
+    if (isStruckOff(election, place)) {
+      leftOut += 1
+      if (revocationOf(record, rollEntry(roll!, place).credential) !== undefined) revoked += 1
+    } else head = nextEvent(head, 'Ballot', valueAt(ballots, position)).head
+  }
+  const noted =
+    revoked === 0 ? election : withChanges(election, (all) => ({ leftOut: all.leftOut + revoked }))
+  const next = withRecord(noted, { board: head, paper: { ...paper, leftOut } })
+  return upTo === ballots.length ? countBegun(next, moment) : next
+}

@@ -1,0 +1,258 @@
+/**
+ * Parses drafts from JSON, and checks the rules for a draft that do not depend on the ledger state.
+ * `new-draft.ts` checks the other rules.
+ */
+import { fromUtf8, ok, type Result, refuse, toHex, utf8 } from '../../base/index.ts'
+import { checkedJson, fault, list, object, text } from '../../base/json/index.ts'
+import { PUBLIC_KEY_BYTES } from '../../crypto/index.ts'
+import {
+  type AnyQuestion,
+  anyQuestionsJson,
+  choiceCount,
+  isLists,
+  isNumbers,
+  isUuid,
+  parseAnyQuestions,
+} from '../../election/index.ts'
+import { party, publicKey } from '../genesis.ts'
+import * as limits from '../limits.ts'
+import { draftCodec } from '../record/record.ts'
+import { allTrustees } from '../record/trustees.ts'
+import type { Checked, Rejection } from '../transactions/transaction.ts'
+import type { ElectionDraft } from '../types.ts'
+
+/**
+ * Checks a draft by the rules of protocol versions 1 to 3. The outcome can differ between JavaScript engines,
+ * because they disagree on which characters are allowed in a trustee's name, and on how deeply a question's
+ * `extra` may be nested.
+ */
+export function checkDraft(draft: ElectionDraft): Checked {
+  const checked = checkForm(draft, draft.questions)
+  return checked.ok && allTrustees(draft).some(({ name }) => /\p{C}/u.test(name))
+    ? refuse('draft-invalid', NAME_FAULT)
+    : checked
+}
+
+const NAME_FAULT =
+  `a trustee's name must be a text of 1 to ${limits.MAX_NAME_LENGTH} characters ` +
+  'without control characters'
+
+/**
+ * Checks a draft using only the rules that give the same outcome on every JavaScript engine. Ignores a
+ * question's `extra` if it is nested deeper than `MAX_EXTRA_DEPTH`, because drafts stored under older
+ * protocol versions may be nested that deeply.
+ */
+export function checkDraftForm(draft: ElectionDraft): Checked {
+  const shallow = draft.questions.map((question) =>
+    isTooDeep(question) ? { ...question, extra: '0' } : question,
+  )
+  return checkForm(draft, shallow)
+}
+
+/**
+ * Checks that no question's `extra` is nested too deeply. Runs in linear time, and does not parse the
+ * `extra`.
+ */
+export function checkExtraDepth({ questions }: ElectionDraft): Checked {
+  const at = questions.findIndex(isTooDeep)
+  return at < 0
+    ? ok(undefined)
+    : refuse('draft-invalid', `question ${at + 1}: its extra has more than ${limits.MAX_EXTRA_DEPTH} levels`)
+}
+
+function isTooDeep(question: AnyQuestion): boolean {
+  const json = isNumbers(question) || isLists(question) ? (question.extra ?? '') : ''
+  let depth = 0
+  let isInText = false
+  for (let at = 0; at < json.length && depth <= limits.MAX_EXTRA_DEPTH; at++) {
+    const character = json[at]
+    if (character === '\\') at += 1
+    else if (character === '"') isInText = !isInText
+    else if (!isInText && (character === '[' || character === '{')) depth += 1
+    else if (!isInText && (character === ']' || character === '}')) depth -= 1
+  }
+  return depth > limits.MAX_EXTRA_DEPTH
+}
+
+function checkForm(draft: ElectionDraft, questions: readonly AnyQuestion[]): Checked {
+  const fault =
+    faultOfTexts(draft) ??
+    faultOfQuestions(questions) ??
+    faultOfKeys('registrar', draft.registrars, limits.MAX_REGISTRARS) ??
+    faultOfThreshold(draft) ??
+    faultOfTrustees(draft) ??
+    faultOfTimes(draft) ??
+    faultOfSize(draft)
+  return fault === undefined ? ok(undefined) : refuse('draft-invalid', fault)
+}
+
+function faultOfTexts(draft: ElectionDraft): string | undefined {
+  if (draft.uuid.length > limits.MAX_UUID_LENGTH || !isUuid(draft.uuid))
+    return `the uuid must be 14 to ${limits.MAX_UUID_LENGTH} base58 characters`
+  if (draft.name.length === 0) return 'the name is empty'
+  return (
+    faultOfText('the name', draft.name) ??
+    faultOfText('the description', draft.description, limits.MAX_DESCRIPTION_BYTES) ??
+    faultOfText("the administrator's name", draft.administratorName ?? '') ??
+    faultOfText("the credential authority's name", draft.credentialAuthorityName ?? '')
+  )
+}
+
+function faultOfText(what: string, text: string, maxBytes = limits.MAX_TEXT_BYTES): string | undefined {
+  if (!isText(text, maxBytes)) return `${what} must be a text of at most ${maxBytes} bytes in UTF-8`
+  // biome-ignore lint/suspicious/noControlCharactersInRegex: the pattern searches for them
+  if (/[\u0000-\u0008\u000b-\u001f\u007f]/.test(text)) return `${what} has control characters`
+  return undefined
+}
+
+/** Whether a string can be encoded as UTF-8 (it has no lone surrogates) in at most `maxBytes` bytes. */
+function isText(text: string, maxBytes: number): boolean {
+  if (text.length > maxBytes) return false
+  const bytes = utf8(text)
+  return bytes.length <= maxBytes && fromUtf8(bytes) === text
+}
+
+function faultOfQuestions(questions: readonly AnyQuestion[]): string | undefined {
+  if (questions.length === 0 || questions.length > limits.MAX_QUESTIONS)
+    return `${questions.length} questions, allowed are 1 to ${limits.MAX_QUESTIONS}`
+  for (const [i, question] of questions.entries()) {
+    const fault = faultOfQuestion(question, `question ${i + 1}`)
+    if (fault !== undefined) return fault
+  }
+  const parsed = parseAnyQuestions(JSON.parse(anyQuestionsJson(questions)))
+  if (!parsed.ok) return parsed.error.detail
+  if (ballotBytes(questions) > limits.MAX_BALLOT_BYTES) return 'a ballot with so many lists is too large'
+  const choices = questions.reduce((sum, question) => sum + choiceCount(question), 0)
+  return choices > limits.MAX_CHOICES
+    ? `${choices} choices over all questions, at most ${limits.MAX_CHOICES}`
+    : undefined
+}
+
+/**
+ * Finds a fault that Belenios allows in a question, but that would keep voters from reading or answering the
+ * question.
+ */
+function faultOfQuestion(question: AnyQuestion, place: string): string | undefined {
+  const answers = question.answers.flat()
+  const most = isNumbers(question) ? limits.MAX_NUMBERS : limits.MAX_ANSWERS
+  if (answers.length === 0 || answers.length > most)
+    return `${place} has ${answers.length} answers, allowed are 1 to ${most}`
+  const fault =
+    faultOfText(place, question.question) ??
+    answers
+      .map((answer, k) => faultOfText(`${place}, answer ${k + 1}`, answer))
+      .find((found) => found !== undefined)
+  if (fault !== undefined) return fault
+  if (isNumbers(question) || isLists(question))
+    return isText(question.extra ?? '', limits.MAX_EXTRA_BYTES)
+      ? undefined
+      : `${place}: its extra has more than ${limits.MAX_EXTRA_BYTES} bytes in UTF-8`
+  const { min, max } = question
+  if (!Number.isSafeInteger(min) || !Number.isSafeInteger(max) || min < 0 || min > max)
+    return `${place}: min and max must be whole numbers, 0 <= min <= max`
+  return max > answers.length ? `${place}: max is above the number of answers` : undefined
+}
+
+/**
+ * Returns an upper bound on the size of a ballot with lists, rankings or grades, and 0 for other ballots.
+ * Ballots of those three kinds are encoded as JSON, in which one ciphertext with its proofs takes 550 bytes.
+ */
+function ballotBytes(questions: readonly AnyQuestion[]): number {
+  if (!questions.some((question) => isLists(question) || isNumbers(question))) return 0
+  const ciphertexts = questions.reduce((sum, question) => sum + Math.max(1, choiceCount(question)), 0)
+  const proofs = questions.reduce((sum, question) => sum + 2 + question.answers.length, 0)
+  return 1024 + 560 * ciphertexts + 400 * proofs
+}
+
+function faultOfKeys(what: string, keys: readonly Uint8Array[], max: number): string | undefined {
+  if (keys.length === 0 || keys.length > max) return `${keys.length} ${what}s, allowed are 1 to ${max}`
+  if (keys.some((key) => key.length !== PUBLIC_KEY_BYTES))
+    return `a ${what}'s key must have ${PUBLIC_KEY_BYTES} bytes`
+  return new Set(keys.map(toHex)).size < keys.length ? `a ${what} is named twice` : undefined
+}
+
+function faultOfThreshold({ registrars, registrarThreshold }: ElectionDraft): string | undefined {
+  const isGood =
+    Number.isSafeInteger(registrarThreshold) &&
+    registrarThreshold >= 1 &&
+    registrarThreshold <= registrars.length
+  return isGood ? undefined : `registrarThreshold must be a whole number from 1 to ${registrars.length}`
+}
+
+function faultOfTrustees(draft: ElectionDraft): string | undefined {
+  const { mandatoryTrustees, trustees, trusteeThreshold: threshold } = draft
+  const all = allTrustees(draft)
+  const name = all.find(
+    ({ name: one }) => one.length > limits.MAX_NAME_LENGTH || !isText(one, limits.MAX_NAME_BYTES),
+  )
+  if (name !== undefined || all.some(({ name: one }) => one === '')) return NAME_FAULT
+  if (new Set(all.map(({ name: one }) => one)).size < all.length) return 'two trustees have the same name'
+  const keys = faultOfKeys(
+    'trustee',
+    all.map(({ publicKey }) => publicKey),
+    limits.MAX_TRUSTEES,
+  )
+  if (keys !== undefined) return keys
+  if (trustees.length === 0)
+    return threshold === 0
+      ? undefined
+      : `trusteeThreshold is ${threshold}, and all ${mandatoryTrustees.length} trustees are mandatory; it must be 0`
+  if (!Number.isSafeInteger(threshold) || threshold < 1 || threshold > trustees.length)
+    return (
+      `trusteeThreshold is ${threshold}; it must be a whole number from 1 to ${trustees.length}, the ` +
+      'number of trustees'
+    )
+  return threshold * trustees.length > limits.MAX_COEFFICIENTS
+    ? `${threshold} of ${trustees.length} trustees is too much: threshold times trustees may be ${limits.MAX_COEFFICIENTS}`
+    : undefined
+}
+
+function faultOfTimes({ opensAt, closesAt }: ElectionDraft): string | undefined {
+  if (!Number.isSafeInteger(opensAt) || !Number.isSafeInteger(closesAt) || opensAt < 0)
+    return 'opensAt and closesAt must be milliseconds since 1970'
+  return closesAt > opensAt ? undefined : 'closesAt must be after opensAt'
+}
+
+function faultOfSize(draft: ElectionDraft): string | undefined {
+  const bytes = draftCodec.encode(draft).length
+  return bytes > limits.MAX_DRAFT_BYTES
+    ? `${bytes} bytes altogether, at most ${limits.MAX_DRAFT_BYTES}`
+    : undefined
+}
+
+/**
+ * Parses and checks a draft from untrusted JSON: questions in Belenios' form, keys in hexadecimal, times in
+ * milliseconds since 1970.
+ */
+export function parseDraft(json: unknown): Result<ElectionDraft, Rejection> {
+  const draft = checkedJson('draft-invalid', () => draftOf(json))
+  if (!draft.ok) return draft
+  const checked = checkDraft(draft.value)
+  return checked.ok ? draft : checked
+}
+
+const TEXTS = ['uuid', 'name', 'description'] as const
+const OPTIONAL_TEXTS = ['administratorName', 'credentialAuthorityName'] as const
+const NUMBERS = ['registrarThreshold', 'trusteeThreshold', 'opensAt', 'closesAt'] as const
+
+function draftOf(json: unknown): ElectionDraft {
+  const others = ['questions', 'registrars', 'mandatoryTrustees', 'trustees']
+  const fields = object(json, 'draft', [...TEXTS, ...NUMBERS, ...others], OPTIONAL_TEXTS)
+  const questions = parseAnyQuestions(fields.questions)
+  const valuesOf = <K extends string, V>(keys: readonly K[], read: (value: unknown, where: string) => V) =>
+    Object.fromEntries(keys.map((key) => [key, read(fields[key], key)])) as Record<K, V>
+  return {
+    ...valuesOf(TEXTS, text),
+    ...valuesOf(
+      OPTIONAL_TEXTS.filter((key) => fields[key] !== undefined),
+      text,
+    ),
+    ...valuesOf(NUMBERS, (value, where) =>
+      typeof value === 'number' ? value : fault(where, 'must be a number'),
+    ),
+    questions: questions.ok ? questions.value : fault('questions', questions.error.detail),
+    registrars: list(fields.registrars, 'registrars', [0, limits.MAX_REGISTRARS], publicKey),
+    mandatoryTrustees: list(fields.mandatoryTrustees, 'mandatoryTrustees', [0, limits.MAX_TRUSTEES], party),
+    trustees: list(fields.trustees, 'trustees', [0, limits.MAX_TRUSTEES], party),
+  }
+}

@@ -1,0 +1,221 @@
+/** Adds a new election. `draft.ts` has the rules for a draft that do not depend on the state. */
+
+import { equalBytes, ok, present, refuse, remembered, toHex, utf8 } from '../../base/index.ts'
+import { type AnyQuestion, isLists, isNumbers } from '../../election/index.ts'
+import { exchangeIn, exchangeUuidsWhile } from '../../election/internal.ts'
+import { newCeremony } from '../ceremony/ceremony.ts'
+import { faultOfCopy } from '../changes/copy.ts'
+import { isReadableName } from '../governance/measure-rules.ts'
+import * as limits from '../limits.ts'
+import { applies } from '../protocol-version.ts'
+import { encodeCeremony } from '../record/ceremony-ssz.ts'
+import { faultOfCompanion, type WithCompanion } from '../record/companion.ts'
+import { provisionsOf } from '../record/course.ts'
+import { electorateUuid, isPollId } from '../record/poll.ts'
+import { faultOfSeries, membershipOf, memberUuid, memberUuids } from '../record/series.ts'
+import { allTrustees } from '../record/trustees.ts'
+import { genesisAt } from '../state/amendments.ts'
+import type { Find } from '../state/election-state.ts'
+import { newElection, sealed, withRecord } from '../state/election-state.ts'
+import { ceremonyKey, companionKey } from '../state/image.ts'
+import { isRegistered, type State, withElection } from '../state/state.ts'
+import type { Applying, Checking, Kind } from '../transactions/kind.ts'
+import type { Checked, TransactionOf } from '../transactions/transaction.ts'
+import type { ElectionDraft, Genesis, Party } from '../types.ts'
+import { checkDraft, checkDraftForm, checkExtraDepth } from './draft.ts'
+import { faultOfPlaces } from './draft-places.ts'
+import { firstPieces } from './pieces.ts'
+import { faultOfReturnCodes } from './return-key.ts'
+import { newSafeguards } from './safeguards.ts'
+
+export const NEW_DRAFT: Kind<'draft'> = {
+  since: 1,
+  phases: 'none',
+  check: checkNewDraft,
+  proofs: 'none',
+  apply: applyDraft,
+  cost: 'none',
+}
+
+// Cached, because the transaction pool checks a pending draft repeatedly, and these results do not depend on
+// the state.
+const depthOf = remembered(checkExtraDepth)
+const formOf = remembered(checkDraftForm)
+const olderFormOf = remembered(checkDraft)
+const exchangeOf = remembered(exchangeIn)
+const questionsFaultOf = remembered(faultOfQuestions)
+
+function checkNewDraft(state: State, transaction: TransactionOf<'draft'>, at: Checking): Checked {
+  const { find, time } = at
+  const { draft, administrator } = transaction
+  const { inside } = state
+  const genesis = genesisAt(state, state.head.height + 1)
+  if (!isRegistered(genesis.administrators, administrator))
+    return refuse('unknown-administrator', `no administrator has the key ${toHex(administrator)}`)
+  if (applies('limits', at) && !depthOf(draft).ok) return depthOf(draft)
+  const checked = applies('portableDrafts', at) ? formOf(draft) : olderFormOf(draft)
+  if (!checked.ok) return checked
+  if (!applies('allQuestions', at) && draft.questions.some(isTyped))
+    return refuse('wrong-version', 'lists, rankings and grades need protocol version 2')
+  if (find(draft.uuid) !== undefined) return refuse('election-exists', `there is an election ${draft.uuid}`)
+  const stranger = draft.registrars.find((key) => !isRegistered(genesis.registrars, key))
+  if (stranger !== undefined)
+    return refuse('unknown-registrar', `no registrar has the key ${toHex(stranger)}`)
+  if (draft.opensAt <= time) return refuse('draft-invalid', 'opensAt must be in the future')
+  if (inside.elections.length >= limits.MAX_ELECTIONS || inside.live.length >= limits.MAX_LIVE_ELECTIONS)
+    return refuse('draft-invalid', 'the network has as many elections as it can hold')
+  if (!applies('limits', at)) return ok(undefined)
+  const pieces = firstPieces(state, find, transaction)
+  const fault =
+    faultOfClosing(draft) ??
+    questionsFaultOf(draft) ??
+    faultOfNames(draft, genesis) ??
+    faultOfPlaces(state, administrator, { ...transaction, ...present({ pieces }) }, time) ??
+    faultOfAccompaniedExchange(transaction) ??
+    faultOfCompanion(transaction) ??
+    faultOfClosingRange(transaction) ??
+    faultOfReturnCodes(transaction) ??
+    faultOfSeries(state.networkId, administrator, transaction) ??
+    faultOfMotionOrder(transaction, find) ??
+    faultOfPaperTimes(transaction, find) ??
+    faultOfCopy(transaction, find) ??
+    faultOfExchanges(draft, administrator, find) ??
+    faultOfPollId(draft, find)
+  return fault === undefined ? ok(undefined) : refuse('draft-invalid', fault)
+}
+
+function applyDraft(state: State, transaction: TransactionOf<'draft'>, block: Applying): State {
+  const { draft, administrator, companion } = transaction
+  const index = state.inside.elections.length
+  const drafted = newElection(index, draft, administrator, newCeremony(draft, block.moment))
+  const safeguards = applies('safeguards', block) ? newSafeguards(draft, block.time) : undefined
+  const course = provisionsOf(transaction).opensByHand && ({ awaitsOpening: true } as const)
+  const pieces = firstPieces(state, block.find, transaction)
+  const election = sealed(withRecord(drafted, present({ safeguards, companion, pieces, course })))
+  if (companion !== undefined) block.log.put(companionKey(index), utf8(companion))
+  block.log.put(ceremonyKey(index), encodeCeremony(election.ceremony))
+  block.touch(election)
+  return withElection(state, election)
+}
+
+function isTyped(question: AnyQuestion): boolean {
+  return isLists(question) || isNumbers(question)
+}
+
+function faultOfClosing({ closesAt }: ElectionDraft): string | undefined {
+  return closesAt > limits.MAX_CLOSING_MS ? 'closesAt must be before the year 10000' : undefined
+}
+
+function faultOfClosingRange(drafted: WithCompanion): string | undefined {
+  const { closing, opensByHand } = provisionsOf(drafted)
+  if (closing === undefined) return undefined
+  const { opensAt, closesAt } = drafted.draft
+  if (closing.earliest > closesAt || closing.latest < closesAt)
+    return 'closesAt must be between the earliest and the latest closing'
+  if (closing.earliest <= opensAt && !opensByHand) return 'the earliest closing must be after opensAt'
+  return closing.latest > limits.MAX_CLOSING_MS
+    ? 'the latest closing must be before the year 10000'
+    : undefined
+}
+
+/** Refuses a ballot paper with other times than the rest, because its result could be known before they end. */
+function faultOfPaperTimes(drafted: WithCompanion, find: Find): string | undefined {
+  const member = membershipOf(drafted)
+  if (member?.series.kind !== 'papers') return undefined
+  if (provisionsOf(drafted).opensByHand) return 'a ballot paper cannot open by hand'
+  const timesOf = (paper: WithCompanion): string =>
+    JSON.stringify([paper.draft.opensAt, paper.draft.closesAt, provisionsOf(paper).closing])
+  const other = memberUuids(member.id, member.series).find((uuid) => find(uuid) !== undefined)
+  return other === undefined || timesOf(find(other)!.record) === timesOf(drafted)
+    ? undefined
+    : 'all ballot papers of a series must have the same times'
+}
+
+/** Refuses a motion after a gap in the numbers, because voters' devices would not find it. */
+function faultOfMotionOrder(drafted: WithCompanion, find: Find): string | undefined {
+  const member = membershipOf(drafted)
+  if (member?.series.kind !== 'meeting' || member.number === 0) return undefined
+  const previous = find(memberUuid(member.id, member.number - 1))?.record
+  return previous && membershipOf(previous) ? undefined : 'the motions of a meeting must be drafted in order'
+}
+
+/** Refuses a companion of an exchange, because no page or command would show it. */
+function faultOfAccompaniedExchange({ draft, companion }: WithCompanion): string | undefined {
+  const isAccompanied = companion !== undefined && exchangeOf(draft.questions) !== undefined
+  return isAccompanied ? 'an exchange cannot have a companion' : undefined
+}
+
+/**
+ * Refuses a draft that mixes an exchange's question with other questions, because the election's displayed
+ * terms and results would omit the exchange's question.
+ */
+function faultOfQuestions({ questions }: ElectionDraft): string | undefined {
+  const isMixed = questions.length > 1 && questions.some((one) => exchangeIn([one]) !== undefined)
+  return isMixed ? 'the question of an exchange must be the only question' : undefined
+}
+
+/**
+ * Refuses a draft if an unrelated election already has one of the uuids reserved for the draft's exchanges.
+ * Otherwise, election listings would mistake the unrelated election for an exchange and hide it. Checks the
+ * same uuids as `exchangesAmong`. Ignores elections of other administrators, so that no administrator can
+ * block another's draft.
+ */
+function faultOfExchanges(draft: ElectionDraft, administrator: Uint8Array, find: Find): string | undefined {
+  for (const uuid of exchangeUuidsWhile(draft.uuid, (one) => find(one) !== undefined)) {
+    const { record } = find(uuid)!
+    if (!equalBytes(record.administrator, administrator)) continue
+    if (exchangeOf(record.draft.questions)?.election !== draft.uuid)
+      return `election ${uuid} has the uuid of an exchange for this one, but is none; choose another uuid`
+  }
+  return undefined
+}
+
+/**
+ * Refuses a draft whose uuid could be the id of an existing poll. Otherwise, clients would show the poll
+ * under that id, and never this election's result.
+ */
+function faultOfPollId({ uuid }: ElectionDraft, find: Find): string | undefined {
+  const first = isPollId(uuid) ? find(electorateUuid(uuid, 0))?.record : undefined
+  if (first === undefined) return undefined
+  return (
+    `${uuid} could be the id of a poll, because the administrator with the key ` +
+    `${toHex(first.administrator)} has drafted election ${first.draft.uuid}; choose another uuid`
+  )
+}
+
+/** Groups the network's validators and trustees by name, normalised with `comparable`. */
+const institutionsOf = remembered(({ validators, trustees }: Genesis) => {
+  const byName = new Map<string, readonly Party[]>()
+  for (const party of [...validators, ...trustees]) {
+    const name = comparable(party.name)
+    byName.set(name, [...(byName.get(name) ?? []), party])
+  }
+  return byName
+})
+
+/**
+ * Refuses a trustee that has the same name as one of the network's validators or trustees, but a different
+ * key.
+ */
+function faultOfNames(draft: ElectionDraft, genesis: Genesis): string | undefined {
+  const institutions = institutionsOf(genesis)
+  for (const { name, publicKey } of allTrustees(draft)) {
+    if (!isReadableName(name)) return "a trustee's name has characters that cannot be read"
+    const namesakes = institutions.get(comparable(name))
+    if (namesakes !== undefined && !isRegistered(namesakes, publicKey))
+      return (
+        `the trustee "${name}" has the name of one of the network's institutions, but another key; ` +
+        'give an outside trustee a name of its own'
+      )
+  }
+  return undefined
+}
+
+/**
+ * Removes spaces and converts ASCII letters to lower case. The ledger cannot use Unicode's case tables,
+ * because they differ between releases of Node.js. This simple normalisation is enough, because clients
+ * identify trustees from outside the network by key, not by name.
+ */
+function comparable(name: string): string {
+  return name.replaceAll(' ', '').replace(/[A-Z]/g, (letter) => letter.toLowerCase())
+}

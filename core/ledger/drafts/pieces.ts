@@ -1,0 +1,91 @@
+/**
+ * Tracks the pieces of the files that a companion names. A piece travels in a transaction and stays in its
+ * block. The record holds only that transaction's id, by which clients ask for the piece.
+ */
+import { equalBytes, ok, refuse, remembered, sha256Hex } from '../../base/index.ts'
+import { type FileReference, filesOf, PIECE_BYTES } from '../../election/rules/index.ts'
+import { companionOf, rememberedByDraft, type WithCompanion } from '../record/companion.ts'
+import { membershipOf, memberUuid } from '../record/series.ts'
+import { type ElectionState, type Find, withRecord } from '../state/election-state.ts'
+import type { State } from '../state/state.ts'
+import type { Kind } from '../transactions/kind.ts'
+import type { Checked, TransactionOf } from '../transactions/transaction.ts'
+import { elementAt } from '../trees/vector.ts'
+import type { ElectionRecord, Pieces } from '../types.ts'
+
+export const FILE_PIECE: Kind<'filePiece'> = {
+  since: 4,
+  phases: ['draft'],
+  check: checkPiece,
+  proofs: 'none',
+  apply: (election, { index }, _, { hash }) => ok(applyPiece(election, index, hash)),
+  cost: 'none',
+}
+
+/** Maximum number of live elections in which the ledger looks for the pieces of a new draft's files. */
+const MAX_SHARING_ELECTIONS = 8
+
+/** Names a piece by its hash and size. */
+export function pieceName(content: Uint8Array): string {
+  return `${sha256Hex(content)}/${content.length}`
+}
+
+export function pieceNames({ bytes, pieces }: FileReference): readonly string[] {
+  return pieces.map((hash, i) => `${hash}/${Math.min(PIECE_BYTES, bytes - i * PIECE_BYTES)}`)
+}
+
+/** Numbers the different pieces of an election's files, by their names. */
+export const pieceNumbers: (election: WithCompanion) => ReadonlyMap<string, number> = rememberedByDraft(
+  (election) => {
+    const names = new Set(filesOf(companionOf(election).appearance).flatMap(pieceNames))
+    return new Map([...names].map((name, number) => [name, number]))
+  },
+)
+
+/** Returns the id of the transaction that holds a piece; undefined if the election lacks the piece. */
+export function pieceId(record: ElectionRecord, name: string): Uint8Array | undefined {
+  return record.pieces?.ids[pieceNumbers(record).get(name) ?? -1]
+}
+
+/**
+ * Returns the pieces with which a new election begins; undefined if it has no files. It shares those of the
+ * election that it corrects, of its series' first member, and of its administrator's newest live elections.
+ */
+export function firstPieces(
+  { inside }: State,
+  find: Find,
+  drafted: TransactionOf<'draft'>,
+): Pieces | undefined {
+  const names = [...pieceNumbers(drafted).keys()]
+  if (names.length === 0) return undefined
+  const member = membershipOf(drafted)
+  const newest = inside.live
+    .map((index) => elementAt(inside.elections, index).record)
+    .filter(({ pieces, administrator }) => pieces && equalBytes(administrator, drafted.administrator))
+    .slice(-MAX_SHARING_ELECTIONS)
+    .map(({ draft }) => draft.uuid)
+  const sources = [companionOf(drafted).corrects, member && memberUuid(member.id, 0), ...newest]
+    .filter((uuid) => uuid !== undefined)
+    .flatMap((uuid) => find(uuid)?.record ?? [])
+  const ids = names.map((name) => sources.map((source) => pieceId(source, name)).find(Boolean))
+  return { ids, own: ids.filter((id) => id === undefined).length }
+}
+
+function checkPiece({ record }: ElectionState, piece: TransactionOf<'filePiece'>): Checked {
+  if (!equalBytes(piece.administrator, record.administrator))
+    return refuse('unknown-administrator', "only an election's administrator publishes its files")
+  if (record.pieces?.ids[piece.index] !== undefined)
+    return refuse('piece-exists', `the election has piece ${piece.index} already`)
+  return pieceNumbers(record).get(nameOf(piece.content)) === piece.index
+    ? ok(undefined)
+    : refuse('piece-invalid', `the companion names no such content as piece ${piece.index}`)
+}
+
+// Cached, because the transaction pool checks a pending piece repeatedly.
+const nameOf = remembered(pieceName)
+
+/** Records that the transaction `id` holds the piece with this index. */
+function applyPiece(election: ElectionState, index: number, id: Uint8Array): ElectionState {
+  const { ids, own } = election.record.pieces!
+  return withRecord(election, { pieces: { ids: ids.with(index, id), own } })
+}

@@ -1,0 +1,83 @@
+/**
+ * Defines the ledger's rules for return codes (docs/return-codes.md). The *printer* of the letters shares its
+ * secret among the members of the key ceremony. The election freezes only once that key is on the chain.
+ */
+
+import { equalBytes, ok, refuse } from '../../base/index.ts'
+import type { Random } from '../../crypto/index.ts'
+import { dealReturnKey, faultOfLines, faultOfReturnKey } from '../../election/return-codes/index.ts'
+import { contextOf } from '../ceremony/ceremony.ts'
+import type { WithCompanion } from '../record/companion.ts'
+import { provisionsOf } from '../record/course.ts'
+import { lacksReturnKey } from '../record/needs.ts'
+import { printerOf } from '../record/registrars.ts'
+import { certificateOf } from '../record/trustees.ts'
+import type { ElectionState } from '../state/election-state.ts'
+import { withRecord } from '../state/election-state.ts'
+import { frozen } from '../state/life.ts'
+import type { Kind } from '../transactions/kind.ts'
+import { capped, inElection, polynomialsPoints } from '../transactions/kind.ts'
+import type { Checked, TransactionOf } from '../transactions/transaction.ts'
+import type { Unsigned } from '../transactions/transaction-ssz.ts'
+
+export const NEW_RETURN_KEY: Kind<'returnKey'> = {
+  since: 4,
+  phases: ['draft'],
+  check: checkReturnKey,
+  proofs: {
+    verify: (act, known) => inElection(act.uuid, known, (election) => verifyReturnKey(election, act)),
+    isLasting: true,
+  },
+  apply: (election, { key }) => ok(frozen(withRecord(election, { returnKey: key }))),
+  cost: ({ uuid }, { ceremonyOf }) => {
+    const size = ceremonyOf(uuid)
+    return size === undefined ? 0 : capped(size.threshold + 1 + polynomialsPoints(size))
+  },
+}
+
+/** Runs the cheap checks on a key for an election in phase `draft`. */
+function checkReturnKey(
+  { record, ceremony }: ElectionState,
+  { registrar }: TransactionOf<'returnKey'>,
+): Checked {
+  if (!lacksReturnKey(record)) return refuse('key-invalid', 'the election has no return codes')
+  if (!equalBytes(registrar, printerOf(record.draft)))
+    return refuse('key-invalid', "only the draft's first registrar publishes the key of the return codes")
+  // The printer draws its secret with the voting codes, so a corrected roll can have another one.
+  if (record.roll === undefined) return refuse('wrong-phase', 'the roll is not accepted yet')
+  // The members and their keys change with each attempt.
+  return ceremony.step === 'done' ? ok(undefined) : refuse('wrong-phase', 'the key ceremony is not done yet')
+}
+
+/** Verifies a key that has passed {@link checkReturnKey}. The verdict never changes, because the ceremony is done. */
+function verifyReturnKey({ record, ceremony }: ElectionState, { key }: TransactionOf<'returnKey'>): Checked {
+  const fault = faultOfReturnKey(key, contextOf(record.draft, ceremony))
+  return fault === undefined ? ok(undefined) : refuse('key-invalid', `the key of the return codes: ${fault}`)
+}
+
+type WithCeremony = Pick<ElectionState, 'record' | 'ceremony'>
+
+/** Describes why a draft cannot have the return codes that it provides for; undefined if it can, or has none. */
+export function faultOfReturnCodes(drafted: WithCompanion): string | undefined {
+  const { returnCodes, oneBallot, opensByHand } = provisionsOf(drafted)
+  if (!returnCodes) return undefined
+  // Otherwise a device could cast an honest ballot, show its digits, and replace it.
+  if (!oneBallot) return 'return codes need oneBallot'
+  if (opensByHand) return 'an election with return codes cannot open by hand'
+  // Mandatory trustees get no share, and with a threshold of 1 each member would get the whole secret.
+  if (drafted.draft.trusteeThreshold < 2) return 'return codes need a threshold of at least 2 trustees'
+  return faultOfLines(drafted.draft.questions)
+}
+
+/** Shares the printer's secret among the members of a ceremony that is done. Returns the transaction to sign. */
+export function returnKeyBody(
+  networkId: Uint8Array,
+  { record: { draft }, ceremony }: WithCeremony,
+  secret: bigint,
+  random: Random,
+): Unsigned<TransactionOf<'returnKey'>> {
+  const { uuid, trusteeThreshold: threshold } = draft
+  const encryptionKeys = ceremony.members.map((member) => certificateOf(member).encryption)
+  const key = dealReturnKey(secret, { networkId, uuid, threshold, encryptionKeys }, random)
+  return { kind: 'returnKey', uuid, registrar: printerOf(draft), key }
+}

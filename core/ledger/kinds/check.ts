@@ -1,0 +1,93 @@
+/**
+ * Judges a transaction by the rules of its kind. The cheap checks come first (T10): version, election,
+ * registrar, phase, and the kind's own. Signatures and proofs are verified afterwards (T09).
+ */
+
+import { ok, refuse, toHex } from '../../base/index.ts'
+import { upgraded } from '../drafts/safeguards.ts'
+import { applies } from '../protocol-version.ts'
+import { numberOf } from '../record/registrars.ts'
+import type { ElectionState } from '../state/election-state.ts'
+import { phaseAt } from '../state/life.ts'
+import type { State } from '../state/state.ts'
+import { finderIn, nextRules } from '../state/state.ts'
+import type { Checking, ElectionKind, Known } from '../transactions/kind.ts'
+import { inElection } from '../transactions/kind.ts'
+import { verifyAuthor } from '../transactions/sign.ts'
+import type { Checked, Transaction } from '../transactions/transaction.ts'
+import { hasAuthor, isInLongerForm } from '../transactions/transaction-ssz.ts'
+import { kindOf, uuidOf } from './kinds.ts'
+
+/**
+ * Checks whether a transaction may enter the pool at `time`. Verifies no proofs. The limits on each party
+ * apply even if the network's protocol version lets blocks exceed them.
+ */
+export function checkTransaction(state: State, transaction: Transaction, time: number): Checked {
+  if (kindOf(transaction.kind).hasSlowCheck) {
+    const author = verifyAnyAuthor(state, transaction)
+    if (!author.ok) return author
+  }
+  return checkIn(transaction, {
+    state,
+    find: finderIn(state),
+    time,
+    versionRules: nextRules(state),
+    isPool: true,
+  })
+}
+
+/** Runs the cheap checks on a transaction for the next block. */
+export function checkIn(transaction: Transaction, at: Checking): Checked {
+  const known = checkVersion(transaction, at)
+  if (!known.ok) return known
+  const kind = kindOf(transaction.kind)
+  if (kind.phases === 'none') return kind.check(at.state, transaction, at)
+  return inElection(uuidOf(transaction), at, (election) =>
+    checkOnElection(kind, upgraded(election, at), transaction, at),
+  )
+}
+
+function checkVersion(transaction: Transaction, at: Checking): Checked {
+  const { kind } = transaction
+  if (at.versionRules?.takes(kind) !== true)
+    return refuse('wrong-version', `the next block's protocol version knows no transaction of kind ${kind}`)
+  if (applies('longerForms', at) || !isInLongerForm(transaction)) return ok(undefined)
+  return refuse(
+    'wrong-version',
+    'companions, details of paper totals, steps and proofs of factors need protocol version 4',
+  )
+}
+
+function checkOnElection(
+  { phases, usesRecordedPhase, explainPhase, check }: ElectionKind<Transaction>,
+  election: ElectionState,
+  transaction: Transaction,
+  at: Checking,
+): Checked {
+  if ('registrar' in transaction && numberOf(election.record.draft, transaction.registrar) < 0) {
+    const key = toHex(transaction.registrar)
+    return refuse('unknown-registrar', `the election has no registrar with the key ${key}`)
+  }
+  const phase = usesRecordedPhase ? election.record.phase : phaseAt(election, at.time)
+  if (phases.includes(phase)) return check(election, transaction, at)
+  const explained = explainPhase?.(phase, election, transaction, at)
+  if (explained?.ok === false) return explained
+  return refuse('wrong-phase', `the election is in phase ${phase}, this belongs to ${phases.join(' or ')}`)
+}
+
+/** Verifies the signatures and proofs of a transaction that has passed {@link checkTransaction}. */
+export function verifyTransaction(state: State, transaction: Transaction): Checked {
+  return verifyIn(transaction, { state, find: finderIn(state) })
+}
+
+/** Verifies the signatures and proofs of a transaction that has passed {@link checkIn}. */
+export function verifyIn(transaction: Transaction, known: Known): Checked {
+  const author = verifyAnyAuthor(known.state, transaction)
+  if (!author.ok) return author
+  const { proofs } = kindOf(transaction.kind)
+  return proofs === 'none' ? author : proofs.verify(transaction, known)
+}
+
+function verifyAnyAuthor({ networkId }: State, transaction: Transaction): Checked {
+  return hasAuthor(transaction) ? verifyAuthor(networkId, transaction) : ok(undefined)
+}

@@ -1,0 +1,145 @@
+/**
+ * Groups the entries of a stored state (image.ts) by kind while the state is loaded. Each board is kept in
+ * flat byte arrays, because one object per ballot would use many times more memory than the board's data.
+ */
+
+import { fromUtf8, type Refusal, type Result, toHex } from '../../base/index.ts'
+import { MAX_COMPANION_BYTES } from '../../election/rules/index.ts'
+import { BOARD_ENTRY_BYTES, type Head, headCodec } from '../state/image.ts'
+
+/** The error for a stored state that is invalid. It is thrown and caught only inside the ledger. */
+export class Damage extends Error {
+  override readonly name = 'Damage'
+}
+
+export function damaged(what: string): never {
+  throw new Damage(what)
+}
+
+export function sound<T>(what: string, decoded: Result<T, Refusal>): T {
+  return decoded.ok ? decoded.value : damaged(`${what}: ${decoded.error.detail}`)
+}
+
+export interface ElectionParts {
+  record?: Uint8Array
+  companion?: string
+  ceremony?: Uint8Array
+  /** The chunks of rolls, by the registrar's key in hexadecimal, then by the chunk's index. */
+  readonly chunks: Map<string, Map<number, Uint8Array>>
+  readonly board: BoardParts
+  /** For each place on the roll, a bit mask of the registrars that have struck off that voter. */
+  readonly strikes: Map<number, number>
+  /** Ciphertexts for rankings and grades, by the voter's place on the roll. */
+  readonly numbers: Map<number, Uint8Array>
+  /** The accepted shuffles, followed by the decryptions, numbered from 0. */
+  readonly mixed: Map<number, Uint8Array>
+  /**
+   * The parts of shuffles and decryptions that are still incomplete, by trustee and then by the part's index.
+   */
+  readonly parts: Map<number, Map<number, Uint8Array>>
+  /** The encoded tickets that registrars have named for striking off, numbered from 0. */
+  readonly tickets: Map<number, Uint8Array>
+}
+
+/**
+ * Size of one ballot's slot in a page: a byte that marks the slot as used, the ballot's id and the voter's
+ * place.
+ */
+const SLOT_BYTES: number = BOARD_ENTRY_BYTES + 1
+const PAGE_SLOTS = 1024
+
+export class BoardParts {
+  readonly #pages = new Map<number, Uint8Array>()
+  #length = 0
+
+  length(): number {
+    return this.#length
+  }
+
+  put(position: number, ballots: Uint8Array): void {
+    const { length } = ballots
+    if (length === 0 || length % BOARD_ENTRY_BYTES !== 0) damaged(`ballots on a board of ${length} bytes`)
+    for (let i = 0; i < length / BOARD_ENTRY_BYTES; i++)
+      this.#put(position + i, ballots.subarray(i * BOARD_ENTRY_BYTES, (i + 1) * BOARD_ENTRY_BYTES))
+  }
+
+  #put(position: number, ballot: Uint8Array): void {
+    const number = Math.floor(position / PAGE_SLOTS)
+    const page = this.#pages.get(number) ?? new Uint8Array(PAGE_SLOTS * SLOT_BYTES)
+    this.#pages.set(number, page)
+    const at = (position % PAGE_SLOTS) * SLOT_BYTES
+    if (page[at] === 1) damaged(`two ballots at position ${position} of a board`)
+    this.#length += 1
+    page[at] = 1
+    page.set(ballot, at + 1)
+  }
+
+  at(position: number): { readonly id: Uint8Array; readonly place: number } | undefined {
+    const page = this.#pages.get(Math.floor(position / PAGE_SLOTS))
+    const at = (position % PAGE_SLOTS) * SLOT_BYTES
+    if (page === undefined || page[at] === 0) return undefined
+    const place = new DataView(page.buffer).getUint32(at + SLOT_BYTES - 4)
+    return { id: page.subarray(at + 1, at + 33), place }
+  }
+}
+
+/** The entries of the stored state that have been read so far. Discarded after loading. */
+export class ImageParts {
+  head: Head | undefined
+  readonly elections: Map<number, ElectionParts> = new Map()
+  readonly convicted: Map<number, Uint8Array> = new Map()
+  governance: Uint8Array | undefined
+  amendments: Uint8Array | undefined
+
+  /** Adds an entry. Throws {@link Damage} if the entry cannot occur in a valid stored state. */
+  take(key: Uint8Array, value: Uint8Array): void {
+    const kind = String.fromCharCode(key[0] ?? 0)
+    const view = new DataView(key.buffer, key.byteOffset, key.length)
+    const index = key.length < 5 ? -1 : view.getUint32(1)
+    if (kind === 'h' && key.length === 1) {
+      const decoded = headCodec.decode(value)
+      this.head = decoded.ok ? decoded.value : damaged(`the head is malformed: ${decoded.error.detail}`)
+    } else if (kind === 'g' && key.length === 1) this.governance = value
+    else if (kind === 'a' && key.length === 1) this.amendments = value
+    else if (kind === 'v' && key.length === 5) this.convicted.set(index, value)
+    else if (kind === 'r' && key.length === 5) this.#election(index).record = value
+    else if (kind === 'o' && key.length === 5 && value.length <= MAX_COMPANION_BYTES)
+      this.#election(index).companion = fromUtf8(value) ?? damaged('a companion is not UTF-8')
+    else if (kind === 'k' && key.length === 5) this.#election(index).ceremony = value
+    else if (kind === 'b' && key.length === 9) this.#election(index).board.put(view.getUint32(5), value)
+    else if (kind === 's' && key.length === 9 && value.length === 4)
+      this.#election(index).strikes.set(
+        view.getUint32(5),
+        new DataView(value.buffer, value.byteOffset).getUint32(0, true),
+      )
+    else if (kind === 'n' && key.length === 9) this.#election(index).numbers.set(view.getUint32(5), value)
+    else if (kind === 't' && key.length === 9) this.#election(index).tickets.set(view.getUint32(5), value)
+    else if (kind === 'm' && key.length === 9) this.#election(index).mixed.set(view.getUint32(5), value)
+    else if (kind === 'p' && key.length === 13) {
+      const { parts } = this.#election(index)
+      const ofTrustee = parts.get(view.getUint32(5)) ?? new Map<number, Uint8Array>()
+      parts.set(view.getUint32(5), ofTrustee.set(view.getUint32(9), value))
+    } else if (kind === 'c' && key.length === 41) {
+      const { chunks } = this.#election(index)
+      const registrar = toHex(key.subarray(5, 37))
+      const ofRegistrar = chunks.get(registrar) ?? new Map<number, Uint8Array>()
+      chunks.set(registrar, ofRegistrar.set(view.getUint32(37), value))
+    } else damaged(`an unknown key ${toHex(key)}`)
+  }
+
+  #election(index: number): ElectionParts {
+    const known = this.elections.get(index)
+    if (known !== undefined) return known
+    const parts: ElectionParts = {
+      chunks: new Map(),
+      board: new BoardParts(),
+      strikes: new Map(),
+      numbers: new Map(),
+      mixed: new Map(),
+      parts: new Map(),
+      tickets: new Map(),
+    }
+    this.elections.set(index, parts)
+    return parts
+  }
+}

@@ -1,0 +1,87 @@
+/**
+ * Loads an election's mixnet and its encrypted rankings and grades from the stored state. The election's
+ * record has only hashes of this data.
+ */
+
+import { equalBytes } from '../../base/index.ts'
+import { sha256 } from '../../crypto/index.ts'
+import { decodeLongDecryption, decodeShuffle, isNumbers, type Shuffle } from '../../election/internal.ts'
+import { ROLL_DEPTH } from '../limits.ts'
+import { nextDigest } from '../mixing/mixing.ts'
+import { castRows } from '../mixing/mixnet.ts'
+import { hasFinalTally } from '../record/course.ts'
+import { mixedQuestions } from '../record/needs.ts'
+import { NO_NUMBERS, withNumbersAt } from '../state/cast-numbers.ts'
+import type { ElectionState } from '../state/election-state.ts'
+import type { Roll } from '../state/roll.ts'
+import { listFrom } from '../trees/list-tree.ts'
+import { damaged, type ElectionParts, sound } from './image-parts.ts'
+
+/**
+ * Loads the voters' encrypted rankings and grades, and hashes them into a Merkle tree. The caller must
+ * compare the tree's root with the root in the election's record.
+ */
+export function loadNumbers(
+  roll: Roll | undefined,
+  { numbers }: ElectionParts,
+): Pick<ElectionState, 'numbers' | 'numbersHashes'> {
+  const voters = roll?.voters ?? 0
+  for (const place of numbers.keys()) if (place >= voters) damaged('nobody on the roll has ranked anything')
+  const sizes = new Set(Array.from(numbers.values(), ({ length }) => length))
+  if (sizes.size > 1) damaged('the encrypted rankings differ in size')
+  const numbersHashes = listFrom(ROLL_DEPTH, voters, (place) => {
+    const bytes = numbers.get(place)
+    return bytes === undefined ? undefined : sha256(bytes)
+  })
+  return { numbers: withNumbersAt(NO_NUMBERS, numbers), numbersHashes }
+}
+
+/** Adds the mixnet to a loaded election, if the mixing of its ballots has begun. */
+export function withMixnet(election: ElectionState, { mixed, parts }: ElectionParts): ElectionState {
+  const { record, tally } = election
+  const { mixing, draft, decryptions, voted } = record
+  const isMixed = mixing !== undefined && hasFinalTally(record) && record.review === undefined
+  if (!isMixed || tally === undefined) {
+    if (mixed.size > 0 || parts.size > 0) damaged('there are shuffles of no mixnet')
+    return election
+  }
+  const rows = mixedQuestions(draft)
+  const lengths = tally.ciphertexts.map(({ length }, i) => (isNumbers(draft.questions[i]!) ? voted : length))
+  const read = (number: number, hash: Uint8Array): Uint8Array => {
+    const bytes = mixed.get(number)
+    return bytes !== undefined && equalBytes(sha256(bytes), hash)
+      ? bytes
+      : damaged(`shuffle or decryption ${number} is missing or changed`)
+  }
+  const shuffles = mixing.shuffles.map(
+    ({ hash }, i): Shuffle => sound('a shuffle', decodeShuffle(read(i, hash), rows, voted)),
+  )
+  return {
+    ...election,
+    mixnet: {
+      rows: castRows(election),
+      shuffles,
+      parts: loadParts(mixing.publications, parts),
+      decryptions: decryptions.map(({ decryption }, i) =>
+        sound('a decryption', decodeLongDecryption(read(shuffles.length + i, decryption), lengths)),
+      ),
+    },
+  }
+}
+
+function loadParts(
+  publications: NonNullable<ElectionState['record']['mixing']>['publications'],
+  found: ElectionParts['parts'],
+): ReadonlyMap<number, readonly Uint8Array[]> {
+  if (found.size !== publications.length) damaged('there are parts of no shuffle')
+  return new Map(
+    publications.map(({ owner, parts, digest }) => {
+      const ofTrustee = found.get(owner)
+      const all = Array.from({ length: parts }, (_, i) => ofTrustee?.get(i) ?? damaged('a part is missing'))
+      const made = all.reduce<Uint8Array | undefined>((before, part) => nextDigest(before, part), undefined)
+      return made !== undefined && equalBytes(made, digest) && ofTrustee?.size === parts
+        ? [owner, all]
+        : damaged('the parts of a shuffle have another digest')
+    }),
+  )
+}

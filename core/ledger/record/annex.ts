@@ -1,0 +1,76 @@
+/**
+ * Encodes the large parts that protocol version 4 adds to a record: the companion, the ids of its files'
+ * pieces, and the details of paper totals. They form a field of their own, the *annex*. So the other fields
+ * keep their bytes, and receipts and lists of elections carry only the annex's root. Each part is hashed
+ * once, however often the record changes.
+ */
+import { ok, present, type Refusal, type Result, refuse } from '../../base/index.ts'
+import * as ssz from '../../base/ssz/index.ts'
+import { MAX_COMPANION_BYTES, MAX_PIECES } from '../../election/rules/index.ts'
+import { MAX_REGISTRARS } from '../limits.ts'
+import type { ElectionRecord, PaperDetails, PaperTotals, Pieces } from '../types.ts'
+import { rememberedByDraft } from './companion.ts'
+import { PAPER_DETAILS } from './paper-details.ts'
+
+interface Annex {
+  /** The text is wrapped, because only an object can cache its root. */
+  readonly companion?: { readonly text: string }
+  /** The details of each registrar's statement, then those of the agreed totals. */
+  readonly details: readonly (PaperDetails | undefined)[]
+  readonly pieces?: Pieces
+}
+
+/** A record as it is encoded. The encodings of `paper` and `safeguards` omit the details. */
+export interface AnnexedRecord extends Omit<ElectionRecord, 'companion' | 'pieces'> {
+  readonly annex?: Annex
+}
+
+export const COMPANION: ssz.Schema<string> = ssz.textUpTo(MAX_COMPANION_BYTES)
+export const ANNEX: ssz.Schema<Annex> = ssz.container({
+  companion: ssz.optional(ssz.constant<{ readonly text: string }>({ text: COMPANION })),
+  details: ssz.listOf(ssz.optional(PAPER_DETAILS), MAX_REGISTRARS + 1),
+  pieces: ssz.optional(
+    ssz.constant<Pieces>({ ids: ssz.listOf(ssz.optional(ssz.BYTES32), MAX_PIECES), own: ssz.UINT16 }),
+  ),
+})
+
+const wrappedCompanion = rememberedByDraft(({ companion }) =>
+  companion === undefined ? undefined : { text: companion },
+)
+
+/** Adds the annex to a record, unless it would be empty. */
+export function annexed(record: ElectionRecord): AnnexedRecord {
+  const details = allTotals(record).map((totals) => totals.details)
+  const { companion, pieces } = record
+  if ((companion ?? pieces) === undefined && details.every((one) => one === undefined)) return record
+  return { ...record, annex: { ...present({ companion: wrappedCompanion(record), pieces }), details } }
+}
+
+/** Reverses {@link annexed}. Refuses an annex that `annexed` would not have made. */
+export function unannexed({ annex, ...record }: AnnexedRecord): Result<ElectionRecord, Refusal<'malformed'>> {
+  if (annex === undefined) return ok(record)
+  const { companion, details, pieces } = annex
+  if (details.length !== allTotals(record).length)
+    return refuse('malformed', 'the annex does not match the paper totals')
+  if ((companion ?? pieces) === undefined && details.every((one) => one === undefined))
+    return refuse('malformed', 'the annex is empty')
+  const detailed = <T extends { readonly totals: PaperTotals }>(stated: T, i: number): T => ({
+    ...stated,
+    totals: { ...stated.totals, ...present({ details: details[i] }) },
+  })
+  const { paper, safeguards } = record
+  return ok({
+    ...record,
+    ...(paper && { paper: { ...paper, totals: paper.totals.map(detailed) } }),
+    ...(safeguards?.agreement && {
+      safeguards: { ...safeguards, agreement: detailed(safeguards.agreement, details.length - 1) },
+    }),
+    ...(companion && { companion: companion.text }),
+    ...(pieces && { pieces }),
+  })
+}
+
+function allTotals({ paper, safeguards }: ElectionRecord): readonly PaperTotals[] {
+  const stated = (paper?.totals ?? []).map(({ totals }) => totals)
+  return safeguards?.agreement === undefined ? stated : [...stated, safeguards.agreement.totals]
+}

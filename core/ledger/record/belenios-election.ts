@@ -1,0 +1,52 @@
+/** Builds the Belenios election that a draft and its key define. */
+
+import { equalBytes, present } from '../../base/index.ts'
+import type { Point } from '../../crypto/index.ts'
+import { decodePoint } from '../../crypto/index.ts'
+import * as belenios from '../../election/index.ts'
+import type { ElectionDraft, ElectionRecord } from '../types.ts'
+
+export function electionWith(draft: ElectionDraft, publicKey: Point): belenios.AnyElection {
+  return belenios.createAnyElection(
+    present({
+      description: draft.description,
+      name: draft.name,
+      publicKey,
+      questions: draft.questions,
+      uuid: draft.uuid,
+      administrator: draft.administratorName,
+      credentialAuthority: draft.credentialAuthorityName,
+    }),
+  )
+}
+
+/**
+ * Caches Belenios elections. The draft serves as the key, because all versions of an election's record share
+ * the same draft object.
+ */
+const electionsByDraft = new WeakMap<ElectionDraft, belenios.AnyElection>()
+
+/**
+ * Returns the Belenios election of a record. Returns undefined before the phase `frozen`, or if the record is
+ * inconsistent.
+ */
+export function electionOf(record: ElectionRecord): belenios.AnyElection | undefined {
+  const { draft, electionKey, electionHash } = record
+  if (electionHash === undefined || electionKey === undefined) return undefined
+  const known = electionsByDraft.get(draft)
+  if (known !== undefined && equalBytes(known.hash, electionHash)) return known
+  const key = decodePoint(electionKey)
+  if (!key.ok || key.value.is0()) return undefined
+  const election = electionWith(draft, key.value)
+  if (!equalBytes(election.hash, electionHash)) return undefined
+  electionsByDraft.set(draft, election)
+  return election
+}
+
+/**
+ * Like {@link electionOf}, but returns undefined if a question has lists of candidates, rankings or grades.
+ */
+export function choiceElectionOf(record: ElectionRecord): belenios.Election | undefined {
+  const election = electionOf(record)
+  return election !== undefined && belenios.isHomomorphic(election) ? election : undefined
+}

@@ -1,0 +1,71 @@
+/**
+ * Encodes a key ceremony in SSZ. An election's record contains only the ceremony's root. The full encoding
+ * appears in the stored state and in responses to clients.
+ */
+import { remembered } from '../../base/index.ts'
+import * as ssz from '../../base/ssz/index.ts'
+import * as limits from '../limits.ts'
+import type { Ceremony, CeremonyFaultKind, CeremonyStep } from '../types.ts'
+
+/** The steps in order. The index of a step is its number in the encoding. */
+export const STEPS: readonly CeremonyStep[] = ['certificates', 'commitments', 'dealings', 'keys', 'done']
+
+/** The kinds of fault. Each is encoded as its index in this list, so the order must never change. */
+const FAULT_KINDS: readonly CeremonyFaultKind[] = [
+  'no-certificate',
+  'no-commitment',
+  'no-dealing',
+  'no-key',
+  'bad-share',
+  'false-complaint',
+  'late-commitment',
+  'late-key',
+]
+
+const ceremonies: ssz.Codec<Ceremony> = ssz.codecOf(
+  ssz.container({
+    attempt: ssz.UINT16,
+    step: ssz.oneOf('step', STEPS),
+    deadline: ssz.UINT64,
+    members: ssz.listOf(
+      ssz.container({
+        place: ssz.UINT16,
+        certificate: ssz.optional(ssz.bytesUpTo(limits.CERTIFICATE_BYTES)),
+        commitment: ssz.optional(ssz.BYTES32),
+        dealing: ssz.optional(
+          ssz.container({
+            polynomial: ssz.bytesUpTo(limits.MAX_POLYNOMIAL_BYTES),
+            sharesRoot: ssz.BYTES32,
+            transaction: ssz.BYTES32,
+          }),
+        ),
+        key: ssz.optional(ssz.bytesUpTo(limits.MEMBER_KEY_BYTES)),
+      }),
+      limits.MAX_TRUSTEES,
+    ),
+    faults: ssz.listOf(
+      ssz.container({
+        place: ssz.UINT16,
+        attempt: ssz.UINT16,
+        kind: ssz.oneOf('kind of fault', FAULT_KINDS),
+        other: ssz.optional(ssz.UINT16),
+      }),
+      limits.MAX_TRUSTEES,
+    ),
+    mandatory: ssz.listOf(
+      ssz.container({
+        commitment: ssz.optional(ssz.BYTES32),
+        key: ssz.optional(ssz.bytesUpTo(limits.MAX_TRUSTEE_KEY_BYTES)),
+      }),
+      limits.MAX_TRUSTEES,
+    ),
+  }),
+  limits.MAX_CEREMONY_BYTES,
+)
+
+export const encodeCeremony: ssz.Encode<Ceremony> = ceremonies.encode
+
+export const decodeCeremony: ssz.Decode<Ceremony> = ceremonies.decode
+
+/** Computes the ceremony's `hash_tree_root`. Cached, because every block with ballots needs it. */
+export const ceremonyRoot: (ceremony: Ceremony) => Uint8Array = remembered(ceremonies.root)

@@ -1,0 +1,108 @@
+/** Encodes requests for changes, and the two fields of a record that changes leave. */
+import { concat, equalBytes } from '../../base/index.ts'
+import * as ssz from '../../base/ssz/index.ts'
+import { MAX_SPARES } from '../../election/rules/index.ts'
+import * as limits from '../limits.ts'
+import { MAX_REGISTRARS, MAX_UUID_LENGTH } from '../limits.ts'
+import type * as types from '../types/changes.ts'
+
+/** Maximum size of a change: its kind and two credentials. */
+const MAX_CHANGE_BYTES = 65
+
+const bodyOf = <T extends object>(fields: ssz.Fields<Omit<T, 'kind'>>): ssz.Codec<object> =>
+  ssz.codecOf(ssz.container<object>(fields), MAX_CHANGE_BYTES - 1)
+const REPLACEMENT = bodyOf<types.Replacement>({ credential: ssz.BYTES32, spare: ssz.BYTES32 })
+
+/** The body of each kind of change, if it has one. The order gives the first byte, so never change it. */
+const BODIES: Readonly<Record<types.PlanChange['kind'], ssz.Codec<object> | undefined>> = {
+  cancel: undefined,
+  open: undefined,
+  close: undefined,
+  move: bodyOf<{ from: number; to: number }>({ from: ssz.SAFE_UINT64, to: ssz.SAFE_UINT64 }),
+  replace: REPLACEMENT,
+  proxy: REPLACEMENT,
+  add: bodyOf<types.Addition>({ spare: ssz.BYTES32, person: ssz.BYTES32 }),
+  remove: bodyOf<types.Removal>({ credential: ssz.BYTES32 }),
+  withdraw: bodyOf<types.Withdrawal>({
+    question: ssz.UINT16,
+    answer: ssz.UINT16,
+    candidate: ssz.optional(ssz.UINT16),
+  }),
+}
+const KINDS = Object.keys(BODIES) as readonly types.PlanChange['kind'][]
+
+function bytesOf(change: types.PlanChange): Uint8Array {
+  const body = BODIES[change.kind]?.encode(change) ?? new Uint8Array(0)
+  return concat(Uint8Array.of(KINDS.indexOf(change.kind) + 1), body)
+}
+
+function changeIn(bytes: Uint8Array): types.PlanChange {
+  const kind = KINDS[(bytes[0] ?? 0) - 1]
+  if (kind === undefined) throw new ssz.Unreadable('an unknown kind of change')
+  const body = BODIES[kind]?.decode(bytes.slice(1))
+  if (body?.ok === false) throw new ssz.Unreadable(body.error.detail)
+  if (body === undefined && bytes.length > 1) throw new ssz.Unreadable(`bytes after the change "${kind}"`)
+  return { kind, ...body?.value } as types.PlanChange
+}
+
+export function isSameChange(one: types.PlanChange, other: types.PlanChange): boolean {
+  return one.kind === other.kind && equalBytes(bytesOf(one), bytesOf(other))
+}
+
+export function isSameRequest(one: types.ChangeRequest, other: types.ChangeRequest): boolean {
+  return (
+    one.expiresAt === other.expiresAt && one.reason === other.reason && isSameChange(one.change, other.change)
+  )
+}
+
+export const CHANGE_REASON: ssz.Schema<string> = ssz.textUpTo(limits.MAX_CHANGE_REASON_BYTES)
+export const SPARES: ssz.Schema<readonly number[]> = ssz.listOf(ssz.UINT32, MAX_SPARES)
+export const REQUEST: ssz.Schema<types.ChangeRequest> = ssz.container({
+  change: ssz.converted(ssz.bytesUpTo(MAX_CHANGE_BYTES), bytesOf, changeIn),
+  reason: CHANGE_REASON,
+  expiresAt: ssz.SAFE_UINT64,
+})
+
+const REGISTRARS = ssz.listOf(ssz.UINT8, MAX_REGISTRARS)
+export const CHANGES: ssz.Schema<types.Changes> = ssz.constant({
+  made: ssz.listOf(
+    ssz.constant<types.MadeChange>({
+      request: REQUEST,
+      signers: REGISTRARS,
+      time: ssz.UINT64,
+      ballots: ssz.UINT32,
+      weight: ssz.BIG_UINT64,
+      hadBallot: ssz.BOOLEAN,
+    }),
+    limits.MAX_MADE_CHANGES,
+  ),
+  pending: ssz.listOf(
+    ssz.constant<types.PendingChange>({ request: REQUEST, signers: REGISTRARS, retracted: REGISTRARS }),
+    MAX_REGISTRARS * (limits.MAX_PENDING_REQUESTS + limits.MAX_OTHER_REQUESTS),
+  ),
+  acts: ssz.listOf(ssz.UINT32, MAX_REGISTRARS),
+  signedSpares: ssz.listOf(ssz.BYTES32, MAX_REGISTRARS),
+  unusedSpares: SPARES,
+  leftOut: ssz.UINT32,
+  standstills: ssz.listOf(
+    ssz.container<types.Standstill>({ from: ssz.UINT64, to: ssz.UINT64 }),
+    limits.MAX_STANDSTILLS,
+  ),
+  unlistedStandstills: ssz.UINT32,
+})
+
+const TIME = ssz.optional(ssz.UINT64)
+export const COURSE: ssz.Schema<types.Course> = ssz.container({
+  awaitsOpening: ssz.converted<true | undefined, boolean>(
+    ssz.BOOLEAN,
+    Boolean,
+    (isSet) => isSet || undefined,
+  ),
+  openedAt: TIME,
+  closesAt: TIME,
+  reopenUntil: TIME,
+  heldUntil: TIME,
+  eligible: ssz.optional(ssz.container({ voters: ssz.UINT32, totalWeight: ssz.BIG_UINT64 })),
+  cancelledAt: TIME,
+  successor: ssz.optional(ssz.textUpTo(MAX_UUID_LENGTH)),
+})

@@ -1,0 +1,124 @@
+/**
+ * Reads an election's times, voters and candidates as they are after all changes. Use these functions instead
+ * of the times of the draft and the size of the roll.
+ */
+import { remembered, toHex } from '../../base/index.ts'
+import type { Provisions } from '../../election/rules/index.ts'
+import type { MadeChange, PendingChange, Withdrawal } from '../types/changes.ts'
+import type { ElectionDraft, ElectionRecord } from '../types.ts'
+import { companionOf, type WithCompanion } from './companion.ts'
+
+type Times = Pick<ElectionDraft, 'opensAt' | 'closesAt'>
+/** An election's record or summary. */
+export type Timed = Pick<ElectionRecord, 'course'> & (Times | { readonly draft: Times })
+type WithChanges = Pick<ElectionRecord, 'changes'>
+
+const NO_PROVISIONS: Provisions = {}
+const NONE: readonly never[] = []
+
+export function provisionsOf(election: WithCompanion): Provisions {
+  if (election.companion === undefined) return NO_PROVISIONS
+  return companionOf(election).provisions ?? NO_PROVISIONS
+}
+
+/** Returns the time of the opening. It means nothing while `course.awaitsOpening` is set. */
+export function openingOf(election: Timed): number {
+  return election.course?.openedAt ?? planned(election).opensAt
+}
+
+/** Returns the time from which ballots are refused. */
+export function closingOf(election: Timed): number {
+  return election.course?.closesAt ?? planned(election).closesAt
+}
+
+function planned(election: Timed): Times {
+  return 'draft' in election ? election.draft : election
+}
+
+/** Returns the number and weight of the people who may vote; undefined until the roll is accepted. */
+export function eligibleOf({
+  roll,
+  course,
+}: Pick<ElectionRecord, 'roll' | 'course'>): ElectionRecord['roll'] {
+  return roll && course?.eligible ? { ...roll, ...course.eligible } : roll
+}
+
+/** Whether the election's tally is on its board. An election that was cancelled or never opened has none. */
+export function hasFinalTally({
+  phase,
+  board,
+  course,
+}: Pick<ElectionRecord, 'phase' | 'board' | 'course'>): boolean {
+  return board !== undefined && phase !== 'open' && phase !== 'sorting' && course?.cancelledAt === undefined
+}
+
+export function madeChanges({ changes }: WithChanges): readonly MadeChange[] {
+  return changes?.made ?? NONE
+}
+
+/** Returns the change that cancelled the election or withdrew its draft. */
+export function cancellationOf(election: WithChanges): MadeChange | undefined {
+  return madeChanges(election).findLast(({ request }) => request.change.kind === 'cancel')
+}
+
+export function withdrawalsOf(election: WithChanges): readonly Withdrawal[] {
+  return madeChanges(election)
+    .map(({ request }) => request.change)
+    .filter((change) => change.kind === 'withdraw')
+}
+
+/** Returns the registrars whose signatures under a request still hold. */
+export function supportersOf({ signers, retracted }: PendingChange): readonly number[] {
+  return signers.filter((signer) => !retracted.includes(signer))
+}
+
+const byCredential = remembered((changes: readonly MadeChange[]) => {
+  const revoked = new Map<string, MadeChange>()
+  const issued = new Map<string, MadeChange>()
+  for (const made of changes) {
+    const { change } = made.request
+    if ('credential' in change) revoked.set(toHex(change.credential), made)
+    if ('spare' in change) issued.set(toHex(change.spare), made)
+  }
+  return { revoked, issued }
+})
+
+/** Returns the change that replaced this credential or removed its voter. */
+export function revocationOf(election: WithChanges, credential: Uint8Array): MadeChange | undefined {
+  return byCredential(madeChanges(election)).revoked.get(toHex(credential))
+}
+
+/** Returns the change that gave out this spare. */
+export function issueOf(election: WithChanges, spare: Uint8Array): MadeChange | undefined {
+  return byCredential(madeChanges(election)).issued.get(toHex(spare))
+}
+
+const setOf = remembered((places: readonly number[]) => new Set(places))
+
+export function isUnusedSpare({ changes }: WithChanges, place: number): boolean {
+  return changes !== undefined && setOf(changes.unusedSpares).has(place)
+}
+
+/** For each credential of a changed voter, that voter's first credential and the one that is valid now. */
+const holders = remembered((changes: readonly MadeChange[]) => {
+  const all = new Map<string, { readonly first: Uint8Array; current: Uint8Array | undefined }>()
+  for (const { change } of changes.map(({ request }) => request)) {
+    if (!('credential' in change)) continue
+    const holder = all.get(toHex(change.credential)) ?? { first: change.credential, current: undefined }
+    holder.current = 'spare' in change ? change.spare : undefined
+    all.set(toHex(change.credential), holder)
+    if (holder.current !== undefined) all.set(toHex(holder.current), holder)
+  }
+  return all
+})
+
+/** Returns the first credential of the voter who has or had this one. It identifies the voter in strikes. */
+export function firstCredential(election: WithChanges, credential: Uint8Array): Uint8Array {
+  return holders(madeChanges(election)).get(toHex(credential))?.first ?? credential
+}
+
+/** Returns the valid credential of the voter who has or had this one; undefined if the voter was removed. */
+export function currentCredential(election: WithChanges, credential: Uint8Array): Uint8Array | undefined {
+  const holder = holders(madeChanges(election)).get(toHex(credential))
+  return holder === undefined ? credential : holder.current
+}

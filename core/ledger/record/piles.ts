@@ -1,0 +1,87 @@
+/**
+ * Sorts, checks and encodes *piles*: equal paper ballots of a ranked or graded question. A question's piles
+ * are distinct and ascending, so registrars who type the same ballots in different orders state the same
+ * totals.
+ */
+import * as ssz from '../../base/ssz/index.ts'
+import type { AnyQuestion } from '../../election/index.ts'
+import { MAX_PAPER_PILE_BYTES, PILE_COUNT_BYTES } from '../limits.ts'
+import type { PaperPile } from '../types/paper.ts'
+
+/** Merges equal piles, drops empty ones, and sorts the rest as the ledger requires. */
+export function pilesOf(piles: Iterable<PaperPile>): readonly PaperPile[] {
+  const merged = new Map<string, PaperPile>()
+  for (const { numbers, count } of piles) {
+    const key = numbers.join()
+    if (count !== 0) merged.set(key, { numbers, count: count + (merged.get(key)?.count ?? 0) })
+  }
+  return [...merged.values()].sort(comparePiles)
+}
+
+/** Returns how many different ballots of this question fit into a statement that has no other piles. */
+export function maxPaperPiles({ answers }: AnyQuestion): number {
+  return Math.floor(MAX_PAPER_PILE_BYTES / (answers.length + PILE_COUNT_BYTES))
+}
+
+/** Returns the size that counts towards `MAX_PAPER_PILE_BYTES`. */
+export function pileBytes(piles: readonly PaperPile[]): number {
+  return piles.reduce((sum, { numbers }) => sum + numbers.length + PILE_COUNT_BYTES, 0)
+}
+
+/** Describes what is wrong with the form of a ranked or graded question's piles; undefined if nothing is. */
+export function faultOfPiles({ answers }: AnyQuestion, piles: readonly PaperPile[]): string | undefined {
+  for (const [i, pile] of piles.entries()) {
+    if (pile.numbers.length !== answers.length || !pile.numbers.every(isByte))
+      return `each ballot needs ${answers.length} whole numbers from 0 to 255`
+    if (!Number.isSafeInteger(pile.count) || pile.count < 1) return 'each pile needs at least one ballot'
+    if (i > 0 && comparePiles(piles[i - 1]!, pile) >= 0) return 'the piles must be distinct and ascending'
+  }
+  return undefined
+}
+
+function isByte(number: number): boolean {
+  return Number.isInteger(number) && number >= 0 && number <= 255
+}
+
+function comparePiles(one: PaperPile, other: PaperPile): number {
+  const at = one.numbers.findIndex((number, i) => number !== other.numbers[i])
+  return at < 0 ? 0 : one.numbers[at]! - other.numbers[at]!
+}
+
+/**
+ * The piles of one question. Without piles, there are no bytes. Otherwise the first byte is the number of
+ * answers, and each pile follows with its numbers and its little-endian count.
+ */
+export const PILES: ssz.Schema<readonly PaperPile[]> = ssz.converted(
+  ssz.bytesUpTo(1 + MAX_PAPER_PILE_BYTES),
+  encodePiles,
+  decodePiles,
+)
+
+function encodePiles(piles: readonly PaperPile[]): Uint8Array {
+  const answers = piles[0]?.numbers.length
+  if (answers === undefined) return new Uint8Array()
+  const bytes = new Uint8Array(1 + pileBytes(piles))
+  const view = new DataView(bytes.buffer)
+  bytes[0] = answers
+  let at = 1
+  for (const { numbers, count } of piles) {
+    bytes.set(numbers, at)
+    view.setUint32(at + numbers.length, count, true)
+    at += numbers.length + PILE_COUNT_BYTES
+  }
+  return bytes
+}
+
+function decodePiles(bytes: Uint8Array): readonly PaperPile[] {
+  const answers = bytes[0]
+  if (answers === undefined) return []
+  const size = answers + PILE_COUNT_BYTES
+  const length = (bytes.length - 1) / size
+  if (length === 0 || !Number.isInteger(length)) throw new ssz.Unreadable('a pile of ballots is incomplete')
+  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
+  return Array.from({ length }, (_, i) => {
+    const at = 1 + i * size
+    return { numbers: [...bytes.subarray(at, at + answers)], count: view.getUint32(at + answers, true) }
+  })
+}

@@ -1,0 +1,277 @@
+/**
+ * Defines the SSZ encoding of an election's record. The record's `hash_tree_root` is a leaf of the state's
+ * Merkle tree. Proofs and the stored state contain the encoded record.
+ */
+
+import type { ContainerType } from '@chainsafe/ssz'
+import { assert, bigEndian, refuse, toBigEndian } from '../../base/index.ts'
+import * as ssz from '../../base/ssz/index.ts'
+import { SIGNATURE_BYTES } from '../../crypto/index.ts'
+import { type Counts, FACTOR_PROOF_BYTES } from '../../election/index.ts'
+import type { ReturnKey } from '../../election/return-codes/index.ts'
+import * as limits from '../limits.ts'
+import type {
+  ElectionDraft,
+  ElectionRecord,
+  Mixing,
+  MixingFaultKind,
+  Paper,
+  PaperTotals,
+  Party,
+  Phase,
+  Safeguards,
+  TicketBatch,
+  Tickets,
+} from '../types.ts'
+import { ANNEX, type AnnexedRecord, annexed, unannexed } from './annex.ts'
+import { CHANGES, COURSE } from './changes-ssz.ts'
+import { QUESTIONS } from './questions-ssz.ts'
+import { REVIEW } from './review-ssz.ts'
+
+const TEXT = ssz.textUpTo(limits.MAX_TEXT_BYTES)
+const PARTIES: ssz.Schema<readonly Party[]> = ssz.listOf(
+  ssz.container<Party>({ name: ssz.textUpTo(limits.MAX_NAME_BYTES), publicKey: ssz.BYTES32 }),
+  limits.MAX_TRUSTEES,
+)
+
+/** The fields of a draft. Encode only drafts that `checkDraft` has accepted. */
+export const DRAFT_FIELDS: ssz.Fields<ElectionDraft> = {
+  uuid: ssz.textUpTo(limits.MAX_UUID_LENGTH),
+  name: TEXT,
+  description: ssz.textUpTo(limits.MAX_DESCRIPTION_BYTES),
+  questions: QUESTIONS,
+  administratorName: ssz.optional(TEXT),
+  credentialAuthorityName: ssz.optional(TEXT),
+  registrars: ssz.listOf(ssz.BYTES32, limits.MAX_REGISTRARS),
+  registrarThreshold: ssz.UINT16,
+  mandatoryTrustees: PARTIES,
+  trustees: PARTIES,
+  trusteeThreshold: ssz.UINT16,
+  opensAt: ssz.UINT64,
+  closesAt: ssz.UINT64,
+}
+export const DRAFT: ssz.Schema<ElectionDraft> = ssz.constant(DRAFT_FIELDS)
+export const draftCodec: ssz.Codec<ElectionDraft> = ssz.codecOf(DRAFT, limits.MAX_DRAFT_BYTES)
+
+export const COUNTS: ssz.Schema<Counts> = ssz.listOf(
+  ssz.listOf(ssz.BIG_UINT64, limits.MAX_CHOICES),
+  limits.MAX_QUESTIONS,
+)
+/** Paper totals without their details. A record has the details in its annex. */
+export const PAPER_TOTALS: ssz.Schema<PaperTotals> = ssz.container<Omit<PaperTotals, 'details'>>({
+  ballots: ssz.UINT32,
+  counts: COUNTS,
+})
+
+/** Each phase is encoded as its index, so never reorder this list. */
+const PHASES: readonly Phase[] = ['draft', 'frozen', 'open', 'decrypting', 'tallied', 'abandoned', 'sorting']
+const SIGNERS = ssz.listOf(ssz.BYTES32, limits.MAX_REGISTRARS)
+
+const FIELDS: ssz.Fields<Omit<AnnexedRecord, LaterField>> = {
+  draft: DRAFT,
+  administrator: ssz.BYTES32,
+  phase: ssz.oneOf('phase', PHASES),
+  ceremonyRoot: ssz.BYTES32,
+  rolls: ssz.listOf(
+    ssz.container({
+      registrar: ssz.BYTES32,
+      hash: ssz.BYTES32,
+      isWeighted: ssz.BOOLEAN,
+      chunks: ssz.UINT16,
+      received: ssz.UINT16,
+      chunksRoot: ssz.BYTES32,
+      signers: SIGNERS,
+    }),
+    limits.MAX_REGISTRARS,
+  ),
+  roll: ssz.optional(
+    ssz.container({
+      registrar: ssz.BYTES32,
+      hash: ssz.BYTES32,
+      root: ssz.BYTES32,
+      isWeighted: ssz.BOOLEAN,
+      voters: ssz.UINT32,
+      totalWeight: ssz.BIG_UINT64,
+      signers: SIGNERS,
+    }),
+  ),
+  electionKey: ssz.optional(ssz.BYTES32),
+  electionHash: ssz.optional(ssz.BYTES32),
+  board: ssz.optional(ssz.container({ hash: ssz.BYTES32, height: ssz.UINT32 })),
+  ballotsRoot: ssz.BYTES32,
+  ballots: ssz.UINT32,
+  idsRoot: ssz.BYTES32,
+  countingRoot: ssz.BYTES32,
+  voted: ssz.UINT32,
+  votedWeight: ssz.BIG_UINT64,
+  tally: ssz.optional(ssz.bytesUpTo(limits.MAX_TALLY_BYTES)),
+  decryptions: ssz.listOf(
+    ssz.container({ owner: ssz.UINT16, decryption: ssz.bytesUpTo(limits.MAX_DECRYPTION_BYTES) }),
+    limits.MAX_TRUSTEES,
+  ),
+  result: ssz.optional(COUNTS),
+  reason: ssz.optional(ssz.textUpTo(limits.MAX_REASON_BYTES)),
+}
+
+const PAPER: ssz.Schema<Paper> = ssz.container({
+  strikesRoot: ssz.BYTES32,
+  lists: ssz.listOf(ssz.UINT32, limits.MAX_REGISTRARS),
+  named: ssz.UINT32,
+  struck: ssz.UINT32,
+  withdrawn: ssz.UINT32,
+  leftOut: ssz.UINT32,
+  totals: ssz.listOf(
+    ssz.container({ registrar: ssz.UINT16, number: ssz.UINT32, totals: PAPER_TOTALS }),
+    limits.MAX_REGISTRARS,
+  ),
+})
+
+/** Each kind of fault is encoded as its index, so never reorder this list. */
+const MIXING_FAULTS: readonly MixingFaultKind[] = ['silent', 'false-shuffle', 'false-decryption']
+const MIXING: ssz.Schema<Mixing> = ssz.container({
+  numbersRoot: ssz.BYTES32,
+  turn: ssz.UINT16,
+  deadline: ssz.UINT64,
+  shuffles: ssz.listOf(
+    ssz.container({ owner: ssz.UINT16, hash: ssz.BYTES32, signature: ssz.fixedBytes(SIGNATURE_BYTES) }),
+    limits.MAX_TRUSTEES,
+  ),
+  faults: ssz.listOf(
+    ssz.container({ owner: ssz.UINT16, kind: ssz.oneOf('kind of fault', MIXING_FAULTS), times: ssz.UINT32 }),
+    MIXING_FAULTS.length * limits.MAX_TRUSTEES,
+  ),
+  publications: ssz.listOf(
+    ssz.container({ owner: ssz.UINT16, hash: ssz.BYTES32, parts: ssz.UINT16, digest: ssz.BYTES32 }),
+    limits.MAX_TRUSTEES,
+  ),
+  votes: ssz.optional(ssz.bytesUpTo(limits.MAX_VOTES_BYTES)),
+})
+
+const TICKETS: ssz.Schema<Tickets> = ssz.container({
+  entriesRoot: ssz.BYTES32,
+  lists: ssz.listOf(ssz.UINT32, limits.MAX_REGISTRARS),
+  named: ssz.UINT32,
+  waiting: ssz.UINT32,
+  absent: ssz.UINT32,
+  opened: ssz.UINT32,
+  batches: ssz.UINT32,
+  open: ssz.listOf(
+    ssz.container<TicketBatch>({
+      number: ssz.UINT32,
+      exchange: ssz.UINT32,
+      tickets: ssz.listOf(ssz.BYTES32, limits.MAX_BATCH_TICKETS),
+      ballots: ssz.listOf(ssz.BYTES32, limits.MAX_BATCH_TICKETS),
+      lists: ssz.listOf(ssz.BYTES32, limits.MAX_BATCH_TICKETS * limits.MAX_REGISTRARS),
+      strikers: ssz.UINT32,
+      ciphertexts: ssz.bytesUpTo(64 * limits.MAX_BATCH_TICKETS),
+      shuffles: ssz.listOf(
+        ssz.container({ owner: ssz.UINT16, transaction: ssz.BYTES32 }),
+        limits.MAX_TRUSTEES,
+      ),
+      decryptions: ssz.listOf(
+        ssz.container({ owner: ssz.UINT16, factors: ssz.bytesUpTo(32 * limits.MAX_BATCH_TICKETS) }),
+        limits.MAX_TRUSTEES,
+      ),
+    }),
+    limits.MAX_OPEN_BATCHES,
+  ),
+})
+
+export const FACTOR_PROOF: ssz.Schema<Uint8Array> = ssz.fixedBytes(FACTOR_PROOF_BYTES)
+const BY_REGISTRAR = ssz.listOf(ssz.UINT32, limits.MAX_REGISTRARS)
+const SAFEGUARDS: ssz.Schema<Safeguards> = ssz.container({
+  draftedAt: ssz.UINT64,
+  rollSteps: BY_REGISTRAR,
+  signatureSteps: BY_REGISTRAR,
+  mixingSteps: ssz.listOf(ssz.UINT32, limits.MAX_TRUSTEES),
+  shuffleSteps: ssz.listOf(ssz.container({ owner: ssz.UINT16, step: ssz.UINT32 }), limits.MAX_TRUSTEES),
+  factorProofs: ssz.listOf(ssz.container({ owner: ssz.UINT16, proof: FACTOR_PROOF }), limits.MAX_TRUSTEES),
+  minute: ssz.UINT64,
+  minuteFrom: ssz.UINT32,
+  agreement: ssz.optional(ssz.container({ totals: PAPER_TOTALS, numbers: BY_REGISTRAR })),
+})
+
+const SCALAR: ssz.Schema<bigint> = ssz.converted(ssz.BYTES32, (scalar) => toBigEndian(scalar, 32), bigEndian)
+export const RETURN_KEY: ssz.Schema<ReturnKey> = ssz.constant<ReturnKey>({
+  coefficients: ssz.listOf(ssz.BYTES32, limits.MAX_TRUSTEES),
+  ephemeral: ssz.BYTES32,
+  shares: ssz.listOf(SCALAR, limits.MAX_TRUSTEES),
+})
+
+export const RECORD_FIELDS: ssz.Fields<AnnexedRecord> = {
+  ...FIELDS,
+  paper: ssz.optional(PAPER),
+  mixing: ssz.optional(MIXING),
+  tickets: ssz.optional(TICKETS),
+  safeguards: ssz.optional(SAFEGUARDS),
+  annex: ssz.optional(ANNEX),
+  course: ssz.optional(COURSE),
+  changes: ssz.optional(CHANGES),
+  review: ssz.optional(REVIEW),
+  returnKey: ssz.optional(RETURN_KEY),
+}
+/**
+ * Optional fields that later releases added. Absent fields at the end of this list are not encoded, so
+ * records from older releases keep their bytes.
+ */
+const LATER_FIELDS = [
+  'paper',
+  'mixing',
+  'tickets',
+  'safeguards',
+  'annex',
+  'course',
+  'changes',
+  'review',
+  'returnKey',
+] as const
+type LaterField = (typeof LATER_FIELDS)[number]
+const FIRST_FIELDS: number = Object.keys(FIELDS).length
+
+/** Counts the fields in a record's encoding. */
+export function fieldCount(record: Pick<AnnexedRecord, LaterField>): number {
+  return FIRST_FIELDS + 1 + LATER_FIELDS.findLastIndex((name) => record[name] !== undefined)
+}
+
+interface Form {
+  readonly codec: ssz.Codec<AnnexedRecord>
+  /**
+   * The first byte of every record in this form. It identifies the form, because the SSZ encoding begins with
+   * the draft's offset, and that offset equals the size of the form's fixed-size part.
+   */
+  readonly firstByte: number
+}
+
+/** The possible encodings ("forms") of a record. Form n includes the first n of `LATER_FIELDS`. */
+const FORMS: readonly Form[] = [0, ...LATER_FIELDS.keys()].map((_, later) => {
+  const fields = Object.entries(RECORD_FIELDS).slice(0, FIRST_FIELDS + later)
+  const schema: ssz.Schema<AnnexedRecord> = ssz.container(
+    Object.fromEntries(fields) as ssz.Fields<AnnexedRecord>,
+  )
+  const { fixedEnd } = schema.type as ContainerType<ssz.Fields<never>>
+  assert(fixedEnd < 256, 'one byte tells the forms apart')
+  const codec: ssz.Codec<AnnexedRecord> = ssz.codecOf(schema, limits.MAX_RECORD_BYTES)
+  return { codec, firstByte: fixedEnd }
+})
+
+const codecFor = (record: AnnexedRecord): ssz.Codec<AnnexedRecord> =>
+  FORMS[fieldCount(record) - FIRST_FIELDS]!.codec
+
+export const encodeRecord: ssz.Encode<ElectionRecord> = (record) => {
+  const whole = annexed(record)
+  return codecFor(whole).encode(whole)
+}
+
+export const decodeRecord: ssz.Decode<ElectionRecord> = (bytes) => {
+  const { codec } = FORMS.find(({ firstByte }) => firstByte === bytes[0]) ?? FORMS[0]!
+  const record = codec.decode(bytes)
+  if (!record.ok) return record
+  return codecFor(record.value) === codec
+    ? unannexed(record.value)
+    : refuse('malformed', 'a last field that is there and empty')
+}
+
+export function recordRoot(record: ElectionRecord): Uint8Array {
+  const whole = annexed(record)
+  return codecFor(whole).root(whole)
+}

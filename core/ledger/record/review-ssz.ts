@@ -1,0 +1,57 @@
+/** Defines the SSZ encoding of a record's `review`. */
+import * as ssz from '../../base/ssz/index.ts'
+import { SIGNATURE_BYTES } from '../../crypto/index.ts'
+import { FACTOR_PROOF_BYTES } from '../../election/index.ts'
+import {
+  MAX_CHOICES,
+  MAX_QUESTIONS,
+  MAX_TRANSACTION_BYTES,
+  MAX_TRUSTEES,
+  MAX_VALIDATORS,
+  MAX_VOTES_PIECES,
+  MAX_WORK_PIECES,
+} from '../limits.ts'
+import type { Review, ReviewedWork, WorkOutcome } from '../types/mixing.ts'
+
+export const OUTCOME: ssz.Schema<WorkOutcome> = ssz.container({
+  hash: ssz.BYTES32,
+  length: ssz.UINT64,
+  counts: ssz.listOf(ssz.listOf(ssz.BIG_UINT64, MAX_CHOICES), MAX_QUESTIONS),
+  pieces: ssz.listOf(ssz.BYTES32, MAX_VOTES_PIECES),
+})
+
+/** Each kind is encoded as its index, so never reorder this list. */
+const KINDS: readonly ReviewedWork['kind'][] = ['tally', 'shuffle', 'decryption', 'result']
+
+export const WORK: ssz.Schema<ReviewedWork> = ssz.constant<ReviewedWork>({
+  kind: ssz.oneOf('kind of work', KINDS),
+  owner: ssz.UINT16,
+  step: ssz.UINT32,
+  pieces: ssz.listOf(ssz.BYTES32, MAX_WORK_PIECES),
+  missing: ssz.listOf(ssz.UINT16, MAX_WORK_PIECES),
+  announced: ssz.optional(
+    ssz.container<NonNullable<ReviewedWork['announced']>>({
+      hash: ssz.BYTES32,
+      signature: ssz.fixedBytes(SIGNATURE_BYTES),
+      factorProof: ssz.optional(ssz.fixedBytes(FACTOR_PROOF_BYTES)),
+    }),
+  ),
+  outcome: ssz.optional(OUTCOME),
+})
+
+export const REVIEW: ssz.Schema<Review> = ssz.container<Omit<Review, 'votes'>>({
+  arriving: ssz.listOf(WORK, MAX_TRUSTEES),
+  waiting: ssz.listOf(WORK, MAX_TRUSTEES),
+  accepted: ssz.listOf(WORK, 2 * MAX_TRUSTEES + 2),
+  findings: ssz.listOf(
+    ssz.container({ validator: ssz.BYTES32, subject: ssz.BYTES32, outcome: ssz.BYTES32 }),
+    MAX_VALIDATORS,
+  ),
+  attempts: ssz.listOf(
+    ssz.container({ owner: ssz.UINT16, times: ssz.UINT16, pausedUntil: ssz.UINT64 }),
+    MAX_TRUSTEES,
+  ),
+})
+
+export const workCodec: ssz.Codec<ReviewedWork> = ssz.codecOf(WORK, MAX_TRANSACTION_BYTES)
+export const outcomeCodec: ssz.Codec<WorkOutcome> = ssz.codecOf(OUTCOME, MAX_TRANSACTION_BYTES)

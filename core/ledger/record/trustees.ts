@@ -1,0 +1,166 @@
+/**
+ * Looks up an election's trustees, and combines their published keys into the list of trustees that Belenios
+ * uses (the *Belenios structure*). A trustee has two numbers:
+ *
+ * - Its *place* is its index in the draft, from 0, with the mandatory trustees first. A place never changes.
+ * - Its *owner* number (Belenios' word) is its position in the Belenios structure, from 1. The mandatory
+ *   trustees come first, each as a `Single` item. The members of the successful key ceremony follow, together
+ *   in one `Pedersen` item.
+ *
+ * A trustee that was left out of the ceremony has a place but no owner number.
+ */
+import { assert, equalBytes, remembered, toHex, unwrap } from '../../base/index.ts'
+import { type Point, pointToHex } from '../../crypto/index.ts'
+import * as belenios from '../../election/index.ts'
+import { SENTENCES, sentence } from '../reasons.ts'
+import type { Ceremony, CeremonyMember, ElectionDraft, ElectionRecord, Party } from '../types.ts'
+
+export function allTrustees({ mandatoryTrustees, trustees }: ElectionDraft): readonly Party[] {
+  return [...mandatoryTrustees, ...trustees]
+}
+
+export function trusteePlace(draft: ElectionDraft, publicKey: Uint8Array): number | undefined {
+  const place = allTrustees(draft).findIndex((trustee) => equalBytes(trustee.publicKey, publicKey))
+  return place < 0 ? undefined : place
+}
+
+/** Formats a trustee's number, name and key for use in an error message (T19). */
+export function trusteeName(draft: ElectionDraft, place: number): string {
+  const trustee = allTrustees(draft)[place]
+  assert(trustee !== undefined, 'a place is that of a trustee')
+  return `trustee ${place + 1} (${trustee.name}, ${toHex(trustee.publicKey)})`
+}
+
+export function ownerOf(draft: ElectionDraft, ceremony: Ceremony, place: number): number | undefined {
+  if (place < draft.mandatoryTrustees.length) return place + 1
+  const member = ceremony.members.findIndex((one) => one.place === place)
+  return member < 0 ? undefined : draft.mandatoryTrustees.length + member + 1
+}
+
+export function placeOfOwner(draft: ElectionDraft, ceremony: Ceremony, owner: number): number {
+  const mandatory = draft.mandatoryTrustees.length
+  if (owner <= mandatory) return owner - 1
+  const member = ceremony.members[owner - mandatory - 1]
+  assert(member !== undefined, 'an owner number is one of the structure')
+  return member.place
+}
+
+const readCertificate = remembered((bytes: Uint8Array) => unwrap(belenios.decodeTrusteeCertificate(bytes)))
+const readPolynomial = remembered((bytes: Uint8Array) => unwrap(belenios.decodePublicPolynomial(bytes)))
+
+/** Decodes a member's certificate without verifying it; the ledger verified it on arrival. */
+export function certificateOf({ certificate }: CeremonyMember): belenios.TrusteeCertificate {
+  assert(certificate !== undefined, 'every member has a certificate from the second step on')
+  return readCertificate(certificate)
+}
+
+/** Decodes a member's polynomial without verifying it; the ledger verified it on arrival. */
+export function polynomialOf({ dealing }: CeremonyMember): belenios.PublicPolynomial {
+  assert(dealing !== undefined, 'every member has dealt')
+  return readPolynomial(dealing.polynomial)
+}
+
+const structures = new WeakMap<Ceremony, readonly belenios.TrusteeKind[]>()
+
+/**
+ * Builds the Belenios structure from the trustees' published keys. The key ceremony must have ended. Throws
+ * if anything that a trustee published is missing or cannot be decoded.
+ */
+export function trusteesOf(draft: ElectionDraft, ceremony: Ceremony): readonly belenios.TrusteeKind[] {
+  const known = structures.get(ceremony)
+  if (known !== undefined) return known
+  const singles = ceremony.mandatory.map(({ key }): belenios.TrusteeKind => {
+    assert(key !== undefined, 'every mandatory trustee has published a key')
+    return { kind: 'single', key: unwrap(belenios.decodeTrusteeKey(key)) }
+  })
+  const structure = ceremony.members.length === 0 ? singles : [...singles, thresholdItem(draft, ceremony)]
+  structures.set(ceremony, structure)
+  return structure
+}
+
+function thresholdItem({ trusteeThreshold }: ElectionDraft, { members }: Ceremony): belenios.TrusteeKind {
+  const parts = members.map((member) => {
+    const { key } = member
+    assert(key !== undefined, 'every member went through the ceremony')
+    return {
+      certificate: certificateOf(member),
+      polynomial: polynomialOf(member),
+      key: unwrap(belenios.decodeMemberKey(key)),
+    }
+  })
+  const context = { size: members.length, threshold: trusteeThreshold }
+  return { kind: 'pedersen', parameters: belenios.thresholdParameters(context, parts) }
+}
+
+/**
+ * Returns the reason why the trustees' keys cannot be combined, or undefined if they can. Keys that are each
+ * valid can fail this check only if trustees collude. The key ceremony must have ended.
+ */
+export function structureFault(draft: ElectionDraft, ceremony: Ceremony): string | undefined {
+  const trustees = trusteesOf(draft, ceremony)
+  const owners = new Map<string, number>()
+  // With threshold 1, all members have the same key, because each of them can decrypt alone.
+  const isAlone = draft.trusteeThreshold === 1
+  for (const [i, key] of belenios.verificationKeys(trustees).entries()) {
+    const place = placeOfOwner(draft, ceremony, i + 1)
+    const twin = owners.get(pointToHex(key))
+    if (twin === undefined) owners.set(pointToHex(key), place)
+    else if (!isAlone || twin < draft.mandatoryTrustees.length) {
+      const all = allTrustees(draft)
+      return sentence('sameKey', { first: all[twin]?.name ?? '', second: all[place]?.name ?? '' })
+    }
+  }
+  return belenios.electionKey(trustees).is0() ? SENTENCES.neutralKey : undefined
+}
+
+export function verificationKeyOf(draft: ElectionDraft, ceremony: Ceremony, owner: number): Point {
+  const key = belenios.verificationKeys(trusteesOf(draft, ceremony))[owner - 1]
+  assert(key !== undefined, 'an owner number is one of the structure')
+  return key
+}
+
+/**
+ * The trustees that have published a decryption, or a shuffle. Decrypting and shuffling each need all
+ * mandatory trustees and a threshold of the other trustees.
+ */
+interface GivenParts {
+  readonly draft: ElectionDraft
+  readonly decryptions: readonly { readonly owner: number }[]
+}
+
+/**
+ * The places of the trustees whose decryptions are missing. The result needs all trustees in `mandatory`, and
+ * any `needed` of the trustees in `members`.
+ */
+export interface MissingDecryptions {
+  readonly mandatory: readonly number[]
+  readonly members: readonly number[]
+  readonly needed: number
+}
+
+export function missingDecryptions(
+  { draft, decryptions }: GivenParts,
+  ceremony: Ceremony,
+): MissingDecryptions {
+  const given = new Set(decryptions.map(({ owner }) => placeOfOwner(draft, ceremony, owner)))
+  const places = ceremony.members.map(({ place }) => place)
+  const needed = Math.max(0, draft.trusteeThreshold - places.filter((place) => given.has(place)).length)
+  return {
+    mandatory: draft.mandatoryTrustees.flatMap((_, place) => (given.has(place) ? [] : [place])),
+    members: needed === 0 ? [] : places.filter((place) => !given.has(place)),
+    needed,
+  }
+}
+
+/** Returns the owner numbers of the trustees whose partial decryptions are still needed, ascending. */
+export function neededOwners(record: GivenParts, ceremony: Ceremony): readonly number[] {
+  const { mandatory, members } = missingDecryptions(record, ceremony)
+  return [...mandatory, ...members].flatMap((place) => ownerOf(record.draft, ceremony, place) ?? [])
+}
+
+export function areDecryptionsComplete(record: ElectionRecord, ceremony: Ceremony): boolean {
+  return belenios.canCombine(
+    trusteesOf(record.draft, ceremony),
+    new Set(record.decryptions.map(({ owner }) => owner)),
+  )
+}

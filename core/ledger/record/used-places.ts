@@ -1,0 +1,39 @@
+/**
+ * Measures the size of an election in a unit called *places*, and counts the places that each administrator
+ * has used. `draft-places.ts` enforces the limits.
+ */
+
+import { toHex, utf8 } from '../../base/index.ts'
+import { choiceCount } from '../../election/index.ts'
+import type { ElectionRecord } from '../types.ts'
+import { rememberedByDraft, type WithCompanion } from './companion.ts'
+import { draftCodec } from './record.ts'
+import { allTrustees } from './trustees.ts'
+
+/** The parts of a record that decide its size. */
+export type Sized = WithCompanion & Pick<ElectionRecord, 'pieces'>
+
+/** Measures an election in places: one, and more for files and a large draft, companion, tally or ceremony. */
+export function placesOf(election: Sized): number {
+  return placesInMemory(election) + (election.pieces?.own ?? 0)
+}
+
+const placesInMemory = rememberedByDraft(({ draft, companion }) => {
+  const bytes = draftCodec.encode(draft).length + utf8(companion ?? '').length
+  const choices = draft.questions.reduce((sum, question) => sum + choiceCount(question), 0)
+  const coefficients = draft.trustees.length * draft.trusteeThreshold
+  const parts = [bytes / 4096, choices / 16, allTrustees(draft).length / 8, coefficients / 256]
+  return parts.reduce((sum, part) => sum + Math.floor(part), 1)
+})
+
+/**
+ * Maps each administrator's key, in hexadecimal, to the total size in places of all the elections that it has
+ * ever drafted.
+ */
+export type UsedPlaces = ReadonlyMap<string, number>
+
+/** Adds the size of a new election to its administrator's total. */
+export function withPlacesOf(used: UsedPlaces, record: ElectionRecord): UsedPlaces {
+  const key = toHex(record.administrator)
+  return new Map(used).set(key, (used.get(key) ?? 0) + placesOf(record))
+}

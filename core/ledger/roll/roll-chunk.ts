@@ -1,0 +1,166 @@
+/** Takes the chunks in which a registrar publishes a roll. */
+import { equalBytes, ok, refuse, remembered, toHex } from '../../base/index.ts'
+import { encodePoint, IDENTITY, pointRefusals } from '../../crypto/index.ts'
+import { CHUNK_ENTRIES, MAX_PENDING_CHUNKS, MAX_ROLL_REPLACEMENTS } from '../limits.ts'
+import { maxMixedVoters } from '../mixing/mixnet.ts'
+import { applies } from '../protocol-version.ts'
+import { mixedQuestions } from '../record/needs.ts'
+import type { ElectionState } from '../state/election-state.ts'
+import { chunkKey } from '../state/image.ts'
+import { checkChunk, checkNextChunk, newPendingRoll, withChunk } from '../state/pending-roll.ts'
+import { flatEntries } from '../state/roll.ts'
+import type { Inside, State } from '../state/state.ts'
+import { removeChunks } from '../state/update.ts'
+import type { Applied, Applying, Kind } from '../transactions/kind.ts'
+import { afterRollBegun, checkStep, stepOf } from '../transactions/steps.ts'
+import type { Checked, TransactionOf } from '../transactions/transaction.ts'
+import { elementAt } from '../trees/vector.ts'
+import type { ElectionRecord } from '../types.ts'
+
+export const ROLL_CHUNK: Kind<'rollChunk'> = {
+  since: 1,
+  phases: ['draft'],
+  explainPhase: (_, election) => checkNoRoll(election),
+  check: (election, chunk, at) => {
+    const checked = checkRollChunk(election, chunk)
+    return checked.ok && applies('limits', at) ? checkRollShare(at.state, chunk.registrar) : checked
+  },
+  proofs: { verify: verifyChunk, isLasting: true },
+  apply: applyRollChunk,
+  cost: ({ entries }, { rollEntriesPerPoint }) => Math.ceil(entries.length / rollEntriesPerPoint),
+}
+
+const NEUTRAL = encodePoint(IDENTITY)
+
+function checkNoRoll({ roll }: ElectionState): Checked {
+  return roll === undefined
+    ? ok(undefined)
+    : refuse('roll-exists', 'the roll is accepted and cannot change any more')
+}
+
+function checkRollChunk(election: ElectionState, chunk: TransactionOf<'rollChunk'>): Checked {
+  const vacant = checkNoRoll(election)
+  if (!vacant.ok) return vacant
+  const form = checkChunk(chunk)
+  if (!form.ok) return form
+  const mixed = checkMixedRoll(election.record, chunk)
+  if (!mixed.ok) return mixed
+  const complete = election.rolls.find(
+    ({ roll, hash }) => roll !== undefined && equalBytes(hash, chunk.rollHash),
+  )
+  if (complete !== undefined) return refuse('roll-exists', 'this roll is complete')
+  const pending = election.rolls.find(
+    ({ registrar, hash }) => equalBytes(registrar, chunk.registrar) && equalBytes(hash, chunk.rollHash),
+  )
+  const step = stepOf({ ...election.record, rolls: election.rolls }, chunk)
+  const stepped = checkStep(chunk, step)
+  if (!stepped.ok) return stepped
+  if (step > MAX_ROLL_REPLACEMENTS)
+    return refuse(
+      'roll-invalid',
+      `this registrar has replaced its roll ${MAX_ROLL_REPLACEMENTS} times; another registrar must publish this one`,
+    )
+  return pending === undefined ? checkReplacement(election, chunk.registrar) : checkNextChunk(pending, chunk)
+}
+
+/** Refuses to replace a roll that another registrar has signed, because that would drop the signature. */
+function checkReplacement({ record, rolls }: ElectionState, registrar: Uint8Array): Checked {
+  const own = rolls.find((roll) => equalBytes(roll.registrar, registrar))
+  if (!applies('strictRolls', record) || own === undefined) return ok(undefined)
+  return own.signers.every((signer) => equalBytes(signer, registrar))
+    ? ok(undefined)
+    : refuse(
+        'roll-invalid',
+        "another registrar has signed this registrar's earlier roll; that registrar must publish the new one",
+      )
+}
+
+/**
+ * Checks the roll of an election with rankings or grades: it must have no weights, and no more voters than
+ * the trustees can shuffle.
+ */
+function checkMixedRoll(
+  record: ElectionRecord,
+  { isWeighted, index, count, entries }: TransactionOf<'rollChunk'>,
+): Checked {
+  if (mixedQuestions(record.draft) === 0) return ok(undefined)
+  if (isWeighted) return refuse('roll-invalid', 'with rankings or grades, every voter has one vote')
+  const voters = (count - 1) * CHUNK_ENTRIES + (index === count - 1 ? entries.length : 1)
+  const most = maxMixedVoters(record)
+  return voters <= most
+    ? ok(undefined)
+    : refuse('roll-invalid', `with rankings or grades, at most ${most} voters`)
+}
+
+/**
+ * Counts the chunks in each registrar's pending rolls. The map's keys are the registrars' keys in
+ * hexadecimal.
+ */
+const pendingChunks = remembered(({ elections, live }: Inside): ReadonlyMap<string, number> => {
+  const counts = new Map<string, number>()
+  for (const index of live)
+    for (const { registrar, chunks } of elementAt(elections, index).rolls) {
+      const key = toHex(registrar)
+      counts.set(key, (counts.get(key) ?? 0) + chunks.size)
+    }
+  return counts
+})
+
+/**
+ * Checks that a registrar's pending rolls have room for another chunk. Chunks in the present block are not
+ * counted yet. The limit exists because every node keeps a pending roll in memory.
+ */
+function checkRollShare({ inside }: State, registrar: Uint8Array): Checked {
+  if ((pendingChunks(inside).get(toHex(registrar)) ?? 0) < MAX_PENDING_CHUNKS) return ok(undefined)
+  return refuse(
+    'roll-invalid',
+    `this registrar's rolls that wait for signatures take the room of ${MAX_PENDING_CHUNKS * CHUNK_ENTRIES} ` +
+      'voters; publish this roll again when others are accepted',
+  )
+}
+
+function verifyChunk(chunk: TransactionOf<'rollChunk'>): Checked {
+  const { index, entries } = chunk
+  const refusals = pointRefusals(entries.map(({ credential }) => credential))
+  for (const [i, { credential }] of entries.entries()) {
+    const fault =
+      refusals[i]?.detail ?? (equalBytes(credential, NEUTRAL) ? 'the neutral element is nobody' : undefined)
+    if (fault !== undefined)
+      return refuse('roll-invalid', `entry ${i} of chunk ${index}: ${toHex(credential)}: ${fault}`)
+  }
+  // If the roll has only one chunk, check the roll's hash here, before the chunk enters the pool. Otherwise
+  // each validator would keep an invalid roll in its pool until it tried to put the roll into a block.
+  const whole = chunk.count === 1 ? withChunk(newPendingRoll(chunk), index, flatEntries(entries)) : undefined
+  return whole?.ok === false ? whole : ok(undefined)
+}
+
+/**
+ * Adds a chunk to its roll. A chunk with a new roll hash starts a new roll, which replaces the registrar's
+ * pending one.
+ *
+ * From protocol version 4 on, if a chunk completes a roll that turns out to be invalid, the transaction is
+ * accepted and the roll is dropped. Finding the roll's fault can take seconds. If the transaction were
+ * refused, the registrar could resend it and make every proposer repeat that work.
+ */
+function applyRollChunk(
+  election: ElectionState,
+  chunk: TransactionOf<'rollChunk'>,
+  { log }: Applying,
+): Applied {
+  const before = election.rolls.find(({ registrar }) => equalBytes(registrar, chunk.registrar))
+  const isSame = before !== undefined && equalBytes(before.hash, chunk.rollHash)
+  const bytes = flatEntries(chunk.entries)
+  const next = withChunk(isSame ? before : newPendingRoll(chunk), chunk.index, bytes)
+  if (!next.ok) {
+    if (!isSame || !applies('strictRolls', election.record)) return next
+    removeChunks(election, before, log)
+    return ok({ ...election, rolls: election.rolls.filter((roll) => roll !== before) })
+  }
+  if (before !== undefined && !isSame) removeChunks(election, before, log)
+  log.put(chunkKey(election.index, chunk.registrar, chunk.index), bytes)
+  const rolls = isSame
+    ? election.rolls.map((roll) => (roll === before ? next.value : roll))
+    : [...election.rolls.filter((roll) => roll !== before), next.value]
+  const published = { ...election, rolls }
+  return ok(isSame ? published : afterRollBegun(published, chunk.registrar, before !== undefined))
+}

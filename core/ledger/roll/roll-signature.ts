@@ -1,0 +1,112 @@
+/** Collects the registrars' signatures under a complete roll, and accepts the roll once it has enough. */
+
+import { assert, equalBytes, ok, refuse, toHex } from '../../base/index.ts'
+import { faultOfCopy, succeededBy } from '../changes/copy.ts'
+import { checkSpares, hasSignedSpares, withSignedSpares, withSpares } from '../changes/spares.ts'
+import { ROLL_DEPTH } from '../limits.ts'
+import { applies } from '../protocol-version.ts'
+import { missingPieces } from '../record/needs.ts'
+import type { ElectionState } from '../state/election-state.ts'
+import { withRecord } from '../state/election-state.ts'
+import { frozen } from '../state/life.ts'
+import { removeChunks } from '../state/update.ts'
+import type { Applied, Applying, Checking, Kind } from '../transactions/kind.ts'
+import { capped, polynomialsPoints } from '../transactions/kind.ts'
+import { afterSignatureStep, checkStep, stepOf } from '../transactions/steps.ts'
+import type { Checked, TransactionOf } from '../transactions/transaction.ts'
+import { zeroList } from '../trees/list-tree.ts'
+
+export const ROLL_SIGNATURE: Kind<'rollSignature'> = {
+  since: 1,
+  phases: ['draft'],
+  explainPhase: (_, election) => checkNoRoll(election),
+  check: checkRollSignature,
+  proofs: 'none',
+  apply: applyRollSignature,
+  cost: ({ uuid }, { ceremonyOf }) => {
+    // After the ceremony's last key, a signature can freeze the election.
+    const size = ceremonyOf(uuid)
+    return size !== undefined && size.keys >= size.members ? capped(polynomialsPoints(size)) : 0
+  },
+}
+
+function checkNoRoll({ roll }: ElectionState): Checked {
+  return roll === undefined ? ok(undefined) : refuse('roll-exists', 'the roll is accepted already')
+}
+
+function checkRollSignature(
+  election: ElectionState,
+  signature: TransactionOf<'rollSignature'>,
+  { find }: Checking,
+): Checked {
+  const vacant = checkNoRoll(election)
+  if (!vacant.ok) return vacant
+  const { registrar, rollHash, spares } = signature
+  const pending = election.rolls.find(({ roll, hash }) => roll !== undefined && equalBytes(hash, rollHash))
+  if (pending?.roll === undefined)
+    return refuse('roll-incomplete', `no complete roll has the hash ${toHex(rollHash)}`)
+  if (missingPieces(election.record) > 0)
+    return refuse('files-missing', "the administrator has not published all of the election's files")
+  const aside = checkSpares(election.record, pending.roll, spares)
+  if (!aside.ok) return aside
+  const fault = faultOfCopy(election.record, find)
+  if (fault !== undefined) return refuse('roll-invalid', fault)
+  const isSigner = pending.signers.some((key) => equalBytes(key, registrar))
+  return isSigner && hasSignedSpares(election.record, registrar, spares)
+    ? refuse('already-signed', 'this registrar has signed this roll already')
+    : checkStep(signature, stepOf(election.record, signature))
+}
+
+/**
+ * Adds a registrar's signature to a roll. Once enough signatures name the same spares, the roll is accepted
+ * and never changes again (T11, T12).
+ */
+function applyRollSignature(
+  before: ElectionState,
+  { registrar, rollHash, spares }: TransactionOf<'rollSignature'>,
+  { log, find, touch }: Applying,
+): Applied {
+  const election = withSignedSpares(withoutSignature(before, registrar), registrar, spares)
+  const pending = election.rolls.find(({ roll, hash }) => roll !== undefined && equalBytes(hash, rollHash))
+  assert(pending?.roll !== undefined, 'a checked signature is under a complete roll')
+  const all = [...pending.signers, registrar]
+  const signers = all.filter((signer) => hasSignedSpares(election.record, signer, spares))
+  if (signers.length < election.record.draft.registrarThreshold) {
+    const rolls = election.rolls.map((other) => (other === pending ? { ...pending, signers: all } : other))
+    return ok({ ...election, rolls })
+  }
+  for (const other of election.rolls) if (other !== pending) removeChunks(election, other, log)
+  const { hash, isWeighted, roll } = pending
+  const { root, voters, totalWeight } = roll
+  const accepted = withRecord(
+    {
+      ...election,
+      rolls: [],
+      roll,
+      counting: zeroList(ROLL_DEPTH, voters),
+      strikes: zeroList(ROLL_DEPTH, voters),
+      numbersHashes: zeroList(ROLL_DEPTH, voters),
+    },
+    { roll: { registrar: pending.registrar, hash, root, isWeighted, voters, totalWeight, signers } },
+  )
+  const original = succeededBy(accepted, find)
+  if (original !== undefined) touch(original)
+  return ok(frozen(withSpares(accepted, roll, spares)))
+}
+
+/**
+ * Removes a registrar's earlier roll signature when the registrar signs again. Applies from protocol version
+ * 4 on.
+ *
+ * This prevents the following attack. A dishonest registrar copies an honest registrar's roll and publishes
+ * it first. The honest registrar signs that copy, but later corrects its own roll and deletes the old voting
+ * codes. If the old signature stayed valid, the outdated copy could be accepted.
+ */
+function withoutSignature(election: ElectionState, registrar: Uint8Array): ElectionState {
+  if (!applies('strictRolls', election.record)) return election
+  const rolls = election.rolls.map((roll) => ({
+    ...roll,
+    signers: roll.signers.filter((signer) => !equalBytes(signer, registrar)),
+  }))
+  return afterSignatureStep({ ...election, rolls }, registrar)
+}

@@ -1,0 +1,200 @@
+/**
+ * Computes the office holders and the parameters at each height, by applying the validators' decisions
+ * (*amendments*) to the genesis file. The file itself never changes, because its hash is the network id. The
+ * amendments are stored in the state.
+ */
+import { equalBytes, ok, type Refusal, type Result, remembered } from '../../base/index.ts'
+import * as ssz from '../../base/ssz/index.ts'
+import { MAX_AMENDMENTS, MAX_AMENDMENTS_BYTES } from '../limits.ts'
+import { ZERO_ROOT } from '../trees/merkle.ts'
+import type { Genesis, GenesisValidator, Party } from '../types.ts'
+import { amendmentsKey } from './image.ts'
+import { type Amending, MEASURE, type Office, type OfficeChange } from './measure.ts'
+
+/**
+ * Minimum number of blocks from the last block that can affect an amendment to the block in which the
+ * amendment takes effect. The gap is needed because each header already names the validators of the next
+ * height.
+ */
+export const SETTLED_AHEAD = 2
+
+/** A decided change to the genesis file. It may not be in force yet. */
+export interface Amendment {
+  readonly measure: Amending
+  readonly decided: number
+  /**
+   * Whether the new validator has accepted its seat. True from the start if the measure adds no validator.
+   */
+  readonly isAccepted: boolean
+}
+
+const amendments: ssz.Codec<readonly Amendment[]> = ssz.codecOf(
+  ssz.listOf(
+    ssz.container({
+      measure: ssz.converted(
+        MEASURE,
+        (measure) => measure,
+        (measure) => {
+          if (measure.kind === 'upgrade') throw new ssz.Unreadable('an upgrade amends nothing')
+          return measure
+        },
+      ),
+      decided: ssz.UINT64,
+      isAccepted: ssz.BOOLEAN,
+    }),
+    MAX_AMENDMENTS,
+  ),
+  MAX_AMENDMENTS_BYTES,
+)
+
+export const encodeAmendments: ssz.Encode<readonly Amendment[]> = amendments.encode
+export const decodeAmendments: ssz.Decode<readonly Amendment[]> = amendments.decode
+
+/**
+ * Reads the amendments from the entries of a stored state. The amendments' key sorts first, so only the first
+ * entry is read.
+ */
+export async function amendmentsIn(
+  entries: AsyncIterable<readonly [Uint8Array, Uint8Array]>,
+): Promise<Result<readonly Amendment[], Refusal<'malformed'>>> {
+  for await (const [key, value] of entries)
+    return equalBytes(key, amendmentsKey()) ? decodeAmendments(value) : ok([])
+  return ok([])
+}
+
+/**
+ * Computes the SSZ root of the amendments. Without amendments the root is all zeros, as if the state had no
+ * such field.
+ */
+export const amendmentsRoot: (list: readonly Amendment[]) => Uint8Array = remembered((list) =>
+  list.length === 0 ? ZERO_ROOT : amendments.root(list),
+)
+
+/** The part of a state that determines who holds an office. */
+export interface Amended {
+  readonly genesis: Genesis
+  /** The amendments, in the order in which they take effect. */
+  readonly inside: { readonly amendments: readonly Amendment[] }
+}
+
+/**
+ * Caches amended genesis files. Each list of amendments has its own map, keyed by the number of amendments in
+ * force.
+ */
+const filesOf = remembered((_: readonly Amendment[]) => new Map<number, Genesis>())
+
+/**
+ * Returns the amended genesis file at a height. Up to two heights above the state's head, the result is
+ * final. For later heights, it reflects only the decisions made so far.
+ */
+export function genesisAt({ genesis, inside }: Amended, height: number): Genesis {
+  return amendedAt(genesis, inside.amendments, height)
+}
+
+export function amendedAt(genesis: Genesis, list: readonly Amendment[], height: number): Genesis {
+  if (list.length === 0) return genesis
+  const inForce = list.filter(({ measure, isAccepted }) => isAccepted && measure.from <= height)
+  const files = filesOf(list)
+  const before = files.get(inForce.length)
+  if (before !== undefined) return before
+  const file = inForce.reduce((amended, { measure }) => withMeasure(amended, measure), genesis)
+  files.set(inForce.length, file)
+  return file
+}
+
+export function withMeasure(genesis: Genesis, measure: Amending): Genesis {
+  if (measure.kind === 'parameters')
+    return { ...genesis, parameters: { ...genesis.parameters, ...measure.values } }
+  return measure.changes.reduce(withChange, genesis)
+}
+
+function withChange(genesis: Genesis, change: OfficeChange): Genesis {
+  const { office } = change
+  if (office === 'validator')
+    return { ...genesis, validators: changed(genesis.validators, change, (holder) => holder) }
+  return { ...genesis, [`${office}s`]: changed(holdersOf(genesis, office), change, partyOf) }
+}
+
+function partyOf({ name, publicKey }: GenesisValidator): Party {
+  return { name, publicKey }
+}
+
+function changed<P extends Party>(
+  seats: readonly P[],
+  { leaving, joining }: OfficeChange,
+  seated: (holder: GenesisValidator) => P,
+): readonly P[] {
+  const newcomer = joining === undefined ? [] : [seated(joining)]
+  if (leaving === undefined) return [...seats, ...newcomer]
+  return seats.flatMap((seat) => (equalBytes(seat.publicKey, leaving) ? newcomer : [seat]))
+}
+
+export function holdersOf(genesis: Genesis, office: Office): readonly Party[] {
+  return genesis[`${office}s`]
+}
+
+/**
+ * Whether a key belongs or ever belonged to a validator. Accepted seats count even before they take effect.
+ */
+export function hasBeenValidator({ genesis, inside }: Amended, key: Uint8Array): boolean {
+  return (
+    genesis.validators.some(({ publicKey }) => equalBytes(publicKey, key)) ||
+    inside.amendments.some(
+      ({ measure, isAccepted }) =>
+        isAccepted && newcomers(measure).some((joining) => equalBytes(joining, key)),
+    )
+  )
+}
+
+/** Returns the keys of the validators that a measure adds. */
+export function newcomers(measure: Amending): readonly Uint8Array[] {
+  if (measure.kind !== 'offices') return []
+  return measure.changes.flatMap(({ office, joining }) =>
+    office === 'validator' && joining !== undefined ? [joining.publicKey] : [],
+  )
+}
+
+export function changesValidators(measure: Amending): boolean {
+  return measure.kind === 'offices' && measure.changes.some(({ office }) => office === 'validator')
+}
+
+/** Finds the amendment that offers this key a validator's seat, if the offer is not accepted yet. */
+export function awaitedSeat({ inside }: Amended, key: Uint8Array): Amendment | undefined {
+  return inside.amendments.find(
+    ({ measure, isAccepted }) =>
+      !isAccepted && newcomers(measure).some((joining) => equalBytes(joining, key)),
+  )
+}
+
+/**
+ * Returns the public keys, in order, of the validators that decide on a height. `height` may be at most two
+ * above the state's head.
+ */
+export function validatorsAt(state: Amended, height: number): readonly Uint8Array[] {
+  return validatorKeysOf(genesisAt(state, height))
+}
+
+/**
+ * Returns the public keys, in order, of the validators in a genesis file, amended or not. The same genesis
+ * object always gives the same array.
+ */
+export const validatorKeysOf: (genesis: Genesis) => readonly Uint8Array[] = remembered(({ validators }) =>
+  validators.map(({ publicKey }) => publicKey),
+)
+
+/**
+ * Returns the heights from `from` to `to` inclusive whose headers announce a new validator set. The list is
+ * ascending, and is cut off after `most` heights.
+ */
+export function setEnds(
+  { inside }: Pick<Amended, 'inside'>,
+  from: number,
+  to: number,
+  most: number,
+): readonly number[] {
+  return inside.amendments
+    .filter(({ measure, isAccepted }) => isAccepted && changesValidators(measure))
+    .map(({ measure }) => measure.from - 1)
+    .filter((height) => height >= from && height <= to)
+    .slice(0, most)
+}

@@ -1,0 +1,115 @@
+/**
+ * Defines and encodes the measures that validators can decide. Every measure names the height at which it
+ * takes effect, `from`.
+ *
+ * Other formats embed a measure as opaque bytes (its kind, then its body), so adding a kind of measure does
+ * not change those formats.
+ */
+import { concat, ok, refuse } from '../../base/index.ts'
+import * as ssz from '../../base/ssz/index.ts'
+import * as limits from '../limits.ts'
+import { PARAMETER_NAMES } from '../parameters.ts'
+import type { GenesisValidator, Parameters } from '../types.ts'
+
+/**
+ * The offices. The genesis file has a list of holders for each. An office is encoded as its index, so never
+ * reorder them.
+ */
+export const OFFICES = ['validator', 'administrator', 'registrar', 'trustee'] as const
+export type Office = (typeof OFFICES)[number]
+
+/**
+ * A change of one seat: its holder leaves, a new holder joins, or both. A replacement takes the old holder's
+ * position in the list.
+ */
+export interface OfficeChange {
+  readonly office: Office
+  readonly leaving?: Uint8Array
+  /** The new holder. It has network addresses only if the office is that of validator. */
+  readonly joining?: GenesisValidator
+}
+
+export type Measure =
+  /** Protocol version `version` is in force from height `from` on. */
+  { readonly kind: 'upgrade'; readonly version: number; readonly from: number } | Amending
+
+/** Measures that amend the genesis file. */
+export type Amending =
+  | { readonly kind: 'offices'; readonly changes: readonly OfficeChange[]; readonly from: number }
+  | { readonly kind: 'parameters'; readonly values: Partial<Parameters>; readonly from: number }
+
+const CHANGE: ssz.Schema<OfficeChange> = ssz.container({
+  office: ssz.oneOf('office', OFFICES),
+  leaving: ssz.optional(ssz.BYTES32),
+  joining: ssz.optional(
+    ssz.container({
+      name: ssz.textUpTo(limits.MAX_NAME_BYTES),
+      publicKey: ssz.BYTES32,
+      addresses: ssz.listOf(ssz.textUpTo(limits.MAX_ADDRESS_LENGTH), limits.MAX_ADDRESSES),
+    }),
+  ),
+})
+
+/** Parameters are encoded as a list of pairs (index in `PARAMETER_NAMES`, value), ascending by index. */
+const PARAMETERS: ssz.Schema<Partial<Parameters>> = ssz.converted(
+  ssz.listOf(
+    ssz.container<{ readonly parameter: number; readonly value: number }>({
+      parameter: ssz.UINT8,
+      value: ssz.UINT32,
+    }),
+    PARAMETER_NAMES.length,
+  ),
+  (parameters) =>
+    PARAMETER_NAMES.flatMap((name, parameter) => {
+      const value = parameters[name]
+      return value === undefined ? [] : [{ parameter, value }]
+    }),
+  (values) => {
+    const read: { -readonly [K in keyof Parameters]?: number } = {}
+    for (const [i, { parameter, value }] of values.entries()) {
+      const name = PARAMETER_NAMES[parameter]
+      if (name === undefined) throw new ssz.Unreadable(`no parameter is numbered ${parameter}`)
+      if (i > 0 && values[i - 1]!.parameter >= parameter) throw new ssz.Unreadable('parameters out of order')
+      read[name] = value
+    }
+    return read
+  },
+)
+
+type Body<K extends Measure['kind']> = Omit<Extract<Measure, { readonly kind: K }>, 'kind'>
+const bodyOf = <T extends object>(fields: ssz.Fields<NoInfer<T>>): ssz.Codec<T> =>
+  ssz.codecOf(ssz.container<T>(fields), limits.MAX_MEASURE_BYTES - 1)
+
+/**
+ * The codec for the body of each kind of measure. The order determines a measure's first byte, so add new
+ * kinds at the end and never remove one.
+ */
+const BODIES: { readonly [K in Measure['kind']]: ssz.Codec<Body<K>> } = {
+  upgrade: bodyOf({ version: ssz.UINT16, from: ssz.SAFE_UINT64 }),
+  offices: bodyOf({ changes: ssz.listOf(CHANGE, limits.MAX_OFFICE_CHANGES), from: ssz.SAFE_UINT64 }),
+  parameters: bodyOf({ values: PARAMETERS, from: ssz.SAFE_UINT64 }),
+}
+const KINDS = Object.keys(BODIES) as readonly Measure['kind'][]
+const FIRST_KIND = 1
+
+export function encodeMeasure(measure: Measure): Uint8Array {
+  const body = BODIES[measure.kind].encode(measure as never)
+  return concat(Uint8Array.of(KINDS.indexOf(measure.kind) + FIRST_KIND), body)
+}
+
+export const decodeMeasure: ssz.Decode<Measure> = (bytes) => {
+  const kind = KINDS[(bytes[0] ?? 0) - FIRST_KIND]
+  if (kind === undefined) return refuse('malformed', `no kind of measure is numbered ${bytes[0] ?? 'so'}`)
+  const body = BODIES[kind].decode(bytes.slice(1))
+  return body.ok ? ok({ kind, ...body.value } as Measure) : body
+}
+
+export const MEASURE: ssz.Schema<Measure> = ssz.converted(
+  ssz.bytesUpTo(limits.MAX_MEASURE_BYTES),
+  encodeMeasure,
+  (bytes) => {
+    const measure = decodeMeasure(bytes)
+    if (!measure.ok) throw new ssz.Unreadable(measure.error.detail)
+    return measure.value
+  },
+)

@@ -1,0 +1,294 @@
+/**
+ * Stores an accepted roll. The chunks are kept as they were published: their entries are packed, and sorted
+ * like Belenios' list of credentials (`compareCredentials`). So a voter's *place* on the roll is the voter's
+ * index in that list. The roll never changes, so all versions of the state share it.
+ *
+ * The lowest levels of the Merkle tree are not stored: for each group of 16 entries, only the root is kept.
+ * As a result, the entries and the tree together take 45 bytes per voter. The cost is that building a branch
+ * must rehash one group.
+ *
+ * The roll's root is the SSZ root of List[RollEntry{credential: Bytes32, weight: uint64}, 2^20].
+ */
+import { hashInto, zeroHash } from '@chainsafe/persistent-merkle-tree'
+import { assert, concat, toHex } from '../../base/index.ts'
+import { type AnyBallot, compareCredentials, isEncoded, type RollEntry } from '../../election/index.ts'
+import { CHUNK_DEPTH, CHUNK_ENTRIES, MAX_VOTERS, ROLL_DEPTH } from '../limits.ts'
+import { hashPair, isInList, lengthChunk, parents, ROOT_BYTES } from '../trees/merkle.ts'
+
+/** Size of a packed ("flat") roll entry: the credential, then the weight in 8 bytes, little-endian. */
+export const ENTRY_BYTES = 40
+const CREDENTIAL_BYTES = 32
+/**
+ * Depth of the subtree of one group of entries. The subtree is not stored, because hashing its 16 entries
+ * takes only about 10 microseconds.
+ */
+const GROUP_DEPTH = 4
+const GROUP_ENTRIES: number = 2 ** GROUP_DEPTH
+const GROUPS: number = CHUNK_ENTRIES / GROUP_ENTRIES
+/**
+ * Average number of entries in a section of the roll (`sectionOf`). The binary search for a credential covers
+ * only one section, because a search of the whole roll would miss the processor's cache at each step.
+ */
+const SECTION_ENTRIES = 4
+
+/** A chunk of a roll with its part of the Merkle tree; immutable. */
+export interface HashedChunk {
+  /** The chunk's entries, packed into `ENTRY_BYTES` each. */
+  readonly bytes: Uint8Array
+  /**
+   * The Merkle tree above the chunk's groups of 16 entries. Node 1 is the root, and the children of node n
+   * are 2n and 2n + 1.
+   */
+  readonly nodes: Uint8Array
+}
+
+export interface Roll {
+  readonly voters: number
+  readonly totalWeight: bigint
+  /** The chunks in order. All chunks but the last are full. */
+  readonly chunks: readonly HashedChunk[]
+  /**
+   * The levels of the tree above the chunks. `tops[0]` has the chunks' roots, and each further level has the
+   * parents of the previous level. The last level has one node.
+   */
+  readonly tops: readonly Uint8Array[]
+  readonly root: Uint8Array
+  /**
+   * A search index. It holds the place of the first entry in each section ({@link sectionOf}), and ends with
+   * the number of voters. An empty section starts at the same place as the next section.
+   */
+  readonly sections: Uint32Array
+}
+
+export function flatEntries(entries: readonly RollEntry[]): Uint8Array {
+  const bytes = new Uint8Array(entries.length * ENTRY_BYTES)
+  const view = new DataView(bytes.buffer)
+  for (const [i, { credential, weight }] of entries.entries()) {
+    bytes.set(credential, i * ENTRY_BYTES)
+    view.setBigUint64(i * ENTRY_BYTES + CREDENTIAL_BYTES, weight, true)
+  }
+  return bytes
+}
+
+/** Unpacks the result of {@link flatEntries}. */
+export function entriesIn(bytes: Uint8Array): readonly RollEntry[] {
+  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
+  const entries: RollEntry[] = []
+  for (let at = 0; at < bytes.length; at += ENTRY_BYTES) {
+    const weight = view.getBigUint64(at + CREDENTIAL_BYTES, true)
+    entries.push({ credential: bytes.slice(at, at + CREDENTIAL_BYTES), weight })
+  }
+  return entries
+}
+
+export function entryAt(bytes: Uint8Array, place: number): RollEntry {
+  const at = place * ENTRY_BYTES
+  return { credential: bytes.slice(at, at + CREDENTIAL_BYTES), weight: weightIn(bytes, place) }
+}
+
+export function weightIn(bytes: Uint8Array, place: number): bigint {
+  const view = new DataView(bytes.buffer, bytes.byteOffset + place * ENTRY_BYTES + CREDENTIAL_BYTES, 8)
+  return view.getBigUint64(0, true)
+}
+
+/** Formats a chunk's entries as the JSON of Belenios' list of credentials, without the outer brackets. */
+export function linesOf(bytes: Uint8Array, isWeighted: boolean): string {
+  const digits = toHex(bytes)
+  const lines: string[] = []
+  for (let place = 0; place * ENTRY_BYTES < bytes.length; place++) {
+    const at = 2 * place * ENTRY_BYTES
+    const credential = digits.slice(at, at + 2 * CREDENTIAL_BYTES)
+    lines.push(isWeighted ? `${credential},${weightIn(bytes, place)}` : credential)
+  }
+  return `"${lines.join('","')}"`
+}
+
+/**
+ * Number of entries in each piece that `rollTexts` yields. A piece takes only about a millisecond to format,
+ * and other work can run between pieces.
+ */
+const TEXT_ENTRIES = 1024
+
+/**
+ * Yields the roll as the JSON of Belenios' list of credentials, in pieces, so that the whole text need not be
+ * in memory.
+ */
+export function* rollTexts({ chunks }: Roll, isWeighted: boolean): Iterable<string> {
+  let before = '['
+  for (const { bytes } of chunks)
+    for (let at = 0; at < bytes.length; at += TEXT_ENTRIES * ENTRY_BYTES) {
+      yield before + linesOf(bytes.subarray(at, at + TEXT_ENTRIES * ENTRY_BYTES), isWeighted)
+      before = ','
+    }
+  yield ']'
+}
+
+/** Returns the length of the text that {@link rollTexts} yields. All its characters are ASCII. */
+export function rollTextLength({ voters, chunks }: Roll, isWeighted: boolean): number {
+  const digits = 2 * CREDENTIAL_BYTES
+  const separators = voters + 1
+  let length = voters * (digits + 2) + separators
+  if (!isWeighted) return length
+  for (const { bytes } of chunks)
+    for (let place = 0; place * ENTRY_BYTES < bytes.length; place++)
+      length += 1 + String(weightIn(bytes, place)).length
+  return length
+}
+
+export function rollEntry(roll: Roll, place: number): RollEntry {
+  return entryAt(chunkOf(roll, place).bytes, place % CHUNK_ENTRIES)
+}
+
+export function weightAt(roll: Roll, place: number): bigint {
+  return weightIn(chunkOf(roll, place).bytes, place % CHUNK_ENTRIES)
+}
+
+function chunkOf(roll: Roll, place: number): HashedChunk {
+  assert(place >= 0 && place < roll.voters, 'a place lies on its roll')
+  return roll.chunks[Math.floor(place / CHUNK_ENTRIES)]!
+}
+
+export function placeOf(roll: Roll, credential: Uint8Array): number | undefined {
+  if (credential.length !== CREDENTIAL_BYTES) return undefined
+  const place = placeFor(roll, credential)
+  return place < roll.voters && compareAt(roll, place, credential) === 0 ? place : undefined
+}
+
+/** Returns the place of a ballot's voter; undefined if the credential is not on the roll. */
+export function voterOf(roll: Roll, ballot: AnyBallot): number | undefined {
+  return isEncoded(ballot) ? ballot.placeOn(roll, placeOf) : placeOf(roll, ballot.credential)
+}
+
+/**
+ * Compares the credential at a place on the roll with `credential`. Searches call this function very often,
+ * so it avoids allocating a subarray.
+ */
+function compareAt(roll: Roll, place: number, credential: Uint8Array): number {
+  return compareCredentials(chunkOf(roll, place).bytes, credential, (place % CHUNK_ENTRIES) * ENTRY_BYTES)
+}
+
+/**
+ * Finds the first place on the roll whose credential does not sort before `credential`. Returns the number of
+ * voters if there is no such place.
+ */
+export function placeFor(roll: Roll, credential: Uint8Array): number {
+  const section = sectionOf(credential, 0, roll.sections.length - 1)
+  let low = roll.sections[section]!
+  let high = roll.sections[section + 1]!
+  while (low < high) {
+    const middle = (low + high) >>> 1
+    if (compareAt(roll, middle, credential) < 0) low = middle + 1
+    else high = middle
+  }
+  return low
+}
+
+/**
+ * Returns the index of the section that a credential falls into. Reads the credential's three most
+ * significant bytes as a number, and divides the range of such numbers into `count` equal sections.
+ */
+function sectionOf(bytes: Uint8Array, at: number, count: number): number {
+  const last = at + CREDENTIAL_BYTES - 1
+  return Math.floor((((bytes[last]! << 16) | (bytes[last - 1]! << 8) | bytes[last - 2]!) * count) / 0x1000000)
+}
+
+function sectionsOf(chunks: readonly HashedChunk[], voters: number): Uint32Array {
+  const count = Math.ceil(voters / SECTION_ENTRIES)
+  const sections = new Uint32Array(count + 1)
+  for (const { bytes } of chunks)
+    for (let at = 0; at < bytes.length; at += ENTRY_BYTES) sections[sectionOf(bytes, at, count) + 1]! += 1
+  for (let section = 1; section <= count; section++) sections[section]! += sections[section - 1]!
+  return sections
+}
+
+/**
+ * Reusable buffer for the whole Merkle tree of a chunk, numbered like {@link HashedChunk.nodes}. With new
+ * arrays for each chunk, loading a roll would allocate three times the roll's size and keep much of it.
+ */
+const TREE: Uint8Array = /* @__PURE__ */ new Uint8Array(4 * CHUNK_ENTRIES * ROOT_BYTES)
+
+export function hashedChunk(bytes: Uint8Array): HashedChunk {
+  const levelOf = (count: number): Uint8Array => TREE.subarray(count * ROOT_BYTES, 2 * count * ROOT_BYTES)
+  TREE.fill(0)
+  writeEntryRoots(bytes, levelOf(2 * CHUNK_ENTRIES), levelOf(CHUNK_ENTRIES))
+  for (let count = CHUNK_ENTRIES; count > 1; count /= 2) hashInto(levelOf(count), levelOf(count / 2))
+  return { bytes, nodes: TREE.slice(0, 2 * GROUPS * ROOT_BYTES) }
+}
+
+/**
+ * Builds a roll from its chunks in order, without copying their bytes. All chunks but the last must be full,
+ * and the entries must ascend across all chunks.
+ */
+export function buildRoll(chunks: readonly HashedChunk[]): Roll {
+  assert(
+    chunks.every(({ bytes }, i) => i === chunks.length - 1 || bytes.length === CHUNK_ENTRIES * ENTRY_BYTES),
+    'all chunks but the last are full',
+  )
+  const voters = chunks.reduce((sum, { bytes }) => sum + bytes.length, 0) / ENTRY_BYTES
+  assert(voters >= 1 && voters <= MAX_VOTERS, 'a roll has its limits')
+  const tops = [concat(...chunks.map(({ nodes }) => nodes.subarray(ROOT_BYTES, 2 * ROOT_BYTES)))]
+  for (let depth = CHUNK_DEPTH; depth < ROLL_DEPTH; depth++) tops.push(parents(tops.at(-1)!, depth))
+  const root = hashPair(tops.at(-1)!, lengthChunk(voters))
+  const totalWeight = chunks.reduce((sum, { bytes }) => sum + sumOfWeights(bytes), 0n)
+  return { voters, totalWeight, chunks, tops, root, sections: sectionsOf(chunks, voters) }
+}
+
+function sumOfWeights(bytes: Uint8Array): bigint {
+  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
+  let sum = 0n
+  for (let at = CREDENTIAL_BYTES; at < bytes.length; at += ENTRY_BYTES) sum += view.getBigUint64(at, true)
+  return sum
+}
+
+/** Returns the root of each entry. Appends all-zero roots until there are `length` roots. */
+function entryRoots(bytes: Uint8Array, length: number): Uint8Array {
+  const roots = new Uint8Array(length * ROOT_BYTES)
+  writeEntryRoots(bytes, new Uint8Array(2 * roots.length), roots)
+  return roots
+}
+
+/**
+ * Writes the `hash_tree_root` of each entry to `roots`: the hash over the credential followed by the weight,
+ * which is padded to 32 bytes. `leaves` is working space, and must hold zeros.
+ */
+function writeEntryRoots(bytes: Uint8Array, leaves: Uint8Array, roots: Uint8Array): void {
+  const voters = bytes.length / ENTRY_BYTES
+  for (let place = 0; place < voters; place++)
+    leaves.set(bytes.subarray(place * ENTRY_BYTES, (place + 1) * ENTRY_BYTES), place * 2 * ROOT_BYTES)
+  hashInto(leaves.subarray(0, voters * 2 * ROOT_BYTES), roots.subarray(0, voters * ROOT_BYTES))
+}
+
+export function rollBranch(roll: Roll, place: number): readonly Uint8Array[] {
+  const { bytes, nodes } = chunkOf(roll, place)
+  const branch: Uint8Array[] = []
+  const take = (level: Uint8Array, index: number): void => {
+    const at = (index ^ 1) * ROOT_BYTES
+    branch.push(at < level.length ? level.slice(at, at + ROOT_BYTES) : zeroHash(branch.length).slice())
+  }
+  const inChunk = place % CHUNK_ENTRIES
+  const group = Math.floor(inChunk / GROUP_ENTRIES)
+  let level = entryRoots(
+    bytes.subarray(group * GROUP_ENTRIES * ENTRY_BYTES, (group + 1) * GROUP_ENTRIES * ENTRY_BYTES),
+    GROUP_ENTRIES,
+  )
+  for (let index = inChunk % GROUP_ENTRIES; branch.length < GROUP_DEPTH; index >>= 1) {
+    take(level, index)
+    level = parents(level, branch.length)
+  }
+  for (let node = GROUPS + group; node > 1; node >>= 1) take(nodes, node)
+  for (const [depth, top] of roll.tops.entries())
+    if (depth < roll.tops.length - 1) take(top, Math.floor(place / CHUNK_ENTRIES) >> depth)
+  return [...branch, lengthChunk(roll.voters)]
+}
+
+/** Whether the roll with this root has the entry at that place. Safe to call with hostile input. */
+export function isOnRoll(
+  root: Uint8Array,
+  entry: RollEntry,
+  place: number,
+  branch: readonly Uint8Array[],
+): boolean {
+  if (entry.credential.length !== CREDENTIAL_BYTES || entry.weight < 0n || entry.weight >= 2n ** 64n)
+    return false
+  return isInList(root, ROLL_DEPTH, place, entryRoots(flatEntries([entry]), 1), branch)
+}

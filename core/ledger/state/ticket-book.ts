@@ -1,0 +1,107 @@
+/**
+ * Stores the tickets that registrars have named for striking off (tickets.ts). They are kept in an immutable
+ * list, in the order in which they were first named. An index maps each ticket to its position in the list.
+ */
+import { equalBytes } from '../../base/index.ts'
+import * as ssz from '../../base/ssz/index.ts'
+import { sha256 } from '../../crypto/index.ts'
+import { MAX_REGISTRARS, ROLL_DEPTH } from '../limits.ts'
+import { EMPTY_TRIE, type IdTrie, positionOf, withId } from '../trees/id-trie.ts'
+import { appended, type ListTree, withValue, zeroList } from '../trees/list-tree.ts'
+import { elementAt, emptyVector, type Vector, withElement } from '../trees/vector.ts'
+
+/**
+ * The status of a ticket that is to be struck off:
+ * - `named`: too few registrars have named the ticket so far.
+ * - `waiting`: the ticket is waiting to be put into a batch.
+ * - `absent`: the ticket has no ballot on the board of its exchange.
+ * - `opened`: the ticket has been put into a batch, which might not be finished yet.
+ */
+export type TicketStanding = 'named' | 'waiting' | 'absent' | 'opened'
+
+export interface NamedTicket {
+  readonly ticket: Uint8Array
+  /** The number of the ticket's exchange among the election's exchanges. */
+  readonly exchange: number
+  readonly standing: TicketStanding
+  /**
+   * The registrars that named the ticket, at most `registrarThreshold` of them. `registrar` is the
+   * registrar's index in the draft, and `list` is the id of the transaction that named the ticket.
+   */
+  readonly by: readonly { readonly registrar: number; readonly list: Uint8Array }[]
+}
+
+export interface TicketBook {
+  readonly entries: Vector<NamedTicket>
+  readonly positions: IdTrie
+  /** The SHA-256 of each encoded entry. */
+  readonly hashes: ListTree
+  /** Positions of the tickets that wait for a batch, ascending. */
+  readonly waiting: readonly number[]
+}
+
+export function emptyBook(): TicketBook {
+  return { entries: emptyVector(), positions: EMPTY_TRIE, hashes: zeroList(ROLL_DEPTH), waiting: [] }
+}
+
+const STANDINGS: readonly TicketStanding[] = ['named', 'waiting', 'absent', 'opened']
+let entryCodec: ssz.Codec<NamedTicket> | undefined
+
+/** Returns the codec, which is created on first use so that bundlers can leave it out of the web pages. */
+function codec(): ssz.Codec<NamedTicket> {
+  entryCodec ??= ssz.codecOf(
+    ssz.container<NamedTicket>({
+      ticket: ssz.BYTES32,
+      exchange: ssz.UINT32,
+      standing: ssz.oneOf('standing of a ticket', STANDINGS),
+      by: ssz.listOf(ssz.container({ registrar: ssz.UINT8, list: ssz.BYTES32 }), MAX_REGISTRARS),
+    }),
+    64 + 33 * MAX_REGISTRARS,
+  )
+  return entryCodec
+}
+export const encodeNamedTicket: ssz.Encode<NamedTicket> = (entry) => codec().encode(entry)
+export const decodeNamedTicket: ssz.Decode<NamedTicket> = (bytes) => codec().decode(bytes)
+
+export function ticketPosition({ positions }: TicketBook, ticket: Uint8Array): number | undefined {
+  return positionOf(positions, ticket)
+}
+
+/**
+ * Replaces or appends entries. The list of waiting tickets can be long, so it is copied once for all changes.
+ */
+export function withTickets(
+  book: TicketBook,
+  changes: Iterable<readonly [position: number, entry: NamedTicket]>,
+): TicketBook {
+  let { entries, positions, hashes, waiting } = book
+  const added: number[] = []
+  const removed = new Set<number>()
+  for (const [position, entry] of changes) {
+    const isNew = position === entries.length
+    const wasWaiting = !isNew && elementAt(entries, position).standing === 'waiting'
+    const isWaiting = entry.standing === 'waiting'
+    const hash = sha256(encodeNamedTicket(entry))
+    if (isNew) positions = withId(positions, entry.ticket, position)
+    hashes = isNew ? appended(hashes, hash) : withValue(hashes, position, hash)
+    entries = withElement(entries, position, entry)
+    if (isWaiting && !wasWaiting) added.push(position)
+    if (wasWaiting && !isWaiting) removed.add(position)
+  }
+  if (removed.size > 0) waiting = waiting.filter((position) => !removed.has(position))
+  if (added.length > 0) waiting = [...waiting, ...added].sort((a, b) => a - b)
+  return { entries, positions, hashes, waiting }
+}
+
+/** Whether a registrar has named this ticket. */
+export function hasNamed({ by }: NamedTicket, registrar: number): boolean {
+  return by.some((one) => one.registrar === registrar)
+}
+
+/** Returns the ids of the `ticketStrike` transactions that named any of these tickets, without duplicates. */
+export function listsOf(entries: readonly NamedTicket[]): readonly Uint8Array[] {
+  const lists: Uint8Array[] = []
+  for (const { by } of entries)
+    for (const { list } of by) if (!lists.some((known) => equalBytes(known, list))) lists.push(list)
+  return lists
+}

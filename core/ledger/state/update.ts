@@ -1,0 +1,91 @@
+/** Updates the parts of an election that several kinds of transaction change. */
+import { present } from '../../base/index.ts'
+import { ZERO_ROOT } from '../trees/merkle.ts'
+import type { Changes, Course, ElectionRecord, PlanChange, Safeguards } from '../types.ts'
+import { type ElectionState, withRecord } from './election-state.ts'
+import type { ChangeLog } from './image.ts'
+import { chunkKey } from './image.ts'
+import type { PendingRoll } from './pending-roll.ts'
+
+export function changesOf({ draft, changes }: ElectionRecord): Changes {
+  return (
+    changes ?? {
+      made: [],
+      pending: [],
+      acts: draft.registrars.map(() => 0),
+      signedSpares: draft.registrars.map(() => ZERO_ROOT),
+      unusedSpares: [],
+      leftOut: 0,
+      standstills: [],
+      unlistedStandstills: 0,
+    }
+  )
+}
+
+export function withChanges(
+  election: ElectionState,
+  update: (before: Changes) => Partial<Changes>,
+): ElectionState {
+  const before = changesOf(election.record)
+  return withRecord(election, { changes: { ...before, ...update(before) } })
+}
+
+/** Sets fields of the election's course. The value undefined removes a field. */
+export function withCourse(
+  election: ElectionState,
+  fields: { readonly [K in keyof Course]?: Course[K] | undefined },
+): ElectionState {
+  return withRecord(election, { course: present({ ...election.record.course, ...fields }) })
+}
+
+/**
+ * Voids the signatures under all waiting requests of these kinds, because their signers meant another
+ * situation. Otherwise one registrar could undo an extension by completing an old request to close.
+ */
+export function withoutRequests(
+  election: ElectionState,
+  kinds: readonly PlanChange['kind'][],
+): ElectionState {
+  return withChanges(election, ({ pending }) => ({
+    pending: pending.map((one) =>
+      kinds.includes(one.request.change.kind) ? { ...one, retracted: one.signers } : one,
+    ),
+  }))
+}
+
+/** Changes an election's safeguards. Returns the same object if the election has none. */
+export function withSafeguards(
+  election: ElectionState,
+  change: (before: Safeguards) => Partial<Safeguards>,
+): ElectionState {
+  const before = election.record.safeguards
+  return before === undefined
+    ? election
+    : withRecord(election, { safeguards: { ...before, ...change(before) } })
+}
+
+/**
+ * Stores the proof of a trustee's decryption factors in the election's record, so that clients and auditors
+ * can verify the proof.
+ */
+export function withFactorProof(
+  election: ElectionState,
+  owner: number,
+  proof: Uint8Array | undefined,
+): ElectionState {
+  if (proof === undefined) return election
+  return withSafeguards(election, ({ factorProofs }) => ({
+    factorProofs: [...factorProofs, { owner, proof }],
+  }))
+}
+
+/** Removes the stored chunks of a roll that will never be accepted. */
+export function removeChunks(election: ElectionState, roll: PendingRoll, log: ChangeLog): void {
+  for (const index of roll.chunks.keys()) log.remove(chunkKey(election.index, roll.registrar, index))
+}
+
+/** Drops all rolls that are not accepted. */
+export function withoutRolls(election: ElectionState, log: ChangeLog): ElectionState {
+  for (const roll of election.rolls) removeChunks(election, roll, log)
+  return { ...election, rolls: [] }
+}

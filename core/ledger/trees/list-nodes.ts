@@ -1,0 +1,172 @@
+/** The nodes of an immutable list (`list-tree.ts`): pages of values, and the branches above them. */
+import { assert } from '../../base/index.ts'
+import { ROOT_BYTES, ZERO_ROOT } from './merkle.ts'
+
+/**
+ * Depth of the Merkle tree within one page. A page has at most 32 values, so that a 32-bit mask can mark
+ * which values are set.
+ */
+export const PAGE_DEPTH = 5
+const PAGE_PLACES: number = 2 ** PAGE_DEPTH
+/** The bit mask of all places in a page. */
+const ALL_PLACES = -1
+/** Maximum number of values in a packed page. Each change copies such a page. */
+const MAX_PACKED: number = PAGE_PLACES / 2
+/** Buffer for hashing many nodes in one call, which lets the hash library use SIMD instructions. */
+export const HASHED: Uint8Array = new Uint8Array(1024 * ROOT_BYTES)
+const HASHED_WORDS: Int32Array = new Int32Array(HASHED.buffer)
+const ROOT_WORDS: number = ROOT_BYTES / 4
+/** Space in which a value's bytes become words. */
+const VALUE: Uint8Array = new Uint8Array(ROOT_BYTES)
+const VALUE_WORDS: Int32Array = new Int32Array(VALUE.buffer)
+
+/**
+ * A node that stores its root hash in eight number fields. A `Uint8Array` instead would add three heap
+ * objects to each node, and reading each of them would cause a CPU cache miss.
+ */
+class Rooted {
+  hasRoot = false
+  #w0 = 0
+  #w1 = 0
+  #w2 = 0
+  #w3 = 0
+  #w4 = 0
+  #w5 = 0
+  #w6 = 0
+  #w7 = 0
+
+  /** Copies this node's root from the buffer `HASHED`. `place` is an offset in units of 32 bytes. */
+  readRoot(place: number): void {
+    const at = place * ROOT_WORDS
+    this.#w0 = HASHED_WORDS[at]!
+    this.#w1 = HASHED_WORDS[at + 1]!
+    this.#w2 = HASHED_WORDS[at + 2]!
+    this.#w3 = HASHED_WORDS[at + 3]!
+    this.#w4 = HASHED_WORDS[at + 4]!
+    this.#w5 = HASHED_WORDS[at + 5]!
+    this.#w6 = HASHED_WORDS[at + 6]!
+    this.#w7 = HASHED_WORDS[at + 7]!
+    this.hasRoot = true
+  }
+
+  writeRoot(place: number): void {
+    const at = place * ROOT_WORDS
+    HASHED_WORDS[at] = this.#w0
+    HASHED_WORDS[at + 1] = this.#w1
+    HASHED_WORDS[at + 2] = this.#w2
+    HASHED_WORDS[at + 3] = this.#w3
+    HASHED_WORDS[at + 4] = this.#w4
+    HASHED_WORDS[at + 5] = this.#w5
+    HASHED_WORDS[at + 6] = this.#w6
+    HASHED_WORDS[at + 7] = this.#w7
+  }
+}
+
+/**
+ * A page of up to 32 list values. A page with few values is *packed*: it stores only those. So a list with a
+ * place for each voter takes memory mainly for the voters who have voted.
+ *
+ * Any other page has room for all values. If a change only fills empty places, the new version of such a page
+ * shares its bytes with the previous version. Most changes are of that kind: a list grows, or a voter casts a
+ * first ballot. Sharing is safe because a filled place is never overwritten, and each version knows which
+ * places are filled in that version.
+ */
+export class Page extends Rooted {
+  /** The bytes of the values, as words, because copying words is faster than making a view of each value. */
+  readonly #words: Int32Array
+  /**
+   * One bit for each place that is filled in this version. All other places are treated as zeros, whatever
+   * the bytes contain.
+   */
+  readonly #filled: number
+  /** Whether a later version of this page shares the bytes, and so might have filled more places in them. */
+  #isHandedOn = false
+
+  /** `filled` is a bit mask of the places that have a value. The caller must set these values. */
+  constructor(filled: number, shared?: Int32Array) {
+    super()
+    const count = bitsIn(filled)
+    this.#words = shared ?? new Int32Array(ROOT_WORDS * (count <= MAX_PACKED ? count : PAGE_PLACES))
+    this.#filled = filled
+  }
+
+  /**
+   * Creates the next version of this page. `places` is a bit mask of the values that the caller will then
+   * set.
+   */
+  next(places: number): Page {
+    const canShare = !this.#isPacked() && !this.#isHandedOn && (this.#filled & places) === 0
+    this.#isHandedOn ||= canShare
+    if (canShare) return new Page(this.#filled | places, this.#words)
+    const page = new Page(this.#filled | places)
+    this.#copyValues(page.#words, 0, page.#isPacked() ? page.#filled : ALL_PLACES)
+    return page
+  }
+
+  /** Sets a value. Call this only on a page that was just made with this place. */
+  set(place: number, value: Uint8Array): void {
+    assert(value.length === ROOT_BYTES, 'a value has 32 bytes')
+    VALUE.set(value)
+    this.#words.set(VALUE_WORDS, this.#offsetOf(place))
+  }
+
+  view(place: number): Uint8Array {
+    if (!this.#has(place)) return ZERO_ROOT
+    return new Uint8Array(this.#words.buffer, 4 * this.#offsetOf(place), ROOT_BYTES)
+  }
+
+  /** Copies the values of the first `count` places to `HASHED`. `place` is an offset in units of 32 bytes. */
+  writeValues(place: number, count: number): void {
+    const at = place * ROOT_WORDS
+    if (count === PAGE_PLACES && !this.#isPacked() && !this.#isHandedOn) {
+      HASHED_WORDS.set(this.#words, at)
+      return
+    }
+    HASHED_WORDS.fill(0, at, at + count * ROOT_WORDS)
+    this.#copyValues(HASHED_WORDS, at, ALL_PLACES)
+  }
+
+  /** Copies all values to the word `at` of `target`, which has room for the places in the bit mask `layout`. */
+  #copyValues(target: Int32Array, at: number, layout: number): void {
+    const own = this.#words
+    const isPacked = this.#isPacked()
+    for (let place = 0, from = 0, to = at; place < PAGE_PLACES; place++) {
+      const isFilled = this.#has(place)
+      if (isFilled) for (let i = 0; i < ROOT_WORDS; i++) target[to + i] = own[from + i]!
+      if (isFilled || !isPacked) from += ROOT_WORDS
+      if (((layout >>> place) & 1) === 1) to += ROOT_WORDS
+    }
+  }
+
+  #has(place: number): boolean {
+    return ((this.#filled >>> place) & 1) === 1
+  }
+
+  #isPacked(): boolean {
+    return this.#words.length < PAGE_PLACES * ROOT_WORDS
+  }
+
+  #offsetOf(place: number): number {
+    return ROOT_WORDS * (this.#isPacked() ? bitsIn(this.#filled & ~(-1 << place)) : place)
+  }
+}
+
+function bitsIn(mask: number): number {
+  let count = 0
+  for (let rest = mask; rest !== 0; rest &= rest - 1) count++
+  return count
+}
+
+export class Branch extends Rooted {
+  readonly left: Tree
+  readonly right: Tree
+
+  constructor(left: Tree, right: Tree) {
+    super()
+    this.left = left
+    this.right = right
+  }
+}
+
+/** A subtree; undefined if all its values are zero. */
+export type Tree = Page | Branch | undefined

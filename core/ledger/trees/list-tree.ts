@@ -1,0 +1,237 @@
+/**
+ * An immutable SSZ list of 32-byte values. The values are packed into pages of 32, and the pages are the
+ * leaves of a binary tree. A new version copies at most the changed pages and the paths to them, and shares
+ * the rest. Pages and subtrees that contain only zeros take no memory. Each root is computed once, when it is
+ * first needed.
+ *
+ * A long list takes about 60 bytes per value (`npm run bench -- storage`). A tree with a node for each value
+ * would take 190 bytes per value.
+ */
+import { hashInto, zeroHash } from '@chainsafe/persistent-merkle-tree'
+import { assert } from '../../base/index.ts'
+import { Branch, HASHED, PAGE_DEPTH, Page, type Tree } from './list-nodes.ts'
+import { hashPair, lengthChunk, ROOT_BYTES, ZERO_ROOT } from './merkle.ts'
+
+/** Maximum depth of a list. The limit exists because the code uses 32-bit operations on indexes. */
+const MAX_DEPTH = 31
+
+export interface ListTree {
+  readonly depth: number
+  readonly length: number
+  readonly tree: Tree
+}
+
+/** Pairs of an index and its new value, ascending by index. */
+export type Changes = readonly (readonly [index: number, value: Uint8Array])[]
+
+/** Makes a list of `length` zeros with room for 2^depth values. */
+export function zeroList(depth: number, length = 0): ListTree {
+  assert(depth <= MAX_DEPTH && length <= 2 ** depth, 'a list is not longer than its limit')
+  return { depth, length, tree: undefined }
+}
+
+/**
+ * Makes a list of `length` values by calling `value` for each index. If `value` returns undefined, the value
+ * at that index is all zeros.
+ */
+export function listFrom(
+  depth: number,
+  length: number,
+  value: (index: number) => Uint8Array | undefined,
+): ListTree {
+  assert(depth <= MAX_DEPTH && length <= 2 ** depth, 'a list is not longer than its limit')
+  const built = (level: number, start: number): Tree => {
+    if (start >= length) return undefined
+    if (level > PAGE_DEPTH) {
+      const left = built(level - 1, start)
+      const right = built(level - 1, start + 2 ** (level - 1))
+      return left === undefined && right === undefined ? undefined : new Branch(left, right)
+    }
+    const found: [number, Uint8Array][] = []
+    for (let index = start; index < Math.min(length, start + 2 ** level); index++) {
+      const one = value(index)
+      if (one !== undefined) found.push([index, one])
+    }
+    return replaced(undefined, level, found, 0, found.length)
+  }
+  return { depth, length, tree: built(depth, 0) }
+}
+
+export function listOf(depth: number, values: readonly Uint8Array[]): ListTree {
+  return listFrom(depth, values.length, (index) => values[index])
+}
+
+export function valueAt(list: ListTree, index: number): Uint8Array {
+  return viewAt(list, index).slice()
+}
+
+/**
+ * Returns the value at an index without copying it. Callers must not change the value. They should not store
+ * it either, because it keeps its whole page in memory.
+ */
+export function viewAt(list: ListTree, index: number): Uint8Array {
+  return pageOf(list, index)?.view(placeIn(PAGE_DEPTH, index)) ?? ZERO_ROOT
+}
+
+function pageOf(list: ListTree, index: number): Page | undefined {
+  assert(index >= 0 && index < list.length, 'an index lies inside its list')
+  let { tree, depth: level } = list
+  while (level > PAGE_DEPTH && tree !== undefined) tree = childOf(tree as Branch, index, --level)
+  return tree as Page | undefined
+}
+
+/** Returns the offset of a list index within its page. The page holds 2^level values. */
+function placeIn(level: number, index: number): number {
+  return index & ((1 << level) - 1)
+}
+
+function childOf(branch: Branch, index: number, level: number): Tree {
+  return isRight(index, level) ? branch.right : branch.left
+}
+
+function isRight(index: number, level: number): boolean {
+  return ((index >>> level) & 1) === 1
+}
+
+export function withValue(list: ListTree, index: number, value: Uint8Array): ListTree {
+  return withValues(list, [[index, value]])
+}
+
+/**
+ * Replaces the values at several indexes, which must be different and ascending. A node above several changed
+ * values is copied only once.
+ */
+export function withValues(list: ListTree, changes: Changes): ListTree {
+  const [first, last] = [changes[0], changes.at(-1)]
+  if (first === undefined || last === undefined) return list
+  assert(first[0] >= 0 && last[0] < list.length, 'an index lies inside its list')
+  const { depth, length, tree } = list
+  return { depth, length, tree: replaced(tree, depth, changes, 0, changes.length) }
+}
+
+/** Returns the subtree with some changes applied: those from index `from` up to, but not including, `to`. */
+function replaced(tree: Tree, level: number, changes: Changes, from: number, to: number): Tree {
+  if (from === to) return tree
+  if (level <= PAGE_DEPTH) {
+    let places = 0
+    for (let i = from; i < to; i++) places |= 1 << placeIn(level, changes[i]![0])
+    const page = (tree as Page | undefined)?.next(places) ?? new Page(places)
+    for (let i = from; i < to; i++) page.set(placeIn(level, changes[i]![0]), changes[i]![1])
+    return page
+  }
+  const branch = tree as Branch | undefined
+  let split = from
+  while (split < to && !isRight(changes[split]![0], level - 1)) split++
+  return new Branch(
+    replaced(branch?.left, level - 1, changes, from, split),
+    replaced(branch?.right, level - 1, changes, split, to),
+  )
+}
+
+export function appended(list: ListTree, value: Uint8Array): ListTree {
+  return withValuesFrom(list, list.length, [value])
+}
+
+/**
+ * Writes `values` starting at index `first`. Overwrites existing values, and extends the list if necessary.
+ */
+export function withValuesFrom(list: ListTree, first: number, values: readonly Uint8Array[]): ListTree {
+  const length = Math.max(list.length, first + values.length)
+  assert(first <= list.length && length <= 2 ** list.depth, 'a list is not longer than its limit')
+  return withValues(
+    { depth: list.depth, length, tree: list.tree },
+    values.map((value, i) => [first + i, value]),
+  )
+}
+
+export function* valuesOf(list: ListTree): IterableIterator<Uint8Array> {
+  for (let index = 0; index < list.length; index++) yield valueAt(list, index)
+}
+
+/** Computes the SSZ `hash_tree_root` of the list. */
+export function listRoot(list: ListTree): Uint8Array {
+  return hashPair(rootOf(list.tree, list.depth), lengthChunk(list.length))
+}
+
+function rootOf(tree: Tree, level: number): Uint8Array {
+  if (tree === undefined) return zeroHash(level)
+  if (!tree.hasRoot) addRoots([tree], level)
+  tree.writeRoot(0)
+  return HASHED.slice(0, ROOT_BYTES)
+}
+
+/**
+ * Computes the roots of these nodes, which are all on one level. First computes any missing roots below them.
+ */
+function addRoots(nodes: readonly (Page | Branch)[], level: number): void {
+  if (level <= PAGE_DEPTH) {
+    hashEach(nodes as readonly Page[], level, (page, place) => page.writeValues(place, 1 << level))
+    return
+  }
+  const below: (Page | Branch)[] = []
+  for (const { left, right } of nodes as readonly Branch[]) {
+    if (left !== undefined && !left.hasRoot) below.push(left)
+    if (right !== undefined && !right.hasRoot) below.push(right)
+  }
+  if (below.length > 0) addRoots(below, level - 1)
+  hashEach(nodes as readonly Branch[], 1, ({ left, right }, place) => {
+    writeRootOf(left, level - 1, place)
+    writeRootOf(right, level - 1, place + 1)
+  })
+}
+
+function writeRootOf(tree: Tree, level: number, place: number): void {
+  if (tree === undefined) HASHED.set(zeroHash(level), place * ROOT_BYTES)
+  else tree.writeRoot(place)
+}
+
+/**
+ * Computes each node's root from its 2^levels leaves. `write` copies a node's leaves to `place` in `HASHED`.
+ */
+function hashEach<N extends Page | Branch>(
+  nodes: readonly N[],
+  levels: number,
+  write: (node: N, place: number) => void,
+): void {
+  const width = ROOT_BYTES << levels
+  for (let first = 0; first < nodes.length; first += HASHED.length / width) {
+    const count = Math.min(HASHED.length / width, nodes.length - first)
+    for (let i = 0; i < count; i++) write(nodes[first + i]!, i << levels)
+    for (let bytes = count * width; bytes > count * ROOT_BYTES; bytes /= 2)
+      hashInto(HASHED.subarray(0, bytes), HASHED.subarray(0, bytes / 2))
+    for (let i = 0; i < count; i++) nodes[first + i]!.readRoot(i)
+  }
+}
+
+/**
+ * Returns the Merkle branch from a value to {@link listRoot}: the siblings from the leaf up, then the list's
+ * length.
+ */
+export function listBranch(list: ListTree, index: number): readonly Uint8Array[] {
+  assert(index >= 0 && index < list.length, 'an index lies inside its list')
+  const above: Uint8Array[] = []
+  let { tree, depth: level } = list
+  while (level > PAGE_DEPTH) {
+    level -= 1
+    const branch = tree as Branch | undefined
+    above.push(rootOf(isRight(index, level) ? branch?.left : branch?.right, level).slice())
+    tree = branch && childOf(branch, index, level)
+  }
+  const page = tree as Page | undefined
+  return [...pageBranch(page, placeIn(level, index), level), ...above.reverse(), lengthChunk(list.length)]
+}
+
+function pageBranch(page: Page | undefined, place: number, level: number): readonly Uint8Array[] {
+  const siblings: Uint8Array[] = []
+  if (page === undefined) HASHED.fill(0, 0, ROOT_BYTES << level)
+  else page.writeValues(0, 1 << level)
+  let nodes = HASHED.slice(0, ROOT_BYTES << level)
+  for (let index = place; siblings.length < level; index >>= 1) {
+    const at = (index ^ 1) * ROOT_BYTES
+    siblings.push(nodes.slice(at, at + ROOT_BYTES))
+    const parents = new Uint8Array(nodes.length / 2)
+    hashInto(nodes, parents)
+    nodes = parents
+  }
+  return siblings
+}

@@ -24,6 +24,7 @@ import { readDescription } from '../questions/translations.ts'
 import {
   type Figures,
   type Gap,
+  hasExcessBallots,
   lacksPaperDetails,
   lacksPaperTotals,
   type PaperFigures,
@@ -169,7 +170,8 @@ function pollGap(electorates: readonly Figures[]): Gap | undefined {
   if (electorates.some(({ result }) => result === undefined)) return 'electorates'
   if (new Set(electorates.map(({ withdrawn }) => JSON.stringify(withdrawn))).size > 1)
     return 'other-candidates'
-  return electorates.some(lacksPaperTotals) ? 'paper' : undefined
+  if (electorates.some(lacksPaperTotals)) return 'paper'
+  return hasExcessBallots(electorates) ? 'paper-weight' : undefined
 }
 
 /** Adds up the figures of a certified poll, as {@link addFigures} does. */

@@ -45,7 +45,7 @@ export interface Figures {
  * The reason why a verdict is withheld:
  * - `paper`: the count of the paper ballots is missing.
  * - `paper-turnout`: paper ballots and struck-off voters differ in number, and the quorum depends on that.
- * - `paper-weight`: paper and electronic ballots together weigh more than all eligible voters.
+ * - `paper-weight`: paper and electronic ballots together exceed the voters, in number or in weight.
  * - `rules`: the election names a companion, but the companion is missing.
  * - `part-of-poll`: the figures are those of one electorate of a poll.
  * - `electorates`: an electorate of the poll has no result.
@@ -111,4 +111,37 @@ export function lacksPaperDetails(figures: Pick<Figures, 'paper'>): boolean {
  */
 export function statedEligible({ rules, isPart }: Figures): Rules['eligible'] {
   return isPart ? undefined : rules?.eligible
+}
+
+/**
+ * Whether paper and electronic ballots together exceed the voters, in number or in weight. `parts` is one
+ * election, or all electorates of a poll. Abstentions in one electorate do not hide an excess in another.
+ */
+export function hasExcessBallots(parts: readonly Figures[]): boolean {
+  const people: Use[] = []
+  const weights: Use[] = []
+  for (const { roll, voted, votedWeight = 0n, paper } of parts) {
+    if (roll === undefined) continue
+    const { totals, offRoll = 0 } = paper ?? {}
+    const onPaper = BigInt(totals?.ballots ?? 0)
+    people.push({ known: BigInt(roll.voters + offRoll), cast: BigInt(voted) + onPaper })
+    // The weight of voters who are not on the roll is unknown.
+    const isWeighed = roll.isWeighted && offRoll === 0
+    const cast = isWeighed ? votedWeight + (totals?.details?.weight ?? onPaper) : 0n
+    weights.push({ known: roll.totalWeight, cast })
+  }
+  const stated = parts[0]?.rules?.eligible
+  return exceeds(people, stated?.people) || exceeds(weights, stated?.weight)
+}
+
+/** The number or weight of an electorate's known voters, and of its ballots. */
+interface Use {
+  readonly known: bigint
+  readonly cast: bigint
+}
+
+/** Whether the ballots need more voters than are known, and more than the rules state. */
+function exceeds(uses: readonly Use[], stated = 0): boolean {
+  const needed = uses.reduce((sum, { known, cast }) => sum + (cast > known ? cast : known), 0n)
+  return needed > stated && uses.some(({ known, cast }) => cast > known)
 }

@@ -21,6 +21,7 @@ import {
   type ElectionResult,
   type Figures,
   type Gap,
+  hasExcessBallots,
   lacksPaperDetails,
   type NumbersResult,
   resultModel,
@@ -115,17 +116,11 @@ function quorumFigures(
 function gapOf(figures: Figures, result: ElectionResult, quorum: QuorumFigures | undefined): Gap | undefined {
   if (figures.gap !== undefined) return figures.gap
   if (result.lacksPaperTotals) return 'paper'
+  if (hasExcessBallots([figures])) return 'paper-weight'
   if (figures.rules === undefined) return undefined
   if (lacksPaperDetails(figures)) return 'paper'
   if (figures.roll === undefined || result.base === undefined) return 'unverified'
-  if (isOverweight(figures, result.base.votes)) return 'paper-weight'
   return quorum !== undefined && isQuorumInDoubt(quorum, figures) ? 'paper-turnout' : undefined
-}
-
-/** Whether the ballots weigh more than all voters. This is unknown if some voters are not on the roll. */
-function isOverweight(figures: Figures, cast: bigint): boolean {
-  const { roll, paper } = figures
-  return roll?.isWeighted === true && paper?.offRoll === undefined && cast > eligibleWeight(figures)
 }
 
 /** Whether the quorum depends on counting either the paper ballots or the struck-off voters. */

@@ -254,7 +254,7 @@ describe('a quorum', () => {
       roll: { voters: 6, totalWeight: 100n, isWeighted: true },
     }
     assert.equal(said(withPaper(figures, 1, totalsOf(1, 95n))), 'Ada is elected.')
-    assert.match(said(withPaper(figures, 1, totalsOf(1, 96n))), /^No decision: with the stated weight/)
+    assert.match(said(withPaper(figures, 1, totalsOf(1, 96n))), /^No decision: with the paper ballots/)
     const paper = { struck: 1, offRoll: 1, undecided: 0, leftOut: 0, totals: totalsOf(1, 96n) }
     assert.equal(said({ ...figures, paper }), 'Ada is elected.')
   })

@@ -1,7 +1,7 @@
 /**
- * Decides when a height begins. A height begins when a transaction is waiting, or when an election is due to
- * open or close. Otherwise it begins after `heartbeatMs`, so that the chain's time keeps advancing, or when
- * a rest ends (`../rest/rest.ts`). At most one height begins in each block interval.
+ * Decides when a height begins. A height begins when a block can take a waiting transaction, or when an
+ * election is due to open or close. Otherwise it begins after `heartbeatMs`, so that the chain's time keeps
+ * advancing, or when a rest ends (`../rest/rest.ts`). At most one height begins in each block interval.
  *
  * The interval grows with the size of the last block. Every height costs each validator tens of messages,
  * signatures and durable writes. This overhead is negligible for a large block, but is most of the cost of a
@@ -27,7 +27,8 @@ import {
 export interface PaceDependencies {
   readonly clock: Clock
   readonly chain: Chain
-  readonly hasWork: () => boolean
+  /** Returns the block time from which waiting transactions need a block. */
+  readonly workDueAt: () => number
   /** Whether the node rests. The caller must call `reconsider` when the rest ends. */
   readonly isResting: () => boolean
   readonly onWork: (height: number) => void
@@ -39,6 +40,7 @@ export class Pace {
   #height = 0
   /** The next time at which an election opens or closes, or 0 if an election needs a block at once. */
   #dueAt = Number.POSITIVE_INFINITY
+  #workDueAt = 0
   #timer: Timer | undefined
   #intervalMs: number
   /**
@@ -75,21 +77,29 @@ export class Pace {
     this.reconsider()
   }
 
+  /** Only work that is due before this block time can make the height begin sooner. */
+  get workDueAt(): number {
+    return this.#workDueAt
+  }
+
   /** Checks again whether the height may begin. Called when new work arrives or a timer fires. */
   reconsider(): void {
-    const { clock, chain, hasWork, isResting, onWork } = this.#dependencies
+    const { clock, chain, workDueAt, isResting, onWork } = this.#dependencies
     this.#timer?.cancel()
     this.#timer = undefined
+    this.#workDueAt = 0
     if (this.#height !== chain.height() + 1 || isResting()) return
+    this.#workDueAt = workDueAt()
     const passedMs = clock.monotonic() - chain.committedAt()
     // Compare the elections' opening and closing times with the timestamp that the next block would get, not
     // with our clock. The chain's time may be ahead of our clock.
     const blockTime = Math.max(clock.now(), chain.state().head.time + 1)
-    const idleMs = Math.min(this.#parameters().heartbeatMs - passedMs, this.#dueAt - blockTime)
+    const dueMs = Math.min(this.#dueAt, this.#workDueAt) - blockTime
+    const idleMs = Math.min(this.#parameters().heartbeatMs - passedMs, dueMs)
     // Always pause briefly after a commit, so that a slow validator can import the blocks that it has missed.
     const leastMs = Math.min(COMMIT_PAUSE_MS, this.#intervalMs) - passedMs
     const earliest = (this.#lastBegunAt ?? chain.committedAt()) + this.#intervalMs
-    const waitMs = Math.max(leastMs, earliest - clock.monotonic(), hasWork() ? 0 : idleMs)
+    const waitMs = Math.max(leastMs, earliest - clock.monotonic(), idleMs)
     if (waitMs > 0) {
       this.#timer = clock.setTimer(waitMs, () => this.reconsider())
       return

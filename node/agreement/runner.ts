@@ -24,7 +24,7 @@ import { hasShortForms } from './short-form.ts'
 import type { AgreementOptions } from './validator-sets.ts'
 
 export interface RunnerDependencies extends Omit<HeightRunDependencies, 'times' | 'post'> {
-  readonly pool: Pick<Pool, 'size' | 'onAdded'>
+  readonly pool: Pick<Pool, 'dueAt' | 'onAdded'>
   readonly rest: Pick<Rest, 'isResting' | 'onWake'>
   /** Called with a fatal error. The function must stop the node. */
   readonly onFailure: (error: unknown) => void
@@ -59,14 +59,14 @@ export class Runner {
     this.#pace = new Pace(() => options.validatorSets.genesis().parameters, {
       clock,
       chain,
-      hasWork: () => pool.size > 0,
+      workDueAt: () => pool.dueAt(),
       isResting: () => rest.isResting,
       onWork: (height) => this.#work(height),
     })
     rest.onWake(() => this.#pace.reconsider())
-    // Only a transaction that enters an empty pool can make a height begin sooner.
-    pool.onAdded(() => {
-      if (pool.size === 1) this.#pace.reconsider()
+    pool.onAdded((entry) => {
+      const { workDueAt } = this.#pace
+      if (workDueAt > 0 && pool.dueAt([entry]) < workDueAt) this.#pace.reconsider()
     })
   }
 

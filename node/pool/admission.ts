@@ -31,7 +31,7 @@ export const COME_LATER: PoolOutcome = {
  * The outcome for a ballot that would have to wait for the next minute, when the election will have closed by
  * then.
  */
-const TOO_MANY: PoolOutcome = {
+export const TOO_MANY: PoolOutcome = {
   code: 'busy',
   detail:
     'this credential has cast too many ballots in the last minute of the election; the last final one counts',
@@ -42,14 +42,22 @@ const TOO_MANY: PoolOutcome = {
  * transaction. A ballot that is already on the bulletin board gets the code `known`.
  */
 export function admissionOf({ transaction, hash }: Decoded, state: State, now: number): PoolOutcome {
-  const time = Math.max(now, state.head.time + 1)
+  const time = nextBlockTime(state, now)
   const checked = checkTransaction(state, transaction, time)
   if (checked.ok) return TAKEN
   if (transaction.kind !== 'ballot') return checked.error
-  if (checked.error.code === 'too-often') {
-    const nextMinute = time - (time % MINUTE_MS) + MINUTE_MS
-    return checkTransaction(state, transaction, nextMinute).ok ? EARLY : TOO_MANY
-  }
+  if (checked.error.code === 'too-often')
+    return checkTransaction(state, transaction, minuteAfter(time)).ok ? EARLY : TOO_MANY
   const isKnown = isOnBoard(state, transaction.ballot.uuid, hash)
   return isKnown ? { code: 'known', detail: 'on the board already' } : checked.error
+}
+
+/** Returns the time that a block would get now. */
+export function nextBlockTime({ head }: State, now: number): number {
+  return Math.max(now, head.time + 1)
+}
+
+/** Returns the start of the next minute. */
+export function minuteAfter(time: number): number {
+  return time - (time % MINUTE_MS) + MINUTE_MS
 }

@@ -131,7 +131,7 @@ const NEVER_VALID: ReadonlySet<PoolOutcome['code']> = new Set<PoolOutcome['code'
  * Rejections that can be temporary: the transaction may become valid at a later block time, or after another
  * transaction is final.
  */
-export const MAY_BECOME_VALID: ReadonlySet<RejectionCode> = new Set<RejectionCode>([
+export const MAY_BECOME_VALID: ReadonlySet<PoolOutcome['code']> = new Set<RejectionCode>([
   'unknown-election',
   'wrong-phase',
   'roll-incomplete',

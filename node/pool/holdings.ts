@@ -7,7 +7,7 @@ import type { Decoded, Rejection, Transaction } from '../../core/ledger/index.ts
 import { electionRecord } from '../../core/ledger/index.ts'
 import type { Chain, Committed } from '../chain/chain.ts'
 import type { Clock } from '../clock.ts'
-import { admissionOf, COME_LATER, EARLY } from './admission.ts'
+import { admissionOf, COME_LATER, EARLY, minuteAfter, nextBlockTime, TOO_MANY } from './admission.ts'
 import type { Sender } from './arrivals.ts'
 import { EarlyBallots } from './early.ts'
 import { MAY_BECOME_VALID, type PoolEntry, type PoolOutcome, type Slot, slotOf } from './entry.ts'
@@ -102,7 +102,20 @@ export class Holdings {
    */
   #isDeferred(entry: PoolEntry): boolean {
     if (entry.isRepeat && this.space.slots.of(entry.slot)[0] !== entry) return true
-    return this.#early.has(entry.id) && this.admission(entry) === EARLY
+    return this.#early.has(entry.id) && [EARLY, TOO_MANY].includes(this.admission(entry))
+  }
+
+  /** See {@link Pool.dueAt}. */
+  dueAt(entries: Iterable<PoolEntry> = this.space.shares.fronts()): number {
+    let due = Number.POSITIVE_INFINITY
+    for (const entry of entries) {
+      // Only ballots stay in the pool while the ledger refuses them (`afterCommit`).
+      if (entry.transaction.kind !== 'ballot') return 0
+      if (MAY_BECOME_VALID.has(this.admission(entry).code)) continue
+      if (!this.#isDeferred(entry)) return 0
+      due = minuteAfter(nextBlockTime(this.#chain.state(), this.#clock.now()))
+    }
+    return due
   }
 
   /**
@@ -193,6 +206,7 @@ export class Holdings {
     for (const { id } of transactions) this.#remove(id)
     slots.noteBlock(voters, committed.state.head.time)
     for (const voter of voters) if (slots.of(voter).length > 0) this.#checkAgain(voter)
+    // Ballots stay during a hold, because they count if the registrars reopen the election.
     const takesBallots = (uuid: string): boolean => {
       const phase = electionRecord(committed.state, uuid)?.phase
       return phase === 'open' || phase === 'frozen'

@@ -167,6 +167,14 @@ export class Pool {
     return this.#holdings.entries()
   }
 
+  /**
+   * Returns the block time from which these waiting transactions (default: all) need a block; 0 means at
+   * once. Returns infinity if the state must change first, as for the ballots of an election on hold.
+   */
+  dueAt(entries?: Iterable<PoolEntry>): number {
+    return this.#holdings.dueAt(entries)
+  }
+
   /** Chooses the transactions for the next block; see {@link candidatesOf}. */
   candidates(maxTransactions: number, maxBytes: number): readonly Decoded[] {
     return candidatesOf(this.#space, this.#chain.state(), maxTransactions, maxBytes)

@@ -202,6 +202,11 @@ export class PoolShares {
     }
   }
 
+  /** Yields each share's oldest transaction that is not deferred, or its oldest if all are deferred. */
+  *fronts(): Generator<PoolEntry> {
+    for (const share of this.#shares.values()) yield this.#oldestOf(share) ?? share.waiting.first!.value
+  }
+
   /** Yields the waiting transactions in fair order. Skips ballots that must stay out of the next block. */
   inTurn(rules: TurnRules = {}): Generator<PoolEntry> {
     const groups = [...this.#groups.values()].map(({ shares }) => [...shares])

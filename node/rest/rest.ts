@@ -25,7 +25,7 @@ import { CLOCK_STEP_MS, MIN_AWAKE_BLOCKS, PULSE_INTERVAL_MS, REST_LOOK_MS } from
 import { Pulses, type PulsesDependencies } from './pulses.ts'
 
 export interface RestDependencies extends PulsesDependencies {
-  readonly pool: Pick<Pool, 'size' | 'onAdded'>
+  readonly pool: Pick<Pool, 'dueAt' | 'onAdded'>
   readonly journal: Pick<Journal, 'height' | 'records'>
 }
 
@@ -152,7 +152,7 @@ export class Rest {
   #needsBlocks(): boolean {
     const { pool, journal, chain } = this.#dependencies
     const votesFrom = journal.height() + (isSilent(journal.records()) ? 1 : 0)
-    return pool.size > 0 || votesFrom > chain.height() + 1
+    return Number.isFinite(pool.dueAt()) || votesFrom > chain.height() + 1
   }
 
   #wake(height: number): void {

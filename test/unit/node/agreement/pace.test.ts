@@ -25,7 +25,7 @@ async function aPace(): Promise<Paced> {
   const pace = new Pace(() => on.genesis.parameters, {
     clock: on.clock,
     chain: on.chain,
-    hasWork: () => waiting.isThere,
+    workDueAt: () => (waiting.isThere ? 0 : Number.POSITIVE_INFINITY),
     isResting: () => false,
     onWork: (height) => works.push([height, on.clock.monotonic() - on.chain.committedAt()]),
   })

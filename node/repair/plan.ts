@@ -22,7 +22,8 @@
  *   validators.
  * - If the database is damaged, LevelDB recovers what it can. If the result is not a complete chain, the
  *   database is set aside, and the node fetches the chain from the network. The database's height then no
- *   longer shows what was signed.
+ *   longer shows what was signed. The chain of a network's only validator is never set aside, unless the
+ *   operator says that another node has it.
  *
  * Up to the barrier, this validator only observes, and the other validators must finalise blocks without it.
  * They can never do that if they are fewer than a quorum. In that case, the operator must confirm that no
@@ -38,6 +39,8 @@ export interface PlanOptions {
   readonly isAlone: boolean
   /** The highest height at which this validator may have signed, if the operator states one. */
   readonly signedUpTo: number | undefined
+  /** Set if no other node is known to have the chain. */
+  readonly isOnlyCopy?: boolean
 }
 
 export type RepairStep =
@@ -53,6 +56,8 @@ export type RepairStep =
       readonly isSilent: boolean
     }
   | { readonly act: 'mend-database' }
+  /** Recovers a copy of the database, and ends the repair unless it has a complete chain up to `height`. */
+  | { readonly act: 'try-on-copy'; readonly height: number }
   /** Lets this validator vote before the other restored validators (`recovery.ts`). */
   | { readonly act: 'go-first' }
 
@@ -69,6 +74,17 @@ export type Plan =
     }
 
 export function planRepair(
+  findings: Pick<Findings, 'database'> & Partial<Findings>,
+  options: PlanOptions,
+): Plan {
+  const plan = planSteps(findings, options)
+  if (!plan.ok || findings.database.is === 'sound' || options.isOnlyCopy !== true) return plan
+  // A validator stores a block before it begins the next height.
+  const begun = findings.journal?.is === 'sound' ? findings.journal.height : 0
+  return { ok: true, steps: [{ act: 'try-on-copy', height: Math.max(1, begun - 1) }, ...plan.steps] }
+}
+
+function planSteps(
   { database, journal, lastSigned }: Pick<Findings, 'database'> & Partial<Findings>,
   options: PlanOptions,
 ): Plan {
@@ -200,6 +216,11 @@ export function stepText(step: RepairStep): string {
       return (
         'vote again before the other validators that were restored, as soon as all others have told ' +
         'their heights. Do this on one validator only, while all validators that were not restored run'
+      )
+    case 'try-on-copy':
+      return (
+        'recover a copy of the database first, because no other validator has the chain; if a block ' +
+        'would be lost, stop and change nothing'
       )
     case 'mend-database':
       return (

@@ -5,22 +5,25 @@
  * opened, there is no lock, but then no daemon can start either.
  */
 
+import { cp, rm } from 'node:fs/promises'
 import { quorum } from '../../consensus/index.ts'
-import { assert } from '../../core/base/index.ts'
+import { assert, equalBytes } from '../../core/base/index.ts'
 import { publicKeyOf } from '../../core/crypto/index.ts'
 import {
   copyAside,
   type Database,
   mendLevelDatabase,
   moveAside,
+  openLevelDatabase,
   saveJournal,
   saveLastSigned,
 } from '../../storage/index.ts'
 import { SILENCE } from '../agreement/journal-record.ts'
 import { openStoredChain } from '../chain/migration.ts'
+import { NodeError } from '../error.ts'
 import { type DataPaths, dataPaths, exists, type Home } from '../home/home.ts'
 import { throwNodeError } from '../lifetime.ts'
-import { type StoredSets, storedSets, type Thorough } from './check-chain.ts'
+import { damageOf, type StoredSets, storedSets, type Thorough } from './check-chain.ts'
 import { type HomeFindings, lookAtDatabase, lookAtGuards } from './findings.ts'
 import { type Plan, planFirst, planRepair, type RepairStep } from './plan.ts'
 import { canGoFirst } from './recovery.ts'
@@ -31,6 +34,8 @@ export interface RepairOptions {
   readonly home: Home
   readonly isAlone: boolean
   readonly isFirst?: boolean
+  /** Whether the operator confirms that another node has the chain. */
+  readonly canFetch?: boolean
   readonly signedUpTo: number | undefined
   readonly thorough?: Thorough
   /** The current time in milliseconds since 1970. It goes into the names of files that are set aside. */
@@ -55,7 +60,7 @@ export function openRepair(options: RepairOptions): Promise<Repair> {
 }
 
 async function look(options: RepairOptions): Promise<Repair> {
-  const { home, isAlone, isFirst, signedUpTo, thorough } = options
+  const { home, isAlone, isFirst, canFetch, signedUpTo, thorough } = options
   const paths = dataPaths(home.directory)
   const { finding, database } = await lookAtDatabase(paths.database, home, thorough)
   try {
@@ -72,10 +77,11 @@ async function look(options: RepairOptions): Promise<Repair> {
     // If the home was restored, force the `bar` step (which forbids signing up to a height), even if the home
     // looks sound or new. No other step removes the marker file `data/restored`.
     const choices = { canOthersGoOn, isAlone, signedUpTo: signedUpTo ?? (isMarked ? 0 : undefined) }
+    const isOnlyCopy = finding.is === 'damaged' && canFetch !== true && (await isOnlyValidator(home, paths))
     const plan =
       isFirst === true
         ? planFirst(isMarked, canGoFirst(n))
-        : planRepair({ database: finding, ...guards }, choices)
+        : planRepair({ database: finding, ...guards }, { ...choices, isOnlyCopy })
     return {
       findings: { database: finding, ...guards, isRestored: isMarked },
       plan,
@@ -86,6 +92,24 @@ async function look(options: RepairOptions): Promise<Repair> {
     await database?.close().catch(() => undefined)
     throw error
   }
+}
+
+/** Whether no other validator has a seat. Goes by the genesis file if the damaged database does not say. */
+async function isOnlyValidator(home: Home, paths: DataPaths): Promise<boolean> {
+  if (home.keys.validator === undefined) return false
+  const own = publicKeyOf(home.keys.validator)
+  let { genesis } = home
+  let database: Database | undefined
+  try {
+    database = await openLevelDatabase(paths.database)
+    const store = await openStoredChain(database, home.networkId)
+    genesis = (await storedSets(store, home))?.genesisAt(store.height() + 1) ?? genesis
+  } catch (error) {
+    if (damageOf(error) === undefined) throw error
+  } finally {
+    await database?.close()
+  }
+  return genesis.validators.every(({ publicKey }) => equalBytes(publicKey, own))
 }
 
 /**
@@ -135,9 +159,12 @@ async function carryOut(
         return unmarkRestored(paths)
       case 'go-first':
         return markFirst(paths)
+      case 'try-on-copy':
+        return tryOnCopy(paths.database, step.height, home, thorough)
       case 'mend-database': {
         assert(database === undefined, 'a database that could be opened is not mended')
-        if (await isMended(paths.database, home, thorough)) return
+        // Treat an empty chain as a failed recovery, so that the old files are kept under another name.
+        if ((await mendedHeight(paths.database, home, thorough)) > 0) return
         await moveAside(paths.database, `${paths.database}${suffix}`)
         aside.push(`${paths.database}${suffix}`)
         return
@@ -146,14 +173,38 @@ async function carryOut(
   }
 }
 
-async function isMended(path: string, home: Home, thorough: Thorough | undefined): Promise<boolean> {
+/** Rejects unless the chain can be recovered up to `height`. LevelDB's recovery drops unreadable data. */
+async function tryOnCopy(
+  path: string,
+  height: number,
+  home: Home,
+  thorough: Thorough | undefined,
+): Promise<void> {
+  const copy = `${path}.trial`
+  const remove = (): Promise<void> => rm(copy, { recursive: true, force: true })
+  await remove()
+  try {
+    await cp(path, copy, { recursive: true, dereference: true })
+    if ((await mendedHeight(copy, home, thorough)) >= height) return
+  } finally {
+    await remove()
+  }
+  throw new NodeError(
+    'only-copy',
+    'the whole chain cannot be recovered, and this home knows no other validator that has it. Nothing was ' +
+      'changed. If another node has the chain, repeat the command with --fetch. Otherwise keep this home, ' +
+      'and make a new one with psephos restore, which loses all blocks after the backup',
+  )
+}
+
+/** Recovers a database, and returns the height of its chain; 0 if the chain is not complete. */
+async function mendedHeight(path: string, home: Home, thorough: Thorough | undefined): Promise<number> {
   try {
     await mendLevelDatabase(path)
   } catch {
-    return false
+    return 0
   }
   const { finding, database } = await lookAtDatabase(path, home, thorough)
   await database?.close()
-  // Treat an empty chain as a failed recovery, so that the caller keeps the old files under another name.
-  return finding.is === 'sound' && finding.height > 0
+  return finding.is === 'sound' ? finding.height : 0
 }

@@ -73,6 +73,7 @@ export function defineRepair(program: Command): void {
       { min: 1, max: 999_999_999 },
     )
     .option('--thorough', 'also read every signature and index entry, as psephos db check does')
+    .option('--fetch', 'another node has the chain, although this one seems to be the only validator')
     .option('--first', 'let this validator vote first, if several were restored and wait for each other')
     .option('--alone', 'the others wait for this validator, and none has a block above its database')
     .passphrase('of its keys, if they are encrypted')

@@ -16,6 +16,7 @@ import { requireOwner } from './owner.ts'
 export interface RepairOptions {
   readonly home: string
   readonly alone?: boolean
+  readonly fetch?: boolean
   readonly first?: boolean
   readonly signedUpTo?: number
   readonly thorough?: boolean
@@ -38,6 +39,7 @@ export async function runRepair(options: RepairOptions, context: Context): Promi
   const repair = await openRepair({
     home,
     isAlone: options.alone === true,
+    canFetch: options.fetch === true,
     isFirst: options.first === true,
     signedUpTo: options.signedUpTo,
     now: systemClock.now(),

@@ -2,14 +2,17 @@
  * Writes files and directories so that they survive a power cut, on every platform and file system that
  * clerks use. It works around these limitations:
  * - Windows cannot sync a directory, and sometimes refuses to replace a file or an empty directory.
+ * - Windows cannot truncate a file that is open for appending.
  * - FAT and some network drives have no hard links.
  *
  * Only a validator's journal and last-signed record are written by separate code (`storage/files.ts`).
  */
+
 import { randomUUID } from 'node:crypto'
 import {
   constants,
   copyFile,
+  type FileHandle,
   link,
   mkdir,
   mkdtemp,
@@ -22,6 +25,7 @@ import {
 } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
+import { writeWhole } from '../storage/index.ts'
 import { NodeError } from './error.ts'
 
 /** The operating system's file functions. Tests replace them to simulate the errors of other platforms. */
@@ -118,13 +122,9 @@ async function writeAndSync<T>(
   { mode, failed }: WriteOptions,
   write: (draft: Draft) => Promise<T>,
 ): Promise<T> {
-  const file = await open(path, 'ax', mode).catch(failed)
+  const file = await open(path, 'wx', mode).catch(failed)
   try {
-    const value = await write({
-      path,
-      write: (piece) => file.appendFile(piece).catch(failed),
-      restart: () => file.truncate(0).catch(failed),
-    })
+    const value = await write({ path, ...writerOf(file, failed) })
     await file.sync().catch(failed)
     await file.close()
     return value
@@ -132,6 +132,27 @@ async function writeAndSync<T>(
     await file.close().catch(() => {})
     await unlink(path).catch(() => {})
     throw error
+  }
+}
+
+/** Fills an empty file, piece by piece. The file must not be open for appending. */
+export function writerOf(
+  file: FileHandle,
+  failed: WriteOptions['failed'],
+): Omit<Draft, 'path'> & { length(): number } {
+  let length = 0
+  return {
+    length: () => length,
+    write: (piece) => {
+      const bytes = typeof piece === 'string' ? Buffer.from(piece) : piece
+      const position = length
+      length += bytes.length
+      return writeWhole(file, bytes, position).catch(failed)
+    },
+    restart: () => {
+      length = 0
+      return file.truncate(0).catch(failed)
+    },
   }
 }
 

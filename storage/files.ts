@@ -92,7 +92,7 @@ function opened(file: FileHandle): OpenFile {
 }
 
 /** Writes all the bytes at a position, and keeps writing after a partial write. */
-async function writeWhole(file: FileHandle, bytes: Uint8Array, position: number): Promise<void> {
+export async function writeWhole(file: FileHandle, bytes: Uint8Array, position: number): Promise<void> {
   let written = 0
   while (written < bytes.length) {
     const { bytesWritten } = await file.write(bytes, written, bytes.length - written, position + written)

@@ -8,6 +8,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { ArchiveSink } from '../../../client/index.ts'
 import { reasonOf } from '../../../core/base/index.ts'
+import { writerOf } from '../../../node/file-system.ts'
 import { OfficeError } from '../error.ts'
 import type { SharedFile } from './file-source.ts'
 
@@ -30,22 +31,12 @@ export async function withTemporaryFile<T>(use: (file: TemporaryFile) => Promise
   const remove = (): Promise<void> => rm(directory, { recursive: true, force: true })
   try {
     const path = join(directory, 'archive.bel')
-    const file = await open(path, 'ax+', 0o600).catch(failed)
+    const file = await open(path, 'wx+', 0o600).catch(failed)
     try {
       // Windows cannot remove an open file. On Windows, this call fails and the file is removed at the end.
       await remove().catch(() => {})
-      let length = 0
-      return await use({
-        write: async (piece) => {
-          await file.appendFile(piece).catch(failed)
-          length += piece.length
-        },
-        restart: async () => {
-          await file.truncate(0).catch(failed)
-          length = 0
-        },
-        shared: () => ({ path: 'the archive', file: file.fd, length }),
-      })
+      const { length, ...sink } = writerOf(file, failed)
+      return await use({ ...sink, shared: () => ({ path: 'the archive', file: file.fd, length: length() }) })
     } finally {
       await file.close()
     }

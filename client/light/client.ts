@@ -11,6 +11,9 @@
  * the client compares each head with another peer's head (`witnesses.ts`). Two different certified blocks at
  * the same height prove a fork. The client then stores the proof and fails all later calls, because people
  * must decide which chain is the real one.
+ *
+ * The stored blocks may be the false ones, because the forger's peer may have answered first. So a head that
+ * does not follow from them makes the client look for the stored block at which the peer's chain differs.
  */
 import { equalBytes, ok, type Refusal, type Result, refuse } from '../../core/base/index.ts'
 import type { CertifiedHead, PeerName } from '../../network/index.ts'
@@ -20,7 +23,15 @@ import { HEADS_REMEMBERED, LIGHT_PEERS_MAX, LIGHT_TIMEOUT_MS, READ_PEERS, STALE_
 import type { ClientDependencies, ClientOptions } from '../options.ts'
 import { type Answer, type Answers, createPeers, type Peers, type Question, unanswered } from '../peers.ts'
 import { within } from '../request.ts'
-import { type LightBlock, type LightHead, type SignedHead, type SignedHeader, signedHead } from './block.ts'
+import {
+  genesisTrusted,
+  type LightBlock,
+  type LightHead,
+  type SignedHead,
+  type SignedHeader,
+  signedHead,
+  trustedFrom,
+} from './block.ts'
 import { type AskLight, climb, lightBlocksOf, lightQuestion, type Path } from './climb.ts'
 import { findWay } from './find-way.ts'
 import { type Fork, type LightStore, memoryLightStore } from './store.ts'
@@ -49,6 +60,8 @@ export function forkError({ first, second, shownBy }: Fork): ClientError {
     detail: `a quorum signed two blocks at height ${first.header.height}: ${first.id}${one} and ${second.id}${other}; more than a third of the validators are faulty, believe neither`,
   }
 }
+
+const TWO_HEADS = refuse('bad-proof', 'answers under one head and shows another of its height')
 
 /** A peer's newest head, and the verified light blocks that lead to it. */
 interface Shown {
@@ -92,7 +105,10 @@ export class LightClient {
     this.#witnesses = createWitnesses(
       this.#store,
       peers,
-      (peer, known) => this.#show(peer, known),
+      {
+        show: (peer, known) => this.#show(peer, known),
+        link: (peer, lower, higher) => this.#link(peer, lower, higher),
+      },
       () => this.#freshFrom(),
     )
   }
@@ -208,19 +224,15 @@ export class LightClient {
     // Use the cached header only if the certificate is the same. The certificate goes into receipts, so a
     // different one must be verified, too.
     const known = this.#verified.get(id)
-    if (known !== undefined && equalBytes(known.certificate, head.certificate)) {
-      await this.#witnesses.hold(known.whole, peer, false)
-      return signed
-    }
-    const whole = await this.#verifyHead(signed.value, peer)
+    const isKnown = known !== undefined && equalBytes(known.certificate, head.certificate)
+    const whole = isKnown ? ok(known.whole) : await this.#verifyHead(signed.value, peer)
     if (!whole.ok) return whole
-    if (!isCompared) {
-      await this.#witnesses.hold(whole.value, peer, false)
-      return signed
+    if (!isKnown) {
+      if (this.#verified.size >= HEADS_REMEMBERED) this.#verified.delete(this.#verified.keys().next().value!)
+      this.#verified.set(id, { whole: whole.value, certificate: head.certificate })
     }
-    if (this.#verified.size >= HEADS_REMEMBERED) this.#verified.delete(this.#verified.keys().next().value!)
-    this.#verified.set(id, { whole: whole.value, certificate: head.certificate })
-    const held = await this.#witnesses.hold(whole.value, peer)
+    // Compare a cached head, too, because its peer may have evaded the first comparison.
+    const held = await this.#witnesses.hold(whole.value, peer, isCompared)
     return held.ok ? signed : held
   }
 
@@ -275,15 +287,74 @@ export class LightClient {
     return held.ok ? ok({ target, path: isNewer ? path.value : [] }) : held
   }
 
-  /**
-   * Verifies the path to `target` from the highest trusted block below it. Ignores the trusting period,
-   * because that trusted block may be old.
-   */
-  #climbTo(target: LightBlock, peer: PeerName, signal?: AbortSignal): Promise<Result<Path, LightRefusal>> {
-    const from = this.#store.below(target.header.height)
-    return climb(from, [target], this.#asks(peer, signal), this.#pastTiming(), this.#options.overlap)
+  /** Verifies the path to `target` from a trusted block below it. */
+  async #climbTo(target: LightBlock, peer: PeerName, signal?: AbortSignal): Promise<Result<Path, Refusal>> {
+    const step = this.#step(target)
+    if (step !== undefined) return step.ok ? ok([target]) : step
+    const from = await this.#sharedBelow(target.header.height, peer, signal)
+    return from.ok ? this.#pathTo(target, from.value, peer, signal) : from
   }
 
+  /**
+   * Verifies a header directly from the highest trusted block below it. Returns undefined if the header does
+   * not follow from that block, but might follow from another.
+   */
+  #step(head: SignedHeader): Result<void, LightRefusal> | undefined {
+    const from = this.#store.below(head.header.height)
+    const step = verifyStep(from, head, this.#pastTiming(), this.#options.overlap)
+    if (step.ok || step.error.code === 'upgrade-needed' || step.error.code === 'from-the-future') return step
+    if (from.height === 0 && step.error.code !== 'not-enough-trust') return step
+    return verifyOwn(head, from.networkId).ok ? undefined : step
+  }
+
+  /**
+   * Returns the last trusted block below `height` that is on the peer's chain. If the peer has another block
+   * in place of the next stored one, verifies the peer's block, stores the fork, and refuses.
+   */
+  async #sharedBelow(
+    height: number,
+    peer: PeerName,
+    signal?: AbortSignal,
+  ): Promise<Result<LightHead, Refusal>> {
+    const stored = this.#store.blocks().filter(({ header }) => header.height < height)
+    let shared = genesisTrusted(this.#options.trust)
+    let fork: Fork | undefined
+    // The highest block is nearly always shared. If not, bisect, because a forger can fill the store.
+    for (let low = 0, high = stored.length, at = high - 1; low < high; at = (low + high) >> 1) {
+      const first = stored[at]!
+      const second = await this.#blockAt(peer, first.header.height, signal)
+      if (!second.ok) return second
+      if (second.value.id === first.id) {
+        shared = trustedFrom(first)
+        low = at + 1
+      } else {
+        fork = { first, second: second.value, shownBy: ['the store', peer] }
+        high = at
+      }
+    }
+    if (fork === undefined) return ok(shared)
+    const path = await this.#pathTo(fork.second, shared, peer, signal)
+    if (!path.ok) return path
+    await this.#store.addFork({ ...fork, second: path.value.at(-1)! })
+    return refuse('not-adjacent', `is on the other side of a fork at height ${fork.first.header.height}`)
+  }
+
+  /** Asks a peer for the light blocks that lead from a trusted block to `head`, and verifies them. */
+  async #pathTo(
+    { header, id }: SignedHead,
+    from: LightHead,
+    peer: PeerName,
+    signal?: AbortSignal,
+  ): Promise<Result<Path, Refusal>> {
+    const ask = this.#asks(peer, signal)
+    const request = { from: from.height, to: header.height }
+    const answer = lightBlocksOf(await ask(request), request)
+    if (!answer.ok) return answer
+    const path = await climb(from, answer.value, ask, this.#pastTiming(), this.#options.overlap)
+    return !path.ok || path.value.at(-1)!.id === id ? path : TWO_HEADS
+  }
+
+  /** Leaves out the trusting period, because the trusted block below a head may be old. */
   #pastTiming(): Timing | undefined {
     const timing = this.#timing()
     return timing && { now: timing.now }
@@ -294,35 +365,20 @@ export class LightClient {
    * directly from a trusted block, asks the peer for the light blocks in between.
    */
   async #verifyHead(signed: SignedHead, peer: PeerName): Promise<Result<SignedHeader, Refusal>> {
-    const store = this.#store
     const { networkId } = this.#options.trust
-    const { header, id } = signed
-    const from = store.below(header.height)
-    const keys = store.keysOf(header.validatorsRoot)
+    const { header } = signed
+    const keys = this.#store.keysOf(header.validatorsRoot)
     if (keys !== undefined) {
       const whole = { ...signed, validators: keys }
-      const step = verifyStep(from, whole, this.#pastTiming(), this.#options.overlap)
-      if (step.ok) return ok(whole)
-      if (step.error.code !== 'not-enough-trust') {
-        // The validators may have signed a second block at the trusted height. Ask this peer for its block at
-        // that height.
-        const trusted = store.at(from.height)
-        if (step.error.code === 'not-adjacent' && trusted) await this.#witnesses.compare(trusted, peer)
-        return step
-      }
+      const step = this.#step(whole)
+      if (step !== undefined) return step.ok ? ok(whole) : step
     } else if (!equalBytes(header.networkId, networkId)) {
       return refuse('wrong-network', 'a head of another network')
     }
-    const answer = await this.#blocks(peer, from.height, header.height)
-    // Start at `from`, not at the newest trusted head. While this request was pending, other peers' answers
-    // may have advanced the trusted head.
-    const path = answer.ok
-      ? await climb(from, answer.value, this.#asks(peer), this.#pastTiming(), this.#options.overlap)
-      : answer
+    const from = await this.#sharedBelow(header.height, peer)
+    const path = from.ok ? await this.#pathTo(signed, from.value, peer) : from
     if (!path.ok) return path
-    const target = path.value.at(-1)!
-    if (target.id !== id) return refuse('bad-proof', 'answers under one head and shows another of its height')
-    const whole = { ...signed, validators: target.validators }
+    const whole = { ...signed, validators: path.value.at(-1)!.validators }
     const own = verifyOwn(whole, networkId)
     if (!own.ok) return own
     await this.#keep(path.value)
@@ -331,18 +387,29 @@ export class LightClient {
 
   /** Fetches a peer's block at the height of `known`, and verifies the block if it differs from `known`. */
   async #show(peer: PeerName, known: SignedHeader): Promise<Result<SignedHeader, Refusal>> {
-    const { height } = known.header
-    const answer = await this.#blocks(peer, height - 1, height)
-    if (!answer.ok) return answer
-    const target = answer.value.at(-1)!
-    if (target.id === known.id) return ok(known)
-    const path = await this.#climbTo(target, peer)
-    return path.ok ? ok(target) : path
+    const target = await this.#blockAt(peer, known.header.height)
+    if (!target.ok) return target
+    if (target.value.id === known.id) return ok(known)
+    const path = await this.#climbTo(target.value, peer)
+    return path.ok ? target : path
   }
 
-  /** Asks a peer for the light block at height `to` and the blocks that lead to it. Verifies nothing. */
-  async #blocks(peer: PeerName, from: number, to: number): Promise<Result<Path, LightRefusal>> {
-    return lightBlocksOf(await this.#asks(peer)({ from, to }), { from, to })
+  /** Verifies a peer's head from a lower verified header that the peer has shown. */
+  async #link(peer: PeerName, lower: SignedHeader, higher: SignedHeader): Promise<Result<Path, Refusal>> {
+    const from = await this.#blockAt(peer, lower.header.height)
+    if (!from.ok) return from
+    return from.value.id === lower.id ? this.#pathTo(higher, trustedFrom(from.value), peer) : TWO_HEADS
+  }
+
+  /** Asks a peer for its light block at a height. Verifies nothing. */
+  async #blockAt(
+    peer: PeerName,
+    to: number,
+    signal?: AbortSignal,
+  ): Promise<Result<LightBlock, LightRefusal>> {
+    const request = { from: to - 1, to }
+    const answer = lightBlocksOf(await this.#asks(peer, signal)(request), request)
+    return answer.ok ? ok(answer.value.at(-1)!) : answer
   }
 
   /**
@@ -367,6 +434,8 @@ export class LightClient {
   /** Stores a verified path. If one of its blocks contradicts a trusted block, stores the fork instead. */
   async #keep(path: Path): Promise<void> {
     const store = this.#store
+    // The proof of a fork is checked against the stored blocks, so they must stay as they are.
+    if (store.fork() !== undefined) return
     for (const block of path) {
       const known = store.at(block.header.height)
       if (known !== undefined && known.id !== block.id) return store.addFork({ first: known, second: block })

@@ -7,8 +7,11 @@
  * with the higher head is asked for its block at the lower height. If that peer does not reply, its answer to
  * the current question is discarded. If the peer sends a block that was never certified, the client never
  * asks that peer again.
+ *
+ * A forger can show the true block at the lower height. So if the higher head has other validators than the
+ * lower one announces, the higher head must also be verified from the lower one.
  */
-import { ok, type Refusal, type Result } from '../../core/base/index.ts'
+import { equalBytes, ok, RecentMap, type Refusal, type Result, toHex } from '../../core/base/index.ts'
 import type { PeerName } from '../../network/index.ts'
 import { ADDRESSES_MAX, HEADS_REMEMBERED } from '../limits.ts'
 import type { Peers } from '../peers.ts'
@@ -39,14 +42,19 @@ interface Seen {
   readonly peer: PeerName
 }
 
-/**
- * Creates the object that compares peers' heads. `show` must return a peer's verified header at the height of
- * `known`, or reject if the peer does not answer.
- */
+/** The requests that a comparison needs. They reject if the peer does not answer. */
+interface Requests {
+  /** Returns a peer's verified header at the height of `known`. */
+  show(peer: PeerName, known: SignedHeader): Promise<Result<SignedHeader, Refusal>>
+  /** Verifies `higher` from `lower`. */
+  link(peer: PeerName, lower: SignedHeader, higher: SignedHeader): Promise<Result<unknown, Refusal>>
+}
+
+/** Creates the object that compares peers' heads. */
 export function createWitnesses(
   store: LightStore,
   peers: Pick<Peers, 'leaveOut' | 'doubt' | 'promptly'>,
-  show: (peer: PeerName, known: SignedHeader) => Promise<Result<SignedHeader, Refusal>>,
+  { show, link }: Requests,
   freshFrom: () => number,
 ): Witnesses {
   /** The first head that was seen at each height. When the map is full, the lowest height is dropped. */
@@ -101,6 +109,29 @@ export function createWitnesses(
     return ok(undefined)
   }
 
+  /** The heads that were verified from another validator set, by the set's root and the head's id. */
+  const linked = new RecentMap<true>(HEADS_REMEMBERED)
+  const verifyDescent = async (lower: SignedHeader, { head, peer }: Seen): Promise<Result<void, Refusal>> => {
+    const same = await compare(lower, peer)
+    if (!same.ok || store.fork() !== undefined) return same
+    const announced = lower.header.nextValidatorsRoot
+    const name = `${toHex(announced)} ${head.id}`
+    if (equalBytes(announced, head.header.validatorsRoot) || linked.get(name)) return same
+    const path = await link(peer, lower, head)
+    if (!path.ok) return path
+    linked.set(name, true)
+    return same
+  }
+
+  const running = new Map<string, Promise<Result<void, Refusal>>>()
+  /** Checks that a peer's head descends from `lower`. Reads that run at the same time share the check. */
+  const descends = (lower: SignedHeader, higher: Seen): Promise<Result<void, Refusal>> => {
+    const name = `${higher.peer} ${lower.id} ${higher.head.id}`
+    const check = running.get(name) ?? verifyDescent(lower, higher).finally(() => running.delete(name))
+    running.set(name, check)
+    return check
+  }
+
   /** Returns the highest head that another peer has shown. */
   const highestOfOthers = (peer: PeerName): Seen | undefined =>
     [...newest]
@@ -120,10 +151,14 @@ export function createWitnesses(
     if ((await note(head, peer)) || !asks) return ok(undefined)
     const other = highestOfOthers(peer)
     if (other === undefined || other.head.header.height === height) return ok(undefined)
-    if (other.head.header.height < height) return compare(other.head, peer)
+    if (other.head.header.height < height) {
+      const same = await descends(other.head, { head, peer })
+      if (!same.ok) newest.delete(peer)
+      return same
+    }
     const detail = `has a block of height ${other.head.header.height} and does not show that of ${height}`
     const isFresh = head.header.time >= freshFrom()
-    const comparison = compare(head, other.peer)
+    const comparison = descends(head, other)
     try {
       const same = await peers.promptly(comparison).catch(async (error: unknown) => {
         if (isFresh) throw error
@@ -135,13 +170,13 @@ export function createWitnesses(
         undo()
         return late
       })
-      if (!same.ok) peers.leaveOut(other.peer, same.error.detail)
+      if (same.ok) return same
+      peers.leaveOut(other.peer, same.error.detail)
     } catch {
-      // Forget the other peer's head until it shows a new one, so that a silent peer delays the client only
-      // once.
-      newest.delete(other.peer)
       peers.doubt(other.peer, detail)
     }
+    // Forget the other peer's head until it shows one again, so that it delays the client only once.
+    newest.delete(other.peer)
     return ok(undefined)
   }
 

@@ -1,0 +1,120 @@
+/** A network began alone and has four validators. Its founder signs a second chain with invented validators. */
+import { strict as assert } from 'node:assert'
+import { certifiedHead } from '../../../../client/light/block.ts'
+import { LightClient } from '../../../../client/light/client.ts'
+import { lightQuestion } from '../../../../client/light/climb.ts'
+import { forkFile, verifyForkFile } from '../../../../client/light/fork-file.ts'
+import { type LightStore, memoryLightStore } from '../../../../client/light/store.ts'
+import { createPeers, type Question } from '../../../../client/peers.ts'
+import { aLightChain, type LightChain, validatorNames } from '../../../support/light/chain.ts'
+import {
+  aLightTransport,
+  honest,
+  honestAnswer,
+  type LightPeer,
+  sending,
+} from '../../../support/light/peers.ts'
+
+const FOUNDER = { from: 1, names: validatorNames(1) }
+const chain = aLightChain({ length: 30, sets: [FOUNDER, { from: 10, names: validatorNames(4) }] })
+
+/** Returns a chain in which invented validators take over at each of these heights. */
+function aFalseChain(length: number, changes: readonly number[], intervalMs = 1000): LightChain {
+  const sets = changes.map((from) => ({ from, names: validatorNames(1, 100 + from) }))
+  return aLightChain({ length, sets: [FOUNDER, ...sets], intervalMs, forkOf: { chain, height: 2 } })
+}
+
+/** A peer, and the chain under whose head it answers reads. */
+interface Source {
+  readonly chain: LightChain
+  readonly peer?: LightPeer
+}
+
+const HONEST: Source = { chain }
+
+/** Returns a read that checks the answers in this order, and names the chains whose answers count. */
+function aRead(sources: readonly Source[], store: LightStore): () => Promise<string> {
+  const byName = Object.fromEntries(sources.map((one, i) => [i, one.peer ?? honest(one.chain)]))
+  const { transport } = aLightTransport(byName)
+  const peers = createPeers(Object.keys(byName), transport, undefined, { setTimer: () => ({ cancel() {} }) })
+  const light = new LightClient({ trust: chain.trust, peers: [] }, { transport, store }, peers)
+  return async () => {
+    let turn: Promise<unknown> = Promise.resolve()
+    const check: Question<{ readonly id: string }>['check'] = (_, peer) => {
+      const own = sources[Number(peer)]!.chain
+      const verified = turn.then(() => light.verify(certifiedHead(own.light(own.height)), peer))
+      turn = verified.catch(() => undefined)
+      return verified
+    }
+    const { answers } = await peers.ask({ ...lightQuestion({ from: 0, to: 1 }), check }, 2)
+    if (light.fork() !== undefined) return 'fork'
+    return [...new Set(answers.map(({ value }) => value.id === chain.light(chain.height).id))].join()
+  }
+}
+
+describe('a false chain that old keys have signed', () => {
+  const FALSE_CHAINS: Readonly<Record<string, () => LightChain>> = {
+    'is longer': () => aFalseChain(40, [10]),
+    'is as long': () => aFalseChain(30, [5]),
+    'is shorter': () => aFalseChain(20, [15]),
+    'ends before the first true change': () => aFalseChain(6, [4]),
+    'changes its validators often': () => aFalseChain(40, [4, 6, 8, 12, 14, 20, 35]),
+    'has later times': () => aFalseChain(40, [5], 60_000),
+  }
+  for (const [how, make] of Object.entries(FALSE_CHAINS)) {
+    it(`is a fork beside honest peers, in either order, if it ${how}`, async () => {
+      const forger = { chain: make() }
+      for (const first of [
+        [forger, HONEST],
+        [HONEST, forger],
+      ])
+        assert.equal(await aRead([...first, HONEST, HONEST], memoryLightStore(chain.trust))(), 'fork')
+    })
+
+    it(`is a fork at the next visit, if it ${how}`, async () => {
+      const store = memoryLightStore(chain.trust)
+      assert.equal(await aRead([{ chain: make() }], store)(), 'false')
+      assert.equal(await aRead([HONEST], store)(), 'fork')
+      assert.ok(verifyForkFile(forkFile(store.fork()!), chain.trust, store).ok)
+    })
+  }
+
+  it('is a fork for a client that follows the chain', async () => {
+    const store = memoryLightStore(chain.trust)
+    await aRead([{ chain: aFalseChain(40, [5, 15]) }], store)()
+    const { transport } = aLightTransport({ peer: honest(chain) })
+    const followed = await new LightClient(
+      { trust: chain.trust, peers: ['peer'] },
+      { transport, store },
+    ).sync()
+    assert.equal(followed.ok || followed.error.code, 'fork')
+  })
+
+  for (const evasion of ['shows the true block', 'is silent'])
+    it(`does not count if its peer ${evasion} at the height of an honest peer`, async () => {
+      for (const own of [aFalseChain(40, [35]), aFalseChain(40, [])]) {
+        const peer = sending((request) => {
+          if (request.to === chain.height && evasion === 'is silent') throw new Error('no answer')
+          return honestAnswer(request.to > chain.height ? own : chain, request)
+        })
+        const sources = [{ chain: own, peer }, HONEST]
+        for (const order of [sources, sources.toReversed()]) {
+          const read = aRead(order, memoryLightStore(chain.trust))
+          assert.deepEqual([await read(), await read()], ['true', 'true'])
+        }
+      }
+    })
+})
+
+describe('a false chain that no key of the network has signed', () => {
+  it('neither counts nor stops the client', async () => {
+    for (const length of [5, 9, 30, 40]) {
+      const sets = [FOUNDER, { from: 1, names: validatorNames(4, 100) }]
+      const sources = [{ chain: aLightChain({ length, sets }) }, HONEST]
+      for (const order of [sources, sources.toReversed()]) {
+        const store = memoryLightStore(chain.trust)
+        assert.deepEqual([await aRead(order, store)(), await aRead(order, store)()], ['true', 'true'])
+      }
+    }
+  })
+})

@@ -1,4 +1,5 @@
 /** Draws and checks the form in which the first or the second person types the paper totals. */
+
 import { arePositions } from '../../../client/counting/index.ts'
 import { statedMethod } from '../../../core/election/internal.ts'
 import type { PaperTotals } from '../../../core/ledger/index.ts'
@@ -25,6 +26,7 @@ import {
   withDetailBelow,
 } from '../frame/components.ts'
 import { button, electionForm, field, fieldGroup, hidden } from '../frame/fields.ts'
+import { seenField } from '../frame/seen.ts'
 import type { Mistakes, Visit } from '../page.ts'
 import { broughtHtml, type Counting } from './totals-parts.ts'
 import { type Cells, differencesTable, placeOf } from './totals-tables.ts'
@@ -76,7 +78,7 @@ export function typing(
   const isCorrecting = isLong && typed.compared !== undefined
   const done = button(t[`${person}Done`], 'type')
   const form = [
-    hidden('seen', progressOf(typed)),
+    seenField(progressOf(typed)),
     hidden('version', versionOf(fields)),
     rows.filter(({ question }) => question === undefined).map(fieldOf),
     groups,

@@ -22,7 +22,8 @@ import {
 import type { ElectionVisit } from '../elections/situation.ts'
 import { awaitedHtml } from '../elections/tasks-page.ts'
 import { actions, largePanel, linkButton, list, panel, paragraph, stack } from '../frame/components.ts'
-import { button, electionForm, hidden, passphraseField } from '../frame/fields.ts'
+import { button, electionForm, passphraseField } from '../frame/fields.ts'
+import { seenField } from '../frame/seen.ts'
 import { linkTo, type Mistakes, type Visit } from '../page.ts'
 import { tasksOf } from '../tasks/index.ts'
 import { differencesHtml, totalsHtml } from './totals-tables.ts'
@@ -77,7 +78,7 @@ export function signing(
     revealsVotes(totals) && panel(t.revealing),
     lastTotals(record, registrar) !== undefined && paragraph(t.replaces),
     electionForm('totals', election.uuid, [
-      hidden('seen', progressOf(typed)),
+      seenField(progressOf(typed)),
       passphraseField(texts, 'registrar', mistakes, 'never'),
       actions(button(t.sign({ ballots: totals.ballots }), 'sign')),
     ]),

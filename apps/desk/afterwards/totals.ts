@@ -16,6 +16,7 @@ import { versionOf } from '../folder/json-file.ts'
 import type { Form } from '../forms.ts'
 import { lead, panel } from '../frame/components.ts'
 import { button, electionForm } from '../frame/fields.ts'
+import { wasSeen } from '../frame/seen.ts'
 import { workReport } from '../frame/working.ts'
 import { isPassphrase, signingOptions } from '../keys/offices.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
@@ -112,12 +113,12 @@ async function restart(_visit: Visit, election: ElectionVisit): Promise<undefine
  */
 async function countingSeen(election: ElectionVisit, sent: Form): Promise<Counting | undefined> {
   const counting = await countingOf(election)
-  return counting && progressOf(counting.typed) === sent.text('seen') ? counting : undefined
+  return counting && wasSeen(sent, progressOf(counting.typed)) ? counting : undefined
 }
 
 /** Changes the typed totals, unless another window has taken a step since the form was drawn. */
 function changeSeen({ folder }: ElectionVisit, sent: Form, update: (typed: Typed) => Typed): Promise<Typed> {
-  return typedFile(folder).change((now) => (progressOf(now) === sent.text('seen') ? update(now) : now))
+  return typedFile(folder).change((now) => (wasSeen(sent, progressOf(now)) ? update(now) : now))
 }
 
 function fieldsOf({ sheet, typed }: Counting, sent: Form): Fields {

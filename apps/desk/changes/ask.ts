@@ -1,4 +1,5 @@
 /** The page on which a clerk asks for a change: a form, then a preview with the signature. */
+
 import { withdrawnName } from '../../../client/changes/index.ts'
 import { utf8 } from '../../../core/base/index.ts'
 import { isPlainLine } from '../../../core/election/rules/index.ts'
@@ -14,11 +15,11 @@ import { foreign, type Html } from '../../office/html.ts'
 import { readTime } from '../../office/reading/times.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
-import { versionOf } from '../folder/json-file.ts'
 import { formatOf } from '../format.ts'
 import type { Form } from '../forms.ts'
 import { actions, paragraph, stack } from '../frame/components.ts'
 import { button, choices, electionForm, field, hidden, passphraseField } from '../frame/fields.ts'
+import { seenField, wasSeen } from '../frame/seen.ts'
 import { fieldTime, timeFields, timeFrom } from '../frame/time-fields.ts'
 import { isPassphrase } from '../keys/offices.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
@@ -73,19 +74,19 @@ async function answer(visit: Visit, election: ElectionVisit, sent?: Form): Promi
   }
 
   const office = act === 'draft' ? 'administrator' : 'registrar'
-  const seen = versionOf([reason, wishes.map(({ record, change }) => [record.draft.uuid, change])])
+  const seen = [reason, wishes.map(({ record, change }) => [record.draft.uuid, change])]
   const preview = async (mistakes: Mistakes): Promise<Screen> => {
     const content = stack([
       await proposalHtml(visit, scope, { act, wishes, reason }),
       TYPED.map((name) => hidden(name, sent.text(name))),
-      hidden('seen', seen),
+      seenField(seen),
       passphraseField(texts, office, mistakes, act === 'draft' ? 'now' : 'signed'),
       actions(button(t.sign, 'sign'), button(texts.back, 'edit', 'secondary')),
     ])
     return screen(content, mistakes)
   }
   if (sent.text('does') !== 'sign') return preview({})
-  if (sent.text('seen') !== seen) return preview({ '': t.outdated })
+  if (!wasSeen(sent, seen)) return preview({ '': t.outdated })
   const passphrase = sent.exact('passphrase')
   if (!(await isPassphrase(visit.folder, office, passphrase)))
     return preview({ passphrase: texts.errors['passphrase-wrong'] })

@@ -15,7 +15,6 @@ import { type Html, html, listed } from '../../office/html.ts'
 import { lineHtml } from '../../office/report/custody.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
-import { versionOf } from '../folder/json-file.ts'
 import { formatOf } from '../format.ts'
 import type { Form } from '../forms.ts'
 import {
@@ -28,6 +27,7 @@ import {
   subheading,
 } from '../frame/components.ts'
 import { button, electionForm, hidden, passphraseField, readyText } from '../frame/fields.ts'
+import { seenField, wasSeen } from '../frame/seen.ts'
 import { isPassphrase } from '../keys/offices.ts'
 import { toMeeting } from '../meeting/entries.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Visit } from '../page.ts'
@@ -120,7 +120,7 @@ async function answer(visit: Visit, election: ElectionVisit, sent?: Form): Promi
   if (meeting) return meeting
   const act = actOf(record, change.kind)
   // The same request may reach further elections after the preview. The clerk has not agreed to those.
-  const seen = versionOf([id, act, signings.map((one) => one.record.draft.uuid)])
+  const seen = [id, act, signings.map((one) => one.record.draft.uuid)]
   const preview = async (mistakes: Mistakes): Promise<Answer> => ({
     ...common,
     mistakes,
@@ -128,13 +128,13 @@ async function answer(visit: Visit, election: ElectionVisit, sent?: Form): Promi
       await proposalHtml(visit, scope, { act, reason, wishes: signings.map((one) => ({ ...one, change })) }),
       does === 'sign' && paragraph(t.ownCheck),
       hidden('request', id),
-      hidden('seen', seen),
+      seenField(seen),
       passphraseField(texts, 'registrar', mistakes, does === 'sign' ? 'signed' : 'never'),
       actions(button(t[does], does)),
     ]),
   })
   if (sent === undefined) return preview({})
-  if (sent.text('seen') !== seen) return preview({ '': t.outdated })
+  if (!wasSeen(sent, seen)) return preview({ '': t.outdated })
   const passphrase = sent.exact('passphrase')
   if (!(await isPassphrase(visit.folder, 'registrar', passphrase)))
     return preview({ passphrase: texts.errors['passphrase-wrong'] })

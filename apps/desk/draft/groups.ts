@@ -111,8 +111,8 @@ export async function preparePapers(
   folder: ElectionFolder,
   origin: Origin,
   surroundings: DraftSurroundings,
+  draft: DraftContent,
 ): Promise<ReadyPoll> {
-  const draft = await folder.draft.read()
   const text = `${JSON.stringify(papersFile(draft), null, 2)}\n`
   const file = join(folder.path, 'papers.json')
   await replaceFile(file, text, 0o600)
@@ -132,8 +132,8 @@ export async function preparePoll(
   folder: ElectionFolder,
   origin: Origin,
   surroundings: DraftSurroundings,
+  draft: DraftContent,
 ): Promise<ReadyPoll> {
-  const draft = await folder.draft.read()
   const content = pollFile(draft)
   const file = join(folder.path, 'poll.json')
   await replaceFile(file, `${JSON.stringify(content, null, 2)}\n`, 0o600)

@@ -37,6 +37,7 @@ import {
 } from '../frame/components.ts'
 import { button, electionForm, field, passphraseField } from '../frame/fields.ts'
 import { reasonHtml } from '../frame/reason.ts'
+import { sawOther, seenField } from '../frame/seen.ts'
 import { workReport } from '../frame/working.ts'
 import { isPassphrase } from '../keys/offices.ts'
 import { draftDocumentLink, plannedLook } from '../look/shown.ts'
@@ -52,8 +53,8 @@ import { accessOf, type DraftContent, profilesOf } from './content.ts'
 import { groupNames, readFirst } from './groups.ts'
 import { mistakesOf } from './mistakes.ts'
 import { draftWords, questionsHtml, titleHtml, warningsHtml } from './preview.ts'
-import { sendDraft } from './send.ts'
-import { surroundingsWithFiles, takesRules } from './surroundings.ts'
+import { type Publication, readPublication, sendDraft, surroundingsWithFiles } from './send.ts'
+import { takesRules } from './surroundings.ts'
 import { warningsOf } from './warnings.ts'
 
 export const publishPage: Page = electionPage({
@@ -75,11 +76,13 @@ async function checking(
 ): Promise<Answer> {
   const { texts, network, now } = visit
   const t = texts.publish
-  const draft = await folder.draft.read()
+  const publication = await readPublication(visit, folder)
+  const { draft } = publication
   const address = linkTo('draft', { election: uuid })
   const faults = { ...mistakesOf(draft, now, texts), ...(await mistakeInTrustees(visit, draft)) }
   if (Object.keys(faults).length > 0) return { goTo: address }
-  const read = planned(draft, await surroundingsWithFiles(visit, folder), await listedWeights(folder, draft))
+  const surroundings = await surroundingsWithFiles(visit, folder, publication)
+  const read = planned(draft, surroundings, await listedWeights(folder, publication))
   if (!read.ok)
     return {
       title: t.title,
@@ -122,6 +125,7 @@ async function checking(
       paragraph(linkButton(address, t.change, 'secondary')),
       mayPublish
         ? electionForm('publish', uuid, [
+            seenField(publication),
             heading(t.forGood),
             paragraph(t.forGoodStory),
             hasProfiles && paragraph(texts.look.forever),
@@ -175,9 +179,8 @@ interface Planned {
  */
 async function listedWeights(
   folder: ElectionFolder,
-  draft: DraftContent,
+  { draft, voters }: Publication,
 ): Promise<readonly bigint[] | undefined> {
-  const { voters } = await folder.journal.read()
   if (accessOf(draft) === 'letters' || draft.electorates !== undefined || voters === undefined)
     return undefined
   const { list } = await viewList(folder, voters)
@@ -243,7 +246,9 @@ async function take(visit: Visit, election: ElectionVisit, sent: Form): Promise<
   const tasks = linkTo('election', { election: uuid })
   if (reading.value !== undefined || poll !== undefined || situation.administrator === undefined)
     return { goTo: tasks }
-  const draft = await folder.draft.read()
+  const publication = await readPublication(visit, folder)
+  const { draft } = publication
+  if (sawOther(sent, publication)) return checking(visit, election, { '': texts.plans.outdated })
   const keyOf = (name: string): string => nameKey(markedName(visit, name))
   const mistakes = {
     ...(keyOf(sent.text('name')) !== keyOf(draft.name) && { name: t.otherName }),
@@ -254,7 +259,11 @@ async function take(visit: Visit, election: ElectionVisit, sent: Form): Promise<
   if (Object.keys(mistakes).length > 0) return checking(visit, election, mistakes, sent)
   await keepProofreader(folder, sent.text('proofreader'))
   const place = linkTo('publish', { election: uuid })
-  await work.begin(place, (prompter) => sendDraft(visit, election, prompter), sent.exact('passphrase'))
+  await work.begin(
+    place,
+    (prompter) => sendDraft(visit, election, publication, prompter),
+    sent.exact('passphrase'),
+  )
   return { goTo: work.at(place)?.state === 'done' ? tasks : place }
 }
 

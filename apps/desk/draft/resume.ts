@@ -13,7 +13,7 @@ import { isPassphrase, signingOptions } from '../keys/offices.ts'
 import { organiserFile } from '../look/organiser.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Visit } from '../page.ts'
 import { lacksFiles } from '../tasks/before.ts'
-import { sendDraft } from './send.ts'
+import { readPublication, sendDraft } from './send.ts'
 import { pollDraftOf } from './source.ts'
 
 export const resumePage: Page = electionPage({
@@ -41,7 +41,8 @@ async function sendingOf(
   if (record === undefined || situation.administrator === undefined) return undefined
   if (isRoster(record)) return (prompter) => sendLogo(visit, record, prompter)
   const origin = await visitElection(visit, (await pollDraftOf(visit, uuid)) ?? uuid)
-  return origin?.situation.files.hasDraft ? (prompter) => sendDraft(visit, origin, prompter) : undefined
+  if (!origin?.situation.files.hasDraft) return undefined
+  return async (prompter) => sendDraft(visit, origin, await readPublication(visit, origin.folder), prompter)
 }
 
 /** A meeting has no draft file. Its only file is the desk's logo. */

@@ -2,16 +2,21 @@
  * Sends a draft to the network, as `psephos election draft` does. The desk records the attempt in its journal
  * before it sends. After a crash, the desk therefore knows that the draft might already have been published.
  */
+
 import { join } from 'node:path'
-import { toHex } from '../../../core/base/index.ts'
-import { draftFromFile } from '../../office/drafts/draft.ts'
+import { toHex, utf8 } from '../../../core/base/index.ts'
+import { loadDraftFiles } from '../../office/appearance/load.ts'
+import { draftFromFile, type Officers } from '../../office/drafts/draft.ts'
+import type { DraftSurroundings } from '../../office/drafts/draft-file.ts'
 import type { Prompter } from '../../office/prompter.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
+import type { ElectionFolder, StoredList } from '../folder/election.ts'
 import { signingOptions } from '../keys/offices.ts'
 import type { Visit } from '../page.ts'
 import { codeOf } from '../problem.ts'
+import type { DraftContent } from './content.ts'
 import { preparePapers, preparePoll, type ReadyPoll } from './groups.ts'
-import { surroundingsWithFiles } from './surroundings.ts'
+import { surroundingsOf } from './surroundings.ts'
 
 /**
  * The error codes that mean the network has permanently refused a draft. After such a refusal, the clerk may
@@ -24,34 +29,67 @@ const REFUSALS: readonly string[] = [
   'wrong-version',
 ]
 
+/** All that the page of a publication shows, and that the administrator signs. Files are named by hashes. */
+export interface Publication {
+  readonly draft: DraftContent
+  /** The plan of an exchange depends on the voters' weights. */
+  readonly voters: StoredList | undefined
+  /** A draft that names no trustees or registrars gets these. */
+  readonly officers: Officers
+}
+
+export async function readPublication(visit: Visit, folder: ElectionFolder): Promise<Publication> {
+  const { trustees, registrars } = (await surroundingsOf(visit)).genesis
+  const { voters } = await folder.journal.read()
+  return { draft: await folder.draft.read(), voters, officers: { trustees, registrars } }
+}
+
+/** Returns the surroundings of a publication, with the files that its draft names. */
+export async function surroundingsWithFiles(
+  visit: Visit,
+  folder: ElectionFolder,
+  { draft, officers }: Publication,
+): Promise<DraftSurroundings> {
+  const around = await surroundingsOf(visit)
+  const files = await loadDraftFiles(draft, folder.path)
+  return { ...around, genesis: { ...around.genesis, ...officers }, files }
+}
+
 /**
  * Publishes the draft of an election, or of a poll for several groups, and waits until the draft is in a
  * final block. The clerk must be an administrator.
  */
-export async function sendDraft(visit: Visit, election: ElectionVisit, prompter: Prompter): Promise<void> {
+export async function sendDraft(
+  visit: Visit,
+  election: ElectionVisit,
+  publication: Publication,
+  prompter: Prompter,
+): Promise<void> {
   const { network } = visit
   const { uuid, folder } = election
+  const { draft, voters, officers } = publication
   const publisher = toHex(election.situation.administrator!)
   const setPublishing = (isPublishing: boolean): Promise<unknown> =>
     folder.journal.change((journal) => ({ ...journal, isPublishing, publisher }))
-  const poll = await pollOf(visit, election)
+  const poll = await pollOf(visit, election, publication)
   // `confirms` is called just before the draft is sent. From then on, the draft might already be on the
   // chain.
   const confirms = async (): Promise<boolean> => {
     await poll?.keep()
     await setPublishing(true)
+    // Another window could edit the draft until now. The folder must keep the draft that is published.
+    await folder.draft.change(() => draft)
     return true
   }
-  // Pass the list of voters, because the plan of an exchange depends on the voters' weights.
-  const { exchange } = await folder.draft.read()
-  const { voters } = await folder.journal.read()
+  const { exchange } = draft
   const list =
     exchange === undefined || exchange === false || voters === undefined
       ? {}
       : { ...voters.options, isInUse: true, voters: join(folder.path, voters.file) }
-  const options = { ...signingOptions(visit, 'administrator'), ...list }
+  const options = { ...signingOptions(visit, 'administrator'), ...list, officers }
   try {
-    await draftFromFile(poll?.file ?? folder.draft.path, options, { ...prompter, confirms })
+    const bytes = poll ? undefined : utf8(JSON.stringify(draft))
+    await draftFromFile(poll?.file ?? folder.draft.path, options, { ...prompter, confirms }, bytes)
   } catch (error) {
     if (codeOf(error) === 'election-exists') {
       // The uuid that is already taken might belong to one of the draft's exchanges or groups. So report
@@ -67,11 +105,16 @@ export async function sendDraft(visit: Visit, election: ElectionVisit, prompter:
   }
 }
 
-async function pollOf(visit: Visit, { folder, situation }: ElectionVisit): Promise<ReadyPoll | undefined> {
-  const { electorates, paperHeads } = await folder.draft.read()
+async function pollOf(
+  visit: Visit,
+  { folder, situation }: ElectionVisit,
+  publication: Publication,
+): Promise<ReadyPoll | undefined> {
+  const { electorates, paperHeads } = publication.draft
   if (electorates === undefined && paperHeads === undefined) return undefined
   const { trust } = visit.network!
   const origin = { networkId: trust.networkId, administrator: situation.administrator! }
   const prepare = paperHeads === undefined ? preparePoll : preparePapers
-  return prepare(visit.folder, folder, origin, await surroundingsWithFiles(visit, folder))
+  const surroundings = await surroundingsWithFiles(visit, folder, publication)
+  return prepare(visit.folder, folder, origin, surroundings, publication.draft)
 }

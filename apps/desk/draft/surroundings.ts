@@ -3,10 +3,8 @@
 import { createUuid } from '../../../core/election/index.ts'
 import { NEWEST_VERSION, RELEASE, rulesOf } from '../../../core/ledger/index.ts'
 import { systemRandom } from '../../../node/random.ts'
-import { loadDraftFiles } from '../../office/appearance/load.ts'
 import type { DraftSurroundings } from '../../office/drafts/draft-file.ts'
 import { versionIn } from '../../office/risks.ts'
-import type { ElectionFolder } from '../folder/election.ts'
 import type { Visit } from '../page.ts'
 
 /** Returns what the desk needs to read a draft as `psephos election draft` does. */
@@ -15,17 +13,6 @@ export async function surroundingsOf(visit: Visit): Promise<DraftSurroundings> {
   const [offices, version] = await Promise.all([network!.offices(), protocolVersion(visit)])
   const genesis = offices.value?.next ?? network!.trust.genesis
   return { genesis, version, now, newUuid: () => createUuid(systemRandom) }
-}
-
-/** Returns the surroundings together with the files that the folder's draft names. */
-export async function surroundingsWithFiles(
-  visit: Visit,
-  folder: ElectionFolder,
-): Promise<DraftSurroundings> {
-  return {
-    ...(await surroundingsOf(visit)),
-    files: await loadDraftFiles(await folder.draft.read(), folder.path),
-  }
 }
 
 /** Whether the network can certify an election's rules. */

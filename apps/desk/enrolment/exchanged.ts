@@ -15,6 +15,7 @@ import { formatOf } from '../format.ts'
 import type { Form } from '../forms.ts'
 import { actions, heading, linkButton, list, panel, paragraph, stack } from '../frame/components.ts'
 import { button, electionForm, passphraseField } from '../frame/fields.ts'
+import { sawOther, seenField } from '../frame/seen.ts'
 import { workReport } from '../frame/working.ts'
 import { isPassphrase } from '../keys/offices.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
@@ -57,6 +58,7 @@ async function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistake
       await lostHtml(visit, election),
       election.isShownWhole &&
         electionForm('exchanged', uuid, [
+          seenField(shownIn(election)),
           passphraseField(texts, 'registrar', mistakes, 'signed', texts.final.list),
           actions(sign),
         ]),
@@ -106,6 +108,11 @@ async function lostHtml({ texts }: Visit, { folder, situation }: ElectionVisit):
   })
 }
 
+/** Returns the list of voters, and the exchanges from which the roll follows. */
+function shownIn({ journal, situation }: ElectionVisit): unknown {
+  return [journal.voters, livingExchanges(situation).map(({ record }) => [record.draft.uuid, record.voted])]
+}
+
 function hasEmptyExchange({ situation }: ElectionVisit): boolean {
   return heldExchanges(situation).some(({ record }) => record.voted === 0 || record.phase === 'abandoned')
 }
@@ -116,6 +123,7 @@ async function take(visit: Visit, election: ElectionVisit, sent: Form): Promise<
   const place = linkTo('exchanged', { election: uuid })
   if (tasksOf(situation).find(({ id }) => id === 'exchanged')?.state !== 'todo') return { goTo: place }
   if (hasEmptyExchange(election) && sent.text('does') !== 'without') return { goTo: place }
+  if (sawOther(sent, shownIn(election))) return screenOf(visit, election, { '': texts.plans.outdated })
   const passphrase = sent.exact('passphrase')
   if (!(await isPassphrase(desk, 'registrar', passphrase)))
     return screenOf(visit, election, { passphrase: texts.errors['passphrase-wrong'] })

@@ -40,6 +40,7 @@ import {
   readyText,
 } from '../frame/fields.ts'
 import { reasonHtml } from '../frame/reason.ts'
+import { sawOther, seenField } from '../frame/seen.ts'
 import { workReport } from '../frame/working.ts'
 import { isPassphrase } from '../keys/offices.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
@@ -103,7 +104,7 @@ async function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistake
       overlap && (await gapsHtml(texts, election, counted?.rolls)),
       counted &&
         (overlap
-          ? signing(visit, election, counted, overlap, mistakes)
+          ? await signing(visit, election, counted, overlap, mistakes)
           : awaitedHtml(texts, election, counted)),
       takesFiles(election) &&
         electionFileForm('enrolment', uuid, [
@@ -225,13 +226,13 @@ function awaitedHtml(
     : paragraph(texts.enrolment.awaited({ names: formatOf(texts).names(names) }))
 }
 
-function signing(
+async function signing(
   { texts, now }: Visit,
   election: ElectionVisit,
   counted: Counted,
   { isUnknown, twice }: Overlap,
   mistakes: Mistakes,
-): Html | undefined {
+): Promise<Html | undefined> {
   const { uuid, custody } = election
   const { closesAt, at, rolls, enrolled, standing } = counted
   const t = texts.enrolment
@@ -253,6 +254,7 @@ function signing(
   // stored count is up to date, because counting the evidence again might remove the duplicates.
   const isLastResort = twice.length > 0 && !isStale(counted, expectedOf(election, election.journal.voters!))
   return electionForm('enrolment', uuid, [
+    seenField([await outcomeOf(election.folder, counted), twice]),
     custody,
     heading(t.signTitle),
     paragraph(t.signStory({ count: enrolled })),
@@ -303,8 +305,11 @@ async function sign(visit: Visit, election: ElectionVisit, sent: Form): Promise<
   const seen = await countedIn(folder)
   if (seen === undefined || !isSignable(seen, now)) return { goTo: place }
   if (!(await agreementOf(election, seen)).isToSign) return { goTo: place }
+  const approved = await outcomeOf(folder, seen)
+  const { isUnknown, twice } = await overlapOfAll(election, seen)
+  if (sawOther(sent, [approved, twice])) return screenOf(visit, election, { '': texts.plans.outdated })
   const isComplete = sent.text('complete') === 'yes'
-  if (!isComplete && (isDoubtful(election, seen) || (await overlapOfAll(election, seen)).isUnknown))
+  if (!isComplete && (isDoubtful(election, seen) || isUnknown))
     return screenOf(visit, election, { complete: texts.enrolment.incomplete })
   const passphrase = sent.exact('passphrase')
   if (!(await isPassphrase(desk, 'registrar', passphrase)))
@@ -312,9 +317,6 @@ async function sign(visit: Visit, election: ElectionVisit, sent: Form): Promise<
   await work.begin(
     place,
     async (prompter) => {
-      // Summarise what the clerk has approved before counting again, because a new count deletes the previous
-      // rolls.
-      const approved = await outcomeOf(folder, seen)
       const counted = isStale(seen, expected)
         ? await countAgain(folder, expected, withoutWarnings(prompter))
         : seen

@@ -27,6 +27,7 @@ import {
 import { button, field, hidden } from '../frame/fields.ts'
 import { finalNote } from '../frame/final.ts'
 import { textLanguageForm } from '../frame/language.ts'
+import { seenField, wasSeen } from '../frame/seen.ts'
 import { workReport } from '../frame/working.ts'
 import { votersTexts } from '../languages.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
@@ -170,12 +171,9 @@ async function writing(
   ])
 }
 
-/**
- * Returns a hash of the e-mail's text and the mail server's settings. The form carries the hash, so that the
- * desk notices changes made after the clerk saw the example.
- */
-async function seenIn(visit: Visit, mails: MailVisit, mailing: Mailing): Promise<string> {
-  return versionOf([await textOf(visit, mails, mailing), mails.server])
+/** Returns the e-mail's text and the mail server's settings, which the clerk approves with the example. */
+async function seenIn(visit: Visit, mails: MailVisit, mailing: Mailing): Promise<unknown> {
+  return [await textOf(visit, mails, mailing), mails.server]
 }
 
 interface Example {
@@ -213,7 +211,7 @@ async function example(
     ]),
     finalNote(texts, 'now', t.sendStory({ minutes: Math.max(1, Math.ceil(count / server.pace)) })),
     mailingForm(mails, mailing, [
-      hidden('seen', await seenIn(visit, mails, mailing)),
+      seenField(await seenIn(visit, mails, mailing)),
       askForSecret(visit, server, mistakes),
       actions(button(mailing === 'absent' ? t.sendAbsent : t.send({ count, mailing }), 'send')),
     ]),
@@ -268,7 +266,7 @@ async function take(visit: Visit, election: ElectionVisit, sent: Form): Promise<
 async function send(visit: Visit, mails: MailVisit, mailing: Mailing, sent: Form): Promise<Answer> {
   const { texts, folder } = visit
   if (!isReady(mails, mailing)) return { goTo: placeOf(mails, mailing) }
-  if (sent.text('seen') !== (await seenIn(visit, mails, mailing)))
+  if (!wasSeen(sent, await seenIn(visit, mails, mailing)))
     return screenOf(visit, mails, mailing, { '': texts.mail.changedElsewhere })
   const password = await secretFrom(visit, mails.server, sent)
   if (password === undefined) return screenOf(visit, mails, mailing, missingSecret(visit, mails.server))

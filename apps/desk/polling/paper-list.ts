@@ -10,7 +10,6 @@ import { labelOf } from '../../office/voters/compare.ts'
 import { type Doubt, matchPaperList, readingDoubtsOf } from '../../office/voters/paper-list.ts'
 import type { VoterList } from '../../office/voters/voter-list.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
-import { versionOf } from '../folder/json-file.ts'
 import type { Form } from '../forms.ts'
 import {
   actions,
@@ -22,7 +21,8 @@ import {
   stack,
   withDetail,
 } from '../frame/components.ts'
-import { button, electionFileForm, electionForm, field, hidden } from '../frame/fields.ts'
+import { button, electionFileForm, electionForm, field } from '../frame/fields.ts'
+import { seenField, wasSeen } from '../frame/seen.ts'
 import type { Mistakes, Screen, Visit } from '../page.ts'
 import { optionsForm, optionsFrom } from '../voters/choices.ts'
 import { storeList, viewList } from '../voters/list.ts'
@@ -119,7 +119,7 @@ export async function previewScreen(
     ...warnings.map((warning) => panel(textOf(warning, texts.tag))),
     unclear.length > 0 && panel(t.unclearStory),
     electionForm('paper', uuid, [
-      hidden('seen', versionOf(offered)),
+      seenField(offered),
       actions(button(added.length === 0 ? texts.continue : t.take({ count: added.length }), 'take')),
     ]),
   ])
@@ -161,7 +161,7 @@ export async function takeList(
       break
     case 'take': {
       // If another window has changed the list meanwhile, show the preview again instead of accepting it.
-      if (offered === undefined || versionOf(offered) !== sent.text('seen')) break
+      if (offered === undefined || !wasSeen(sent, offered)) break
       const { list } = await viewList(folder, offered)
       if (!list.ok) break
       const { voters, unclear } = matchesOf(electorate, list.value)

@@ -1,4 +1,5 @@
 /** Shows the clerk what a change of one voter does, and signs exactly the change that was shown. */
+
 import { toHex } from '../../../core/base/index.ts'
 import { planRequests, signRequests } from '../../office/changes/requests.ts'
 import { requestId } from '../../office/changes/standing.ts'
@@ -18,10 +19,10 @@ import {
 import { cleanName, faultOfName } from '../../office/voters/names.ts'
 import { readVotes } from '../../office/voters/votes.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
-import { versionOf } from '../folder/json-file.ts'
 import type { Form } from '../forms.ts'
 import { actions, facts, list, panel, paragraph } from '../frame/components.ts'
 import { button, electionForm, hidden, passphraseField } from '../frame/fields.ts'
+import { seenField, wasSeen } from '../frame/seen.ts'
 import { isPassphrase, signingOptions } from '../keys/offices.ts'
 import { type Answer, linkTo, type Mistakes, type Screen, type Visit } from '../page.ts'
 import { paperFileOf } from '../polling/paper-file.ts'
@@ -127,10 +128,10 @@ async function confirm(
   const { texts, folder, network, work } = visit
   const t = texts.spares
   const place = linkTo('spares', { election: uuid })
-  const seen = versionOf([
+  const seen = [
     plan.hasBallot,
     ...plan.wishes.map(({ change }) => requestId({ change, reason, expiresAt: 0 })),
-  ])
+  ]
   const count = decision.kind === 'add' ? unseenAdditions(book) : 0
   const fields = ['cause', 'voter', 'person', 'number', 'weight', ...(decision.papers ?? [])]
   const preview = (mistakes: Mistakes): Screen => ({
@@ -145,14 +146,14 @@ async function confirm(
       panel(t.check),
       electionForm('spares', uuid, [
         fields.map((name) => hidden(name, sent.text(name))),
-        hidden('seen', seen),
+        seenField(seen),
         passphraseField(texts, 'registrar', mistakes, 'signed'),
         actions(button(t.sign, 'sign')),
       ]),
     ],
   })
   if (sent.text('does') !== 'sign') return preview({})
-  if (sent.text('seen') !== seen) return preview({ '': t.changed })
+  if (!wasSeen(sent, seen)) return preview({ '': t.changed })
   const passphrase = sent.exact('passphrase')
   if (!(await isPassphrase(folder, 'registrar', passphrase)))
     return preview({ passphrase: texts.errors['passphrase-wrong'] })

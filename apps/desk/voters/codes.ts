@@ -12,6 +12,7 @@ import { versionOf } from '../folder/json-file.ts'
 import type { Form } from '../forms.ts'
 import { actions, linkButton, panel, paragraph } from '../frame/components.ts'
 import { button, electionForm, passphraseField } from '../frame/fields.ts'
+import { sawOther, seenField } from '../frame/seen.ts'
 import { workReport } from '../frame/working.ts'
 import { isPassphrase, signingOptions } from '../keys/offices.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
@@ -106,6 +107,7 @@ async function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistake
       election.custody,
       election.isShownWhole &&
         electionForm('codes', uuid, [
+          seenField(journal.voters),
           passphraseField(texts, 'registrar', mistakes, threshold === 1 ? 'now' : 'signed', texts.final.list),
           actions(button(situation.files.roll === undefined || areOutdated(election) ? begin : t.goOn)),
         ]),
@@ -118,6 +120,7 @@ async function take(visit: Visit, election: ElectionVisit, sent: Form): Promise<
   const { uuid, folder, journal, situation } = election
   const place = linkTo('codes', { election: uuid })
   if (!isToDo(situation)) return { goTo: place }
+  if (sawOther(sent, journal.voters)) return screenOf(visit, election, { '': texts.plans.outdated })
   const passphrase = sent.exact('passphrase')
   if (!(await isPassphrase(desk, 'registrar', passphrase)))
     return screenOf(visit, election, { passphrase: texts.errors['passphrase-wrong'] })

@@ -32,6 +32,7 @@ import {
   paragraph,
 } from '../frame/components.ts'
 import { button, choices, electionFileForm, field, passphraseField } from '../frame/fields.ts'
+import { sawOther, seenField } from '../frame/seen.ts'
 import { workReport } from '../frame/working.ts'
 import { isPassphrase, signingOptions } from '../keys/offices.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
@@ -104,6 +105,7 @@ async function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistake
       list(t.limitsList),
       (election.isShownWhole || comparing === 'keep') &&
         electionFileForm('compare', uuid, [
+          seenField(journal.voters),
           papers === undefined &&
             field({ name: 'roll', label: t.file, hint: t.fileHint, type: 'file' }, mistakes),
           field(
@@ -164,6 +166,7 @@ async function take(visit: Visit, election: ElectionVisit, sent: Form): Promise<
   const place = linkTo('compare', { election: uuid })
   const comparing = await comparingOf(election)
   if (comparing === undefined || journal.voters === undefined) return { goTo: place }
+  if (sawOther(sent, journal.voters)) return screenOf(visit, election, { '': texts.plans.outdated })
   const roll = await sent.file('roll')
   if (roll === undefined && election.papers === undefined)
     return screenOf(visit, election, { roll: texts.compare.noFile })

@@ -35,8 +35,9 @@ import {
   stack,
   table,
 } from '../frame/components.ts'
-import { button, electionFileForm, electionForm, field, hidden, passphraseField } from '../frame/fields.ts'
+import { button, electionFileForm, electionForm, field, passphraseField } from '../frame/fields.ts'
 import { reasonHtml } from '../frame/reason.ts'
+import { seenField, wasSeen } from '../frame/seen.ts'
 import { workReport } from '../frame/working.ts'
 import { isPassphrase } from '../keys/offices.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
@@ -231,7 +232,7 @@ async function understood(
     allotment && allotmentHtml(texts, series, allotment),
     !allotment?.faults.length &&
       electionForm('voters', election.uuid, [
-        hidden('seen', await offerVersion(election)),
+        seenField(await offerVersion(election)),
         taking(visit, election, voters.length, mistakes),
       ]),
   ])
@@ -322,7 +323,7 @@ async function accept(visit: Visit, election: ElectionVisit, sent: Form): Promis
   const { uuid, folder, journal, situation } = election
   const { offered } = journal
   const goTo = linkTo('voters', { election: uuid })
-  if (offered === undefined || (await offerVersion(election)) !== sent.text('seen')) return { goTo }
+  if (offered === undefined || !wasSeen(sent, await offerVersion(election))) return { goTo }
   const { list } = await viewList(folder, offered)
   if (!list.ok) return { goTo }
   if (election.papers && allot(election.papers.series, list.value).faults.length > 0) return { goTo }

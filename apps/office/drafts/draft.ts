@@ -6,12 +6,17 @@
 import { dirname } from 'node:path'
 import { type Custody, custodyOf, readDescription } from '../../../client/index.ts'
 import { createUuid } from '../../../core/election/index.ts'
-import { type AccompaniedDraft, type ElectionDraft, provisionsOf } from '../../../core/ledger/index.ts'
+import {
+  type AccompaniedDraft,
+  type ElectionDraft,
+  type Genesis,
+  provisionsOf,
+} from '../../../core/ledger/index.ts'
 import { systemRandom } from '../../../node/random.ts'
 import { loadDraftFiles } from '../appearance/load.ts'
 import { sendFiles } from '../appearance/send.ts'
 import { OfficeError, ofFile, orFail, usageError } from '../error.ts'
-import { readBytesAs } from '../files.ts'
+import { readInput } from '../files.ts'
 import { DRAFT_BYTES_MAX } from '../limits.ts'
 import { isMidnight, localDateText, machineTimeZone } from '../local-time.ts'
 import type { Connection } from '../network.ts'
@@ -43,6 +48,9 @@ import { isFields } from './rules.ts'
 import { sendDrafts, unfinishedUuids } from './send-drafts.ts'
 import { saveTranslations } from './translations.ts'
 
+/** The parties from which a draft gets its trustees and registrars. */
+export type Officers = Pick<Genesis, 'trustees' | 'registrars'>
+
 export interface DraftOptions extends OfficeOptions, VoterOptions {
   /**
    * The path to the list of voters. The voters' weights are checked before drafting, while there is still
@@ -51,6 +59,8 @@ export interface DraftOptions extends OfficeOptions, VoterOptions {
   readonly voters?: string
   /** Whether to only show the draft, without sending it. */
   readonly dryRun?: boolean
+  /** The officers of the caller's own preview. Default: those that the network has now. */
+  readonly officers?: Officers
 }
 
 /** A draft that is final on the chain. */
@@ -76,14 +86,17 @@ const UNNAMED = '11111111111111'
 
 /**
  * Reads a draft file, shows a preview, signs and sends its drafts, and waits until all are final. Returns
- * undefined after a dry run.
+ * undefined after a dry run. A caller with its own preview passes the file's content as `shown`.
  */
 export async function draftFromFile(
   file: string,
   options: DraftOptions,
   prompter: Prompter,
+  shown?: Uint8Array,
 ): Promise<Drafted | undefined> {
-  const json = await readBytesAs(file, DRAFT_BYTES_MAX, (bytes) =>
+  const bytes = shown ?? (await readInput(file, DRAFT_BYTES_MAX))
+  const json = ofFile(
+    file,
     readStructured(bytes, (line) => prompter.warn(`${file}: ${oneLine(line)}`)),
   )
   const { draft: content, exchange, ofElectorates } = ofFile(file, withoutExchange(json))
@@ -123,7 +136,7 @@ export async function draftFromFile(
       )
   }
   return withOffice('administrator', options, prompter, async (connection, administrator, offices) => {
-    const genesis = offices.next
+    const genesis = { ...offices.next, ...options.officers }
     const custody = (draft: AccompaniedDraft): Custody =>
       custodyOf({ record: { ...draft, draft, administrator: administrator.publicKey } }, offices)
     const version = versionIn(orFail(await connection.client.governance()))

@@ -249,9 +249,8 @@ describe('drafts at the desk', () => {
       const { genesis, networkId } = (await desk.trust())!
       const origin = { networkId, administrator: genesis.administrators[0]!.publicKey }
       const folder = new ElectionFolder(desk, refused.election)
-      await (
-        await preparePoll(desk, folder, origin, { genesis, now: Date.now(), newUuid: () => folder.uuid })
-      ).keep()
+      const surroundings = { genesis, now: Date.now(), newUuid: () => folder.uuid }
+      await (await preparePoll(desk, folder, origin, surroundings, await folder.draft.read())).keep()
       await scene.browser.send('delete-draft', { election: refused.election })
       assert.deepEqual(readdirSync(elections), published)
       // After an interrupted publication and its opening, the clerk can make the draft a single election.

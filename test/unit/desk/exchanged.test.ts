@@ -1,7 +1,9 @@
 /** The page on which the clerk signs the list that follows from the exchange. */
+
 import { strict as assert } from 'node:assert'
 import { exchangeQuestion, exchangeUuid } from '../../../core/election/internal.ts'
 import { atADesk, PASSPHRASE } from '../../support/desk/desk.ts'
+import { formFields } from '../../support/desk/desk-drafts.ts'
 import {
   aDraft,
   aPreparation,
@@ -36,7 +38,10 @@ describe('the list after the exchange, at the desk', () => {
         assert.match(text, /was abandoned.*Votes per voter: 5\..*Sign without these voters/s)
         await browser.send('exchanged', { election, passphrase: PASSPHRASE })
         assert.equal(recordOf(chain, election).rolls.length, 0)
-        const signed = await browser.send('exchanged', { election, passphrase: PASSPHRASE, does: 'without' })
+        const typed = { passphrase: PASSPHRASE, does: 'without' }
+        const stale = await browser.send('exchanged', { election, ...typed, seen: 'other exchanges' })
+        assert.equal(recordOf(chain, election).rolls.length, 0)
+        const signed = await browser.send('exchanged', { ...formFields(stale.text), ...typed })
         assert.equal(signed.text.match(/was abandoned/g)?.length, 1)
         assert.equal(recordOf(chain, election).rolls[0]?.signers.length, 1)
       },

@@ -1,0 +1,102 @@
+/** Two windows of one desk: the second changes what the first is about to sign. */
+import { strict as assert } from 'node:assert'
+import { toHex } from '../../../core/base/index.ts'
+import { publicCredentialsJson } from '../../../core/election/index.ts'
+import { elections } from '../../../core/ledger/index.ts'
+import { atADesk, type Browser, PASSPHRASE, type Reply } from '../../support/desk/desk.ts'
+import { aDraftAtTheDesk, formFields, WRITTEN } from '../../support/desk/desk-drafts.ts'
+import { someEvidence } from '../../support/enrolment/desk-evidence.ts'
+import { aPreparation, aRoll, extend, keyOf, recordOf } from '../../support/ledger/ledger-builders.ts'
+
+/** Sends the form of a page that is still open. */
+function sign(browser: Browser, { page, text }: Reply, more: object = {}): Promise<Reply> {
+  const typed = { name: WRITTEN.name, passphrase: PASSPHRASE, ...more }
+  return browser.send(page.split('?')[0]!, { ...formFields(text), ...typed })
+}
+
+async function published(browser: Browser, fields: Record<string, string> = {}): Promise<string> {
+  const election = await aDraftAtTheDesk(browser, fields)
+  await sign(browser, await browser.open(`publish?election=${election}`))
+  return election
+}
+
+async function useList(browser: Browser, election: string, names: readonly string[]): Promise<void> {
+  const list = Buffer.from(['Name;Email', ...names.map((name) => `${name};${name}@x.example`)].join('\n'))
+  await sign(browser, await browser.send('voters', { election, does: 'bring', list }), { does: 'take' })
+}
+
+describe('a preview that another window has made stale', () => {
+  it('publishes a question only after showing it', () =>
+    atADesk(async ({ browser, chain }) => {
+      const questions = (): unknown => elections(chain.state).map(({ draft }) => draft.questions[0]!.question)
+      const election = await aDraftAtTheDesk(browser)
+      const stale = await browser.open(`publish?election=${election}`)
+      const editor = formFields((await browser.open(`draft?election=${election}`)).text)
+      await browser.send('draft', { ...editor, ...WRITTEN, 'question-1': 'Pull it down?', does: 'save' })
+      const fresh = await sign(browser, stale)
+      assert.deepEqual(questions(), [])
+      assert.match(fresh.text, /Nothing was signed.*Pull it down/s)
+      await sign(browser, fresh)
+      assert.deepEqual(questions(), ['Pull it down?'])
+    }))
+
+  it('makes codes for a list only after showing it', () =>
+    atADesk(async ({ browser, chain }) => {
+      const election = await published(browser)
+      await useList(browser, election, ['ada', 'ben', 'cy'])
+      const stale = await browser.open(`codes?election=${election}`)
+      await useList(browser, election, ['fay', 'gus', 'hal'])
+      const fresh = await sign(browser, stale)
+      assert.equal(recordOf(chain, election).rolls.length, 0)
+      await sign(browser, fresh)
+      assert.equal(recordOf(chain, election).rolls.length, 1)
+    }))
+
+  it('compares a roll with a list only after showing it @long', () =>
+    atADesk(
+      async ({ browser: first, chain, restart }) => {
+        const election = await published(first)
+        const { chunks, signatures } = aPreparation(
+          chain.networkId,
+          recordOf(chain, election).draft,
+          aRoll(3),
+        )
+        extend(chain, [...chunks, signatures[0]!])
+        const browser = await restart()
+        const names = ['fay', 'gus', 'hal']
+        const lines = aRoll(3).map(({ credential }, i) => `${names[i]},${toHex(credential)}`)
+        const files = {
+          roll: Buffer.from(publicCredentialsJson(aRoll(3), false)),
+          register: Buffer.from(['name,credential', ...lines].join('\n')),
+          trust: 'yes',
+        }
+        await useList(browser, election, ['ada', 'ben', 'cy'])
+        const stale = await browser.open(`compare?election=${election}`)
+        await useList(browser, election, names)
+        const fresh = await sign(browser, stale, files)
+        assert.equal(recordOf(chain, election).roll?.voters, undefined)
+        await sign(browser, fresh, files)
+        assert.equal(recordOf(chain, election).roll?.voters, 3)
+      },
+      { registrar: 'registrar 2' },
+    ))
+
+  it('signs the enrolled voters only after showing them @long', () =>
+    atADesk(async ({ browser, chain }) => {
+      const election = await published(browser, { access: 'log-in' })
+      await useList(browser, election, ['ada', 'ben', 'cy'])
+      const [place, closesAt] = [{ network: toHex(chain.networkId), election }, Date.now() - 3_600_000]
+      const bring = async (people: readonly string[]): Promise<Reply> => {
+        const evidence = await someEvidence(place, people, closesAt)
+        return browser.send('enrolment', { election, does: 'bring', evidence })
+      }
+      const answers = { does: 'sign', complete: 'yes' }
+      const stale = await bring(['ada', 'ben'])
+      await browser.send('enrolment', { election, does: 'remove', registrar: toHex(keyOf('registrar 1')) })
+      await bring(['ada', 'ben', 'cy'])
+      const fresh = await sign(browser, stale, answers)
+      assert.equal(recordOf(chain, election).rolls.length, 0)
+      await sign(browser, fresh, answers)
+      assert.equal(recordOf(chain, election).rolls.length, 1)
+    }))
+})

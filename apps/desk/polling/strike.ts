@@ -14,13 +14,14 @@ import { electionPage } from '../elections/election-page.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
 import type { Form } from '../forms.ts'
 import { actions, list, panel, paragraph, stack } from '../frame/components.ts'
-import { button, choices, electionForm, hidden, passphraseField } from '../frame/fields.ts'
+import { button, choices, electionForm, passphraseField } from '../frame/fields.ts'
+import { seenField, wasSeen } from '../frame/seen.ts'
 import { workReport } from '../frame/working.ts'
 import { isPassphrase, signingOptions } from '../keys/offices.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Visit } from '../page.ts'
 import { strikeAtDesk } from '../series/people.ts'
 import { nameHtml, uncheckedAmong } from './checked.ts'
-import { digestOf, paperFileOf, struckOff, waitingIn } from './paper-file.ts'
+import { paperFileOf, struckOff, waitingIn } from './paper-file.ts'
 import { paperPeopleOf } from './people.ts'
 
 export const strikePage: Page = electionPage({ path: 'strike', show: checking, take })
@@ -37,7 +38,7 @@ async function checking(visit: Visit, election: ElectionVisit, mistakes: Mistake
   const unchecked = new Set(uncheckedAmong(waiting, await paperPeopleOf(election)))
   const trust = unchecked.size === 0 ? undefined : trustHtml(texts, mistakes)
   const fields = [
-    hidden('seen', digestOf(waiting)),
+    seenField(waiting),
     trust,
     passphraseField(texts, 'registrar', mistakes, 'now', t.forGood),
     actions(button(t.strike({ count: waiting.length }))),
@@ -93,7 +94,7 @@ async function take(visit: Visit, election: ElectionVisit, sent: Form): Promise<
   const waiting = waitingIn(await paper.read())
   const place = linkTo('strike', { election: uuid })
   if (waiting.length === 0 || !isStrikeable(situation)) return { goTo: place }
-  if (digestOf(waiting) !== sent.text('seen')) return checking(visit, election, { '': texts.paper.changed })
+  if (!wasSeen(sent, waiting)) return checking(visit, election, { '': texts.paper.changed })
   const trust = sent.text('trust')
   const people = await paperPeopleOf(election)
   const unchecked = uncheckedAmong(waiting, people)

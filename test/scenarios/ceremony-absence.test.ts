@@ -9,7 +9,14 @@ import { sleep } from '../../node/index.ts'
 import { withFaults } from '../support/network/faulty-transport.ts'
 import { aRunningNetwork, type NodeNetwork, nameOf } from '../support/node/node-network.ts'
 import { heldBy, materialFromSeeds, materialOnChain } from '../support/trustees/material.ts'
-import { ceremonyIn, draftIn, outcomeIn, signRollIn, untilPhase } from '../support/trustees/on-network.ts'
+import {
+  ceremonyIn,
+  draftIn,
+  outcomeIn,
+  signRollIn,
+  TWO_ATTEMPTS_MS,
+  untilPhase,
+} from '../support/trustees/on-network.ts'
 
 const [V1, V2, V3, V4] = [nameOf(0), nameOf(1), nameOf(2), nameOf(3)]
 /** Three hold shares, any two of which suffice, and the fourth a key of its own. */
@@ -62,7 +69,7 @@ describe('T24 a trustee whose daemon was away', () => {
 
   it('T24 says nothing about steps that are past: the others have left it out @long', async () => {
     const network = await aRunningNetwork(4)
-    const draft = await draftIn(network, 36_000, MIXED)
+    const draft = await draftIn(network, TWO_ATTEMPTS_MS, MIXED)
     const hasCertified = (): boolean => ceremonyIn(network, draft.uuid)?.step === 'commitments'
     await network.runUntil(hasCertified, 10_000, 'the certificates')
     await network.stop(2)

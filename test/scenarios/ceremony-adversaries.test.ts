@@ -26,6 +26,7 @@ import {
   draftIn,
   outcomeIn,
   signRollIn,
+  TWO_ATTEMPTS_MS,
   untilPhase,
 } from '../support/trustees/on-network.ts'
 import type { Adversary } from '../support/trustees/tampering.ts'
@@ -77,7 +78,8 @@ describe('a dishonest trustee in the key ceremony', () => {
   for (const [what, adversary, fault, reason] of CAUGHT) {
     it(`${what}, is left out by name, and the others go on if they are enough @long`, async () => {
       const network = await aScene(adversary)
-      const [enough, tooFew] = [await anElection(network, 2), await anElection(network, 3)]
+      const enough = await anElection(network, 2, TWO_ATTEMPTS_MS)
+      const tooFew = await anElection(network, 3, TWO_ATTEMPTS_MS)
       await untilPhase(network, tooFew, 'abandoned', LIMIT_MS)
       const record = network.record(0, tooFew.uuid)!
       assert.ok(record.reason?.includes('needs 3 of 3 trustees and 2 remain: mallory'), record.reason)
@@ -113,13 +115,13 @@ describe('a dishonest trustee in the key ceremony', () => {
     const network = await aRunningNetwork(1)
     attachTrustee(network, 0, 'bob', { adversary: victim })
     attachTrustee(network, 0, 'mallory', { adversary: copier })
-    const draft = await anElection(network, 2, 36_000)
+    const draft = await anElection(network, 2, TWO_ATTEMPTS_MS + LIMIT_MS)
     const step = (): string | undefined => ceremonyIn(network, draft.uuid)?.step
     await network.runUntil(() => step() === 'commitments', LIMIT_MS, 'the certificates')
     const { certificates } = materialOnChain(network.record(0, draft.uuid)!, ceremonyIn(network, draft.uuid)!)
     const [, bobs, mallorys] = certificates.map((keys) => keys.slice(64))
     assert.equal(mallorys, bobs, 'it was copied')
-    await untilPhase(network, draft, 'frozen', LIMIT_MS)
+    await untilPhase(network, draft, 'frozen')
     const faults = ['1: mallory no-commitment']
     assert.deepEqual(outcomeIn(network, draft), { phase: 'frozen', attempt: 2, members: [V1, 'bob'], faults })
     await network.stopAll()
@@ -147,7 +149,7 @@ describe('a dishonest trustee in the key ceremony', () => {
     const network = await aRunningNetwork(2)
     attachTrustee(network, 0, 'mallory', { adversary: falseAccuser(0) })
     attachTrustee(network, 1, 'trudy', { adversary: badDealer(1) })
-    const draft = await draftIn(network, OPENS_AFTER_MS, heldBy(2, [V1, V2, 'mallory', 'trudy']))
+    const draft = await draftIn(network, TWO_ATTEMPTS_MS, heldBy(2, [V1, V2, 'mallory', 'trudy']))
     await signRollIn(network, draft)
     await untilPhase(network, draft, 'frozen', LIMIT_MS)
     const { attempt, members, faults } = outcomeIn(network, draft)

@@ -22,6 +22,12 @@ import type { NodeNetwork } from '../node/node-network.ts'
 import { seedOf } from './material.ts'
 import type { Adversary } from './tampering.ts'
 
+/**
+ * How long before the opening a draft must come, so that its ceremony can leave a trustee out. The missed step
+ * takes a third of this time, and the four steps of the next attempt need 10 s each.
+ */
+export const TWO_ATTEMPTS_MS = 66_000
+
 /** Returns the index of a running node. */
 export function anyNode({ running }: NodeNetwork): number {
   const [index] = running.keys()

@@ -291,7 +291,11 @@ describe('a ceremony with too few who remain', () => {
       name: `${i}`.padStart(64, '☂'),
       publicKey: keyOf(`trustee ${i}`),
     }))
-    const stage = aStage(1, 1, { changes: { trustees, trusteeThreshold: 64 } })
+    // So many trustees need 13 minutes for each step.
+    const opensAt = GENESIS_TIME + 3_200_000
+    const stage = aStage(1, 1, {
+      changes: { trustees, trusteeThreshold: 64, opensAt, closesAt: opensAt + 1 },
+    })
     passDeadline(stage)
     const { phase, reason } = stageRecord(stage)
     assert.equal(phase, 'abandoned')

@@ -24,6 +24,7 @@ import {
   archiveTimestamp,
   boardEntries,
   loadState,
+  MIN_BATCH_TICKETS,
   proveCounting,
   STRUCK_OFF,
   stateRoot,
@@ -92,15 +93,16 @@ function vote(chain: TestChain, voters: readonly number[]): void {
 }
 
 describe('a voter who voted on paper, and whose credential nobody knows', () => {
-  it('waits for nineteen others, and is struck off with them @long', () => {
-    const chain = anExchangedElection({ voters: 24 })
+  it('waits for 39 others, and is struck off with nineteen of them @long', () => {
+    const chain = anExchangedElection({ voters: 40 })
     openElection(chain)
     vote(chain, [3])
-    nameTickets(chain, upTo(19))
+    nameTickets(chain, upTo(20))
+    nameTickets(chain, upTo(19, 20))
     extend(chain, [])
-    assert.deepEqual([openBatches(chain).length, recordOf(chain, ELECTION).tickets?.waiting], [0, 19])
+    assert.deepEqual([openBatches(chain).length, recordOf(chain, ELECTION).tickets?.waiting], [0, 39])
     restart(chain)
-    nameTickets(chain, [19])
+    nameTickets(chain, [39])
     extend(chain, [])
     assert.equal(openBatches(chain)[0]?.tickets.length, 20)
     restart(chain)
@@ -110,12 +112,12 @@ describe('a voter who voted on paper, and whose credential nobody knows', () => 
     restart(chain)
     extend(chain, [aTicketDecryption(chain, 'trustee 3')])
     assert.deepEqual(
-      upTo(24).filter((voter) => isStruckOff(chain, voter)),
+      upTo(40).filter((voter) => isStruckOff(chain, voter)),
       upTo(20),
     )
     const { paper, tickets, voted } = recordOf(chain, ELECTION)
     assert.deepEqual([paper?.struck, paper?.withdrawn, voted], [20, 1, 0])
-    assert.deepEqual([tickets?.waiting, tickets?.opened, tickets?.open], [0, 20, []])
+    assert.deepEqual([tickets?.waiting, tickets?.opened, tickets?.open], [20, 20, []])
     restart(chain)
   })
 
@@ -187,7 +189,7 @@ describe('a voter who voted on paper, and whose credential nobody knows', () => 
     const all = upTo(MAX_BATCH_TICKETS + 2)
     nameTickets(chain, all.slice(0, MAX_BATCH_TICKETS - 9))
     nameTickets(chain, all.slice(MAX_BATCH_TICKETS - 9))
-    assert.equal(openBatches(chain)[0]?.tickets.length, MAX_BATCH_TICKETS - 9)
+    assert.equal(openBatches(chain)[0]?.tickets.length, MAX_BATCH_TICKETS - 9 - MIN_BATCH_TICKETS)
     closeElection(chain, ELECTION)
     assert.equal(openBatches(chain).length, 1)
     openTickets(chain)
@@ -200,6 +202,7 @@ describe('a voter who voted on paper, and whose credential nobody knows', () => 
     extend(chain, [aTicketStrike(chain, 'registrar 1', upTo(20))])
     extend(chain, [aTicketStrike(chain, 'registrar 2', upTo(10))])
     extend(chain, [aTicketStrike(chain, 'registrar 3', upTo(10, 10))])
+    closeElection(chain, ELECTION)
     openTickets(chain)
     const { strikes } = findElection(chain.state, ELECTION)!
     const kinds = new Set(upTo(24).map((place) => toHex(valueAt(strikes, place))))
@@ -210,6 +213,7 @@ describe('a voter who voted on paper, and whose credential nobody knows', () => 
     const reserve = { voters: 5, stated: { isReserve: true }, number: 1 }
     const abandoned = aTicketChain()
     draftExchange(abandoned, 0)
+    closeElection(abandoned, exchangeUuid(ELECTION, 0))
     freezeElection(abandoned, holdExchange(abandoned, reserve))
     assert.equal(recordOf(abandoned, exchangeUuid(ELECTION, 0)).phase, 'abandoned')
     extend(abandoned, [aTicketStrike(abandoned, 'registrar 1', [4])])

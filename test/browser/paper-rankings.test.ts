@@ -26,39 +26,36 @@ describe('paper rankings at the desk, in a browser', function () {
   })
 
   it('survive a closed window, are corrected, and are signed', () =>
-    atADesk(
-      async ({ chain, browser: { host, place, cookie } }) => {
-        const uuid = aPaperElection(chain)
-        extend(chain, [aPaperCount(chain, uuid, 'registrar 2', MAYOR_TOTALS)])
-        const chromium = await startChromium()
-        try {
-          const context = await chromium.newContext()
-          const [name = '', value = ''] = cookie.split('=')
-          const url = `http://${host}/${place}/totals?election=${uuid}`
-          await context.addCookies([{ name, value, url }])
-          const closed = await context.newPage()
-          await closed.goto(url)
-          await closed.getByLabel('Ballots, one on each line').fill('21-\n11')
-          await closed.getByText('Saved.', { exact: true }).waitFor()
-          await closed.getByText('line 2', { exact: true }).waitFor()
-          await closed.close()
-          const page = await context.newPage()
-          await page.goto(url)
-          assert.equal(await page.getByLabel('Ballots, one on each line').inputValue(), '21-\n11')
-          await type(page, 'first', '21-\n113\n-\n12-')
-          await type(page, 'second', '-\n2 x 21-\n113')
-          await page.getByText('line 4').waitFor()
-          await type(page, 'first', '21-\n113\n-\n21-')
-          await type(page, 'second', '-\n2 x 21-\n113')
-          await page.locator('#passphrase').fill(PASSPHRASE)
-          assert.deepEqual(await faultsOf(page), [])
-          await page.getByRole('button', { name: 'Sign the totals of 5' }).click()
-          await page.getByText('The registrars agree').waitFor()
-          assert.deepEqual(agreedTotals(recordOf(chain, uuid)), MAYOR_TOTALS)
-        } finally {
-          await chromium.close()
-        }
-      },
-      { protocolVersion: 4 },
-    ))
+    atADesk(async ({ chain, browser: { host, place, cookie } }) => {
+      const uuid = aPaperElection(chain)
+      extend(chain, [aPaperCount(chain, uuid, 'registrar 2', MAYOR_TOTALS)])
+      const chromium = await startChromium()
+      try {
+        const context = await chromium.newContext()
+        const [name = '', value = ''] = cookie.split('=')
+        const url = `http://${host}/${place}/totals?election=${uuid}`
+        await context.addCookies([{ name, value, url }])
+        const closed = await context.newPage()
+        await closed.goto(url)
+        await closed.getByLabel('Ballots, one on each line').fill('21-\n11')
+        await closed.getByText('Saved.', { exact: true }).waitFor()
+        await closed.getByText('line 2', { exact: true }).waitFor()
+        await closed.close()
+        const page = await context.newPage()
+        await page.goto(url)
+        assert.equal(await page.getByLabel('Ballots, one on each line').inputValue(), '21-\n11')
+        await type(page, 'first', '21-\n113\n-\n12-')
+        await type(page, 'second', '-\n2 x 21-\n113')
+        await page.getByText('line 4').waitFor()
+        await type(page, 'first', '21-\n113\n-\n21-')
+        await type(page, 'second', '-\n2 x 21-\n113')
+        await page.locator('#passphrase').fill(PASSPHRASE)
+        assert.deepEqual(await faultsOf(page), [])
+        await page.getByRole('button', { name: 'Sign the totals of 5' }).click()
+        await page.getByText('The registrars agree').waitFor()
+        assert.deepEqual(agreedTotals(recordOf(chain, uuid)), MAYOR_TOTALS)
+      } finally {
+        await chromium.close()
+      }
+    }))
 })

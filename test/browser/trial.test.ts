@@ -54,34 +54,31 @@ describe('the clerk who drafts an election', () => {
   after(() => browser?.close())
 
   it('sees only the fields of the chosen rule, and its effect in the preview', () =>
-    atADesk(
-      async (scene) => {
-        const { election } = await beginDraft(scene.browser)
-        const { page, root, complaints } = await aWindow(browser, scene)
-        await page.goto(`${root}draft?election=${election}`)
-        const preview = page.frameLocator('iframe')
-        const majority = page.getByLabel('Majority that the motion needs')
-        await majority.focus()
-        await majority.selectOption('At least two thirds')
-        await preview.getByText('at least 2/3').waitFor()
-        assert.equal(await page.getByLabel('Currency').isVisible(), false)
-        assert.deepEqual(await faultsOf(page), [])
-        await page.getByLabel('What do the votes decide?').selectOption('Which projects are funded')
-        assert.equal(await majority.isVisible(), false)
-        const typed = {
-          'Cost of project 1': '600',
-          'Cost of project 2': '500',
-          'Money to spend': '900',
-          Currency: 'EUR',
-        }
-        for (const [label, text] of Object.entries(typed)) await page.getByLabel(label).fill(text)
-        await preview.getByRole('radio', { name: 'No 500 EUR' }).waitFor()
-        await page.setViewportSize({ width: 360, height: 800 })
-        assert.deepEqual([await faultsOf(page), complaints], [[], []])
-        await page.context().close()
-      },
-      { protocolVersion: 4 },
-    ))
+    atADesk(async (scene) => {
+      const { election } = await beginDraft(scene.browser)
+      const { page, root, complaints } = await aWindow(browser, scene)
+      await page.goto(`${root}draft?election=${election}`)
+      const preview = page.frameLocator('iframe')
+      const majority = page.getByLabel('Majority that the motion needs')
+      await majority.focus()
+      await majority.selectOption('At least two thirds')
+      await preview.getByText('at least 2/3').waitFor()
+      assert.equal(await page.getByLabel('Currency').isVisible(), false)
+      assert.deepEqual(await faultsOf(page), [])
+      await page.getByLabel('What do the votes decide?').selectOption('Which projects are funded')
+      assert.equal(await majority.isVisible(), false)
+      const typed = {
+        'Cost of project 1': '600',
+        'Cost of project 2': '500',
+        'Money to spend': '900',
+        Currency: 'EUR',
+      }
+      for (const [label, text] of Object.entries(typed)) await page.getByLabel(label).fill(text)
+      await preview.getByRole('radio', { name: 'No 500 EUR' }).waitFor()
+      await page.setViewportSize({ width: 360, height: 800 })
+      assert.deepEqual([await faultsOf(page), complaints], [[], []])
+      await page.context().close()
+    }))
 
   it('sees the page of the voters beside the form, which keeps the focus', () =>
     atADesk(async (scene) => {

@@ -4,7 +4,6 @@ import { setImmediate as settle } from 'node:timers/promises'
 import { toHex } from '../../core/base/index.ts'
 import {
   beleniosElection,
-  NEWEST_VERSION,
   type Transaction,
   type TransactionOf,
   transactionId,
@@ -28,7 +27,7 @@ describe('an administrator who floods a trustee with ballots', () => {
   let votes: readonly Transaction[]
   const state = () => network.running.get(0)!.node.chain.state()
   before(async () => {
-    network = aNodeNetwork(2, undefined, undefined, { protocolVersion: NEWEST_VERSION, administrators: 2 })
+    network = aNodeNetwork(2, undefined, undefined, { administrators: 2 })
     for (const index of [0, 1]) await network.start(index)
     await network.runUntil(() => leastHeight(network) > 0, 10_000, 'the first block')
     await anElectionWithReturnCodes(network, { draft: { uuid: OTHER } })

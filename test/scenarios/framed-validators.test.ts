@@ -43,7 +43,7 @@ const VERIFIER: BallotVerifier = {
 
 describe('T30 a validator that frames an honest one', () => {
   it('cannot have a known round change forwarded with a false justification @long', async () => {
-    const net = aNodeNetwork(4, undefined, () => 10, { protocolVersion: 4 })
+    const net = aNodeNetwork(4, undefined, () => 10)
     for (const index of HONEST) await net.start(index)
     await net.hub.transport('cheat').start()
     const haveReached = (height: number) => (): boolean =>
@@ -75,7 +75,7 @@ describe('T30 a validator that frames an honest one', () => {
   })
 
   it('cannot have a ballot of a refused block forwarded with a wrong accelerator', async () => {
-    const net = aNodeNetwork(1, undefined, undefined, { protocolVersion: 4 })
+    const net = aNodeNetwork(1)
     await net.start(0, { verifier: VERIFIER })
     await net.runUntil(() => net.height(0) > 0, 60_000, 'the first block')
     const { uuid } = await anOpenElection(net, 1, 1, 120_000)
@@ -92,7 +92,7 @@ describe('T30 a validator that frames an honest one', () => {
 
 describe('T30 a validator that replaces its key', () => {
   it('cannot halt the others with a message that it signed early with the old key @long', async () => {
-    const net = aNodeNetwork(4, undefined, undefined, { protocolVersion: 4, noticeBlocks: 8 })
+    const net = aNodeNetwork(4, undefined, undefined, { noticeBlocks: 8 })
     const [cheat, honest] = [nameOf(2), [0, 1, 3]]
     // The cheat proposes round 0 of this height, and stays silent.
     const from = 18

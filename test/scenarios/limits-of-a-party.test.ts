@@ -11,7 +11,10 @@ import {
 } from '../../core/ledger/index.ts'
 import {
   aBallot,
+  aChain,
+  aChainOfVersion,
   aDraft,
+  aGenesis,
   anOpenElection,
   aPaperCount,
   aTrustee,
@@ -26,7 +29,7 @@ import {
   signed,
   type TestChain,
 } from '../support/ledger/ledger-builders.ts'
-import { aChainOfVersion3, aNewestChain, restart, upgradeToVersion4 } from '../support/ledger/newest-chain.ts'
+import { restart, upgradeToVersion4 } from '../support/ledger/newest-chain.ts'
 import { assertLastRefused, assertRefused, executeForged } from '../support/ledger/refusals.ts'
 import { rollChunksBy, rollSignatureBy } from '../support/ledger/roll-builders.ts'
 
@@ -58,7 +61,7 @@ describe('T45 a voter who casts without end', () => {
   }
 
   it('gets six ballots a minute onto the board, also after a restart, and keeps no other voter out @long', () => {
-    const chain = aNewestChain()
+    const chain = aChain()
     const ballot = aBusyVoter(chain)
     for (let minute = 1; minute <= 3; minute++) {
       extend(chain, [ballot(), ballot()], GENESIS_TIME + minute * 60_000)
@@ -72,7 +75,7 @@ describe('T45 a voter who casts without end', () => {
   })
 
   it('gets no more with the help of a proposer', () => {
-    const chain = aNewestChain()
+    const chain = aChain()
     const ballot = aBusyVoter(chain)
     const ballots = (count: number): Transaction[] => Array.from({ length: count }, () => ballot())
     assertLastRefused(chain, ballots(7).sort(byId), 'too-often')
@@ -81,7 +84,7 @@ describe('T45 a voter who casts without end', () => {
   })
 
   it('is refused by the pools of an older network, whose blocks stay valid', () => {
-    const chain = aChainOfVersion3()
+    const chain = aChainOfVersion(3)
     const ballot = aBusyVoter(chain)
     for (let i = 0; i < 6; i++) extend(chain, [ballot()])
     const seventh = ballot()
@@ -92,14 +95,14 @@ describe('T45 a voter who casts without end', () => {
 
 describe('T45 an administrator', () => {
   it('cannot take all places for live elections @long', () => {
-    const chain = aNewestChain({ administrators: 2 })
+    const chain = aChain(aGenesis({ administrators: 2 }))
     addDrafts(chain, 3072, 100 * 365 * DAY_MS)
     assertRefused(chain, draftBy(chain, 'administrator 1', {}), 'draft-invalid', 'check', /its share/)
     extend(chain, [draftBy(chain, 'administrator 2', {})])
   })
 
   it('cannot fill the state with elections that end at once @long', () => {
-    const chain = aNewestChain({ administrators: 2 })
+    const chain = aChain(aGenesis({ administrators: 2 }))
     addDrafts(chain, 4096, 1)
     const times = { opensAt: GENESIS_TIME + 2 * DAY_MS, closesAt: GENESIS_TIME + 3 * DAY_MS }
     assertRefused(chain, draftBy(chain, 'administrator 1', times), 'draft-invalid', 'check', /tomorrow/)
@@ -108,7 +111,7 @@ describe('T45 an administrator', () => {
   })
 
   it('cannot use up the elections that the network can ever hold', () => {
-    for (const chain of [aNewestChain({ administrators: 2 }), aChainOfVersion3()]) {
+    for (const chain of [aChain(aGenesis({ administrators: 2 })), aChainOfVersion(3)]) {
       const next = (uuid: string, name = 'administrator 1'): Transaction => draftBy(chain, name, { uuid })
       extend(chain, [next('FirstVote12345')])
       const { usedPlaces } = chain.state.inside
@@ -129,7 +132,7 @@ describe('T45 an administrator', () => {
   })
 
   it('has fewer places for large drafts, which would slow down every block @long', () => {
-    const chain = aNewestChain({ administrators: 2 })
+    const chain = aChain(aGenesis({ administrators: 2 }))
     const questions = [
       { ...QUESTIONS[0]!, answers: Array.from({ length: 120 }, (_, i) => `${i}`.padEnd(1000, 'x')) },
     ]
@@ -147,7 +150,7 @@ describe('T45 an administrator', () => {
   })
 
   it('cannot draft a time that no calendar can show', () => {
-    const chain = aNewestChain()
+    const chain = aChain()
     const closing = (closesAt: number): Transaction => draftBy(chain, 'administrator 1', { closesAt })
     const year10000 = Date.UTC(10_000, 0)
     for (const time of [9e15, year10000])
@@ -156,7 +159,7 @@ describe('T45 an administrator', () => {
   })
 
   it("cannot give an institution's name to a key of its own", () => {
-    const chain = aNewestChain({ trustees: [aTrustee('Athens')] })
+    const chain = aChain(aGenesis({ trustees: [aTrustee('Athens')] }))
     const named = (name: string): Transaction =>
       draftBy(chain, 'administrator 1', {
         mandatoryTrustees: [{ name, publicKey: keyOf('administrator 1') }],
@@ -167,7 +170,7 @@ describe('T45 an administrator', () => {
   })
 
   it('cannot split validators with a character that only some releases of Node.js know', () => {
-    const chain = aNewestChain()
+    const chain = aChain()
     // Unicode has not assigned U+0378, so this engine stands for an older one.
     const draft = draftBy(chain, 'administrator 1', { mandatoryTrustees: [aTrustee('Notary \u0378')] })
     assert.ok(executeForged(chain, [draft]).ok)
@@ -190,17 +193,17 @@ describe('T45 one registrar of three', () => {
   }
 
   it('cannot undo paper totals that two have agreed on', () => {
-    const { state } = aClosedElection(aNewestChain())
+    const { state } = aClosedElection(aChain())
     assert.deepEqual([state(1, 3n), state(2, 3n), state(2, 2n), state(3, 2n)], [undefined, 3n, 3n, 2n])
   })
 
   it('cannot change them by joining an old mistake of another registrar', () => {
-    const { state } = aClosedElection(aNewestChain())
+    const { state } = aClosedElection(aChain())
     assert.deepEqual([state(1, 1n), state(2, 3n), state(3, 3n), state(3, 1n)], [undefined, undefined, 3n, 3n])
   })
 
   it('cannot undo totals from before the upgrade to version 4', () => {
-    const chain = aChainOfVersion3()
+    const chain = aChainOfVersion(3)
     const { state } = aClosedElection(chain)
     assert.deepEqual([state(1, 3n), state(2, 3n)], [undefined, 3n])
     upgradeToVersion4(chain)
@@ -208,7 +211,7 @@ describe('T45 one registrar of three', () => {
   })
 
   it('cannot state more paper ballots or votes than the roll has', () => {
-    const chain = aNewestChain()
+    const chain = aChain()
     const { statement } = aClosedElection(chain, [10n])
     assertRefused(chain, statement(1, 0n, 6), 'totals-invalid', 'check', /at most 5 voters/)
     assertRefused(chain, statement(1, 15n, 5), 'totals-invalid', 'check', /the 14 votes/)
@@ -216,7 +219,7 @@ describe('T45 one registrar of three', () => {
   })
 
   it('cannot drop the signature of another one, unless that one has signed another roll', () => {
-    const chain = aNewestChain()
+    const chain = aChain()
     const { uuid } = aDraft()
     extend(chain, [draftBy(chain, 'administrator 1', {})])
     extend(chain, rollChunksBy(chain, uuid, 'registrar 1', 3))
@@ -234,7 +237,7 @@ describe('T45 one registrar of three', () => {
   })
 
   it('cannot replace its roll without end', () => {
-    const chain = aNewestChain()
+    const chain = aChain()
     const { uuid } = aDraft()
     extend(chain, [draftBy(chain, 'administrator 1', {})])
     for (let voters = 1; voters <= 9; voters++)

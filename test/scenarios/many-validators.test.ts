@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { decodeMessage, encodeMessage, type Message, statementBytes } from '../../consensus/index.ts'
 import { unwrap } from '../../core/base/index.ts'
-import { convictions } from '../../core/ledger/index.ts'
+import { convictions, NEWEST_VERSION } from '../../core/ledger/index.ts'
 import { decodeEnvelope, encodeEnvelope, type Transport } from '../../network/index.ts'
 import { decodeRecord } from '../../node/agreement/journal-record.ts'
 import { SHORT_FORM_VALIDATORS as N } from '../../node/agreement/limits.ts'
@@ -29,7 +29,7 @@ interface Trouble {
 }
 
 /** Starts a network in which all commits of round 0 are lost, so that the round changes name a block. */
-async function aLostRound({ protocolVersion = 4, isLost, isFirstUnanswered }: Trouble) {
+async function aLostRound({ protocolVersion = NEWEST_VERSION, isLost, isFirstUnanswered }: Trouble) {
   const sent: Message[] = []
   const askers: number[] = []
   const network = aNodeNetwork(

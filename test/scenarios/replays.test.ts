@@ -3,7 +3,10 @@ import { strict as assert } from 'node:assert'
 import { governance, validatorsAt } from '../../core/ledger/index.ts'
 import { aChange, aMotionFor, anApproval } from '../support/ledger/governance-builders.ts'
 import {
+  aChain,
+  aChainOfVersion,
   aDraft,
+  aGenesis,
   anOpenElection,
   aPreparation,
   aRoll,
@@ -15,7 +18,7 @@ import {
   thresholdTrustees,
 } from '../support/ledger/ledger-builders.ts'
 import { ALL_TYPES, aLongDecryption, anAnyBallot, aShuffle } from '../support/ledger/mixing-builders.ts'
-import { aChainOfVersion3, aNewestChain, restart, upgradeToVersion4 } from '../support/ledger/newest-chain.ts'
+import { restart, upgradeToVersion4 } from '../support/ledger/newest-chain.ts'
 import { assertRefused } from '../support/ledger/refusals.ts'
 import { rollChunksBy, rollSignatureBy } from '../support/ledger/roll-builders.ts'
 
@@ -47,7 +50,7 @@ function waitForTurn(chain: TestChain, uuid: string, turn: number): void {
 
 describe('T44 a stranger who sends a signed transaction again', () => {
   it('cannot bring back a roll that its registrar has replaced', () => {
-    const chain = aNewestChain()
+    const chain = aChain()
     const uuid = anElectionWithoutRoll(chain)
     const wrong = rollChunksBy(chain, uuid, 'registrar 1', 3)
     extend(chain, wrong)
@@ -60,7 +63,7 @@ describe('T44 a stranger who sends a signed transaction again', () => {
   })
 
   it('cannot replace a roll by one that it has held back', () => {
-    const chain = aNewestChain()
+    const chain = aChain()
     const uuid = anElectionWithoutRoll(chain)
     const [heldBack] = rollChunksBy(chain, uuid, 'registrar 1', 3)
     extend(chain, rollChunksBy(chain, uuid, 'registrar 1', 4))
@@ -68,7 +71,7 @@ describe('T44 a stranger who sends a signed transaction again', () => {
   })
 
   it('cannot put the signature under a replaced roll under a copy of that roll', () => {
-    const chain = aNewestChain()
+    const chain = aChain()
     const uuid = anElectionWithoutRoll(chain)
     extend(chain, rollChunksBy(chain, uuid, 'registrar 1', 3))
     const signature = rollSignatureBy(chain, uuid, 'registrar 1', 3)
@@ -80,7 +83,7 @@ describe('T44 a stranger who sends a signed transaction again', () => {
   })
 
   it('cannot have a trustee blamed for a shuffle that came too late', () => {
-    const chain = aNewestChain()
+    const chain = aChain()
     const uuid = aClosedRanking(chain, {})
     const [late] = aShuffle(chain, uuid, 'trustee 1')
     waitForTurn(chain, uuid, 2)
@@ -92,7 +95,7 @@ describe('T44 a stranger who sends a signed transaction again', () => {
   })
 
   it('cannot pass off the first part of a shuffle as a decryption @long', () => {
-    const chain = aNewestChain()
+    const chain = aChain()
     const uuid = aClosedRanking(chain, { questions: 2, voters: 4, trustees: 1, threshold: 1 })
     const shuffle = aShuffle(chain, uuid, 'trustee 1')
     for (const part of shuffle) extend(chain, [part])
@@ -102,7 +105,7 @@ describe('T44 a stranger who sends a signed transaction again', () => {
   })
 
   it('cannot decide a failed motion with its old approvals once the quorum is smaller', () => {
-    const chain = aNewestChain({ validators: 5, noticeBlocks: 2 })
+    const chain = aChain(aGenesis({ validators: 5, noticeBlocks: 2 }))
     const approvalsOf = (motion: ReturnType<typeof aMotionFor>, numbers: readonly number[]) =>
       numbers.map((number) => anApproval(chain, `validator ${number}`, motion))
     const leaving = aChange('validator', { leaving: 'validator 5' })
@@ -124,7 +127,7 @@ describe('T44 a stranger who sends a signed transaction again', () => {
 
 describe('the upgrade to protocol version 4', () => {
   it('lets a half-published roll go on, and ends the replays of older ones @long', () => {
-    const chain = aChainOfVersion3()
+    const chain = aChainOfVersion(3)
     const uuid = anElectionWithoutRoll(chain)
     const replaced = rollChunksBy(chain, uuid, 'registrar 1', 3)
     extend(chain, replaced)
@@ -142,7 +145,7 @@ describe('the upgrade to protocol version 4', () => {
   })
 
   it('lets a mixnet go on, and asks only later decryptions for the proof of their factors', () => {
-    const chain = aChainOfVersion3()
+    const chain = aChainOfVersion(3)
     const uuid = aClosedRanking(chain, { trustees: 2, threshold: 2 })
     for (const name of ['trustee 1', 'trustee 2']) extend(chain, aShuffle(chain, uuid, name))
     extend(chain, aLongDecryption(chain, uuid, 'trustee 1'))

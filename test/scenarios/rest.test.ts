@@ -1,7 +1,7 @@
 /** Four validators on protocol version 4 that have nothing to do, and everything that must wake them. */
 import { strict as assert } from 'node:assert'
 import { sign } from '../../core/crypto/index.ts'
-import { encodeTransaction } from '../../core/ledger/index.ts'
+import { encodeTransaction, NEWEST_VERSION } from '../../core/ledger/index.ts'
 import { encodePulse } from '../../network/index.ts'
 import { type Diagnostics, SILENT } from '../../node/index.ts'
 import { pulseBytes } from '../../node/rest/pulses.ts'
@@ -34,7 +34,7 @@ describe('a network at rest', () => {
     report().validators.flatMap(({ isSilent, index }) => (isSilent ? [index] : []))
   const isResting = (): boolean => [...network.running.values()].every(({ node }) => node.vitals().isResting)
 
-  async function start(travel?: Travel, protocolVersion = 4): Promise<void> {
+  async function start(travel?: Travel, protocolVersion = NEWEST_VERSION): Promise<void> {
     network = aNodeNetwork(4, SILENT, travel, { protocolVersion, heartbeatMs: HEARTBEAT_MS, noticeBlocks: 2 })
     for (const index of [0, 1, 2, 3]) await network.start(index)
     await network.runUntil(() => network.height(0) > 0, MINUTE_MS, 'the first block')

@@ -308,7 +308,7 @@ describe('T31 a validator that was restored from a backup', () => {
 
 describe('a validator that is restored during a rest', () => {
   it('wakes the network, and votes again', async () => {
-    const network = aNodeNetwork(4, undefined, undefined, { protocolVersion: 4, heartbeatMs: 30_000 })
+    const network = aNodeNetwork(4, undefined, undefined, { heartbeatMs: 30_000 })
     for (const index of [0, 1, 2, 3]) await network.start(index)
     const { node } = network.running.get(0)!
     await network.runUntil(() => network.height(0) > 0 && node.vitals().isResting, 180_000, 'a rest')

@@ -1,6 +1,6 @@
 /** When trustees decrypt an election whose closing the registrars have moved (T22). */
 import { strict as assert } from 'node:assert'
-import { choiceElectionOf, NEWEST_VERSION, type PlanChange } from '../../core/ledger/index.ts'
+import { choiceElectionOf, type PlanChange } from '../../core/ledger/index.ts'
 import { memoryDecryptions } from '../../node/home/trustee-decryptions.ts'
 import { SILENT } from '../../node/index.ts'
 import { createManualClock } from '../support/basics/manual-clock.ts'
@@ -32,7 +32,7 @@ const { uuid } = DRAFT
 
 /** Holds an election until it closes at `to`. Three voters vote, and some are struck off after the move. */
 async function closedAt(to: number, onPaper: readonly number[] = []): Promise<NodeChain> {
-  const genesis = aGenesis({ validators: 4, protocolVersion: NEWEST_VERSION })
+  const genesis = aGenesis({ validators: 4 })
   const on = await aNodeChain({ genesis, signers: [0, 1, 2] })
   const trustee = startTrusteeOn(on, 'City')
   const { draft, chunks, signatures } = aPreparation(on.networkId, DRAFT, aRoll(3))

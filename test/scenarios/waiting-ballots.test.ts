@@ -15,7 +15,7 @@ async function whileOpen(
   travel: Travel,
   use: (network: NodeNetwork, uuid: string) => Promise<void>,
 ): Promise<void> {
-  const network = aNodeNetwork(2, undefined, travel, { protocolVersion: 4, heartbeatMs: HEARTBEAT_MS })
+  const network = aNodeNetwork(2, undefined, travel, { heartbeatMs: HEARTBEAT_MS })
   for (const index of [0, 1]) await network.start(index)
   const closing = { earliest: closesAt, latest: atSecond(86_400), reopenMs: 7_200_000, leastVoters: 3 }
   const trustees = { mandatoryTrustees: [], trustees: network.genesis.trustees, trusteeThreshold: 2 }

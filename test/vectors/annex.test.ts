@@ -17,6 +17,8 @@ import {
   RULED_QUESTIONS,
 } from '../support/ledger/companions.ts'
 import {
+  aChain,
+  aGenesis,
   anOpenElection,
   aPaperCount,
   aPreparation,
@@ -26,13 +28,12 @@ import {
   keyOf,
   recordOf,
 } from '../support/ledger/ledger-builders.ts'
-import { aNewestChain } from '../support/ledger/newest-chain.ts'
 import { aClosedCount, aFinding } from '../support/ledger/review-builders.ts'
 
 const FILE = new URL('./ledger/annex.json', import.meta.url)
 
 function computed(): Readonly<Record<string, string>> {
-  const chain = aNewestChain()
+  const chain = aChain(aGenesis({ protocolVersion: 4 }))
   const draft = aDraftWith(COMPANION, { questions: RULED_QUESTIONS })
   const uuid = anOpenElection(chain, { draft, voters: 4 })
   closeElection(chain, uuid)
@@ -65,7 +66,7 @@ function withReview(): Readonly<Record<string, string>> {
 }
 
 function withFiles(): Readonly<Record<string, string>> {
-  const chain = aNewestChain()
+  const chain = aChain(aGenesis({ protocolVersion: 4 }))
   const booklet = encodeBooklet({
     profiles: [[{}, { statement: 'Too dear' }]],
     translations: { de: { 'Too dear': 'Zu teuer' } },

@@ -18,8 +18,15 @@ import {
   replacing,
 } from '../support/ledger/changes.ts'
 import { aDraftWith } from '../support/ledger/companions.ts'
-import { aDraft, extend, keyOf, recordOf, signed } from '../support/ledger/ledger-builders.ts'
-import { aNewestChain } from '../support/ledger/newest-chain.ts'
+import {
+  aChain,
+  aDraft,
+  aGenesis,
+  extend,
+  keyOf,
+  recordOf,
+  signed,
+} from '../support/ledger/ledger-builders.ts'
 
 const FILE = new URL('./ledger/changes.json', import.meta.url)
 
@@ -40,7 +47,7 @@ const CHANGES: readonly PlanChange[] = [
 ]
 
 function computed(): object {
-  const chain = aNewestChain()
+  const chain = aChain(aGenesis({ protocolVersion: 4 }))
   const administrator = keyOf('administrator 1')
   const uuid = memberUuid(seriesId(chain.networkId, administrator, aDraft(), SERIES), 1)
   const provisions = {

@@ -8,15 +8,14 @@ import { toHex } from '../../core/base/index.ts'
 import { encodeTransaction } from '../../core/ledger/index.ts'
 import { encodeRecord, recordRoot } from '../../core/ledger/record/record.ts'
 import { frozenWith } from '../support/ledger/changes.ts'
-import { extend, recordOf } from '../support/ledger/ledger-builders.ts'
-import { aNewestChain } from '../support/ledger/newest-chain.ts'
+import { aChain, aGenesis, extend, recordOf } from '../support/ledger/ledger-builders.ts'
 import { aDraftWithReturnCodes, aReturnKey, returnKeyBy } from '../support/ledger/return-codes.ts'
 
 const FILE = new URL('./ledger/return-key.json', import.meta.url)
 
 describe('the bytes of the key of return codes', () => {
   it('are those pinned', () => {
-    const [chain, draft] = [aNewestChain(), aDraftWithReturnCodes()]
+    const [chain, draft] = [aChain(aGenesis({ protocolVersion: 4 })), aDraftWithReturnCodes()]
     const uuid = frozenWith(chain, draft)
     const transaction = returnKeyBy(chain, uuid, aReturnKey(chain, uuid))
     extend(chain, [transaction])

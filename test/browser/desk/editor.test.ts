@@ -40,48 +40,43 @@ describe("the desk's editor", () => {
   })
 
   it('takes 30 candidates and their pictures at once, and moves one by keyboard', () =>
-    atADesk(
-      async (scene) => {
-        const chromium = await startChromium()
-        try {
-          const { election, stored } = await anEditor(scene, 'several')
-          const page = await openTab(await chromium.newContext(), scene.browser, `draft?election=${election}`)
-          await press(page, 'Name, logo and colour')
-          await page.getByLabel('Name of your town').fill('Town of Marathon')
-          await page.getByLabel('Pick a colour').fill('#66cc88')
-          await choose(page, 'newLogo', aFile('logo.png', aLogo()))
-          await sees(page, 'too light')
-          await press(page, 'Use the darker shade')
-          await press(page, 'Save')
-          await choose(page, 'document-1-file', aFile('Notice.pdf', aDocument()))
-          await page.getByText('Paste many answers').click()
-          await page
-            .locator('#paste-1')
-            .fill(NAMES.map((name) => `${name}\t${name} wants a **bridge**.`).join('\n'))
-          await page.getByLabel('second column').selectOption('statement')
-          await press(page, 'Add these answers')
-          const pictures = NAMES.map((name, i) =>
-            aFile(`${name}.jpg`, i === 3 ? utf8('<svg/>') : aPortrait(i)),
-          )
-          await choose(page, 'pictures-1', ...pictures)
-          await sees(page, 'Candidate 4.jpg: This is no JPEG')
-          await choose(page, 'picture-1-4-file', aFile('better.jpg', aPortrait(3)))
-          assert.equal(await page.locator('#cost-1-1').isVisible(), false)
-          const third = profileOf(stored().questions[0]!.answers[2]!)
-          await page.getByLabel('Move answer 3 of question 1 up').focus()
-          for (let i = 0; i < 2; i++) await leave(page, () => page.keyboard.press('Enter'))
-          assert.deepEqual(stored().questions[0]!.answers[0], third)
-          await page.frameLocator('iframe').locator('main canvas').nth(29).waitFor()
-          await press(page, 'Continue')
-          await sees(page, 'Notice (PDF)')
-          const drawn = await page.evaluate(
-            () => [...document.images].filter((one) => one.naturalWidth > 0).length,
-          )
-          assert.equal(drawn, 31)
-        } finally {
-          await chromium.close()
-        }
-      },
-      { protocolVersion: 4 },
-    ))
+    atADesk(async (scene) => {
+      const chromium = await startChromium()
+      try {
+        const { election, stored } = await anEditor(scene, 'several')
+        const page = await openTab(await chromium.newContext(), scene.browser, `draft?election=${election}`)
+        await press(page, 'Name, logo and colour')
+        await page.getByLabel('Name of your town').fill('Town of Marathon')
+        await page.getByLabel('Pick a colour').fill('#66cc88')
+        await choose(page, 'newLogo', aFile('logo.png', aLogo()))
+        await sees(page, 'too light')
+        await press(page, 'Use the darker shade')
+        await press(page, 'Save')
+        await choose(page, 'document-1-file', aFile('Notice.pdf', aDocument()))
+        await page.getByText('Paste many answers').click()
+        await page
+          .locator('#paste-1')
+          .fill(NAMES.map((name) => `${name}\t${name} wants a **bridge**.`).join('\n'))
+        await page.getByLabel('second column').selectOption('statement')
+        await press(page, 'Add these answers')
+        const pictures = NAMES.map((name, i) => aFile(`${name}.jpg`, i === 3 ? utf8('<svg/>') : aPortrait(i)))
+        await choose(page, 'pictures-1', ...pictures)
+        await sees(page, 'Candidate 4.jpg: This is no JPEG')
+        await choose(page, 'picture-1-4-file', aFile('better.jpg', aPortrait(3)))
+        assert.equal(await page.locator('#cost-1-1').isVisible(), false)
+        const third = profileOf(stored().questions[0]!.answers[2]!)
+        await page.getByLabel('Move answer 3 of question 1 up').focus()
+        for (let i = 0; i < 2; i++) await leave(page, () => page.keyboard.press('Enter'))
+        assert.deepEqual(stored().questions[0]!.answers[0], third)
+        await page.frameLocator('iframe').locator('main canvas').nth(29).waitFor()
+        await press(page, 'Continue')
+        await sees(page, 'Notice (PDF)')
+        const drawn = await page.evaluate(
+          () => [...document.images].filter((one) => one.naturalWidth > 0).length,
+        )
+        assert.equal(drawn, 31)
+      } finally {
+        await chromium.close()
+      }
+    }))
 })

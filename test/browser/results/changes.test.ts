@@ -19,8 +19,7 @@ import {
 import { aWebPeer } from '../../support/client/web-peers.ts'
 import { atSecond, RANGE } from '../../support/ledger/changes.ts'
 import { aDraftWith, draftBy } from '../../support/ledger/companions.ts'
-import { extend, recordOf, type TestChain } from '../../support/ledger/ledger-builders.ts'
-import { aNewestChain } from '../../support/ledger/newest-chain.ts'
+import { aChain, extend, recordOf, type TestChain } from '../../support/ledger/ledger-builders.ts'
 import { requireChromium, startChromium } from '../chromium.ts'
 import { assertEveryLanguage } from '../vote/screen.ts'
 import { aBrowser } from '../vote/stage.ts'
@@ -58,7 +57,7 @@ describe("the observers' page when plans change", () => {
   }
 
   it('shows a hold, its standstill, the reopening, and who signed each change', async () => {
-    const chain = aNewestChain()
+    const chain = aChain()
     const uuid = openWithCodes(chain, { provisions: { spares: 1, closing: RANGE } }, { name: 'Pool' })
     replaceCode(chain, uuid, ADA)
     extend(chain, [], atSecond(100))
@@ -81,7 +80,7 @@ describe("the observers' page when plans change", () => {
   })
 
   it('lists ballot papers as one entry, and links a cancelled paper and its copy', async () => {
-    const chain = aNewestChain()
+    const chain = aChain()
     const north = memberUuid(aVotingDay(chain), 1)
     change(chain, north, { kind: 'cancel' })
     correct(chain, north, [ADA, CY])
@@ -108,7 +107,7 @@ describe("the observers' page when plans change", () => {
   })
 
   it('shows the verdicts of a meeting that is over, and does not call its roster abandoned', async () => {
-    const chain = aNewestChain()
+    const chain = aChain()
     const meeting = aMeetingWithCodes(chain, { appearance: { organiser: { name: 'Rowers' } } })
     const election = meeting.word(1)
     change(chain, election, { kind: 'open' })

@@ -21,8 +21,7 @@ import {
 import { aWebPeer } from '../../support/client/web-peers.ts'
 import { atSecond, RANGE } from '../../support/ledger/changes.ts'
 import { RULED_QUESTIONS } from '../../support/ledger/companions.ts'
-import { extend, type TestChain } from '../../support/ledger/ledger-builders.ts'
-import { aNewestChain } from '../../support/ledger/newest-chain.ts'
+import { aChain, extend, type TestChain } from '../../support/ledger/ledger-builders.ts'
 import { requireChromium, startChromium } from '../chromium.ts'
 import { servePages } from '../results/chain-site.ts'
 import { assertEveryLanguage, atHeading } from './screen.ts'
@@ -63,7 +62,7 @@ describe("the voters' page when plans change", () => {
 
   type Open = (link?: string) => Promise<void>
   async function visiting(visit: (chain: TestChain, page: Page, open: Open) => Promise<void>): Promise<void> {
-    const chain = aNewestChain()
+    const chain = aChain()
     const peers = await Promise.all(
       [1, 2].map(() => aWebPeer(chain.networkId, () => viewOf(chain), including(chain))),
     )

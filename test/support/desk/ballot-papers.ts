@@ -78,7 +78,7 @@ export function withPapers(
       records: () => papers.map((_, i) => recordOf(scene.chain, memberUuid(id, i))),
     })
   }
-  return atADesk(run, { ...options, protocolVersion: 4 })
+  return atADesk(run, options)
 }
 
 /** Makes codes with the command, and returns their directory. */

@@ -3,9 +3,17 @@ import { sha256 } from '../../../core/crypto/index.ts'
 import { closingOf, type PlanChange } from '../../../core/ledger/index.ts'
 import { agreed, credentialOf, frozenWith, RANGE, replacing } from './changes.ts'
 import { aDraftWith } from './companions.ts'
-import { aDecryption, aStrike, cast, extend, QUESTIONS, recordOf, type TestChain } from './ledger-builders.ts'
+import {
+  aChain,
+  aDecryption,
+  aStrike,
+  cast,
+  extend,
+  QUESTIONS,
+  recordOf,
+  type TestChain,
+} from './ledger-builders.ts'
 import { ALL_TYPES, aLongDecryption, anAnyBallot, aShuffle } from './mixing-builders.ts'
-import { aNewestChain } from './newest-chain.ts'
 
 type Kind = 'plain' | 'ranked'
 
@@ -26,7 +34,7 @@ export interface Changeable {
 
 /** Opens an election with the voters 0 to 3 and the spares 4 to 6. */
 export function aChangeableElection(kind: Kind): Changeable {
-  const chain = aNewestChain()
+  const chain = aChain()
   const { questions, ...answers } = KINDS[kind]
   const draft = aDraftWith({ provisions: { closing: RANGE, spares: 3 } }, { questions })
   const uuid = frozenWith(chain, draft, [4, 5, 6])

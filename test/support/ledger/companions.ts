@@ -10,6 +10,7 @@ import {
   type Transaction,
 } from '../../../core/ledger/index.ts'
 import {
+  aChain,
   aDraft,
   anOpenElection,
   aPaperCount,
@@ -22,7 +23,6 @@ import {
   type TestChain,
 } from './ledger-builders.ts'
 import { ALL_TYPES, aLongDecryption, anAnyBallot, answersOf, aShuffle } from './mixing-builders.ts'
-import { aNewestChain } from './newest-chain.ts'
 
 /** A motion, a question with lists, and an instant runoff. */
 export const RULED_QUESTIONS: readonly AnyQuestion[] = [
@@ -91,7 +91,7 @@ export function draftBy({ networkId }: TestChain, draft: AccompaniedDraft): Tran
  * paper if `hasPaper` is set. Blue wins the electronic runoff, because both ballots for Red have a mistake.
  */
 export function aRuledElection(hasPaper = false): { readonly chain: TestChain; readonly uuid: string } {
-  const chain = aNewestChain()
+  const chain = aChain()
   const uuid = anOpenElection(chain, {
     draft: aDraftWith(COMPANION, { questions: RULED_QUESTIONS }),
     voters: 7,

@@ -25,8 +25,10 @@ import { type LooseFile, pack, rechained } from '../election/archive-files.ts'
 import { aChange, aMotionFor, anAcceptance, anApproval } from './governance-builders.ts'
 import {
   aBallot,
+  aChain,
   aDecryption,
   aDraft,
+  aGenesis,
   anOpenElection,
   aPaperCount,
   aPreparation,
@@ -42,7 +44,6 @@ import {
   thresholdTrustees,
 } from './ledger-builders.ts'
 import { ALL_TYPES, aLongDecryption, anAnyBallot, answersOf, aShuffle } from './mixing-builders.ts'
-import { aNewestChain } from './newest-chain.ts'
 import { rollChunksBy, rollSignatureBy } from './roll-builders.ts'
 
 /** A tallied election, and an honest peer's answers about it. */
@@ -93,7 +94,7 @@ export function aWeightedElection(
   votes: readonly { voter: number; answers: readonly (readonly number[])[] }[],
   onPaper: readonly number[],
 ): Promise<Held> {
-  const chain = aNewestChain({ validators: 4, noticeBlocks: 2 })
+  const chain = aChain(aGenesis({ validators: 4, noticeBlocks: 2 }))
   const draft = { questions: [ALL_TYPES[0]!, ...QUESTIONS], ...thresholdTrustees(3, 2, ['validator 2']) }
   const uuid = anOpenElection(chain, { draft, weights, voters: weights.length })
   for (const [i, { voter, answers }] of votes.entries())
@@ -123,7 +124,7 @@ export function aWeightedElection(
  * registrar replaces the roll and the first shuffle is false, so later transactions have their longer forms.
  */
 export function aRankedElection(voters: readonly number[], onPaper: readonly number[]): Promise<Held> {
-  const chain = aNewestChain()
+  const chain = aChain()
   const named = { administratorName: 'The « clerk »', credentialAuthorityName: 'The registrars' }
   const draft = aDraft({ questions: ALL_TYPES.slice(1), ...thresholdTrustees(2, 2), ...named })
   const { uuid } = draft
@@ -157,7 +158,7 @@ export function aRankedElection(voters: readonly number[], onPaper: readonly num
 
 /** Holds an election with lists and a ranking, with only mandatory trustees and without a ballot. */
 export function anEmptyElection(): Promise<Held> {
-  const chain = aNewestChain()
+  const chain = aChain()
   const uuid = anOpenElection(chain, { draft: { questions: ALL_TYPES.slice(1) } })
   closeElection(chain, uuid)
   for (const publish of [aShuffle, aLongDecryption])

@@ -15,6 +15,7 @@ import { playTo } from './ceremony-stage.ts'
 import { aVote, frozenWith } from './changes.ts'
 import { aDraftWith } from './companions.ts'
 import {
+  aChain,
   aDecryption,
   aPreparation,
   aStrike,
@@ -27,7 +28,6 @@ import {
   type TestChain,
   thresholdTrustees,
 } from './ledger-builders.ts'
-import { aNewestChain } from './newest-chain.ts'
 
 /** The printer's secret in all test elections. */
 export const RETURN_SECRET: bigint = deriveScalar(utf8('printer'), 'test')
@@ -69,7 +69,7 @@ export function keyedElection(chain: TestChain, draft: AccompaniedDraft, roll: r
 
 /** Holds an election that ends with one Yes and one No. A third voter votes Yes, and then on paper. */
 export function aCountedElectionWithReturnCodes(): { readonly chain: TestChain; readonly uuid: string } {
-  const [chain, draft] = [aNewestChain(), aDraftWithReturnCodes()]
+  const [chain, draft] = [aChain(), aDraftWithReturnCodes()]
   const uuid = frozenWith(chain, draft)
   extend(chain, [returnKeyBy(chain, uuid, aReturnKey(chain, uuid))])
   extend(chain, [], draft.opensAt)

@@ -4,13 +4,7 @@ import { quorum } from '../../../core/base/index.ts'
 import type { Question, RollEntry } from '../../../core/election/index.ts'
 import { digitsOf } from '../../../core/election/return-codes/index.ts'
 import type { Provisions } from '../../../core/election/rules/index.ts'
-import {
-  draftBody,
-  type ElectionDraft,
-  NEWEST_VERSION,
-  returnKeyBody,
-  type Transaction,
-} from '../../../core/ledger/index.ts'
+import { draftBody, type ElectionDraft, returnKeyBody, type Transaction } from '../../../core/ledger/index.ts'
 import type { NodePorts } from '../../../node/index.ts'
 import { aPreparation, aRoll, keyOf, seededRandom, signed } from '../ledger/ledger-builders.ts'
 import { aDraftWithReturnCodes, RETURN_SECRET } from '../ledger/return-codes.ts'
@@ -31,7 +25,7 @@ export async function aNewestNetwork(
   ports: (index: number) => Partial<NodePorts> = () => ({}),
   travel?: Travel,
 ): Promise<NodeNetwork> {
-  const network = aNodeNetwork(n, undefined, travel, { protocolVersion: NEWEST_VERSION })
+  const network = aNodeNetwork(n, undefined, travel)
   for (let index = 0; index < n; index++) await network.start(index, ports(index))
   await network.runUntil(() => leastHeight(network) > 0, 10_000, 'the first block')
   return network

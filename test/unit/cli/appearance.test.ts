@@ -20,13 +20,14 @@ import {
   saveCouncilFiles,
 } from '../../support/ledger/appearance.ts'
 import {
+  aChain,
+  aGenesis,
   anOpenElection,
   aTrustee,
   extend,
   recordOf,
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
-import { aNewestChain } from '../../support/ledger/newest-chain.ts'
 import { aPerson, type CommandRun, runCommand } from './command-line.ts'
 
 const GUIDE = readFileSync(new URL('../../../docs/appearance.md', import.meta.url), 'utf8')
@@ -45,7 +46,7 @@ function inOffice(
   use: (office: Office) => Promise<void>,
   refuses?: (one: Transaction) => boolean,
 ): Promise<void> {
-  const chain = aNewestChain({ trustees: [aTrustee('trustee 1')] })
+  const chain = aChain(aGenesis({ trustees: [aTrustee('trustee 1')] }))
   extend(chain, [], Date.now() + 3_600_000)
   return withChainCommands(
     chain,
@@ -135,7 +136,7 @@ describe('a draft with files', () => {
     }))
 
   it('shows a voter the statements in a random order @long', () => {
-    const chain = aNewestChain()
+    const chain = aChain()
     const uuid = anOpenElection(chain, { draft: aCouncilDraft(aCouncil(15)) })
     return withChainCommands(chain, async ({ runAt, write }) => {
       const code = write('code.txt', createCredential(randomBytes))

@@ -22,8 +22,15 @@ import {
   replacing,
 } from '../../support/ledger/changes.ts'
 import { aDraftWith, COMPANION, draftBy, RULED_QUESTIONS } from '../../support/ledger/companions.ts'
-import { aDraft, extend, keyOf, recordOf, type TestChain } from '../../support/ledger/ledger-builders.ts'
-import { aChainOfVersion3, aNewestChain } from '../../support/ledger/newest-chain.ts'
+import {
+  aChain,
+  aChainOfVersion,
+  aDraft,
+  extend,
+  keyOf,
+  recordOf,
+  type TestChain,
+} from '../../support/ledger/ledger-builders.ts'
 import { COMMUNES } from '../../support/ledger/polls.ts'
 import { aPerson, type CommandRun } from './command-line.ts'
 
@@ -36,7 +43,7 @@ interface Town extends ChainCommands {
 }
 
 /** Runs commands whose clock shows the time of the chain. */
-function inTown(use: (town: Town) => Promise<void>, chain: TestChain = aNewestChain()): Promise<void> {
+function inTown(use: (town: Town) => Promise<void>, chain: TestChain = aChain()): Promise<void> {
   const { now } = Date
   Date.now = () => chain.state.head.time
   return withChainCommands(chain, async (commands) => {
@@ -210,7 +217,7 @@ describe('psephos change', () => {
       await says(change(1, 'cancel', aDraft().uuid, ...WHY), /before protocol version 4/, 1)
       const file = write('a.json', JSON.stringify({ ...FILE, oneBallot: true }))
       await says(administer('draft', file), /oneBallot need protocol version 4/, 1)
-    }, aChainOfVersion3()))
+    }, aChainOfVersion(3)))
 })
 
 const CHOICE = { question: 'Who?', answers: ['Ada', '1.10', 'No'], min: 1, max: 1 }

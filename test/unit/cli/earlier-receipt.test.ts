@@ -5,13 +5,12 @@ import { verifyReceipt } from '../../../client/index.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import { withChainCommands } from '../../support/client/chain-commands.ts'
 import { ADA, publicIn } from '../../support/client/voters-with-codes.ts'
-import { extend } from '../../support/ledger/ledger-builders.ts'
-import { aNewestChain } from '../../support/ledger/newest-chain.ts'
+import { aChain, extend } from '../../support/ledger/ledger-builders.ts'
 import { aDraftWithReturnCodes, keyedElection } from '../../support/ledger/return-codes.ts'
 
 describe('psephos vote, repeated for the check numbers @long', () => {
   it('goes on without a receipt, writes that of the earlier ballot, and overwrites no file', () => {
-    const [chain, opensAt] = [aNewestChain(), Date.now()]
+    const [chain, opensAt] = [aChain(), Date.now()]
     extend(chain, [], opensAt - 10_000)
     const draft = aDraftWithReturnCodes({ opensAt, closesAt: opensAt + 3_600_000 })
     keyedElection(chain, draft, [{ credential: publicIn(draft.uuid, ADA), weight: 1n }])

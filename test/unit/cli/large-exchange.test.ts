@@ -36,7 +36,7 @@ const VOTERS = [0, 1, 2]
 describe('an exchange whose count validators have reviewed', () => {
   let chain: TestChain
   before(async () => {
-    chain = aChain(aGenesis({ validators: 4, protocolVersion: 4 }), ALWAYS_REVIEWING)
+    chain = aChain(aGenesis({ validators: 4 }), ALWAYS_REVIEWING)
     const { time } = chain.state.head
     const times = { opensAt: time + 5000, closesAt: time + 10_000 }
     anOpenElection(chain, {

@@ -7,19 +7,20 @@ import { requireRoom } from '../../../apps/office/meeting/rolls.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import { companionOf, memberUuid, NEWEST_VERSION } from '../../../core/ledger/index.ts'
 import {
+  aChain,
+  aGenesis,
   aPreparation,
   aRoll,
   aTrustee,
   extend,
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
-import { aNewestChain } from '../../support/ledger/newest-chain.ts'
 import { inAMeeting, SPARE, type TestMeeting } from '../../support/office/meeting.ts'
 import { runCommand } from './command-line.ts'
 
 function meeting(use: (meeting: TestMeeting, chain: TestChain) => Promise<void>): () => Promise<void> {
   return () => {
-    const chain = aNewestChain({ registrars: 2, trustees: [aTrustee('trustee 1')] })
+    const chain = aChain(aGenesis({ registrars: 2, trustees: [aTrustee('trustee 1')] }))
     return inAMeeting(chain, (made) => use(made, chain))
   }
 }

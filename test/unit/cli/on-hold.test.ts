@@ -5,14 +5,13 @@ import { memberUuid, seriesId } from '../../../core/ledger/index.ts'
 import { withChainCommands } from '../../support/client/chain-commands.ts'
 import { ADA, COPY, openWithCodes, withCodes } from '../../support/client/voters-with-codes.ts'
 import { atSecond, RANGE } from '../../support/ledger/changes.ts'
-import { aDraft, extend, keyOf, recordOf } from '../../support/ledger/ledger-builders.ts'
-import { aNewestChain } from '../../support/ledger/newest-chain.ts'
+import { aChain, aDraft, extend, keyOf, recordOf } from '../../support/ledger/ledger-builders.ts'
 
 const provisions = { closing: RANGE, oneBallot: true } as const
 
 describe('commands during a hold', () => {
   it('show it for each ballot paper, and put the status beside the phase in JSON', async () => {
-    const chain = aNewestChain()
+    const chain = aChain()
     const series: Series = { kind: 'papers', name: 'Voting day', nonce: COPY, papers: ['Mayor', 'Council'] }
     const id = seriesId(chain.networkId, keyOf('administrator 1'), aDraft(), series)
     for (const [number, name] of series.papers.entries())
@@ -35,7 +34,7 @@ describe('commands during a hold', () => {
   })
 
   it('do not tell a voter how to vote', async () => {
-    const chain = aNewestChain()
+    const chain = aChain()
     const uuid = openWithCodes(chain, { provisions })
     extend(chain, [], atSecond(100))
     await withChainCommands(chain, async ({ run, write }) => {

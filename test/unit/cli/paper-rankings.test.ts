@@ -6,7 +6,7 @@ import { readPaperRankings } from '../../../apps/office/records/paper-files.ts'
 import { revealsVotes } from '../../../apps/office/records/paper-standing.ts'
 import { rankingsText } from '../../../apps/office/records/paper-text.ts'
 import { utf8 } from '../../../core/base/index.ts'
-import { agreedTotals, type Changes, maxPaperPiles } from '../../../core/ledger/index.ts'
+import { agreedTotals, type Changes, maxPaperPiles, NEWEST_VERSION } from '../../../core/ledger/index.ts'
 import { saveKey } from '../../../node/keys/keys.ts'
 import { atADesk } from '../../support/desk/desk.ts'
 import { aPaperElection, MAYOR, MAYOR_CSV, MAYOR_TOTALS } from '../../support/desk/paper-ballots.ts'
@@ -23,7 +23,7 @@ type State = (count: object, ballots?: string, ...options: readonly string[]) =>
 function counting(
   options: b.ElectionOptions,
   use: (state: State, chain: b.TestChain) => Promise<void>,
-  protocolVersion = 4,
+  protocolVersion = NEWEST_VERSION,
 ): Promise<void> {
   return atADesk(
     async ({ folder, peer, chain }) => {

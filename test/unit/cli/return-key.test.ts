@@ -45,7 +45,7 @@ interface Scene extends ChainCommands {
 }
 
 function withScene(use: (scene: Scene) => Promise<void>): Promise<void> {
-  const chain = aChain(aGenesis({ trustees: TRUSTEES, registrars: 2, protocolVersion: 4 }))
+  const chain = aChain(aGenesis({ trustees: TRUSTEES, registrars: 2 }))
   extend(chain, [], Date.now())
   return withChainCommands(chain, async (commands) => {
     const { run, write, path, key } = commands

@@ -6,8 +6,13 @@ import type { ElectionDecision } from '../../../client/verdict/json-types.ts'
 import type { Rules } from '../../../core/election/rules/index.ts'
 import { withChainCommands } from '../../support/client/chain-commands.ts'
 import { aDraftWith, COMPANION } from '../../support/ledger/companions.ts'
-import { aPaperCount, extend, recordOf, type TestChain } from '../../support/ledger/ledger-builders.ts'
-import { aNewestChain } from '../../support/ledger/newest-chain.ts'
+import {
+  aChain,
+  aPaperCount,
+  extend,
+  recordOf,
+  type TestChain,
+} from '../../support/ledger/ledger-builders.ts'
 import { aTalliedPoll, type TestPoll, type TestPollOptions } from '../../support/ledger/polls.ts'
 import { type CommandRun, runCommand } from './command-line.ts'
 
@@ -19,7 +24,7 @@ const RULES: Rules = {
 }
 
 function aRuledPoll(options: TestPollOptions = {}): TestPoll & { readonly chain: TestChain } {
-  const chain = aNewestChain()
+  const chain = aChain()
   return { chain, ...aTalliedPoll(chain, { ...options, draft: aDraftWith({ rules: RULES }) }) }
 }
 

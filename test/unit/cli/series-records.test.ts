@@ -14,8 +14,7 @@ import {
 } from '../../support/client/voters-with-codes.ts'
 import { htmlFaults } from '../../support/desk/html.ts'
 import { agreed, atSecond } from '../../support/ledger/changes.ts'
-import { extend } from '../../support/ledger/ledger-builders.ts'
-import { aNewestChain } from '../../support/ledger/newest-chain.ts'
+import { aChain, extend } from '../../support/ledger/ledger-builders.ts'
 
 async function textOf(file: string): Promise<string> {
   const page = readFileSync(file, 'utf8')
@@ -25,7 +24,7 @@ async function textOf(file: string): Promise<string> {
 
 describe('the records of a series', () => {
   it('cover all ballot papers, with a cancelled one and its copy', () => {
-    const chain = aNewestChain()
+    const chain = aChain()
     const id = aVotingDay(chain)
     replaceCode(chain, memberUuid(id, 0), ADA)
     change(chain, memberUuid(id, 1), { kind: 'cancel' })
@@ -52,7 +51,7 @@ describe('the records of a series', () => {
   })
 
   it("do not take a meeting's roster for a vote", () => {
-    const chain = aNewestChain()
+    const chain = aChain()
     const { id, word } = aMeetingWithCodes(chain)
     change(chain, word(1), { kind: 'open' })
     change(chain, word(2), { kind: 'cancel' })
@@ -72,7 +71,7 @@ describe('the records of a series', () => {
   })
 
   it('are not sound if a change in one paper lacks valid signatures', () => {
-    const chain = aNewestChain()
+    const chain = aChain()
     const id = aVotingDay(chain)
     const requests = agreed(chain, memberUuid(id, 2), { kind: 'cancel' })
     const forged = requests.map((one) => ({ ...one, signature: new Uint8Array(64) }))

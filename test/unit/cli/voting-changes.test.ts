@@ -12,8 +12,7 @@ import {
   openWithCodes,
   replaceCode,
 } from '../../support/client/voters-with-codes.ts'
-import { recordOf } from '../../support/ledger/ledger-builders.ts'
-import { aNewestChain } from '../../support/ledger/newest-chain.ts'
+import { aChain, recordOf } from '../../support/ledger/ledger-builders.ts'
 import type { CommandRun } from './command-line.ts'
 
 function assertRun({ exitCode, stdout, stderr }: CommandRun, expected: number, text: RegExp): void {
@@ -24,7 +23,7 @@ function assertRun({ exitCode, stdout, stderr }: CommandRun, expected: number, t
 
 describe("the voters' commands when plans change", () => {
   it('give notice before the only ballot, say why it stops counting, and take the old link for the copy', () => {
-    const chain = aNewestChain()
+    const chain = aChain()
     const uuid = openWithCodes(chain, { provisions: { oneBallot: true, withdrawals: true, spares: 1 } })
     change(chain, uuid, { kind: 'withdraw', question: 0, answer: 1 })
     return withChainCommands(chain, async ({ run, write, path }) => {
@@ -50,7 +49,7 @@ describe("the voters' commands when plans change", () => {
   })
 
   it('lead through the papers of a letter, and give --answers only to a paper that is named', () => {
-    const chain = aNewestChain()
+    const chain = aChain()
     const id = aVotingDay(chain)
     const [mayor, south] = [memberUuid(id, 0), memberUuid(id, 2)]
     return withChainCommands(chain, async ({ run, runAt, write, path }) => {

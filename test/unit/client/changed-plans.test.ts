@@ -23,8 +23,7 @@ import {
 } from '../../support/client/voters-with-codes.ts'
 import { atSecond, published, RANGE } from '../../support/ledger/changes.ts'
 import { aDraftWith, RULED_QUESTIONS } from '../../support/ledger/companions.ts'
-import { aDraft, extend, keyOf, type TestChain } from '../../support/ledger/ledger-builders.ts'
-import { aNewestChain } from '../../support/ledger/newest-chain.ts'
+import { aChain, aDraft, extend, keyOf, type TestChain } from '../../support/ledger/ledger-builders.ts'
 
 const answers = [[1, 0]]
 const reason = 'The board has decided so'
@@ -33,7 +32,7 @@ async function withVoter(
   use: (chain: TestChain, voter: Voter) => Promise<void>,
   lies?: readonly Lies[],
 ): Promise<void> {
-  const chain = aNewestChain()
+  const chain = aChain()
   const voter = await aVoterOn(chain, lies)
   await use(chain, voter).finally(voter.close)
 }
@@ -84,7 +83,7 @@ describe('a voter whose election changes', () => {
     }))
 
   it('waits for a record that is as new as the revocation, but not for ever', async () => {
-    const chain = aNewestChain()
+    const chain = aChain()
     const election = openWithCodes(chain, { provisions: { spares: 1 } })
     let cached: ElectionAnswer | undefined
     let stale = 0
@@ -199,7 +198,7 @@ describe('a voter in a series', () => {
     }))
 
   it('learns of an opened motion after one pause, also finds one that opens out of turn, and stops at the end', async () => {
-    const chain = aNewestChain()
+    const chain = aChain()
     const meeting = aMeetingWithCodes(chain)
     const [first, second, third] = [meeting.word(1), meeting.word(2), meeting.word(3)]
     let motions: readonly OwnPaper[] = []

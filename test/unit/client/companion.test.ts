@@ -7,12 +7,11 @@ import { genesisFile } from '../../../core/ledger/index.ts'
 import { viewOf } from '../../support/client/certified-peers.ts'
 import { aWebPeer } from '../../support/client/web-peers.ts'
 import { aDraftWith, COMPANION, draftBy, RULED_QUESTIONS } from '../../support/ledger/companions.ts'
-import { aDraft, extend } from '../../support/ledger/ledger-builders.ts'
-import { aNewestChain } from '../../support/ledger/newest-chain.ts'
+import { aChain, aDraft, extend } from '../../support/ledger/ledger-builders.ts'
 
 describe('an election with a companion', () => {
   it("gives the library its rules and the voters' page its translations", async () => {
-    const chain = aNewestChain()
+    const chain = aChain()
     const { uuid, description } = aDraft()
     extend(chain, [draftBy(chain, aDraftWith(COMPANION, { questions: RULED_QUESTIONS }))])
     const peer = await aWebPeer(chain.networkId, () => viewOf(chain))

@@ -5,6 +5,7 @@ import { type Amendment, draftBody, electionCeremony, type Party } from '../../.
 import { aCeremonyRun } from '../../support/ledger/ceremony-builders.ts'
 import { aDraftWith } from '../../support/ledger/companions.ts'
 import {
+  aChain,
   aDraft,
   aGenesis,
   aPreparation,
@@ -14,7 +15,6 @@ import {
   keyOf,
   thresholdTrustees,
 } from '../../support/ledger/ledger-builders.ts'
-import { aNewestChain } from '../../support/ledger/newest-chain.ts'
 
 const [A, B, C, X, Y] = ['A', 'B', 'C', 'X', 'Y'].map(aTrustee) as [Party, Party, Party, Party, Party]
 const NEW_C = { name: 'C', publicKey: keyOf('new key of C') }
@@ -111,7 +111,7 @@ describe('a network that began with one validator', () => {
 describe('the custody of a key whose ceremony has left trustees out', () => {
   it('says that these trustees could decrypt the exchange of the election', () => {
     const trustees = [1, 2, 3, 4].map((n) => aTrustee(`trustee ${n}`))
-    const chain = aNewestChain({ trustees })
+    const chain = aChain(aGenesis({ trustees }))
     extend(chain, [])
     const opensAt = chain.state.head.time + 1_200_000
     const draft = aDraft({ ...thresholdTrustees(7, 3), opensAt, closesAt: opensAt + 100_000 })

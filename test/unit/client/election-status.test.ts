@@ -2,12 +2,11 @@
 import assert from 'node:assert/strict'
 import { ADA, aVoterOn, change, openWithCodes, SPARE } from '../../support/client/voters-with-codes.ts'
 import { atSecond, RANGE } from '../../support/ledger/changes.ts'
-import { extend } from '../../support/ledger/ledger-builders.ts'
-import { aNewestChain } from '../../support/ledger/newest-chain.ts'
+import { aChain, extend } from '../../support/ledger/ledger-builders.ts'
 
 describe('each answer of the library with a phase', () => {
   it('has the present status, although the election that was read last is older', async () => {
-    const chain = aNewestChain()
+    const chain = aChain()
     const election = openWithCodes(chain, { provisions: { closing: RANGE } })
     const voter = await aVoterOn(chain)
     const { receipt, tracker } = await voter.cast({ election, credential: ADA, answers: [[1, 0]] })

@@ -14,8 +14,7 @@ import { type AccompaniedDraft, genesisFile } from '../../../core/ledger/index.t
 import { type Lies, viewOf } from '../../support/client/certified-peers.ts'
 import { aWebPeer } from '../../support/client/web-peers.ts'
 import { aCouncil, aCouncilDraft, aDocument, aLogo, aPortrait } from '../../support/ledger/appearance.ts'
-import { aPreparation, aRoll, extend } from '../../support/ledger/ledger-builders.ts'
-import { aNewestChain } from '../../support/ledger/newest-chain.ts'
+import { aChain, aPreparation, aRoll, extend } from '../../support/ledger/ledger-builders.ts'
 
 const FORGER: Lies = { transaction: (honest) => honest?.with(-1, honest.at(-1)! ^ 1) }
 const SCRIPT = utf8('<svg xmlns="http://www.w3.org/2000/svg"><script>alert(1)</script></svg>')
@@ -25,7 +24,7 @@ async function asVoter(
   lies: readonly Lies[],
   use: (voter: Voter, election: Election) => Promise<void>,
 ): Promise<void> {
-  const chain = aNewestChain()
+  const chain = aChain()
   const prepared = aPreparation(chain.networkId, draft, aRoll(3))
   extend(chain, [prepared.draft, ...prepared.chunks])
   const peers = await Promise.all(lies.map((one) => aWebPeer(chain.networkId, () => viewOf(chain), one)))

@@ -22,6 +22,7 @@ import { memberKeys } from '../../support/ledger/ceremony-builders.ts'
 import { playTo, presentAttempt, stageCeremony } from '../../support/ledger/ceremony-stage.ts'
 import { aDraftWith } from '../../support/ledger/companions.ts'
 import {
+  aChain,
   aPreparation,
   beleniosOf,
   extend,
@@ -30,7 +31,6 @@ import {
   type TestChain,
   thresholdTrustees,
 } from '../../support/ledger/ledger-builders.ts'
-import { aNewestChain } from '../../support/ledger/newest-chain.ts'
 
 const QUESTIONS: readonly Question[] = [aQuestion({ answers: ['Yes', 'No'], min: 1 })]
 const [YES, NO] = [0, 1]
@@ -47,7 +47,7 @@ interface Scene {
 
 /** Opens an election in which two of three members give the digits. */
 function aScene(): Scene {
-  const chain = aNewestChain()
+  const chain = aChain()
   const { networkId } = chain
   const provisions = { oneBallot: true, returnCodes: true } as const
   const draft = aDraftWith({ provisions }, { ...thresholdTrustees(3, 2), questions: QUESTIONS })
@@ -154,7 +154,7 @@ describe('a device that asks for return codes', () => {
   })
 
   it('gets no opening in other elections, and refuses one that is damaged', async () => {
-    const chain = aNewestChain()
+    const chain = aChain()
     const plain = await aVoterOn(chain)
     const election = openWithCodes(chain, { provisions: { oneBallot: true } })
     assert.equal(await castWithOpening(plain, election, YES), undefined)

@@ -37,50 +37,47 @@ async function choose(browser: Browser, page: string, election: string, name: st
 
 describe('several ballot papers at the desk', () => {
   it('are written in one form, published together and listed once @long', () =>
-    atADesk(
-      async ({ browser, chain }) => {
-        const questions = [2, 3, 4].flatMap((n) => [
-          [`question-${n}`, `Seat ${n}?`],
-          [`answer-${n}-1`, 'Ada'],
-          [`answer-${n}-2`, 'Ben'],
-        ])
-        const first = await beginDraft(browser)
-        const heads = { lists: 'papers', 'paper-1': 'Bridge', 'paper-2': 'North', 'column-2': 'Ward' }
-        const wrong = await browser.send('draft', {
-          ...first,
-          ...WRITTEN,
-          ...Object.fromEntries(questions),
-          ...heads,
-          does: 'check',
-        })
-        assert.match(wrong.text, /At question 2, write both the column and its values/)
-        await browser.send('draft', {
-          ...formFields(wrong.text),
-          ...heads,
-          'values-2': '1',
-          'has-spares': 'yes',
-          'has-oneBallot': 'yes',
-          does: 'remove-question-2',
-        })
-        const election = first.election!
-        const preview = words(await browser.open(`publish?election=${election}`))
-        assert.doesNotMatch(preview, /This is ballot paper/)
-        assert.match(preview, /1 of 2 Who gets it: All voters Bridge.*2 of 2 Who gets it: Ward = 1 North/)
-        const tasks = await browser.send('publish', { election, name: WRITTEN.name, passphrase })
-        assert.match(tasks.text, /Next: Import the list of voters/)
-        const north = memberUuid(tasks.page.split('=')[1]!, 1)
-        assert.deepEqual(
-          recordOf(chain, north).draft.questions.map(({ question }) => question),
-          ['Seat 3?', 'Seat 4?'],
-        )
-        assert.equal((await browser.open('elections')).text.match(/href="election\?/g)?.length, 1)
-        assert.equal(
-          (await browser.open(`voters?election=${north}`)).page,
-          tasks.page.replace('election?', 'voters?'),
-        )
-      },
-      { protocolVersion: 4 },
-    ))
+    atADesk(async ({ browser, chain }) => {
+      const questions = [2, 3, 4].flatMap((n) => [
+        [`question-${n}`, `Seat ${n}?`],
+        [`answer-${n}-1`, 'Ada'],
+        [`answer-${n}-2`, 'Ben'],
+      ])
+      const first = await beginDraft(browser)
+      const heads = { lists: 'papers', 'paper-1': 'Bridge', 'paper-2': 'North', 'column-2': 'Ward' }
+      const wrong = await browser.send('draft', {
+        ...first,
+        ...WRITTEN,
+        ...Object.fromEntries(questions),
+        ...heads,
+        does: 'check',
+      })
+      assert.match(wrong.text, /At question 2, write both the column and its values/)
+      await browser.send('draft', {
+        ...formFields(wrong.text),
+        ...heads,
+        'values-2': '1',
+        'has-spares': 'yes',
+        'has-oneBallot': 'yes',
+        does: 'remove-question-2',
+      })
+      const election = first.election!
+      const preview = words(await browser.open(`publish?election=${election}`))
+      assert.doesNotMatch(preview, /This is ballot paper/)
+      assert.match(preview, /1 of 2 Who gets it: All voters Bridge.*2 of 2 Who gets it: Ward = 1 North/)
+      const tasks = await browser.send('publish', { election, name: WRITTEN.name, passphrase })
+      assert.match(tasks.text, /Next: Import the list of voters/)
+      const north = memberUuid(tasks.page.split('=')[1]!, 1)
+      assert.deepEqual(
+        recordOf(chain, north).draft.questions.map(({ question }) => question),
+        ['Seat 3?', 'Seat 4?'],
+      )
+      assert.equal((await browser.open('elections')).text.match(/href="election\?/g)?.length, 1)
+      assert.equal(
+        (await browser.open(`voters?election=${north}`)).page,
+        tasks.page.replace('election?', 'voters?'),
+      )
+    }))
 
   it('have one list, one set of letters and one result page @long', () =>
     withPapers(async (scene) => {

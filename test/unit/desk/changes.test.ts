@@ -32,15 +32,12 @@ function withPublished(
   fields: Fields,
   use: (scene: DeskScene, ...uuids: string[]) => Promise<void>,
 ): Promise<void> {
-  return atADesk(
-    async (scene) => {
-      extend(scene.chain, [], Date.now())
-      const uuid = await aDraftAtTheDesk(scene.browser, fields)
-      const groups = (await publish(scene.browser, uuid)).text.match(/(?<="election\?election=)\w{30}/g)
-      await use(scene, ...(groups ?? [uuid]))
-    },
-    { protocolVersion: 4 },
-  )
+  return atADesk(async (scene) => {
+    extend(scene.chain, [], Date.now())
+    const uuid = await aDraftAtTheDesk(scene.browser, fields)
+    const groups = (await publish(scene.browser, uuid)).text.match(/(?<="election\?election=)\w{30}/g)
+    await use(scene, ...(groups ?? [uuid]))
+  })
 }
 
 function confirm(browser: Browser, { page, text }: Reply, more: Fields = {}): Promise<Reply> {

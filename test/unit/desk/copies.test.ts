@@ -12,8 +12,6 @@ import { aPortrait } from '../../support/ledger/appearance.ts'
 import { extend, recordOf } from '../../support/ledger/ledger-builders.ts'
 import { aTalliedPoll } from '../../support/ledger/polls.ts'
 
-const NEWEST = { protocolVersion: 4 }
-
 describe('the desk', () => {
   it('writes party lists, and copies them from its draft and from the network @long', () =>
     atADesk(async (scene) => {
@@ -63,7 +61,7 @@ describe('the desk', () => {
         assert.deepEqual(record.draft.questions, original.draft.questions, source)
         assert.deepEqual(companionOf(record), companionOf(original), source)
       }
-    }, NEWEST))
+    }))
 
   it('copies a tallied election @long', () =>
     atADesk(
@@ -90,5 +88,5 @@ describe('the desk', () => {
       assert.deepEqual(copy, { ...empty, ...settings, election: copy.election!, place: copy.place! })
       await browser.send('new-meeting', { ...copy, ...typed })
       assert.equal([...elections(chain.state)].length, 2)
-    }, NEWEST))
+    }))
 })

@@ -109,21 +109,18 @@ describe('a draft with return codes', () => {
   })
 
   it('is explained, and refused in the language of the clerk if one trustee could make all numbers', () =>
-    atADesk(
-      async ({ browser }) => {
-        const fields = await beginDraft(browser)
-        assert.match(
-          words(await browser.open(`draft?election=${fields.election}`)),
-          /The price is.*optional, and no cryptographer outside.*who prints.*do not compare.*under pressure/,
-        )
-        await browser.send('language', { language: 'de', place: 'network' })
-        const ticked = { returnCodes: 'yes', votingOnPaper: 'yes', does: 'check' }
-        const { text } = await browser.send('draft', { ...fields, ...WRITTEN, ...ticked })
-        assert.match(text, /href="#returnCodes">[^<]*Treuhänder.*id="returnCodes"><span class="mistake"/s)
-        assert.match((await browser.open(`publish?election=${fields.election}`)).page, /^draft/)
-      },
-      { protocolVersion: 4 },
-    ))
+    atADesk(async ({ browser }) => {
+      const fields = await beginDraft(browser)
+      assert.match(
+        words(await browser.open(`draft?election=${fields.election}`)),
+        /The price is.*optional, and no cryptographer outside.*who prints.*do not compare.*under pressure/,
+      )
+      await browser.send('language', { language: 'de', place: 'network' })
+      const ticked = { returnCodes: 'yes', votingOnPaper: 'yes', does: 'check' }
+      const { text } = await browser.send('draft', { ...fields, ...WRITTEN, ...ticked })
+      assert.match(text, /href="#returnCodes">[^<]*Treuhänder.*id="returnCodes"><span class="mistake"/s)
+      assert.match((await browser.open(`publish?election=${fields.election}`)).page, /^draft/)
+    }))
 })
 
 describe('return codes at the desk', () => {
@@ -246,7 +243,7 @@ describe('return codes at the desk', () => {
         assert.doesNotMatch(late, /When the voter comes/)
         assert.match(await open('result?'), /Something has changed since the last recount/)
       },
-      { protocolVersion: 4, trustees: 2, registrar: 'registrar 2' },
+      { trustees: 2, registrar: 'registrar 2' },
     ))
 
   it('leave codes and key to the printer, and name the missing key of a lapsed election @long', () =>

@@ -202,30 +202,27 @@ describe('drafts at the desk', () => {
     series: { lists: 'papers', 'paper-1': 'Chair', 'paper-2': 'Board', 'column-2': 'Ward', 'values-2': '1' },
   }))
     it(`copy a published ${kind} with two ranked offices, and warn of the equal name @long`, () =>
-      atADesk(
-        async (scene) => {
-          const editor = await anEditor(scene, 'ranking')
-          await editor.press('add-question', { 'paste-1': 'A\nB\nC', template: 'ranking' })
-          await editor.press('save', {
-            ...typed,
-            'question-2': 'Board?',
-            'paste-2': 'D\nE\nF',
-            'seats-2': '2',
-          })
-          const id = (await editor.publish()).page.split('=')[1]!
-          const outline = ({ name, questions, electorates, paperHeads }: DraftContent): unknown => [
-            [name, electorates, paperHeads],
-            questions.map(({ answers, method }) => [answers, method]),
-          ]
-          const original = outline(editor.stored())
-          assert.deepEqual(outline((await aCopyOf(scene, id)).stored()), original)
-          rmSync(join(scene.folder, 'elections'), { recursive: true })
-          const copy = await aCopyOf(scene, id)
-          assert.deepEqual([outline(copy.stored()), copy.stored().opensAt], [original, ''])
-          assert.match((await copy.press('check', WRITTEN)).text, /already has this name/)
-        },
-        { protocolVersion: 4 },
-      ))
+      atADesk(async (scene) => {
+        const editor = await anEditor(scene, 'ranking')
+        await editor.press('add-question', { 'paste-1': 'A\nB\nC', template: 'ranking' })
+        await editor.press('save', {
+          ...typed,
+          'question-2': 'Board?',
+          'paste-2': 'D\nE\nF',
+          'seats-2': '2',
+        })
+        const id = (await editor.publish()).page.split('=')[1]!
+        const outline = ({ name, questions, electorates, paperHeads }: DraftContent): unknown => [
+          [name, electorates, paperHeads],
+          questions.map(({ answers, method }) => [answers, method]),
+        ]
+        const original = outline(editor.stored())
+        assert.deepEqual(outline((await aCopyOf(scene, id)).stored()), original)
+        rmSync(join(scene.folder, 'elections'), { recursive: true })
+        const copy = await aCopyOf(scene, id)
+        assert.deepEqual([outline(copy.stored()), copy.stored().opensAt], [original, ''])
+        assert.match((await copy.press('check', WRITTEN)).text, /already has this name/)
+      }))
 
   it('do not copy the name of the administrator from the network @long', () =>
     atADesk(async (scene) => {

@@ -126,55 +126,41 @@ describe("the rules in a draft's form", () => {
     ['an election with an exchange @long', { access: 'hidden', eligible: '40' }],
   ] as const)
     it(`are published with ${what}`, () =>
-      atADesk(
-        async ({ browser }) => {
-          const page = await published(browser, { quorum: 'half', ...changes })
-          assert.match(page, /is published.*motion needs more than half.*Quorum/s)
-        },
-        { protocolVersion: 4 },
-      ))
+      atADesk(async ({ browser }) => {
+        const page = await published(browser, { quorum: 'half', ...changes })
+        assert.match(page, /is published.*motion needs more than half.*Quorum/s)
+      }))
 
   it('need the sum of weights if the listed voters log in', () =>
-    atADesk(
-      async ({ browser }) => {
-        const { election = '' } = await beginDraft(browser)
-        const list = Buffer.from('name,weight\nAda,5\nBo,2')
-        const { seen = '' } = formFields(
-          (await browser.send('voters', { election, does: 'bring', list })).text,
-        )
-        await browser.send('voters', { election, does: 'take', seen })
-        const checked = async (weight: string): Promise<string> => {
-          const fields = allFields((await browser.open(`draft?election=${election}`)).text)
-          const rule = { 'majority-1-1-base': 'of eligible voters', eligible: '2', 'eligible-weight': weight }
-          return (
-            await browser.send('draft', { ...fields, ...WRITTEN, ...rule, access: 'log-in', does: 'check' })
-          ).text
-        }
-        assert.match(await checked(''), /people: 2, weight: 7/)
-        assert.match(await checked('7'), /name="passphrase"/)
-      },
-      { protocolVersion: 4 },
-    ))
+    atADesk(async ({ browser }) => {
+      const { election = '' } = await beginDraft(browser)
+      const list = Buffer.from('name,weight\nAda,5\nBo,2')
+      const { seen = '' } = formFields((await browser.send('voters', { election, does: 'bring', list })).text)
+      await browser.send('voters', { election, does: 'take', seen })
+      const checked = async (weight: string): Promise<string> => {
+        const fields = allFields((await browser.open(`draft?election=${election}`)).text)
+        const rule = { 'majority-1-1-base': 'of eligible voters', eligible: '2', 'eligible-weight': weight }
+        return (
+          await browser.send('draft', { ...fields, ...WRITTEN, ...rule, access: 'log-in', does: 'check' })
+        ).text
+      }
+      assert.match(await checked(''), /people: 2, weight: 7/)
+      assert.match(await checked('7'), /name="passphrase"/)
+    }))
 
   it('are published with a poll, shown on the page of each group, and copied to a new draft @long', () =>
-    atADesk(
-      async ({ browser }) => {
-        const poll = await published(browser, {
-          lists: 'several',
-          groups: 'North\nSouth',
-          quorum: 'half',
-          eligible: '40',
-        })
-        const [, from = ''] = /election\?election=(\w{30})"/.exec(poll) ?? []
-        assert.match(
-          (await browser.open(`draft?election=${from}`)).text,
-          /is published.*motion needs.*Quorum/s,
-        )
-        const copy = allFields((await browser.send('new', { election: 'a'.repeat(14), from })).text)
-        assert.deepEqual([copy['decides-1'], copy.quorum, copy.eligible], ['motion', 'half', ''])
-      },
-      { protocolVersion: 4 },
-    ))
+    atADesk(async ({ browser }) => {
+      const poll = await published(browser, {
+        lists: 'several',
+        groups: 'North\nSouth',
+        quorum: 'half',
+        eligible: '40',
+      })
+      const [, from = ''] = /election\?election=(\w{30})"/.exec(poll) ?? []
+      assert.match((await browser.open(`draft?election=${from}`)).text, /is published.*motion needs.*Quorum/s)
+      const copy = allFields((await browser.send('new', { election: 'a'.repeat(14), from })).text)
+      assert.deepEqual([copy['decides-1'], copy.quorum, copy.eligible], ['motion', 'half', ''])
+    }))
 
   it('are not offered on an older network, and the form says why @long', () =>
     atADesk(

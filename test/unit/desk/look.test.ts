@@ -13,7 +13,6 @@ import { aCopyOf, anEditor, type Editor } from '../../support/desk/draft-editor.
 import { aDocument, aLogo, aPortrait } from '../../support/ledger/appearance.ts'
 import { extend, recordOf } from '../../support/ledger/ledger-builders.ts'
 
-const NEWEST = { protocolVersion: 4 }
 const TOWN = { name: 'Town of <Marathon>', colour: '1D4F91', does: 'save' }
 
 /** Writes a draft whose second question has all that a question can have. */
@@ -48,7 +47,6 @@ async function showsAll({ browser }: DeskScene, page: string): Promise<void> {
 function aBrokenLine(): SceneOptions & { readonly mend: () => void } {
   let isBroken = true
   return {
-    ...NEWEST,
     sent: (batch) => assert.ok(!isBroken || batch.every(({ kind }) => kind !== 'filePiece')),
     mend: () => {
       isBroken = false
@@ -78,7 +76,7 @@ describe('the look of an election at the desk', () => {
       const { path, stored } = await anEditor(scene)
       assert.equal(stored().organiser?.colour, shade)
       assert.equal(toHex(readFileSync(join(path, stored().organiser!.logo!))), toHex(aLogo()))
-    }, NEWEST))
+    }))
 
   it('names a refused picture at its field, and loses neither texts nor other pictures @long', () =>
     atADesk(async (scene) => {
@@ -93,7 +91,7 @@ describe('the look of an election at the desk', () => {
       assert.ok(second?.picture)
       await press('drop-picture-1-2')
       assert.equal(stored().questions[0]!.answers[1], 'No')
-    }, NEWEST))
+    }))
 
   for (const [kind, typed] of Object.entries({
     election: {},

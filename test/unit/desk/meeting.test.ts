@@ -33,7 +33,7 @@ function atAMeeting(use: (scene: Scene) => Promise<void>): () => Promise<void> {
         return pattern.test(text) && !text.includes('One moment') ? text : undefined
       }),
   })
-  const options = { protocolVersion: 4, registrar: 'registrar 2' }
+  const options = { registrar: 'registrar 2' }
   return () =>
     atADesk(
       ({ browser, chain }) => inAMeeting(chain, (meeting) => use(sceneOf(browser, chain, meeting))),
@@ -48,26 +48,23 @@ async function takeSeat({ press, motions }: Scene): Promise<void> {
 
 describe('a meeting at the desk', () => {
   it('is published once, after its mistakes are corrected', () =>
-    atADesk(
-      async ({ browser, chain }) => {
-        extend(chain, [], Date.now())
-        const empty = formFields((await browser.open('new-meeting')).text)
-        assert.match(
-          (await browser.send('new-meeting', { ...empty, leastVoters: '2' })).text,
-          /a number from 3/,
-        )
-        const day = new Date(Date.now() + 3 * 86_400_000).toISOString().slice(0, 10)
-        const times = { 'opens-date': day, 'opens-time': '18:00', 'closes-date': day, 'closes-time': '23:00' }
-        const fields = { ...empty, ...times, name: 'Club', spares: '0', passphrase: PASSPHRASE }
-        await browser.send('new-meeting', fields)
-        const { text } = await browser.send('new-meeting', fields)
-        assert.match(text, /Next: Import the list of voters.*Hold the meeting/s)
-        assert.doesNotMatch(text, /The other registrars must sign/)
-        assert.equal(elections(chain.state).length, 1)
-        assert.match((await browser.open('elections')).text, /only when the registrars open it/)
-      },
-      { protocolVersion: 4 },
-    ))
+    atADesk(async ({ browser, chain }) => {
+      extend(chain, [], Date.now())
+      const empty = formFields((await browser.open('new-meeting')).text)
+      assert.match(
+        (await browser.send('new-meeting', { ...empty, leastVoters: '2' })).text,
+        /a number from 3/,
+      )
+      const day = new Date(Date.now() + 3 * 86_400_000).toISOString().slice(0, 10)
+      const times = { 'opens-date': day, 'opens-time': '18:00', 'closes-date': day, 'closes-time': '23:00' }
+      const fields = { ...empty, ...times, name: 'Club', spares: '0', passphrase: PASSPHRASE }
+      await browser.send('new-meeting', fields)
+      const { text } = await browser.send('new-meeting', fields)
+      assert.match(text, /Next: Import the list of voters.*Hold the meeting/s)
+      assert.doesNotMatch(text, /The other registrars must sign/)
+      assert.equal(elections(chain.state).length, 1)
+      assert.match((await browser.open('elections')).text, /only when the registrars open it/)
+    }))
 
   it(
     'has no number of voters in the overview of the practice, because only its motions take ballots',

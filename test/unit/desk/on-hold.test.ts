@@ -8,12 +8,11 @@ import { toHex } from '../../../core/base/index.ts'
 import { type ElectionRecord, electorateUuid, statusOf } from '../../../core/ledger/index.ts'
 import { openWithCodes } from '../../support/client/voters-with-codes.ts'
 import { atSecond, RANGE } from '../../support/ledger/changes.ts'
-import { extend, recordOf } from '../../support/ledger/ledger-builders.ts'
-import { aNewestChain } from '../../support/ledger/newest-chain.ts'
+import { aChain, extend, recordOf } from '../../support/ledger/ledger-builders.ts'
 
 /** Returns the record of one election while it is open, and then on hold. */
 function openThenHeld(): readonly ElectionRecord[] {
-  const chain = aNewestChain()
+  const chain = aChain()
   const uuid = openWithCodes(chain, { provisions: { closing: RANGE } })
   const open = recordOf(chain, uuid)
   extend(chain, [], atSecond(100))

@@ -110,7 +110,7 @@ describe('the desk of a polling station', () => {
         const imported = await browser.send('paper', { election, does: 'take-over', file })
         assert.match(imported.text, /This file has codes from voters’ phones/)
       },
-      { protocolVersion: 4, registrars: 3, trustees: 3 },
+      { registrars: 3, trustees: 3 },
     ))
 
   it('shows the certified weight of a code whose owner it does not know', () =>

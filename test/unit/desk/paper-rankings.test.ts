@@ -15,7 +15,6 @@ import { aDraft, aPaperCount, extend, recordOf } from '../../support/ledger/ledg
 
 const { uuid: election } = aDraft()
 const PAGE = `totals?election=${election}`
-const NEWEST = { protocolVersion: 4 }
 const NUMBERS = { ballots: '5', 'invalid-1': '1' }
 const SIGN = { does: 'sign', passphrase: PASSPHRASE }
 
@@ -107,7 +106,7 @@ describe('paper rankings at the desk', () => {
       assert.deepEqual(agreedTotals(recordOf(chain, election)), MAYOR_TOTALS)
       assert.match(await send(browser, { does: 'restart' }), />21-\n113\n-\n21-<\/textarea>/)
       assert.match(await type('21-\n113\n-\n21-'), /the second person.*"><\/textarea>/s)
-    }, NEWEST))
+    }))
 
   it('have the grade 5 if people type 5', () =>
     atADesk(async ({ browser, chain }) => {
@@ -116,7 +115,7 @@ describe('paper rankings at the desk', () => {
       assert.match(await type('5 4'), /Type the grades like this: \W*5 4 3 2 1/)
       await type('4 x 541')
       assert.match(words(await type('4 x 5 4 1')), /Ada: 5, Ben: 4, &\S+Cy\S+: 1 4 /)
-    }, NEWEST))
+    }))
 
   it('come from a file, and are compared with another registrar’s before signing @long', () =>
     atADesk(async ({ browser, chain }) => {
@@ -133,7 +132,7 @@ describe('paper rankings at the desk', () => {
       )
       assert.match(await send(browser, SIGN), /You have signed.*registrar 2 has different/s)
       assert.equal(agreedTotals(recordOf(chain, election)), undefined)
-    }, NEWEST))
+    }))
 
   it('are saved while a person types, but not by an outdated window @long', () =>
     atADesk(async ({ browser, chain, restart }) => {
@@ -142,7 +141,7 @@ describe('paper rankings at the desk', () => {
       assert.match(await send(browser, { does: 'quietly', 'lines-1': '123\n32' }, text), /version/)
       assert.equal(await send(browser, { does: 'quietly', 'lines-1': '' }, text), '{}')
       assert.match((await (await restart()).open(PAGE)).text, />123\n32<\/textarea>/)
-    }, NEWEST))
+    }))
 
   for (const [protocolVersion, next] of [
     [3, /Sign the totals of 5/],
@@ -176,5 +175,5 @@ describe('paper totals of a weighted election with rules', () => {
       await send(browser, SIGN)
       const { details } = recordOf(chain, election).paper!.totals[0]!.totals
       assert.deepEqual(details, { weight: 10n, invalid: [6n], numbers: [[]] })
-    }, NEWEST))
+    }))
 })

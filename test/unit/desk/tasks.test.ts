@@ -20,7 +20,6 @@ import {
   recordOf,
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
-import { aNewestChain } from '../../support/ledger/newest-chain.ts'
 import { rollChunksBy, rollSignatureBy } from '../../support/ledger/roll-builders.ts'
 
 const DRAFT = aDraft()
@@ -175,7 +174,7 @@ describe('the tasks of an election', () => {
   })
 
   it('let a registrar who has signed one roll compare a later one of another registrar', () => {
-    const chain = aNewestChain()
+    const chain = aChain()
     const { uuid } = DRAFT
     const third = { registrar: keyOf('registrar 3') }
     extend(chain, [aPreparation(chain.networkId, DRAFT, aRoll(3)).draft])

@@ -69,15 +69,12 @@ describe('the trial run', () => {
     }))
 
   it('has a letter that promises no second ballot if the draft allows only one @long', () =>
-    atADesk(
-      async ({ browser }) => {
-        const election = await aDraftAtTheDesk(browser, { 'has-oneBallot': 'yes' })
-        const { text } = await browser.open(`trial-letter?election=${election}`)
-        assert.match(text, /You can vote only once/)
-        assert.doesNotMatch(text, /vote again/)
-      },
-      { protocolVersion: 4 },
-    ))
+    atADesk(async ({ browser }) => {
+      const election = await aDraftAtTheDesk(browser, { 'has-oneBallot': 'yes' })
+      const { text } = await browser.open(`trial-letter?election=${election}`)
+      assert.match(text, /You can vote only once/)
+      assert.doesNotMatch(text, /vote again/)
+    }))
 
   it('is done when the clerk says so, until the questions change @long', () =>
     atADesk(async ({ browser, restart }) => {

@@ -30,7 +30,7 @@ describe('the form that signs a roll', () => {
           for (let tries = 0; tries < 20 && page.includes('you cannot sign'); tries++) page = await codes()
           assert.match(page, /name="passphrase"/)
         },
-        { protocolVersion: 4, lies: { transaction: (bytes) => (isWithheld ? undefined : bytes) } },
+        { lies: { transaction: (bytes) => (isWithheld ? undefined : bytes) } },
       )
     })
 })

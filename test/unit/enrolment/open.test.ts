@@ -12,8 +12,7 @@ import { withChainCommands } from '../../support/client/chain-commands.ts'
 import { peersOfCommands } from '../../support/client/web-peers.ts'
 import { aRequest, aSignature } from '../../support/ledger/changes.ts'
 import { aDraftWith, draftBy } from '../../support/ledger/companions.ts'
-import { aDraft, extend, type TestChain } from '../../support/ledger/ledger-builders.ts'
-import { aNewestChain } from '../../support/ledger/newest-chain.ts'
+import { aChain, aDraft, extend, type TestChain } from '../../support/ledger/ledger-builders.ts'
 
 const TIMES = { opensAt: Date.now() + 86_400_000, closesAt: Date.now() + 2 * 86_400_000 }
 
@@ -22,7 +21,7 @@ function opening(
   draft: AccompaniedDraft,
   before?: (chain: TestChain, data: string) => Promise<void>,
 ): Promise<void> {
-  const chain = aNewestChain()
+  const chain = aChain()
   extend(chain, [draftBy(chain, draft)], Date.now())
   return withChainCommands(chain, async ({ run, path, write, key }) => {
     const made = await run(

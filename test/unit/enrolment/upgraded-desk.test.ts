@@ -14,8 +14,7 @@ import { peersOfCommands } from '../../support/client/web-peers.ts'
 import { anIdentityProvider, type IdentityProvider } from '../../support/enrolment/identity-provider.ts'
 import { anOpenEntry } from '../../support/enrolment/log-in-entries.ts'
 import { draftBy } from '../../support/ledger/companions.ts'
-import { aDraft, extend } from '../../support/ledger/ledger-builders.ts'
-import { aNewestChain } from '../../support/ledger/newest-chain.ts'
+import { aChain, aDraft, extend } from '../../support/ledger/ledger-builders.ts'
 import { anXlsx } from '../../support/office/workbooks.ts'
 
 const DAY_MS = 86_400_000
@@ -37,7 +36,7 @@ describe('an enrolment desk that restarts after each log-in', () => {
   }
 
   async function answersTo(accounts: readonly string[], data: 'new' | 'of 0.5'): Promise<readonly string[]> {
-    const chain = aNewestChain()
+    const chain = aChain()
     const draft = aDraft({ opensAt: Date.now() + DAY_MS, closesAt: Date.now() + 2 * DAY_MS })
     const { uuid: election, opensAt } = draft
     extend(chain, [draftBy(chain, draft)], Date.now())

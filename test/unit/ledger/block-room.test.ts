@@ -9,7 +9,6 @@ import {
   encodeTransaction,
   executeBlock,
   identified,
-  NEWEST_VERSION,
   neededBallots,
   splitRoll,
   type Transaction,
@@ -20,8 +19,9 @@ import { CHUNK_ENTRIES } from '../../../core/ledger/limits.ts'
 import { aCeremonyRun } from '../../support/ledger/ceremony-builders.ts'
 import {
   aBallot,
+  aChain,
+  aChainOfVersion,
   aDraft,
-  aGenesis,
   anOpenElection,
   aPreparation,
   aRoll,
@@ -35,7 +35,6 @@ import {
   type TestChain,
   thresholdTrustees,
 } from '../../support/ledger/ledger-builders.ts'
-import { aChainOfVersion3, aNewestChain } from '../../support/ledger/newest-chain.ts'
 import { executeForged } from '../../support/ledger/refusals.ts'
 import { unverifiableChunks } from '../../support/ledger/roll-builders.ts'
 import { aNodeChain, ballotOn, openElectionOn } from '../../support/node/node-chain.ts'
@@ -55,7 +54,7 @@ describe('the points of a block', () => {
   for (const { title, create, voters, keys, taken, verdict } of [
     {
       title: 'are enough for eight full chunks of a roll, and not one entry more',
-      create: aNewestChain,
+      create: aChain,
       voters: 8 * CHUNK_ENTRIES + 1,
       keys: 0,
       taken: 8,
@@ -63,7 +62,7 @@ describe('the points of a block', () => {
     },
     {
       title: 'leave no room for the keys of a ceremony if they are used up',
-      create: aNewestChain,
+      create: aChain,
       voters: 8 * CHUNK_ENTRIES,
       keys: 4,
       taken: 8,
@@ -71,7 +70,7 @@ describe('the points of a block', () => {
     },
     {
       title: 'do not count the keys of a ceremony in protocol version 3',
-      create: aChainOfVersion3,
+      create: () => aChainOfVersion(3),
       voters: 2 * CHUNK_ENTRIES,
       keys: 4,
       taken: 6,
@@ -91,7 +90,7 @@ describe('the points of a block', () => {
     })
 
   it('are more for the first and the last key, and for a signature that can freeze the election', () => {
-    const chain = aNewestChain()
+    const chain = aChain()
     const { keys, signature } = beforeKeys(chain)
     const onePoint = { kind: 'rollChunk', entries: [{}] } as unknown as Transaction
     const pointsOf = (all: readonly Transaction[]): number => {
@@ -109,7 +108,7 @@ describe('the points of a block', () => {
   })
 
   it('are not spent on a roll with a false hash', () => {
-    const chain = aNewestChain()
+    const chain = aChain()
     extend(chain, [aPreparation(chain.networkId, draft, aRoll(1)).draft])
     const honest = unverifiableChunks(chain.networkId, draft.uuid, 8 * CHUNK_ENTRIES)
     const [chunk] = splitRoll(draft.uuid, keyOf('registrar 3'), aRoll(2), false)
@@ -133,7 +132,7 @@ describe('a block that is too large', () => {
     })
 
   it('is refused before it is hashed, if it names one transaction thousands of times', () => {
-    const chain = aNewestChain()
+    const chain = aChain()
     extend(chain, [])
     const { header } = chain.blocks[0]!
     const refused = wholeBlock(header, Array(4096).fill(strikeOf(0)))
@@ -141,9 +140,9 @@ describe('a block that is too large', () => {
   })
 
   it('is refused before its ballots are verified or loaded', async () => {
-    const on = await aNodeChain({ genesis: aGenesis({ protocolVersion: NEWEST_VERSION }) })
+    const on = await aNodeChain()
     const { block } = await on.chain.build([], GENESIS_TIME + 1)
-    const elsewhere = aNewestChain()
+    const elsewhere = aChain()
     const ballot = cast(aBallot(beleniosOf(elsewhere, anOpenElection(elsewhere)), 0))
     const transactions = [strikeOf(0), strikeOf(1), identified(ballot)]
     const header = {

@@ -5,7 +5,10 @@ import { countedMs } from '../../../core/ledger/ceremony/ceremony-time.ts'
 import { type ElectionDraft, electionCeremony, type Transaction } from '../../../core/ledger/index.ts'
 import { aCeremonyRun } from '../../support/ledger/ceremony-builders.ts'
 import {
+  aChain,
+  aChainOfVersion,
   aDraft,
+  aGenesis,
   aPreparation,
   aRoll,
   extend,
@@ -13,14 +16,13 @@ import {
   type TestChain,
   thresholdTrustees,
 } from '../../support/ledger/ledger-builders.ts'
-import { aChainOfVersion3, aNewestChain } from '../../support/ledger/newest-chain.ts'
 
 const HOUR_MS = 3_600_000
 /** From the draft to the opening of the first exchange. */
 const ENROLMENT_MS = 72 * HOUR_MS
 
 /** Drafts a first exchange and a reserve that opens ten times later. Both need 3 of 4 trustees. */
-function aReserve(chain: TestChain = aNewestChain({ heartbeatMs: 600_000 }), enrolmentMs = ENROLMENT_MS) {
+function aReserve(chain: TestChain = aChain(aGenesis({ heartbeatMs: 600_000 })), enrolmentMs = ENROLMENT_MS) {
   const start = chain.state.head.time
   const election = aDraft().uuid
   const drafts = [1, 10].map((times, number): ElectionDraft => {
@@ -69,7 +71,7 @@ describe('the grace for a late trustee of an exchange', () => {
 
   for (const [when, create, answers] of [
     ['for trustees that the exchange needs', () => aReserve(), 2],
-    ['in protocol version 3', () => aReserve(aChainOfVersion3()), 3],
+    ['in protocol version 3', () => aReserve(aChainOfVersion(3)), 3],
   ] as const)
     it(`does not shorten a step ${when}`, () => {
       const { chain, run, ceremony } = create()
@@ -86,13 +88,13 @@ describe('the grace for a late trustee of an exchange', () => {
   })
 
   it('lasts three minimum steps, however soon the first exchange opens', () => {
-    const { chain, run, ceremony } = aReserve(aNewestChain(), 60_000)
+    const { chain, run, ceremony } = aReserve(aChain(), 60_000)
     extend(chain, run.certificates.slice(1))
     assert.equal(ceremony().deadline - chain.state.head.time, 30_000)
   })
 
   it('does not get an exchange abandoned that has no time for a second attempt', () => {
-    const { chain, draft, run, addAt } = aReserve(aNewestChain(), 3800)
+    const { chain, draft, run, addAt } = aReserve(aChain(), 3800)
     extend(chain, run.certificates.slice(1))
     addAt(draft.opensAt - 2000, run.certificates.slice(0, 1))
     assert.equal(recordOf(chain, draft.uuid).phase, 'draft')
@@ -111,7 +113,7 @@ describe('the grace for a late trustee of an exchange', () => {
       [true, { ...thresholdTrustees(3, 2), questions: stating(false) }],
     ] as const
     for (const [isReserve, changes] of cases) {
-      const chain = aNewestChain()
+      const chain = aChain()
       const from = (ms: number, number: number) => {
         const opensAt = chain.state.head.time + ms
         return { uuid: exchangeUuid(election, number), opensAt, closesAt: opensAt + 1000 }

@@ -11,6 +11,8 @@ import { placesOf } from '../../../core/ledger/record/used-places.ts'
 import { aDraftWith, COMPANION, draftBy, RULED_QUESTIONS } from '../../support/ledger/companions.ts'
 import {
   aBallot,
+  aChain,
+  aChainOfVersion,
   aDraft,
   anOpenElection,
   beleniosOf,
@@ -20,12 +22,7 @@ import {
   QUESTIONS,
   recordOf,
 } from '../../support/ledger/ledger-builders.ts'
-import {
-  aChainOfVersion3,
-  aNewestChain,
-  restart,
-  upgradeToVersion4,
-} from '../../support/ledger/newest-chain.ts'
+import { restart, upgradeToVersion4 } from '../../support/ledger/newest-chain.ts'
 import { assertRefused, executeForged } from '../../support/ledger/refusals.ts'
 
 const ATHENS = aDraftWith({ timeZone: 'Europe/Athens' })
@@ -39,7 +36,7 @@ function companionOfSize(bytes: number): string {
 
 describe('the companion of a draft', () => {
   it('is in the proved record, also after a restart', () => {
-    const chain = aNewestChain()
+    const chain = aChain()
     anOpenElection(chain, { draft: aDraftWith(COMPANION, { questions: RULED_QUESTIONS }) })
     restart(chain)
     const record = unwrap(
@@ -50,7 +47,7 @@ describe('the companion of a draft', () => {
   })
 
   it('cannot be withheld or replaced by a peer', () => {
-    const chain = aNewestChain()
+    const chain = aChain()
     extend(chain, [draftBy(chain, ATHENS)])
     const { companion: _, ...bare } = recordOf(chain, uuid)
     for (const record of [bare, { ...bare, companion: TOKYO.companion }]) {
@@ -60,7 +57,7 @@ describe('the companion of a draft', () => {
   })
 
   it('is missed if the disk has lost it', () => {
-    const chain = aNewestChain()
+    const chain = aChain()
     extend(chain, [draftBy(chain, ATHENS)])
     assert.ok(chain.image.delete('6f00000000'))
     assert.ok(!ledger.loadState(chain.genesis, chain.networkId, chain.image.values()).ok)
@@ -87,19 +84,19 @@ describe('the companion of a draft', () => {
   ]
   for (const [fault, draft, detail] of refused)
     it(`is refused if it ${fault}`, () => {
-      const chain = aNewestChain()
+      const chain = aChain()
       assertRefused(chain, draftBy(chain, draft), 'draft-invalid', 'check', detail)
     })
 
   it('needs protocol version 4', () => {
-    const chain = aChainOfVersion3()
+    const chain = aChainOfVersion(3)
     assertRefused(chain, draftBy(chain, ATHENS), 'wrong-version', 'check')
     upgradeToVersion4(chain)
     extend(chain, [draftBy(chain, ATHENS)])
   })
 
   it('can be missing in a block of version 3, but not in a pool', () => {
-    const chain = aChainOfVersion3()
+    const chain = aChainOfVersion(3)
     const draft = draftBy(chain, ONLY_NAMED)
     assert.ok(!ledger.checkTransaction(chain.state, draft, chain.state.head.time + 1).ok)
     const { state } = unwrap(executeForged(chain, [draft]))
@@ -107,7 +104,7 @@ describe('the companion of a draft', () => {
   })
 
   it('can have its largest size beside the largest draft, and not a byte more', () => {
-    const chain = aNewestChain()
+    const chain = aChain()
     const questions = [
       { ...QUESTIONS[0]!, answers: Array.from({ length: 125 }, (_, i) => `${i}`.padEnd(1024, 'a')) },
     ]
@@ -123,7 +120,7 @@ describe('the companion of a draft', () => {
   it("counts towards the administrator's places", () => {
     const room = 4096 - draftCodec.encode(ATHENS).length
     assert.equal(placesOf({ draft: ATHENS, companion: companionOfSize(room - 1) }), 1)
-    const chain = aNewestChain()
+    const chain = aChain()
     extend(chain, [draftBy(chain, aDraftWith(companionOfSize(room)))])
     assert.deepEqual([...chain.state.inside.usedPlaces.values()], [2])
     restart(chain)
@@ -135,7 +132,7 @@ describe('the companion of a draft', () => {
       aDraft({ description: 'a'.repeat(ATHENS.description.length) }),
       aDraftWith(companionOfSize(MAX_COMPANION_BYTES)),
     ].map((draft) => {
-      const chain = aNewestChain()
+      const chain = aChain()
       anOpenElection(chain, { draft })
       const hashed = annexed(recordOf(chain, uuid)).annex?.companion
       const { changes } = extend(chain, [cast(aBallot(beleniosOf(chain, uuid), 0))])
@@ -152,7 +149,7 @@ describe('the companion of a draft', () => {
 
   it("is covered by a poll's id, so that no electorate can have other rules", () => {
     const isPoll = (companions: readonly (typeof ATHENS)[]): boolean => {
-      const chain = aNewestChain()
+      const chain = aChain()
       const names = { poll: 'The bridge', electorates: ['North', 'South'] }
       const { id, drafts } = ledger.pollDrafts(chain.networkId, keyOf('administrator 1'), names, [
         ATHENS,

@@ -20,6 +20,8 @@ import { aFalseDecryption } from '../../support/election/false-factors.ts'
 import { shareOf } from '../../support/ledger/ceremony-builders.ts'
 import {
   aBallot,
+  aChain,
+  aChainOfVersion,
   aDecryption,
   anOpenElection,
   anyBeleniosOf,
@@ -41,7 +43,7 @@ import {
   aShuffle,
   signer,
 } from '../../support/ledger/mixing-builders.ts'
-import { aChainOfVersion3, aNewestChain, restart } from '../../support/ledger/newest-chain.ts'
+import { restart } from '../../support/ledger/newest-chain.ts'
 import { assertRefused } from '../../support/ledger/refusals.ts'
 
 const CHEAT = 'trustee 3'
@@ -77,7 +79,7 @@ function aRankingBeforeItsLastDecryption(chain: TestChain, questions = [ALL_TYPE
 
 describe('T19 a decryption with false factors', () => {
   it('cannot veto a result: it is refused with the name of its trustee, and the fourth one finishes', () => {
-    const chain = aNewestChain()
+    const chain = aChain()
     const uuid = anOpenElection(chain, { draft: thresholdTrustees(4, 3) })
     extend(
       chain,
@@ -104,7 +106,7 @@ describe('T19 a decryption with false factors', () => {
   })
 
   it('cannot choose the rankings: its trustee gets a fault, and the fourth one finishes', () => {
-    const chain = aNewestChain()
+    const chain = aChain()
     const uuid = aRankingBeforeItsLastDecryption(chain)
     const { decryption, factorProof } = forge(chain, uuid, mixedTallyOf(chain.state, uuid)!)
     const whole = encodeLongDecryption(decryption)
@@ -118,7 +120,7 @@ describe('T19 a decryption with false factors', () => {
   })
 
   it('cannot keep the nodes of an older network from restarting, although it ends the election there', () => {
-    const chain = aChainOfVersion3()
+    const chain = aChainOfVersion(3)
     const uuid = aRankingBeforeItsLastDecryption(chain, [ALL_TYPES[2]!, ALL_TYPES[0]!])
     const whole = encodeLongDecryption(forge(chain, uuid, mixedTallyOf(chain.state, uuid)!).decryption)
     extend(chain, splitMixing(uuid, keyOf(CHEAT), whole).map(signer(chain, uuid, CHEAT)))

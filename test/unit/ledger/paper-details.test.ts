@@ -6,6 +6,8 @@ import * as ledger from '../../../core/ledger/index.ts'
 import type { PaperDetails, PaperPile, PaperTotals } from '../../../core/ledger/types.ts'
 import { aDraftWith, COMPANION, DETAILED_TOTALS, RULED_QUESTIONS } from '../../support/ledger/companions.ts'
 import {
+  aChain,
+  aChainOfVersion,
   aDraft,
   anOpenElection,
   aPaperCount,
@@ -15,18 +17,13 @@ import {
   recordOf,
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
-import {
-  aChainOfVersion3,
-  aNewestChain,
-  restart,
-  upgradeToVersion4,
-} from '../../support/ledger/newest-chain.ts'
+import { restart, upgradeToVersion4 } from '../../support/ledger/newest-chain.ts'
 import { assertRefused } from '../../support/ledger/refusals.ts'
 
 const { uuid } = aDraft()
 const { details: DETAILS, ...BARE } = DETAILED_TOTALS
 
-function closed(options: ElectionOptions = {}, chain = aNewestChain()): TestChain {
+function closed(options: ElectionOptions = {}, chain = aChain()): TestChain {
   closeElection(
     chain,
     anOpenElection(chain, { voters: 5, draft: { questions: RULED_QUESTIONS }, ...options }),
@@ -88,7 +85,7 @@ describe('the details of paper totals', () => {
   })
 
   it('need protocol version 4, and can then complete older totals', () => {
-    const chain = closed({}, aChainOfVersion3())
+    const chain = closed({}, aChainOfVersion(3))
     const both = (totals: PaperTotals, number: number): readonly ledger.Transaction[] =>
       ['registrar 1', 'registrar 2'].map((name) => aPaperCount(chain, uuid, name, totals, number))
     extend(chain, both(BARE, 1))

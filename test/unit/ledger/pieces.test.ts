@@ -18,6 +18,8 @@ import { placesOf } from '../../../core/ledger/record/used-places.ts'
 import { aDocument } from '../../support/ledger/appearance.ts'
 import { aDraftWith, draftBy } from '../../support/ledger/companions.ts'
 import {
+  aChain,
+  aChainOfVersion,
   aDraft,
   aPreparation,
   aRoll,
@@ -28,7 +30,7 @@ import {
   signed,
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
-import { aChainOfVersion3, aNewestChain, restart } from '../../support/ledger/newest-chain.ts'
+import { restart } from '../../support/ledger/newest-chain.ts'
 import { pieceBodies } from '../../support/ledger/pieces.ts'
 import { assertRefused } from '../../support/ledger/refusals.ts'
 
@@ -52,7 +54,7 @@ function aPiece(
 }
 
 function drafted(draft = DRAFT): TestChain {
-  const chain = aNewestChain()
+  const chain = aChain()
   extend(chain, [draftBy(chain, draft)])
   return chain
 }
@@ -93,7 +95,7 @@ describe('the pieces of files', () => {
       drafted(aDraft()),
     ])
       assertRefused(chain, aPiece(chain, 1), 'piece-invalid', 'check')
-    const older = aChainOfVersion3()
+    const older = aChainOfVersion(3)
     assertRefused(older, aPiece(older, 1), 'wrong-version', 'check')
   })
 
@@ -109,7 +111,7 @@ describe('the pieces of files', () => {
   })
 
   it("count against the administrator's share of the network @long", () => {
-    const chain = aNewestChain()
+    const chain = aChain()
     const drafts = Array.from({ length: 50 }, (_, i) =>
       draftBy(chain, naming(aReference(MAX_DOCUMENT_BYTES), 'a'.repeat(49 - i) + 'b'.repeat(i + 1))),
     )

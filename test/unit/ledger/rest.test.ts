@@ -5,8 +5,10 @@ import { createManualClock } from '../../support/basics/manual-clock.ts'
 import { atSecond, aVote } from '../../support/ledger/changes.ts'
 import { aMotionFor, anApproval } from '../../support/ledger/governance-builders.ts'
 import {
+  aChain,
   aChainOfVersion,
   aDraft,
+  aGenesis,
   anOpenElection,
   aPreparation,
   aRoll,
@@ -14,11 +16,11 @@ import {
   recordOf,
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
-import { aNewestChain, restart } from '../../support/ledger/newest-chain.ts'
+import { restart } from '../../support/ledger/newest-chain.ts'
 
 /** An election that closes at second 3000, and whose last block, at second 70, begins a rest. */
 function aRestingElection(): { readonly chain: TestChain; readonly uuid: string } {
-  const chain = aNewestChain()
+  const chain = aChain()
   const uuid = anOpenElection(chain, { draft: { closesAt: atSecond(3000) } })
   for (const second of [25, 40, 55, 70]) {
     assert.equal(restsUntil(chain.state), undefined)
@@ -66,7 +68,7 @@ describe('a rest', () => {
   })
 
   it("ends ten minutes before a ceremony's deadline, and does not move it", () => {
-    const chain = aNewestChain()
+    const chain = aChain()
     const draft = aDraft({ opensAt: atSecond(9000), closesAt: atSecond(9900) })
     extend(chain, [aPreparation(chain.networkId, draft, aRoll(3)).draft])
     const { deadline } = electionCeremony(chain.state, draft.uuid)!
@@ -75,7 +77,7 @@ describe('a rest', () => {
   })
 
   it('does not stretch the notice of a motion or a decision', () => {
-    const chain = aNewestChain({ validators: 4, noticeBlocks: 2 })
+    const chain = aChain(aGenesis({ validators: 4, noticeBlocks: 2 }))
     const motion = aMotionFor(chain, 'validator 1', {
       kind: 'parameters',
       values: { heartbeatMs: 500 },

@@ -9,6 +9,8 @@ import { viewOf } from '../../support/client/certified-peers.ts'
 import { frozenWith, published } from '../../support/ledger/changes.ts'
 import { aDraftWith, draftBy } from '../../support/ledger/companions.ts'
 import {
+  aChain,
+  aChainOfVersion,
   aPreparation,
   aRoll,
   extend,
@@ -20,7 +22,7 @@ import {
   thresholdTrustees,
 } from '../../support/ledger/ledger-builders.ts'
 import { ALL_TYPES } from '../../support/ledger/mixing-builders.ts'
-import { aChainOfVersion3, aNewestChain, restart } from '../../support/ledger/newest-chain.ts'
+import { restart } from '../../support/ledger/newest-chain.ts'
 import { assertLastRefused, assertRefused } from '../../support/ledger/refusals.ts'
 import { aDraftWithReturnCodes, aReturnKey, returnKeyBy } from '../../support/ledger/return-codes.ts'
 import { aClientOf } from '../../support/liars/scene.ts'
@@ -32,7 +34,7 @@ const withAnswers = (length: number): AccompaniedDraft =>
 
 /** Creates an election that lacks nothing but its key, and that key. */
 function awaitingKey(draft: AccompaniedDraft = aDraftWithReturnCodes()) {
-  const chain = aNewestChain()
+  const chain = aChain()
   const uuid = frozenWith(chain, draft)
   return { chain, uuid, draft, key: aReturnKey(chain, uuid) }
 }
@@ -64,12 +66,12 @@ describe('a draft with return codes', () => {
   ]
   for (const [what, draft, detail] of unfit)
     it(`is refused if it ${what}`, () => {
-      const chain = aNewestChain()
+      const chain = aChain()
       assertRefused(chain, draftBy(chain, draft()), 'draft-invalid', 'check', detail)
     })
 
   it('may have the most lines', () => {
-    const chain = aNewestChain()
+    const chain = aChain()
     extend(chain, [draftBy(chain, withAnswers(MAX_RETURN_LINES))])
   })
 })
@@ -89,7 +91,7 @@ describe('the key of return codes', () => {
   })
 
   it('is taken from the printer, and not from a registrar that published the roll first', () => {
-    const [chain, draft] = [aNewestChain(), aDraftWithReturnCodes()]
+    const [chain, draft] = [aChain(), aDraftWithReturnCodes()]
     const { uuid } = draft
     const steps = aPreparation(chain.networkId, draft, aRoll(2))
     const [copy] = splitRoll(uuid, keyOf('registrar 3'), aRoll(2), false)
@@ -111,7 +113,7 @@ describe('the key of return codes', () => {
   })
 
   it('is refused before the roll is accepted, and before the ceremony is done', () => {
-    const [chain, other, draft] = [aNewestChain(), aNewestChain(), aDraftWithReturnCodes()]
+    const [chain, other, draft] = [aChain(), aChain(), aDraftWithReturnCodes()]
     published(chain, draft)
     const early = returnKeyBy(chain, draft.uuid, aReturnKey(chain, draft.uuid))
     assertRefused(chain, early, 'wrong-phase', 'check', /roll/)
@@ -121,11 +123,7 @@ describe('the key of return codes', () => {
   })
 
   it('is refused in an election without return codes, and before protocol version 4', () => {
-    const [chain, older, draft] = [
-      aNewestChain(),
-      aChainOfVersion3(),
-      aDraftWith({}, thresholdTrustees(3, 2)),
-    ]
+    const [chain, older, draft] = [aChain(), aChainOfVersion(3), aDraftWith({}, thresholdTrustees(3, 2))]
     published(chain, draft)
     const key = aReturnKey(chain, draft.uuid)
     assertRefused(chain, returnKeyBy(chain, draft.uuid, key), 'key-invalid', 'check', /no return codes/)

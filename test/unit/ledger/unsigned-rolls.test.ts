@@ -5,6 +5,7 @@ import { checkTransaction, splitRoll, type Transaction, withStep } from '../../.
 import { CHUNK_ENTRIES, MAX_ROLL_CHUNKS } from '../../../core/ledger/limits.ts'
 import { findElection, withElection } from '../../../core/ledger/state/state.ts'
 import {
+  aChain,
   aDraft,
   aRoll,
   extend,
@@ -14,7 +15,7 @@ import {
   signed,
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
-import { aNewestChain, restart } from '../../support/ledger/newest-chain.ts'
+import { restart } from '../../support/ledger/newest-chain.ts'
 
 type Chunk = ReturnType<typeof splitRoll>[number]
 
@@ -39,7 +40,7 @@ function verdictOn({ state }: TestChain, transaction: Transaction): string {
 
 describe('the unsigned rolls of a registrar', () => {
   it('lose a complete roll with a false hash, so that proposers hash it only once', () => {
-    const chain = aNewestChain()
+    const chain = aChain()
     const uuid = drafted(chain, 'one')
     const chunks = splitRoll(uuid, keyOf(CHEAT), aRoll(CHUNK_ENTRIES + 1), false)
     const [first, last] = chunks.map((chunk) => ({ ...chunk, rollHash: new Uint8Array(32) }))
@@ -54,7 +55,7 @@ describe('the unsigned rolls of a registrar', () => {
   })
 
   it('have one limit for all elections, which takes no room from other registrars', () => {
-    const chain = aNewestChain()
+    const chain = aChain()
     const [next, ...filled] = ['a', 'b', 'c', 'd', 'e']
       .map((seed) => drafted(chain, seed))
       .map((uuid) => splitRoll(uuid, keyOf(CHEAT), aRoll(1), false)[0]!)

@@ -9,12 +9,11 @@ import { withPage } from '../../support/client/page-server.ts'
 import { aWebPeer, type WebPeer } from '../../support/client/web-peers.ts'
 import { memberKeys } from '../../support/ledger/ceremony-builders.ts'
 import { presentAttempt } from '../../support/ledger/ceremony-stage.ts'
-import { aRoll, recordOf, seededRandom } from '../../support/ledger/ledger-builders.ts'
-import { aNewestChain } from '../../support/ledger/newest-chain.ts'
+import { aChain, aRoll, recordOf, seededRandom } from '../../support/ledger/ledger-builders.ts'
 import { aDraftWithReturnCodes, keyedElection } from '../../support/ledger/return-codes.ts'
 
 describe('the test of the trustees, from an office that reaches them all', () => {
-  const [chain, draft] = [aNewestChain(), aDraftWithReturnCodes()]
+  const [chain, draft] = [aChain(), aDraftWithReturnCodes()]
   const { networkId } = chain
   const { uuid } = draft
   const peers: WebPeer[] = []

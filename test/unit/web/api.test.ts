@@ -42,7 +42,6 @@ import {
   signed,
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
-import { aNewestChain } from '../../support/ledger/newest-chain.ts'
 import { aTalliedPoll } from '../../support/ledger/polls.ts'
 import { aClosedCount, workInTurn } from '../../support/ledger/review-builders.ts'
 import { createMemoryHub } from '../../support/network/memory-hub.ts'
@@ -304,7 +303,7 @@ describe('the addresses for software when plans change', () => {
   const second = (number: number): string => isoTime(atSecond(number))
 
   it('state a hold, the real closing, the people who may vote, and each change', async () => {
-    const chain = aNewestChain()
+    const chain = aChain()
     const uuid = openWithCodes(chain, { provisions: { spares: 1, closing: RANGE } })
     replaceCode(chain, uuid, ADA)
     extend(chain, [], atSecond(100))
@@ -331,7 +330,7 @@ describe('the addresses for software when plans change', () => {
   })
 
   it("mark a cancelled election, its copy, and a meeting's roster", async () => {
-    const chain = aNewestChain()
+    const chain = aChain()
     const uuid = openWithCodes(chain, { timeZone: 'UTC' })
     change(chain, uuid, { kind: 'cancel' })
     const time = isoTime(chain.state.head.time)

@@ -40,7 +40,6 @@ import {
   seededRandom,
 } from '../../../support/ledger/ledger-builders.ts'
 import { ALL_TYPES } from '../../../support/ledger/mixing-builders.ts'
-import { aNewestChain } from '../../../support/ledger/newest-chain.ts'
 import { threadProgram } from '../../../support/node/thread-program.ts'
 
 const chain = aChain()
@@ -148,7 +147,7 @@ describe('threads that make ballots', () => {
   it('make valid and countable ones with lists, rankings, grades and points', async () => {
     const stated = { settings: { answers: 3, most: 5 }, grades: ['Good', 'Poor'], isBlankAllowed: false }
     const numbers = METHODS.map((method) => ({ ...ALL_TYPES[2]!, extra: methodExtra({ ...stated, method }) }))
-    const newest = aNewestChain()
+    const newest = aChain()
     const id = anOpenElection(newest, { draft: aDraft({ questions: [...ALL_TYPES, ...numbers] }) })
     const typed = anyBeleniosOf(newest, id)
     const problems = []

@@ -22,6 +22,7 @@ import {
 } from '../../../support/ledger/changes.ts'
 import { aDraftWith } from '../../../support/ledger/companions.ts'
 import {
+  aChain,
   aDecryption,
   aStrike,
   extend,
@@ -29,7 +30,6 @@ import {
   signed,
   type TestChain,
 } from '../../../support/ledger/ledger-builders.ts'
-import { aNewestChain } from '../../../support/ledger/newest-chain.ts'
 import { aClientOf } from '../../../support/liars/scene.ts'
 import { runCommand } from '../../cli/command-line.ts'
 
@@ -42,7 +42,7 @@ const PROVISIONS: Provisions = { closing: RANGE, spares: 2 }
 const CANCEL: PlanChange = { kind: 'cancel' }
 
 function aFrozenOne(provisions = PROVISIONS): Scene {
-  const chain = aNewestChain()
+  const chain = aChain()
   return { chain, uuid: frozenWith(chain, aDraftWith({ provisions }), [5, 6]) }
 }
 
@@ -122,7 +122,7 @@ describe('the records of an election whose plans changed', () => {
   })
 
   it('end with the withdrawal of a draft', async () => {
-    const [chain, draft] = [aNewestChain(), aDraftWith({ provisions: PROVISIONS })]
+    const [chain, draft] = [aChain(), aDraftWith({ provisions: PROVISIONS })]
     const [{ uuid }, name] = [draft, 'administrator 1']
     published(chain, draft)
     const withdrawal = {

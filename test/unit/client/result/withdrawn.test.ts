@@ -5,8 +5,7 @@ import type { Withdrawal } from '../../../../core/ledger/index.ts'
 import { ruledFigures } from '../../../support/client/ruled-figures.ts'
 import { agreed, atSecond, aVote, frozenWith, replacing } from '../../../support/ledger/changes.ts'
 import { aDraftWith } from '../../../support/ledger/companions.ts'
-import { extend, recordOf } from '../../../support/ledger/ledger-builders.ts'
-import { aNewestChain } from '../../../support/ledger/newest-chain.ts'
+import { aChain, extend, recordOf } from '../../../support/ledger/ledger-builders.ts'
 
 function without(gone: Omit<Withdrawal, 'kind'>): ReturnType<typeof decisionJson>['questions'][number] {
   const figures = { ...ruledFigures(), withdrawn: [{ kind: 'withdraw', ...gone } as const] }
@@ -37,7 +36,7 @@ describe('a verdict after changes of plans', () => {
   })
 
   it("counts neither spares as voters, nor a thief's ballot as one of a voter on paper", () => {
-    const chain = aNewestChain()
+    const chain = aChain()
     const uuid = frozenWith(chain, aDraftWith({ provisions: { spares: 2 } }), [5, 6])
     extend(chain, [], atSecond(10))
     extend(chain, [aVote(chain, uuid, 0)])

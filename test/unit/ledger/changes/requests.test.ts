@@ -26,8 +26,11 @@ import {
 } from '../../../support/ledger/changes.ts'
 import { aDraftWith, COMPANION, draftBy, RULED_QUESTIONS } from '../../../support/ledger/companions.ts'
 import {
+  aChain,
+  aChainOfVersion,
   aDecryption,
   aDraft,
+  aGenesis,
   anOpenElection,
   aStrike,
   closeElection,
@@ -36,12 +39,7 @@ import {
   recordOf,
   signed,
 } from '../../../support/ledger/ledger-builders.ts'
-import {
-  aChainOfVersion3,
-  aNewestChain,
-  restart,
-  upgradeToVersion4,
-} from '../../../support/ledger/newest-chain.ts'
+import { restart, upgradeToVersion4 } from '../../../support/ledger/newest-chain.ts'
 import { assertLastRefused, assertRefused } from '../../../support/ledger/refusals.ts'
 import { assertImpossible, openWith } from './stage.ts'
 
@@ -133,7 +131,7 @@ describe('requests for a change of plans', () => {
   })
 
   it('do not apply to an election of an older protocol version', () => {
-    const chain = aChainOfVersion3()
+    const chain = aChainOfVersion(3)
     const uuid = anOpenElection(chain)
     assertRefused(chain, aSignature(chain, uuid, 1, CANCEL), 'wrong-version', 'check')
     upgradeToVersion4(chain)
@@ -141,7 +139,7 @@ describe('requests for a change of plans', () => {
   })
 
   it('have one encoding', () => {
-    const chain = aNewestChain()
+    const chain = aChain()
     const signature = aSignature(
       chain,
       aDraft().uuid,
@@ -176,7 +174,7 @@ describe('a cancellation', () => {
   })
 
   it('of a ranked election survives a restart', () => {
-    const chain = aNewestChain()
+    const chain = aChain()
     const uuid = anOpenElection(chain, { draft: { questions: RULED_QUESTIONS } })
     extend(chain, agreed(chain, uuid, CANCEL.change))
     restart(chain)
@@ -196,7 +194,7 @@ describe('a cancellation', () => {
   })
 
   it('by the administrator is possible only until the roll is accepted', () => {
-    const chain = aNewestChain({ administrators: 2 })
+    const chain = aChain(aGenesis({ administrators: 2 }))
     const { uuid } = aDraft()
     const signature = published(chain, aDraft())
     const by = (name: string): Transaction =>
@@ -213,7 +211,7 @@ describe('a cancellation', () => {
   })
 
   it('leads to one corrected copy, once the same registrars accept its roll', () => {
-    const chain = aNewestChain()
+    const chain = aChain()
     const uuid = frozenWith(chain, aDraft())
     const [copy, rival] = ['A', 'B'].map((end) => aDraftWith({ corrects: uuid }, { uuid: uuid + end }))
     assertRefused(chain, draftBy(chain, copy!), 'draft-invalid', 'check', /must be cancelled/)
@@ -237,7 +235,7 @@ describe('a cancellation', () => {
 
 describe('the withdrawal of a candidate', () => {
   it('names an existing candidate once, but no side of a motion and not the last answer', () => {
-    const chain = aNewestChain()
+    const chain = aChain()
     const uuid = frozenWith(
       chain,
       aDraftWith({ ...COMPANION, provisions: { withdrawals: true } }, { questions: RULED_QUESTIONS }),

@@ -4,6 +4,7 @@ import { eligibleOf, madeChanges, type PlanChange } from '../../../../core/ledge
 import { agreed, aVote, credentialOf, published, replacing } from '../../../support/ledger/changes.ts'
 import { aDraftWith } from '../../../support/ledger/companions.ts'
 import {
+  aChain,
   aDecryption,
   aStrike,
   closeElection,
@@ -13,7 +14,7 @@ import {
   recordOf,
   type TestChain,
 } from '../../../support/ledger/ledger-builders.ts'
-import { aNewestChain, restart } from '../../../support/ledger/newest-chain.ts'
+import { restart } from '../../../support/ledger/newest-chain.ts'
 import { assertLastRefused, assertRefused } from '../../../support/ledger/refusals.ts'
 import { assertImpossible, openWith } from './stage.ts'
 
@@ -36,7 +37,7 @@ function resultOf(chain: TestChain, uuid: string): unknown {
 
 describe('spare codes', () => {
   it('are those that enough registrars have signed with the roll', () => {
-    const chain = aNewestChain()
+    const chain = aChain()
     const draft = aDraftWith({ provisions: { spares: 2 } })
     const signature = published(chain, draft)
     for (const wrong of [[0, 1, 2], [1, 0], [1, 1], [7]])

@@ -2,8 +2,7 @@ import type { Provisions } from '../../../../core/election/rules/index.ts'
 import type { PlanChange } from '../../../../core/ledger/index.ts'
 import { aRequest, aSignature, atSecond, frozenWith } from '../../../support/ledger/changes.ts'
 import { aDraftWith } from '../../../support/ledger/companions.ts'
-import { extend, type TestChain } from '../../../support/ledger/ledger-builders.ts'
-import { aNewestChain } from '../../../support/ledger/newest-chain.ts'
+import { aChain, extend, type TestChain } from '../../../support/ledger/ledger-builders.ts'
 import { assertRefused } from '../../../support/ledger/refusals.ts'
 
 /** Opens an election. If it may have spares, these are the test voters 5 and 6. */
@@ -11,7 +10,7 @@ export function openWith(
   provisions: Provisions,
   weights?: readonly bigint[],
 ): { chain: TestChain; uuid: string } {
-  const chain = aNewestChain()
+  const chain = aChain()
   const uuid = frozenWith(chain, aDraftWith({ provisions }), provisions.spares ? [5, 6] : [], weights)
   extend(chain, [], atSecond(10))
   return { chain, uuid }

@@ -23,8 +23,10 @@ import {
 } from '../../../support/ledger/changes.ts'
 import { aDraftWith, draftBy } from '../../../support/ledger/companions.ts'
 import {
+  aChain,
   aDecryption,
   aDraft,
+  aGenesis,
   anOpenElection,
   aPaperCount,
   aStrike,
@@ -34,7 +36,7 @@ import {
   signed,
   type TestChain,
 } from '../../../support/ledger/ledger-builders.ts'
-import { aNewestChain, restart } from '../../../support/ledger/newest-chain.ts'
+import { restart } from '../../../support/ledger/newest-chain.ts'
 import { assertRefused } from '../../../support/ledger/refusals.ts'
 import { assertImpossible, openWith } from './stage.ts'
 
@@ -99,7 +101,7 @@ describe('the closing', () => {
   })
 
   it('T46 is not brought forward after an outage that a rest would hide', () => {
-    const chain = aNewestChain()
+    const chain = aChain()
     const closing = { ...RANGE, latest: atSecond(9000) }
     const uuid = frozenWith(chain, aDraftWith({ provisions: { closing } }, { closesAt: atSecond(9000) }))
     const [first, second] = agreed(chain, uuid, { kind: 'close' })
@@ -113,7 +115,7 @@ describe('the closing', () => {
   })
 
   it('must lie in its range', () => {
-    const chain = aNewestChain()
+    const chain = aChain()
     for (const wrong of [
       { earliest: atSecond(21) },
       { latest: atSecond(19) },
@@ -174,7 +176,7 @@ describe('a standstill', () => {
   })
 
   it('displaces the shortest one from a full list', () => {
-    const chain = aNewestChain()
+    const chain = aChain()
     const uuid = anOpenElection(chain, { draft: { closesAt: atSecond(1_000_000) } })
     for (let i = 0; i <= MAX_STANDSTILLS; i++)
       extend(chain, [], (restsUntil(chain.state) ?? chain.state.head.time) + (i === 9 ? 20_000 : 30_000))
@@ -198,7 +200,7 @@ function aMember(chain: TestChain, series: Series, number: number): ReturnType<t
 describe('elections that belong together', () => {
   for (const kind of ['poll', 'series'])
     it(`T48 are not counted while another one of their ${kind} takes ballots`, () => {
-      const chain = aNewestChain()
+      const chain = aChain()
       const draft = aDraftWith({ provisions: { closing: RANGE } })
       const poll = pollDrafts(
         chain.networkId,
@@ -217,7 +219,7 @@ describe('elections that belong together', () => {
     })
 
   it('T48 include a corrected paper, which waits for the others', () => {
-    const chain = aNewestChain()
+    const chain = aChain()
     const [first, second] = [0, 1].map((number) => frozenWith(chain, aMember(chain, PAPERS, number)))
     extend(chain, [...agreed(chain, first!, { kind: 'cancel' }), ...agreed(chain, second!, moving(20, 30))])
     const copy = frozenWith(chain, aDraftWith({ corrects: first!, provisions: { closing: RANGE } }))
@@ -228,7 +230,7 @@ describe('elections that belong together', () => {
   })
 
   it('T49 cannot be joined by a draft with other officers, or one that the series does not list', () => {
-    const chain = aNewestChain({ administrators: 2 })
+    const chain = aChain(aGenesis({ administrators: 2 }))
     const paper = aMember(chain, PAPERS, 1)
     extend(chain, [draftBy(chain, aMember(chain, PAPERS, 0))])
     const others = [
@@ -256,7 +258,7 @@ describe('elections that belong together', () => {
   })
 
   it('open by hand in a meeting, in which the roll may be signed after the deadline for the key', () => {
-    const chain = aNewestChain()
+    const chain = aChain()
     const motion = aMember(chain, MEETING, 1)
     assertRefused(chain, draftBy(chain, motion), 'draft-invalid', 'check', /in order/)
     const roster = frozenWith(chain, aMember(chain, MEETING, 0))

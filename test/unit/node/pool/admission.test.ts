@@ -1,6 +1,6 @@
 /** What the pool refuses beyond the ledger's cheap checks, and what it keeps if a batch fails. */
 import { strict as assert } from 'node:assert'
-import { encodeTransaction, NEWEST_VERSION, type Transaction } from '../../../../core/ledger/index.ts'
+import { encodeTransaction, type Transaction } from '../../../../core/ledger/index.ts'
 import { aCeremonyRun, anAttempt, complaintBy, keyBy } from '../../../support/ledger/ceremony-builders.ts'
 import {
   aDraft,
@@ -63,7 +63,7 @@ describe('the pool of a network before protocol version 4', () => {
 
 describe('a batch that is offered to the pool', () => {
   it('is refused, and breaks no assertion, if its trustee is left out during its verification', async () => {
-    const on = await aNodeChain({ genesis: aGenesis({ protocolVersion: NEWEST_VERSION }) })
+    const on = await aNodeChain()
     const times = { opensAt: GENESIS_TIME + 3_600_000, closesAt: GENESIS_TIME + 7_200_000 }
     const draft = aDraft({ ...thresholdTrustees(4, 3), ...times })
     await on.extend([aPreparation(on.networkId, draft, aRoll(2)).draft])

@@ -11,7 +11,6 @@ import {
   identified,
   MAX_BLOCK_BYTES,
   MAX_BLOCK_TRANSACTIONS,
-  NEWEST_VERSION,
   splitRoll,
   type Transaction,
 } from '../../../../core/ledger/index.ts'
@@ -129,7 +128,7 @@ describe("a block's bytes", () => {
   })
 
   it('are not taken from ballots by transactions for which the block has no points left @long', async () => {
-    const on = await aNodeChain({ genesis: aGenesis({ protocolVersion: NEWEST_VERSION }) })
+    const on = await aNodeChain()
     const { uuid } = await openElectionOn(on, 8)
     const draft = aDraft({ ...LATER, uuid: uuidOf('later') })
     await on.extend([aPreparation(on.networkId, draft, aRoll(1)).draft])
@@ -156,7 +155,7 @@ describe("a registrar's turn in blocks", () => {
   }
 
   const aNode = async () => {
-    const on = await aNodeChain({ genesis: aGenesis({ protocolVersion: NEWEST_VERSION }) })
+    const on = await aNodeChain()
     await on.extend([draft, second].map((one) => aPreparation(on.networkId, one, aRoll(2)).draft))
     return on
   }

@@ -9,7 +9,6 @@ import {
   encodeTransaction,
   identified,
   MAX_BLOCK_BYTES,
-  NEWEST_VERSION,
   type Transaction,
 } from '../../../../core/ledger/index.ts'
 import { NO_METER } from '../../../../node/meter.ts'
@@ -57,7 +56,7 @@ function ballotsOf(on: NodeChain, uuid: string, voters: number, rounds: number):
  */
 async function aWorld() {
   const on = await aNodeChain({
-    genesis: build.aGenesis({ protocolVersion: NEWEST_VERSION, administrators: 2 }),
+    genesis: build.aGenesis({ administrators: 2 }),
   })
   const { closesAt } = LATER
   const [open, crowded] = [aDraft('open', { closesAt }), aDraft('crowded', { closesAt })]

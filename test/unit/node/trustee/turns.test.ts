@@ -159,7 +159,7 @@ describe('a slow trustee among silent ones', () => {
   })
 
   it('opens a batch of tickets although peers fail before it has read all of its transactions @long', async () => {
-    const on = await aNodeChain({ genesis: aGenesis({ protocolVersion: NEWEST_VERSION }) })
+    const on = await aNodeChain()
     let isFailing = false
     let asked = 0
     startTrusteeOn(on, 'A', {

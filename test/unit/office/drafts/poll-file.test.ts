@@ -8,7 +8,7 @@ import { YES_NO } from '../../../support/office/check-numbers.ts'
 describe('an electorate in the file of a poll', () => {
   it('can name its own printer instead of the common one', () => {
     const trustees = [1, 2, 3].map((n) => aTrustee(`trustee ${n}`))
-    const genesis = aGenesis({ trustees, registrars: 3, protocolVersion: 4 })
+    const genesis = aGenesis({ trustees, registrars: 3 })
     const file = {
       name: 'Bridge',
       opensAt: '+10d',

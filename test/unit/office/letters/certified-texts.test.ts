@@ -11,8 +11,13 @@ import { digitsOf } from '../../../../core/election/return-codes/index.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { ADA, publicIn } from '../../../support/client/voters-with-codes.ts'
 import { aDraftWith } from '../../../support/ledger/companions.ts'
-import { aPreparation, extend, recordOf, thresholdTrustees } from '../../../support/ledger/ledger-builders.ts'
-import { aNewestChain } from '../../../support/ledger/newest-chain.ts'
+import {
+  aChain,
+  aPreparation,
+  extend,
+  recordOf,
+  thresholdTrustees,
+} from '../../../support/ledger/ledger-builders.ts'
 
 const TEXTS = {
   'outer spaces': ' Yes ',
@@ -33,7 +38,7 @@ const TEXTS = {
 
 /** Certifies a draft that has `text` in every place, and compares the letter with it. */
 function compareLetter(text: string, save: (json: string) => string | Buffer): Promise<void> {
-  const chain = aNewestChain()
+  const chain = aChain()
   const { networkId } = chain
   const questions = [{ question: text, answers: [text, 'No'], blank: false, min: 1, max: 1 }]
   const translations = { de: { [text]: 'No' } }

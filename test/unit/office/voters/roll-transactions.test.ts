@@ -6,6 +6,7 @@ import { flatRoll, hashedRoll, type RollEntry, rollEntries } from '../../../../c
 import { CHUNK_ENTRIES, type ElectionRecord, type Transaction } from '../../../../core/ledger/index.ts'
 import { privateKeyOf } from '../../../support/basics/parties.ts'
 import {
+  aChain,
   aDraft,
   aPreparation,
   aRoll,
@@ -13,7 +14,6 @@ import {
   keyOf,
   recordOf,
 } from '../../../support/ledger/ledger-builders.ts'
-import { aNewestChain } from '../../../support/ledger/newest-chain.ts'
 
 /** Returns entries whose credentials are not points. */
 function someEntries(length: number): readonly RollEntry[] {
@@ -22,7 +22,7 @@ function someEntries(length: number): readonly RollEntry[] {
 
 /** Publishes a roll to a peer that makes one chunk final at a time. Returns the indexes and lines in order. */
 async function published(chunks: number): Promise<readonly (number | string)[]> {
-  const chain = aNewestChain()
+  const chain = aChain()
   const { uuid } = aDraft()
   extend(chain, [aPreparation(chain.networkId, aDraft(), aRoll(1)).draft])
   const roll = hashedRoll(flatRoll(someEntries(chunks * CHUNK_ENTRIES), true))

@@ -38,7 +38,7 @@ import {
 } from '../../../support/ledger/ledger-builders.ts'
 
 export const N = 4
-const chain = aChain(aGenesis({ validators: N }))
+const chain = aChain(aGenesis({ validators: N, protocolVersion: 1 }))
 const uuid = anOpenElection(chain)
 /** Height at which the run begins. */
 export const START: number = chain.state.head.height

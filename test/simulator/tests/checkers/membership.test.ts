@@ -39,7 +39,7 @@ function decide(chain: TestChain, change: OfficeChange, blocks: number, movers: 
 
 /** Four validators; a fifth joins from height 5 on, and at 10 a sixth takes over the seat of the second. */
 function aChangingChain(): TestChain {
-  const chain = aChain(aGenesis({ validators: 4, noticeBlocks: NOTICE }))
+  const chain = aChain(aGenesis({ validators: 4, protocolVersion: 1, noticeBlocks: NOTICE }))
   decide(chain, aChange('validator', { joining: NAMES[4]! }), 4, NAMES.slice(0, 3))
   extend(chain, [anAcceptance(chain, NAMES[4]!, 1)])
   while (chain.state.head.height < 5) extend(chain, [])
@@ -100,7 +100,7 @@ describe('the recount of validators', () => {
   })
 
   it('knows what lapses', () => {
-    const lapsing = aChain(aGenesis({ validators: 4, noticeBlocks: NOTICE }))
+    const lapsing = aChain(aGenesis({ validators: 4, protocolVersion: 1, noticeBlocks: NOTICE }))
     decide(lapsing, aChange('validator', { joining: NAMES[4]! }), 4, NAMES.slice(0, 3))
     while (lapsing.state.head.height < 6) extend(lapsing, [])
     assert.equal(judge(lapsing), '')

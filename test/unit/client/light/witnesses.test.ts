@@ -17,9 +17,12 @@ function someWitnesses(): { witnesses: Witnesses; store: LightStore; asked: stri
   const witnesses = createWitnesses(
     store,
     createPeers([], createMemoryHub().transport('client'), undefined),
-    async (peer, { header }) => {
-      asked.push(`${peer} ${header.height}`)
-      return ok(chain.light(header.height))
+    {
+      show: async (peer, { header }) => {
+        asked.push(`${peer} ${header.height}`)
+        return ok(chain.light(header.height))
+      },
+      link: () => assert.fail('the validators never change'),
     },
     () => 0,
   )

@@ -10,6 +10,7 @@ import { join } from 'node:path'
 import * as z from 'zod'
 import { isNumbers, type NumbersQuestion } from '../../../core/election/index.ts'
 import { areSameTotals, type PaperTotals } from '../../../core/ledger/index.ts'
+import { plainSigns, wholeNumberIn } from '../../office/reading/numbers.ts'
 import { type CountingSheet, type Row, rowsOf } from '../../office/records/paper-figures.ts'
 import type { ElectionFolder } from '../folder/election.ts'
 import { JsonFile, versionOf } from '../folder/json-file.ts'
@@ -204,11 +205,8 @@ export function stepOf(
   return personOf(typed)
 }
 
-/**
- * Parses a typed number, which may use spaces as thousands separators. Returns undefined if the text is not a
- * number.
- */
+/** Parses a typed whole number of up to ten digits. A dot or a comma is a typing mistake here. */
 export function numberIn(text: string): number | undefined {
-  const digits = text.normalize('NFKC').replace(/[\s'’]/g, '')
-  return /^\d{1,10}$/.test(digits) ? Number(digits) : undefined
+  const number = /[.,]/.test(plainSigns(text)) ? undefined : wholeNumberIn(text)
+  return number !== undefined && number < 10n ** 10n ? Number(number) : undefined
 }

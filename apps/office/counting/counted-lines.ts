@@ -2,12 +2,21 @@
  * Reads texts with a ranking and its number of ballots on each line: `12: Ann > Bob = Cy`, or
  * `Ann > Bob = Cy * 12` as in the Condorcet Election Format. That format's weights are refused.
  */
+import { wholeNumberIn } from '../reading/numbers.ts'
 import { type NamedEntry, namedBallots } from './names.ts'
 import { fault, linesOf, lineText, type RankingOptions, type Rankings } from './rankings.ts'
 
+/** Any number, so that one such as 1,250 never becomes a part of a name. */
+const AMOUNT = String.raw`\p{Nd}{1,20}(?:(?:[.,．，'’٫٬\p{Zs}]|E[+-])\p{Nd}{1,20}){0,4}`
+const COUNT = new RegExp(String.raw`^(${AMOUNT}) ?:|\* ?(${AMOUNT}) ?$`, 'u')
+const COUNTED_LINE = new RegExp(
+  String.raw`^[ \t]*(?:#/|${AMOUNT}[ \t]*:(?!\d\d).*>|[^>\n]*>.*\*[ \t]*${AMOUNT}[ \t]*$)`,
+  'mu',
+)
+
 /** Whether a text has a parameter of the Condorcet Election Format, or a ranking with a number of ballots. */
 export function isCountedLines(text: string): boolean {
-  return /^[ \t]*(?:#\/|\d+[ \t]*:(?!\d\d).*>|[^>\n]*>.*\*[ \t]*\d+[ \t]*$)/m.test(text)
+  return COUNTED_LINE.test(text)
 }
 
 /** Matches a ranking that goes on after a name such as "Plan #2" or "C#". */
@@ -35,9 +44,12 @@ export function countedLinesRankings(text: string, options: RankingOptions): Ran
       const [, tags = '', ballot = ''] = /^(.*\|\|)?(.*)$/s.exec(content)!
       if (tags + comment !== '') leftOut.push(lineText({ ...line, text: tags + comment }))
       if (ballot.includes('^')) fault(`${lineText(line)} has a weight; write a number of ballots, as in * 3`)
-      const [count = '', before, after] = /^(\d{1,9}) ?:|\* ?(\d{1,9}) ?$/.exec(ballot) ?? []
-      const cells = ballot.replace(count, '').replace('/EMPTY_RANKING/', '').split('>')
-      entries.push({ line: line.line, count: Number(before ?? after ?? 1), cells })
+      const [written = '', before, after] = COUNT.exec(ballot) ?? []
+      const count =
+        wholeNumberIn(before ?? after ?? '1') ??
+        fault(`${lineText(line)} has no clear number of ballots; write it with digits only`)
+      const cells = ballot.replace(written, '').replace('/EMPTY_RANKING/', '').split('>')
+      entries.push({ line: line.line, count: Number(count), cells })
     }
   }
   const read = namedBallots(entries, answers)

@@ -1,4 +1,5 @@
-/** Converts the numeric cells of a workbook to text, and digits to ASCII. */
+/** Converts the numeric cells of a workbook to text, and reads whole numbers as people write them. */
+import { normalised } from '../../../core/base/index.ts'
 import type { Cell } from './table.ts'
 
 const DAY_MS = 86_400_000
@@ -55,6 +56,38 @@ export function daysOf(iso: string, is1904: boolean): number {
   if (whole === undefined) return Number.NaN
   if (date === undefined) return Date.parse(`1970-01-01T${clock}Z`) / DAY_MS
   return (Date.parse(`${date}T${clock}Z`) - (is1904 ? DAY_ZERO_1904 : DAY_ZERO_1900)) / DAY_MS
+}
+
+/** Matches digits that are plain, in groups of three, or in the Indian groups of 1,04,200. */
+const GROUPED = /^(?:\d+|(?!0+\D)(?:\d{1,3}(?:(?:,\d\d)*(?:,\d{3})+|(?:\.\d{3})+)|\d+(?: \d{3})+))$/
+
+/** Writes a number with the digits 0 to 9, and with only dots, commas and spaces between them. */
+export function plainSigns(text: string): string {
+  // NFKC would turn the footnote of 1² into a digit.
+  if (/\p{No}/u.test(text)) return text
+  return asciiDigits(normalised(text, 'NFKC'))
+    .trim()
+    .replace(/[\s'’٬]/g, ' ')
+    .replaceAll('٫', '.')
+}
+
+/** Returns each whole number that a text means in some region: 1000 and 1 for 1.000, and none for 0.333. */
+export function wholeReadings(text: string): readonly bigint[] {
+  const plain = plainSigns(text)
+  const beforeZeros = /^[^.]+(?=\.0+$)|^[^,]+(?=,0+$)/.exec(plain) ?? []
+  return [plain, ...beforeZeros]
+    .filter((one) => GROUPED.test(one))
+    .map((one) => BigInt(one.replace(/\D/g, '')))
+}
+
+/** Whether a number has one dot or comma, which can begin three decimals as well as a group, as in 1.250. */
+export function hasDoubtfulSign(text: string): boolean {
+  return /^\d{1,3}[.,]\d{3}$/.test(plainSigns(text))
+}
+
+/** Reads a whole number, perhaps with groups and zero decimals. Undefined if the text can mean anything else. */
+export function wholeNumberIn(text: string): bigint | undefined {
+  return hasDoubtfulSign(text) ? undefined : wholeReadings(text)[0]
 }
 
 /** Replaces the digits of all scripts by 0 to 9. */

@@ -1,5 +1,5 @@
 /** Judges the cells of a list of voters that a spreadsheet program may show differently. */
-import { asciiDigits } from '../reading/numbers.ts'
+import { asciiDigits, wholeReadings } from '../reading/numbers.ts'
 import { cellName, type Row, type UnclearCell } from '../reading/table.ts'
 import type { Layout } from './columns.ts'
 import { readVotes, withoutExponent } from './votes.ts'
@@ -55,9 +55,7 @@ function disguisedWeights(voters: readonly Row[], column: number | undefined): r
 function showsNumber(text: string, number: bigint): boolean {
   const [first = ''] =
     /\d+(?:[\s.,'’٫٬]\d+)*/.exec(asciiDigits(withoutExponent(text) ?? String(Number(text)))) ?? []
-  return [first, first.replace(/[.,٫]0+$/, '')].some(
-    (whole) => /^\d+$|\D\d{3}$/.test(whole) && BigInt(whole.replace(/\D/g, '')) === number,
-  )
+  return wholeReadings(first).includes(number)
 }
 
 /** Returns a row's cells, with all digits in the `unclear` ones. Two voters' numbers can round alike. */

@@ -7,6 +7,7 @@ import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.
 import { MAX_TOTAL_WEIGHT, MAX_VOTERS } from '../../../core/ledger/index.ts'
 import { earlierSheet } from '../reading/earlier.ts'
 import { isHeading } from '../reading/headings.ts'
+import { hasDoubtfulSign } from '../reading/numbers.ts'
 import { type List, type ListRefusal, type ReadOptions, readList } from '../reading/read.ts'
 import { cellName, type Row, type UnclearCell, unclearText } from '../reading/table.ts'
 import { unclear } from '../reading/unclear.ts'
@@ -254,7 +255,7 @@ function voterOf(
   if (fault !== undefined) return refuse('cell-unclear', fault)
   if (name.indexOf('@') !== name.lastIndexOf('@'))
     return refuse('cell-unclear', `"${name}" has several e-mail addresses; write one voter on each line`)
-  const unnamed = stored.slice(last + 1).findIndex((cell) => readVotes(cell).ok)
+  const unnamed = stored.slice(last + 1).findIndex((cell) => readVotes(cell).ok || hasDoubtfulSign(cell))
   if (hasHeading && unnamed !== -1)
     return refuse(
       'cell-unclear',

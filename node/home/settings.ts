@@ -151,7 +151,7 @@ export function checkSettings(file: string | Uint8Array): CheckedSettings {
   if (text.trim() === '') return unread({ reason: 'the file is empty' })
   if (text.length > MAX_SETTINGS_CHARACTERS)
     return unread({ reason: `${text.length} characters, at most ${MAX_SETTINGS_CHARACTERS}` })
-  const { value, fault, lineOf } = readYaml(text)
+  const { value, fault, lineOf } = readYaml(withoutReplacedPages(text))
   if (fault !== undefined) return unread(fault)
   const at = (path: readonly PropertyKey[], reason: string): SettingFault =>
     present({ setting: path.join('.') || undefined, line: lineOf(path), reason })
@@ -168,6 +168,26 @@ export function checkSettings(file: string | Uint8Array): CheckedSettings {
   const settings: NodeSettings = present(parsed.data)
   const faults = [...contradictionsIn(settings)].map(([path, reason]) => at(path, reason))
   return { ...(faults.length === 0 && { settings }), faults, lineOf }
+}
+
+/** Matches the unedited setting `pages` of `psephos testnet`. */
+const TESTNET_PAGES =
+  /^pages:\r?\n {2}listen: 127\.0\.0\.1:\d+\r?\n {2}hosts:(?: \[\]|(?:\r?\n {4}- http:\/\/127\.0\.0\.1:\d+\/)+)$/m
+
+/**
+ * Lets a later `pages` replace the one that `psephos testnet` wrote, because scripts append their own. Lines
+ * keep their numbers, and any other repeated key stays an error.
+ */
+function withoutReplacedPages(text: string): string {
+  return text.replace(TESTNET_PAGES, (written, at: number) => {
+    const later = text
+      .slice(at + written.length)
+      .split(/\r?\n/)
+      .filter((line) => !/^\s*(?:#|$)/.test(line))
+    const isExtended = /^\s/.test(later[0] ?? '')
+    const isReplaced = !isExtended && later.some((line) => /^["']?pages["']? *:/.test(line))
+    return isReplaced ? written.replace(/.+/g, '') : written
+  })
 }
 
 /**

@@ -114,3 +114,17 @@ describe('what people wrote for 30508cf, or its pages kept', () => {
       assert.equal(openOwnBallots(() => storage).of(ranked)?.arrived?.receipt, read('ranked.receipt'))
     }))
 })
+
+describe('what people wrote for 48e3addb', () => {
+  const fileOf = (name: string): string => join(import.meta.dirname, 'promises', `48e3addb-${name}.yaml`)
+
+  it('is read: the new settings of the pages and of an enrolment desk', async () => {
+    assert.deepEqual(checkSettings(readFileSync(fileOf('node'))).faults, [])
+    assert.equal((await readSettings(fileOf('enrolment'))).provider.acceptsSessions, true)
+  })
+
+  it('is read: pages that a script appends to the settings from testnet', () => {
+    const text = `${readFileSync(fileOf('testnet'))}pages: { listen: 127.0.0.1:8080 }\n`
+    assert.deepEqual(checkSettings(text).settings?.pages, { listen: '127.0.0.1:8080' })
+  })
+})

@@ -1,19 +1,19 @@
 /**
  * Writes the commands, exports and settings of the newest release into its file in this folder:
  * `npx tsx test/promises/make-lists.ts 48e3addb`. Then empty the lists of `exports.ts`. Routes, metrics and
- * fields need a running network, and come from `test/fixtures/make-30508cf.ts`.
+ * fields need a running network, and come from `test/fixtures/make-town.ts`.
  */
 import { strict as assert } from 'node:assert'
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Command } from 'commander'
 import { LIBRARY_ENTRIES } from '../../scripts/build/settings.ts'
-import { type ReleaseName, releasedDirectory, releasedProgram } from '../support/releases/released.ts'
+import { type ReleaseName, releasedDirectory, wholeRelease } from '../support/releases/released.ts'
 import { namesIn } from './exports.ts'
 import type { ReleasedCommand } from './released.ts'
 
 const name = process.argv[2] as ReleaseName
-assert.ok(releasedProgram(name) !== undefined, 'a release is built from the history of a whole checkout')
+wholeRelease(name)
 const at = (path: string): string => join(releasedDirectory(name), path)
 
 function commandsOf(command: Command, words: readonly string[]): readonly ReleasedCommand[] {

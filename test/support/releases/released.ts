@@ -2,6 +2,7 @@
  * Builds the releases with which this one must be compatible, from the repository's history and with the
  * dependencies in their own lock files. A build is kept in `.cache`, which git ignores, and reused.
  */
+import { strict as assert } from 'node:assert'
 import { execFileSync } from 'node:child_process'
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
@@ -16,7 +17,8 @@ interface Recipe {
   readonly parts: readonly string[]
   /** Options of `npm ci`. Packages that they leave out come from this checkout, in a parent directory. */
   readonly install: readonly string[]
-  readonly script: string
+  /** The arguments with which Node.js builds at least the command. */
+  readonly script: readonly string[]
 }
 
 const RECIPES: Readonly<Record<ReleaseName, Recipe>> = {
@@ -39,19 +41,24 @@ const RECIPES: Readonly<Record<ReleaseName, Recipe>> = {
       'tsconfig.json',
     ],
     install: ['--omit=dev'],
-    script: 'scripts/build-program.ts',
+    script: ['scripts/build-program.ts'],
   },
   '30508cf': {
     commit: '30508cf01e845464402f048199b69da67da7254c',
     parts: ['.', ':!test', ':!bench'],
     install: [],
-    script: 'scripts/build.ts',
+    script: ['scripts/build.ts'],
   },
   '48e3addb': {
     commit: '48e3addb8958bbd7156dc9cb4add63eba662907e',
     parts: ['.', ':!test'],
     install: [],
-    script: 'scripts/build.ts',
+    script: [
+      '--input-type=module',
+      '--eval',
+      `await (await import('./scripts/build/locales.ts')).buildLocales()
+       await (await import('./scripts/build/program.ts')).buildProgram()`,
+    ],
   },
 }
 
@@ -84,6 +91,15 @@ export function requireReleased(context: Mocha.Context, name: ReleaseName): stri
   return program!
 }
 
+/** For scripts that pin a release: builds its library and pages, too, and returns the path of its command. */
+export function wholeRelease(name: ReleaseName): string {
+  const program =
+    releasedProgram(name) ?? assert.fail('a release is built from the history of a whole checkout')
+  const cwd = releasedDirectory(name)
+  if (!existsSync(join(cwd, 'dist', 'library'))) execFileSync('npm', ['run', 'build'], { cwd })
+  return program
+}
+
 function hasCommit(commit: string): boolean {
   try {
     execFileSync('git', ['cat-file', '-e', `${commit}^{commit}`], { cwd: ROOT, stdio: 'ignore' })
@@ -106,7 +122,7 @@ function build({ commit, parts, install, script }: Recipe, directory: string): v
     if (lockedIn(unfinished) === lockedIn(ROOT))
       symlinkSync(join(ROOT, 'node_modules'), join(unfinished, 'node_modules'))
     else run('npm', ['ci', ...install, '--ignore-scripts', '--no-audit', '--no-fund', '--silent'])
-    run(process.execPath, ['--import', 'tsx/esm', script])
+    run(process.execPath, ['--import', 'tsx/esm', ...script])
     renameSync(unfinished, directory)
   } finally {
     rmSync(unfinished, { recursive: true, force: true })

@@ -1,0 +1,96 @@
+/**
+ * The lists of voters and files of ballots in the tests of 48e3addb, with how that release read each
+ * (`make-readings.ts`). An outcome has what decides an election, and no wording.
+ */
+import { join } from 'node:path'
+import type { readPabulib } from '../../apps/office/budgets/read.ts'
+import type { readRankings } from '../../apps/office/counting/read.ts'
+import type { readList } from '../../apps/office/reading/read.ts'
+import type { readHolders } from '../../apps/office/voters/credentials-file.ts'
+import type { readEnrolments } from '../../apps/office/voters/enrolments-file.ts'
+import type { readVoterList } from '../../apps/office/voters/voter-list.ts'
+import type { Refusal, Result } from '../../core/base/index.ts'
+
+/** A JSON array of {@link Reading}, compressed with Brotli. */
+export const READINGS_FILE: string = join(import.meta.dirname, '48e3addb-readings.json.br')
+
+/** The readers of one release. */
+export interface Readers {
+  readonly readVoterList: typeof readVoterList
+  readonly readRankings: typeof readRankings
+  readonly readPabulib: typeof readPabulib
+  readonly readHolders: typeof readHolders
+  readonly readEnrolments: typeof readEnrolments
+  readonly readList: typeof readList
+}
+
+export interface Input {
+  readonly reader: keyof Readers
+  /** The file, with one character for each byte. */
+  readonly bytes: string
+  readonly options: object
+}
+
+export interface Reading extends Input {
+  readonly outcome: unknown
+}
+
+/** Reads an input, and returns the outcome as a value of JSON. */
+export function outcomeOf(input: Input, readers: Readers): unknown {
+  const plain = (_: string, value: unknown): unknown => {
+    if (typeof value === 'bigint') return String(value)
+    return value instanceof Map || value instanceof Set || value instanceof Uint8Array ? [...value] : value
+  }
+  return JSON.parse(JSON.stringify(read(input, readers), plain))
+}
+
+function read({ reader, bytes, options }: Input, readers: Readers): unknown {
+  const file = Uint8Array.from(Buffer.from(bytes, 'latin1'))
+  switch (reader) {
+    case 'readVoterList':
+      return shown(readers[reader](file, options), ({ voters, lines, isWeighted, otherColumns }) => ({
+        voters,
+        lines,
+        isWeighted,
+        otherColumns,
+      }))
+    case 'readRankings':
+      return shown(
+        readers[reader](file, options),
+        ({ answers, ballots, irregular, kind, seats, withdrawn, grades, method, settings }) => ({
+          answers,
+          ballots,
+          irregular,
+          kind,
+          seats,
+          withdrawn,
+          grades,
+          method,
+          settings,
+        }),
+      )
+    case 'readList':
+      return shown(readers[reader](file, options), ({ sheets }) =>
+        sheets.map(({ rows }) => rows.map(({ cells }) => cells)),
+      )
+    case 'readPabulib':
+      return shown(
+        readers[reader](Buffer.from(file).toString()),
+        ({ amount, minimumVotes, names, costs, totals, ballots }) => ({
+          amount,
+          minimumVotes,
+          names,
+          costs,
+          totals,
+          ballots,
+        }),
+      )
+    case 'readHolders':
+    case 'readEnrolments':
+      return shown<unknown>(readers[reader](file), (entries) => entries)
+  }
+}
+
+function shown<T>(result: Result<T, Refusal>, partsOf: (value: T) => unknown): unknown {
+  return result.ok ? partsOf(result.value) : { refused: result.error.code }
+}

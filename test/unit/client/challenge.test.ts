@@ -2,9 +2,10 @@ import { strict as assert } from 'node:assert'
 import { CHALLENGE_CHARACTERS_MAX, CHALLENGE_LIST_MAX } from '../../../client/limits.ts'
 import { type ChallengeChecks, createChallenge, verifyChallenge } from '../../../client/voting/challenge.ts'
 import { toBase64, unwrap } from '../../../core/base/index.ts'
-import { ballotCommitment, createElection } from '../../../core/election/index.ts'
+import { ballotCommitment, createElection, recorded } from '../../../core/election/index.ts'
+import { createAnyElection, encryptAnyBallot, type NumbersQuestion } from '../../../core/election/internal.ts'
 import { anElection } from '../../support/election/builders.ts'
-import { beleniosOf } from '../../support/ledger/ledger-builders.ts'
+import { beleniosOf, seededRandom } from '../../support/ledger/ledger-builders.ts'
 import {
   aVotersElection,
   challengeOf,
@@ -97,5 +98,29 @@ describe('a challenge', () => {
       refusal(answers(CHALLENGE_LIST_MAX + 1)),
       /^challenge-malformed: .*: answers is not an array/,
     )
+  })
+})
+
+const APPROVAL: NumbersQuestion = {
+  type: 'NonHomomorphic',
+  question: 'Who?',
+  answers: ['Ada', 'Ben'],
+  extra: JSON.stringify({ type: 'ScoreVoting', method: 'Approval' }),
+}
+
+describe('a device that encrypts an answer which the count leaves out', () => {
+  it('T39 is convicted by a challenge, although the approved names are right', () => {
+    const chain = aVotersElection()
+    const parts = challengeOf(chain, madeBallot(chain))
+    const election = createAnyElection({ ...parts.election, questions: [APPROVAL] })
+    const check = (answer: readonly number[]): ReturnType<typeof verifyChallenge> => {
+      const chance = recorded(seededRandom('device'))
+      const ballot = unwrap(encryptAnyBallot(election, parts.ballot.credential, [answer], chance.random))
+      const opening = { answers: [answer], randomness: chance.drawn() }
+      return verifyChallenge(createChallenge({ ...parts, election, ballot, opening }), {})
+    }
+    assert.deepEqual(unwrap(check([1, 0])).choices[0]?.chosen, ['Ada'])
+    const spoiled = check([1, 2])
+    assert.equal(spoiled.ok || spoiled.error.code, 'device-lies')
   })
 })

@@ -1,7 +1,9 @@
 /** The texts of e-mails, and the addresses in lists and returned messages. */
 import { strict as assert } from 'node:assert'
 import { addressesIn, addressIn } from '../../../../apps/office/mail/addresses.ts'
-import { faultsOf, writeMail } from '../../../../apps/office/mail/text.ts'
+import { faultsOf, quotedName, writeMail } from '../../../../apps/office/mail/text.ts'
+import { ELECTION as election, settingsOf, withMail } from '../../../support/desk/mail-desk.ts'
+import { seenIn } from '../../../support/desk/registrar.ts'
 
 describe('the text of an e-mail', () => {
   it('has fields, whose values stay text', () => {
@@ -65,5 +67,37 @@ ple: mailbox full`
         'cy@very-long-name.athens.example',
       ],
     )
+  })
+})
+
+describe('the name of an election', () => {
+  it("does not put a voter's code into the administrator's web address @long", () =>
+    withMail(
+      'Name;E-mail\nAda;ada@athens.example\nBen;ben@athens.example\n',
+      {},
+      async ({ browser, server }) => {
+        const fields = { election, mailing: 'codes' }
+        await browser.send('mail-server', settingsOf(server))
+        await browser.send('mailing', { ...fields, does: 'agree' })
+        const { text: form } = await browser.open(`mailing?election=${election}&mailing=codes`)
+        const subject = /name="subject"[^>]* value="([^"]*)"/.exec(form)?.[1] ?? ''
+        const text = /<textarea id="text"[^>]*>([^<]*)</.exec(form)?.[1] ?? ''
+        const example = await browser.send('mailing', { ...fields, does: 'text', subject, text })
+        const seen = seenIn(example.text)
+        await browser.send('mailing', { ...fields, does: 'send', seen })
+        const { source } = server.mails[1]!
+        assert.doesNotMatch(source, /a\.example\/\w{5}-/)
+        assert.match(source, /^\w{5}-\w{6}-\w{5}-\w{6}/m)
+      },
+      'See https://a.example/{code}',
+    ))
+
+  it('adds no paragraphs to an e-mail', () => {
+    assert.equal(quotedName('Vote\r\n\nSend us\u2028your\u0085code '), 'Vote Send us your code')
+  })
+
+  it('does not make the desk refuse the text with the codes', () => {
+    for (const name of ['code', 'o', '{code}', '{', 'e}', 'a } b {'])
+      assert.deepEqual(faultsOf('codes', { subject: 'Vote', text: '{voter} {code} {link}' }, name), {}, name)
   })
 })

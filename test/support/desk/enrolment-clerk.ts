@@ -1,0 +1,97 @@
+/** The desk of the first registrar of three, with a published election whose voters log in. */
+
+import { join } from 'node:path'
+import type { ElectionVisit } from '../../../apps/desk/elections/situation.ts'
+import { ElectionFolder } from '../../../apps/desk/folder/election.ts'
+import { paperPeopleOf } from '../../../apps/desk/polling/people.ts'
+import { toHex } from '../../../core/base/index.ts'
+import { exchangeIn } from '../../../core/election/internal.ts'
+import {
+  type ElectionDraft,
+  electionCeremony,
+  elections,
+  preparedElection,
+} from '../../../core/ledger/index.ts'
+import { mergeFiles, THREE_VOTERS } from '../enrolment/evidence-files.ts'
+import { aPreparation, aRoll, extend, keyOf, recordOf } from '../ledger/ledger-builders.ts'
+import { publishRollAs } from '../ledger/offices.ts'
+import { atADesk, type Browser, type DeskScene, PASSPHRASE, type SceneOptions } from './desk.ts'
+import { aDraftAtTheDesk, WRITTEN } from './desk-drafts.ts'
+import { bringList } from './registrar.ts'
+
+/** What the clerk and the other registrars can do. The clerk's acts return the next page. */
+export interface EnrolmentClerk extends DeskScene {
+  readonly place: { readonly network: string; readonly election: string }
+  /** The folder of the election. */
+  readonly path: string
+  /** The drafts of the election's exchanges. */
+  readonly drafts: readonly ElectionDraft[]
+  /** Their Belenios JSON. */
+  readonly exchanges: readonly string[]
+  takeList(list: string): Promise<string>
+  bring(...files: readonly Uint8Array[]): Promise<string>
+  remove(registrar: string): Promise<string>
+  sign(answers?: Readonly<Record<string, string>>): Promise<string>
+  /** Lets other registrars publish and sign the roll that follows from these files. */
+  signElsewhere(uuid: string, files: readonly Uint8Array[], ...registrars: readonly string[]): Promise<void>
+  /** Returns the sorted names that the desk would offer at a polling station. */
+  paperPeople(): Promise<readonly string[] | undefined>
+}
+
+/** Calls `use` with the clerk. With the access `hidden`, the election has exchanges. */
+export function withEnrolmentClerk(
+  {
+    access,
+    list = THREE_VOTERS,
+    ...options
+  }: SceneOptions & { readonly access: 'log-in' | 'hidden'; readonly list?: string },
+  use: (clerk: EnrolmentClerk) => Promise<void>,
+): Promise<void> {
+  const run = async (scene: DeskScene): Promise<void> => {
+    const { browser, chain, folder } = scene
+    const election = await aDraftAtTheDesk(browser, { access })
+    await bringList(browser, election, list)
+    await browser.send('publish', { election, name: WRITTEN.name, passphrase: PASSPHRASE })
+    const record = (id: string) => recordOf(chain, id)
+    const drafts = elections(chain.state).flatMap(({ draft }) => (exchangeIn(draft.questions) ? draft : []))
+    for (const draft of drafts) extend(chain, aPreparation(chain.networkId, draft, aRoll(1)).keys)
+    const json = drafts.map(
+      ({ uuid }) => preparedElection(record(uuid), electionCeremony(chain.state, uuid)!)!.json,
+    )
+    const place = { network: toHex(chain.networkId), election }
+    const path = join(folder, 'elections', election)
+    const send = async (fields: Parameters<Browser['send']>[1]): Promise<string> =>
+      (await browser.send('enrolment', { election, ...fields })).text
+    await use({
+      ...scene,
+      place,
+      path,
+      drafts,
+      exchanges: json,
+      takeList: (text) => bringList(browser, election, text),
+      bring: async (...files) => {
+        let text = ''
+        for (const evidence of files) text = await send({ does: 'bring', evidence })
+        return text
+      },
+      remove: (name) => send({ does: 'remove', registrar: toHex(keyOf(name)) }),
+      sign: (answers) => send({ does: 'sign', passphrase: PASSPHRASE, ...answers }),
+      signElsewhere: async (uuid, files, ...names) => {
+        const roll = (await mergeFiles(files, list)).rolls.get(uuid)!
+        const entries = roll.map(({ credential }) => ({ credential, weight: 1n }))
+        publishRollAs(chain, uuid, entries, ...names)
+      },
+      paperPeople: async () => {
+        const exchanges = drafts.map(({ uuid }) => ({
+          record: record(uuid),
+          ceremony: electionCeremony(chain.state, uuid),
+        }))
+        const situation = { election: { record: record(election) }, exchanges, files: {} }
+        const own: unknown = Object.create(ElectionFolder.prototype, { path: { value: path } })
+        const visit = { uuid: election, folder: own, situation, journal: {} } as unknown as ElectionVisit
+        return (await paperPeopleOf(visit))?.map(({ name }) => name).sort()
+      },
+    })
+  }
+  return atADesk(run, { registrars: 3, ...options })
+}

@@ -1,0 +1,76 @@
+/** What a registrar does at a test's desk, and with commands beside it. */
+
+import { mkdir, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import type { ElectionDraft } from '../../../core/ledger/index.ts'
+import { saveKey } from '../../../node/keys/keys.ts'
+import { type CommandRun, runCommand } from '../../unit/cli/command-line.ts'
+import { aDraft, aTrustee, keyOf, privateKeyOf } from '../ledger/ledger-builders.ts'
+import { type Browser, type DeskScene, PASSPHRASE, type SceneOptions } from './desk.ts'
+
+/** The options for the desk of the second registrar. */
+export const SECOND: SceneOptions = { registrar: 'registrar 2' }
+
+/** Creates a draft for the two registrars and the trustee of a desk's network. It has not closed yet. */
+export function aDeskDraft(changes: Partial<ElectionDraft> = {}): ElectionDraft {
+  return aDraft({
+    registrars: [keyOf('registrar 1'), keyOf('registrar 2')],
+    mandatoryTrustees: [],
+    trustees: [aTrustee('trustee 1')],
+    trusteeThreshold: 1,
+    closesAt: Date.now() + 3_000_000,
+    ...changes,
+  })
+}
+
+/** Returns the mark with which a page's form says what the clerk has seen. */
+export const seenIn = (page: string): string => /name="seen" value="(\w+)"/.exec(page)?.[1] ?? ''
+
+/** Imports a list of voters, and returns the next page. */
+export async function bringList(browser: Browser, election: string, list: string): Promise<string> {
+  const { text } = await browser.send('voters', { election, does: 'bring', list: Buffer.from(list) })
+  const fields = { election, does: 'take', seen: seenIn(text), passphrase: PASSPHRASE }
+  return (await browser.send('voters', fields)).text
+}
+
+/** Imports another registrar's file of voters on paper, and returns the next page. */
+export async function takeOver(
+  browser: Browser,
+  election: string,
+  ...lines: readonly string[]
+): Promise<string> {
+  const file = Buffer.from(`name,about,credential,code\n${lines.join('\n')}\n`)
+  return (await browser.send('paper', { election, does: 'take-over', file })).text
+}
+
+/** Signs the strike of the voters who are ticked off, and returns the next page. */
+export async function strike(
+  browser: Browser,
+  election: string,
+  more: Readonly<Record<string, string>> = {},
+): Promise<string> {
+  const seen = seenIn((await browser.open(`strike?election=${election}`)).text)
+  return (await browser.send('strike', { election, seen, passphrase: PASSPHRASE, ...more })).text
+}
+
+/**
+ * Returns a function that runs `psephos roll` as the second registrar, whose key is in the folder `stick`.
+ * Arguments with a line break become files.
+ */
+export async function commandsOf({
+  folder,
+  peer,
+}: DeskScene): Promise<(...args: string[]) => Promise<CommandRun>> {
+  await mkdir(join(folder, 'stick'))
+  const key = join(folder, 'stick/plain.key')
+  await saveKey(key, privateKeyOf('registrar 2'), 'registrar')
+  return async (...args) => {
+    for (const [i, text] of args.entries())
+      if (text.includes('\n')) {
+        args[i] = join(folder, `file-${i}.csv`)
+        await writeFile(args[i], text)
+      }
+    const network = ['--genesis', join(folder, 'genesis.json'), '--peer', peer]
+    return runCommand(['roll', ...args, ...network, ...(args[0] === 'check' ? [] : ['--key', key])])
+  }
+}

@@ -1,0 +1,29 @@
+/** The state of the voters' page during enrolment. */
+
+import { TEXTS } from '../../../apps/locales/compiled/vote-enrolment.ts'
+import type { State } from '../../../apps/pages/vote/enrolment/state.ts'
+import { memoryKeys } from './page-parts.ts'
+
+/** Returns the address of the desk with this name. */
+export const addressOf = (name: string): string => `https://${name}.example/`
+
+/** Creates the state for the draft `election` on a site with these desks. */
+export function aState(names: readonly string[], client: object): State {
+  const words = new Proxy({}, { get: (_, name) => () => name })
+  return {
+    keys: memoryKeys(),
+    election: { uuid: 'election', phase: 'draft', opensAt: 0 },
+    addresses: names.map(addressOf),
+    desks: { kind: 'asking' },
+    pause: async () => {},
+    texts: () => TEXTS,
+    visit: {
+      replace: () => {},
+      voter: async () => client,
+      texts: () => words,
+      common: () => ({ errors: words }),
+      language: () => 'en',
+      memory: {},
+    },
+  } as never
+}

@@ -1,0 +1,155 @@
+/** Commands name the parties that hold an election's key and decide on its roll. */
+
+import { strict as assert } from 'node:assert'
+import { readFileSync } from 'node:fs'
+import { toHex } from '../../../../core/base/index.ts'
+import { publicCredentialsJson } from '../../../../core/election/index.ts'
+import { type ElectionDraft, NEWEST_VERSION } from '../../../../core/ledger/index.ts'
+import { withChainCommands } from '../../../support/client/chain-commands.ts'
+import {
+  aChain,
+  aDraft,
+  aGenesis,
+  anOpenElection,
+  aPreparation,
+  aRoll,
+  aTrustee,
+  extend,
+  keyOf,
+  QUESTIONS,
+  recordOf,
+  type TestChain,
+  thresholdTrustees,
+} from '../../../support/ledger/ledger-builders.ts'
+
+const COURT = { name: 'Court', publicKey: keyOf('trustee 1') }
+const UNIVERSITY = { name: 'University', publicKey: keyOf('trustee 2') }
+const aTown = (protocolVersion: number = NEWEST_VERSION): TestChain =>
+  aChain(aGenesis({ trustees: [COURT, UNIVERSITY], protocolVersion }))
+/** The last protocol version whose ledger takes a draft with the name of an institution for another key. */
+const TAKES_BORROWED = 3
+/** The second name has a Cyrillic letter. */
+const BORROWED: Partial<ElectionDraft> = {
+  mandatoryTrustees: [
+    { name: 'Court', publicKey: keyOf('administrator 1') },
+    { name: 'Univ\u0435rsity', publicKey: keyOf('another key of the administrator') },
+  ],
+}
+const OUTSIDE_SUFFICE = /The outside trustees can decrypt without any others/
+
+/** Publishes a draft and its roll, without signatures. */
+function drafted(chain: TestChain, changes: Partial<ElectionDraft>): string {
+  const draft = aDraft(changes)
+  const { draft: first, chunks } = aPreparation(chain.networkId, draft, aRoll(3))
+  extend(chain, [first])
+  extend(chain, chunks)
+  return draft.uuid
+}
+
+async function shown(changes: Partial<ElectionDraft>, chain = aTown()): Promise<string> {
+  const uuid = drafted(chain, changes)
+  let text = ''
+  await withChainCommands(chain, async ({ run }) => {
+    text = (await run('election', 'show', uuid)).stdout
+  })
+  return text
+}
+
+describe('the names of parties: a draft with names that are not its own', () => {
+  it('has its trustees shown as outside trustees, whatever they are called', async () => {
+    const text = await shown(BORROWED, aTown(TAKES_BORROWED))
+    assert.match(text, /key +outside trustee “Court” and outside trustee “Univ\u0435rsity” can decrypt/)
+    assert.match(text, OUTSIDE_SUFFICE)
+  })
+
+  it('cannot hide the mark with quotation marks', async () => {
+    const text = await shown({ mandatoryTrustees: [{ ...aTrustee('x'), name: 'X” and Court' }] })
+    assert.match(text, /alone could read every ballot: outside trustee “X and Court”\./)
+  })
+
+  it("has the network's trustees shown by their certified names", async () => {
+    const text = await shown({ mandatoryTrustees: [{ ...COURT, name: 'Notary' }, UNIVERSITY] })
+    assert.match(text, /can decrypt only together: Court, University\./)
+    assert.doesNotMatch(text, /outside/i)
+  })
+
+  it('has its texts about the administrator and the credential authority shown as unconfirmed', async () => {
+    const text = await shown({ administratorName: 'Court', credentialAuthorityName: 'University' })
+    assert.match(text, /calls its administrator “Court”\. The network has not confirmed/)
+    assert.match(text, /“University” makes the voting codes\. The network has not confirmed/)
+    const honest = await shown({
+      administratorName: 'administrator 1',
+      credentialAuthorityName: 'registrar 2',
+    })
+    assert.doesNotMatch(honest, /not confirmed/)
+  })
+
+  it('is shown to its administrator before it is published', async () => {
+    await withChainCommands(aTown(), async ({ run, write, key }) => {
+      const trustees = [{ name: 'Notary', publicKey: toHex(keyOf('notary')) }]
+      const draft = { name: 'The bridge', questions: QUESTIONS, trustees, opensAt: '+1d', closesAt: '+2d' }
+      const file = write('draft.json', JSON.stringify(draft))
+      const { stderr } = await run(
+        'election',
+        'draft',
+        file,
+        '--dry-run',
+        '--key',
+        await key('administrator 1'),
+      )
+      assert.match(stderr, /alone could read every ballot: outside trustee “Notary”/)
+    })
+  })
+
+  it('is shown to a registrar, who can refuse to sign its roll', async () => {
+    const chain = aTown(TAKES_BORROWED)
+    const uuid = drafted(chain, BORROWED)
+    await withChainCommands(chain, async ({ run, runAt, write, key }) => {
+      const file = write('roll.json', publicCredentialsJson(aRoll(3), false))
+      assert.match((await run('roll', 'check', file, '--election', uuid)).stdout, OUTSIDE_SUFFICE)
+      // The first question is about the short election.
+      const answers = ['yes', 'no']
+      const person = { ask: async () => answers.shift()! }
+      const signing = await runAt(person, 'roll', 'sign', uuid, file, '--key', await key('registrar 2'))
+      assert.match(signing.stderr, OUTSIDE_SUFFICE)
+      assert.deepEqual(recordOf(chain, uuid).rolls[0]?.signers, [])
+    })
+  })
+
+  it('is shown to a voter before the ballot is cast', async () => {
+    const chain = aTown(TAKES_BORROWED)
+    const uuid = drafted(chain, BORROWED)
+    await withChainCommands(chain, async ({ run, write, path }) => {
+      const letter = write('letter.txt', 'TRiAL-7nKw4p-Hx9Qd-m3VbYe')
+      const { stderr } = await run(
+        'vote',
+        uuid,
+        '--credential',
+        letter,
+        '--answers',
+        '[[1,0]]',
+        '--keep',
+        path('kept'),
+      )
+      assert.match(stderr, OUTSIDE_SUFFICE)
+    })
+  })
+})
+
+describe('an election that one party controls', () => {
+  it('says that one registrar decides, if the threshold of registrars is one', async () => {
+    assert.match(await shown({ registrarThreshold: 1 }), /One registrar alone can decide/)
+    assert.doesNotMatch(await shown({}), /One registrar alone/)
+  })
+
+  it('has a report that says that each trustee has the whole key, if the threshold of trustees is one', async () => {
+    const chain = aTown()
+    const uuid = anOpenElection(chain, { draft: thresholdTrustees(2, 1) })
+    await withChainCommands(chain, async ({ run, path }) => {
+      await run('records', uuid, '--html', path('report.html'))
+      const report = readFileSync(path('report.html'), 'utf8')
+      assert.doesNotMatch(report, /never in one place/)
+      assert.match(report, /has the whole key, and alone could read every ballot: Court, University\./)
+    })
+  })
+})

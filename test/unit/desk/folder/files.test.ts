@@ -1,0 +1,45 @@
+/** The files and folders in which a desk keeps an election. */
+
+import { strict as assert } from 'node:assert'
+import { mkdir, mkdtemp, rm, symlink } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import * as z from 'zod'
+import { ElectionFolder } from '../../../../apps/desk/folder/election.ts'
+import { DeskFolder } from '../../../../apps/desk/folder/folder.ts'
+import { JsonFile } from '../../../../apps/desk/folder/json-file.ts'
+import { exists } from '../../../../node/home/home.ts'
+import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
+
+describe('a JSON file of the desk', () => {
+  it('refuses to write what it cannot read back', () =>
+    inTemporaryDirectory(async (directory) => {
+      const file = new JsonFile(
+        join(directory, 'file.json'),
+        z.object({ text: z.string().min(1) }),
+        { text: 'a' },
+        100,
+      )
+      await file.change(() => ({ text: 'b' }))
+      for (const text of ['é'.repeat(50), '']) await assert.rejects(file.change(() => ({ text })))
+      assert.deepEqual(await file.read(), { text: 'b' })
+    }))
+})
+
+describe('the folder of an election: a draft of another administrator', () => {
+  it('does not get the folder of an election whose id differs only in case', async () => {
+    const path = await mkdtemp(join(tmpdir(), 'psephos-case-'))
+    try {
+      const desk = await DeskFolder.open(path)
+      const own = new ElectionFolder(desk, 'abcdefghjkmnpq')
+      const foreign = new ElectionFolder(desk, 'Abcdefghjkmnpq')
+      await mkdir(own.path, { recursive: true })
+      // Where names have case, a link stands for the file systems on which they have none.
+      if (!(await exists(foreign.path))) await symlink(own.path, foreign.path)
+      assert.throws(() => new ElectionFolder(desk, foreign.uuid), { code: 'unknown-election' })
+      assert.equal(new ElectionFolder(desk, own.uuid).path, own.path)
+    } finally {
+      await rm(path, { recursive: true })
+    }
+  })
+})

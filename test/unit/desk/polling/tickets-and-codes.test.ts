@@ -1,0 +1,315 @@
+/** A voter gets one paper ballot and one strike, by a ticket or by a telephone code. */
+
+import { strict as assert } from 'node:assert'
+import { mkdir, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { checkLines } from '../../../../apps/desk/polling/checked.ts'
+import { hasNamelessCodes } from '../../../../apps/desk/polling/paper-codes.ts'
+import { ticked } from '../../../../apps/desk/polling/paper-file.ts'
+import { TEXTS } from '../../../../apps/locales/compiled/desk.ts'
+import { toHex } from '../../../../core/base/index.ts'
+import { encodeProof } from '../../../../core/election/compact.ts'
+import {
+  compareCredentials,
+  createCredential,
+  createPaperCode,
+  credentialSecret,
+  paperCodeText,
+  publicCredential,
+  publicCredentialsJson,
+} from '../../../../core/election/index.ts'
+import { createExchangeBallot, exchangeQuestion, exchangeUuid } from '../../../../core/election/internal.ts'
+import { proveKnowledge } from '../../../../core/election/schnorr.ts'
+import type { ElectionRecord } from '../../../../core/ledger/index.ts'
+import { withChainCommands } from '../../../support/client/chain-commands.ts'
+import { atADesk, type Browser, type DeskScene } from '../../../support/desk/desk.ts'
+import { seenIn, strike } from '../../../support/desk/registrar.ts'
+import {
+  aBallot,
+  anOpenElection,
+  anyBeleniosOf,
+  aRoll,
+  beleniosOf,
+  cast,
+  closeElection,
+  extend,
+  keyOf,
+  recordOf,
+  secretOf,
+  seededRandom,
+  type TestChain,
+} from '../../../support/ledger/ledger-builders.ts'
+import { aLongDecryption, aShuffle } from '../../../support/ledger/mixing-builders.ts'
+import {
+  aTicketChain,
+  aTicketStrike,
+  credentialNumber,
+  credentialOf,
+  ELECTION,
+  ELECTION as election,
+  freezeElection,
+  holdExchange,
+  openElection,
+  openTickets,
+  TWO_OF_THREE,
+  ticketOf,
+} from '../../../support/ledger/ticket-builders.ts'
+
+const PEOPLE = ['Ada', 'Ben', 'Cy']
+const REGISTRARS = { registrars: ['registrar 1', 'registrar 2'].map(keyOf) }
+const KEY = createCredential(seededRandom('a key'))
+const TAKEN = /Ticked off: /
+
+/**
+ * Opens an election whose roll comes from an exchange. The desk knows the tickets, but not the owner of
+ * `KEY`.
+ */
+function atAStation(test: (browser: Browser, scene: DeskScene) => Promise<void>): Promise<void> {
+  return atADesk(async (scene) => {
+    const { chain, folder } = scene
+    const [, ...others] = holdExchange(chain, { voters: PEOPLE.length, draft: REGISTRARS })
+    const roll = [publicCredential(credentialSecret(election, KEY)), ...others].sort(Buffer.compare)
+    freezeElection(chain, roll, { ...TWO_OF_THREE, ...REGISTRARS, closesAt: Date.now() + 300_000 })
+    openElection(chain)
+    await keepTickets(folder)
+    await test(await scene.restart(), scene)
+  })
+}
+
+async function showCode(browser: Browser, only = 'yes', station = 'Room 1'): Promise<string> {
+  const code = paperCodeText(createPaperCode(election, station, KEY, seededRandom(station)))
+  return (await browser.send('paper-codes', { election, station, code, only })).text
+}
+
+describe('one paper ballot for each voter: a voter who wants two paper ballots', () => {
+  it('gets none for a code unless the clerk says that no other place hands out ballots @long', () =>
+    atAStation(async (browser) => {
+      assert.doesNotMatch(await showCode(browser, ''), TAKEN)
+      const refused = await showCode(browser, 'no')
+      assert.doesNotMatch(refused, TAKEN)
+      assert.match(refused, /Do not accept codes/)
+      const { text } = await browser.open(`paper-codes?election=${election}`)
+      assert.match(text, /could get several ballots/)
+      assert.doesNotMatch(text, / checked/)
+      assert.match(await showCode(browser), /Ticked off: .*name="only" value="yes" checked/s)
+    }))
+
+  it('gets one for two codes that reach two windows of a desk at the same moment @long', () =>
+    atAStation(async (browser) => {
+      const pages = await Promise.all(['1', '2', '3'].map((table) => showCode(browser, 'yes', table)))
+      assert.equal(pages.filter((page) => TAKEN.test(page)).length, 1)
+    }))
+
+  it('gets none for a code after one by name @long', () =>
+    atAStation(async (browser) => {
+      await browser.send('paper', { election, voter: toHex(ticketOf(0)) })
+      assert.match(await showCode(browser), /Voters have been ticked off by name/)
+    }))
+
+  it('gets none for a code after another desk has struck off a voter by name', () =>
+    atAStation(async (_, { chain, restart }) => {
+      extend(chain, [aTicketStrike(chain, 'registrar 2', [0])])
+      assert.match(await showCode(await restart()), /Voters have been ticked off by name/)
+    }))
+
+  it('gets none by name after one for a code, but a list of ballots that were handed out is still taken @long', () =>
+    atAStation(async (browser) => {
+      const send = async (fields: Record<string, string>): Promise<string> =>
+        (await browser.send('paper', { election, ...fields })).text
+      assert.match(await showCode(browser), TAKEN)
+      const refused = /Voters have been ticked off by code.*1 voter is ticked off/s
+      assert.match(await send({ does: 'find', name: 'Ada' }), refused)
+      assert.match(await send({ voter: toHex(ticketOf(0)) }), refused)
+      const brought = await send({ does: 'bring', pasted: 'Name\nBen\nSy\n' })
+      const seen = seenIn(brought)
+      assert.match(await send({ does: 'take', seen }), /2 voters are ticked off/)
+      assert.match(await send({ voter: toHex(ticketOf(2)), unclear: 'Sy' }), /3 voters are ticked off/)
+    }))
+})
+
+const BEN = 1
+
+/** Holds an exchange in which three voters hand in these credentials, and opens the election with them. */
+function openWith(chain: TestChain, handed: readonly Uint8Array[], atDesk = false): void {
+  const registrars = atDesk ? { registrars: ['registrar 1', 'registrar 2'].map(keyOf) } : {}
+  const uuid = exchangeUuid(ELECTION, 0)
+  const { time } = chain.state.head
+  const questions = [
+    exchangeQuestion({ election: ELECTION, weight: 1n, group: 0, groups: 1, isReserve: false }),
+  ]
+  const draft = {
+    ...TWO_OF_THREE,
+    ...registrars,
+    uuid,
+    questions,
+    opensAt: time + 5000,
+    closesAt: time + 10_000,
+  }
+  anOpenElection(chain, { voters: 3, draft })
+  const exchange = anyBeleniosOf(chain, uuid)
+  const ballots = handed.map((credential, voter) =>
+    createExchangeBallot(exchange, secretOf(voter), credential, seededRandom(`${voter}`)),
+  )
+  extend(chain, ballots.map(cast))
+  closeElection(chain, uuid)
+  for (const publish of [aShuffle, aLongDecryption])
+    for (const name of ['trustee 1', 'trustee 2']) extend(chain, publish(chain, uuid, name))
+  const roll = [...handed].sort(compareCredentials)
+  if (atDesk)
+    freezeElection(chain, roll, {
+      ...TWO_OF_THREE,
+      ...registrars,
+      closesAt: Date.now() + 300_000,
+    })
+  else freezeElection(chain, roll)
+  openElection(chain)
+}
+
+describe('a voter whose ticket another voter has handed in as a credential', () => {
+  it('is still struck off by that ticket, and does not vote twice @long', async () => {
+    const chain = aTicketChain()
+    openWith(chain, [ticketOf(BEN), credentialOf(BEN), credentialOf(2)])
+    const ballot = aBallot(beleniosOf(chain, ELECTION), credentialNumber(BEN))
+    extend(chain, [cast(ballot)])
+    await withChainCommands(chain, async ({ run, write, key }) => {
+      const register = write('register.csv', `name,credential\nBen,${toHex(ticketOf(BEN))}\n`)
+      const strike = ['roll', 'strike', ELECTION, write('paper.csv', 'name\nBen\n'), '--register', register]
+      for (const registrar of ['registrar 1', 'registrar 2'] as const) {
+        const struck = await run(...strike, '--key', await key(registrar), '--yes')
+        assert.equal(struck.exitCode, 0, struck.stderr)
+      }
+    })
+    closeElection(chain, ELECTION)
+    openTickets(chain)
+    assert.equal(recordOf(chain, ELECTION).voted, 0)
+  })
+})
+
+/** The telephone code of the builders' secret with this number, for station 1. */
+function codeOf(number: number): string {
+  const secret = secretOf(number)
+  const credential = publicCredential(secret)
+  const statement = `psephos/paper/1|Ed25519|${ELECTION}|${toHex(credential)}|1`
+  const proof = proveKnowledge(secret, (commitment) => `${statement}|${commitment}`, seededRandom('code'))
+  return paperCodeText({ election: ELECTION, credential, proof: encodeProof(proof) })
+}
+
+const REGISTER = [
+  'name,credential',
+  ...['Ada', 'Ben', 'Cy'].map((name, i) => `${name},${toHex(ticketOf(i))}`),
+]
+
+/** Gives a desk the register of the exchange. */
+async function keepTickets(folder: string): Promise<void> {
+  const exchange = exchangeUuid(ELECTION, 0)
+  const place = join(folder, 'elections', ELECTION)
+  const lists = join(place, 'enrolment/lists-1', exchange)
+  await mkdir(lists, { recursive: true })
+  await writeFile(join(lists, 'roll.json'), publicCredentialsJson(aRoll(3), false))
+  await writeFile(join(lists, 'register.csv'), REGISTER.join('\n'))
+  const counted = {
+    version: 1,
+    lists: 'lists-1',
+    isExchange: true,
+    rolls: [{ election: exchange, voters: 3 }],
+  }
+  await writeFile(join(place, 'enrolment.json'), JSON.stringify(counted))
+}
+
+/**
+ * Two registrars strike off the voters of these files, after Ada has handed in Ben's ticket. Returns the
+ * record.
+ */
+async function struckByCommand(files: readonly string[]): Promise<ElectionRecord> {
+  const chain = aTicketChain()
+  openWith(chain, [ticketOf(BEN), credentialOf(BEN), credentialOf(2)])
+  await withChainCommands(chain, async ({ run, write, key }) => {
+    const options = ['--register', write('register.csv', REGISTER.join('\n')), '--yes']
+    for (const registrar of ['registrar 1', 'registrar 2'] as const) {
+      const signing = ['--key', await key(registrar)]
+      for (const content of files) {
+        const strike = ['roll', 'strike', ELECTION, write('paper.csv', `name\n${content}`)]
+        const station = content === 'Ben' ? [] : ['--station', '1']
+        const struck = await run(...strike, ...options, ...station, ...signing)
+        assert.equal(struck.exitCode, 0, struck.stderr)
+      }
+    }
+  })
+  return recordOf(chain, ELECTION)
+}
+
+describe('a telephone code for a credential that is also a ticket', () => {
+  it('does not shut the polling station, and gets one paper ballot @long', async () => {
+    await atADesk(async ({ chain, folder, restart }) => {
+      openWith(chain, [credentialOf(0), ticketOf(BEN), credentialOf(2)], true)
+      await keepTickets(folder)
+      const browser = await restart()
+      const election = ELECTION
+      const isTaken = async (number: number): Promise<boolean> => {
+        const form = { election, station: '1', code: codeOf(number), only: 'yes' }
+        return (await browser.send('paper-codes', form)).text.includes('Ticked off: ')
+      }
+      assert.ok(await isTaken(BEN))
+      assert.ok(await isTaken(credentialNumber(0)))
+      const named = await browser.send('paper', { election, voter: toHex(ticketOf(BEN)) })
+      assert.match(named.text, /ticked off by code/)
+      await strike(browser, election)
+      const record = recordOf(chain, election)
+      assert.deepEqual([record.paper?.named, record.tickets], [2, undefined])
+      assert.ok(!(await isTaken(BEN)))
+      assert.ok(await isTaken(credentialNumber(2)))
+    })
+  })
+
+  it("is refused in another registrar's file without the loss of this desk's tick of the ticket @long", () =>
+    atADesk(async ({ chain, folder, restart }) => {
+      openWith(chain, [credentialOf(0), ticketOf(BEN), credentialOf(2)], true)
+      await keepTickets(folder)
+      const browser = await restart()
+      const [election, voter] = [ELECTION, toHex(ticketOf(BEN))]
+      const file = Buffer.from(`name,about,credential,code\nx,1,${voter},${codeOf(BEN)}\n`)
+      await browser.send('paper', { election, does: 'take-over', file })
+      await browser.send('paper', { election, voter, unclear: 'Benn' })
+      const page = (await browser.open(`strike?election=${election}`)).text
+      const seen = seenIn(page)
+      assert.match(page, /name="trust"/)
+      const { text } = await browser.send('strike', { election, seen, trust: 'no' })
+      assert.match(text, /<ol><li><bdi>Ben/)
+    }))
+
+  it("lets the clerk tick off a voter whom only another registrar's file names @long", () =>
+    atADesk(async ({ chain, folder, restart }) => {
+      openWith(chain, [0, 1, 2].map(credentialOf), true)
+      await keepTickets(folder)
+      const browser = await restart()
+      const [election, voter] = [ELECTION, toHex(ticketOf(BEN))]
+      const file = Buffer.from(`name,about,credential,code\nBen,,${voter},\n`)
+      await browser.send('paper', { election, does: 'take-over', file })
+      const { text } = await browser.send('paper', { election, does: 'find', name: 'Ben' })
+      assert.match(text, new RegExp(`<button[^>]*value="${voter}".*Ticked off already`))
+      assert.doesNotMatch((await browser.send('paper', { election, voter })).text, /untick-file/)
+    }))
+
+  it('strikes off that credential, and not the owner of the ticket @long', async () => {
+    const record = await struckByCommand([codeOf(BEN)])
+    assert.deepEqual([record.paper?.struck, record.tickets], [1, undefined])
+  })
+
+  it('does not shield the owner of the ticket, who is struck off by name @long', async () => {
+    const codes = `${codeOf(BEN)}\n${codeOf(credentialNumber(2))}`
+    assert.equal((await struckByCommand([codes, 'Ben'])).tickets?.waiting, 1)
+  })
+
+  it("stays a code in another registrar's file, and does not hide the name of the ticket's owner", () => {
+    const credential = toHex(ticketOf(BEN))
+    const ben = { name: 'Ben', about: '', credential, isTicket: true }
+    const line = { name: 'Ben', about: '1', credential, code: codeOf(BEN) }
+    const { voters } = checkLines(TEXTS, ELECTION, [line], [ben])
+    const file = ticked({ version: 1, waiting: [], sent: [], unclear: [] }, voters)
+    assert.ok(hasNamelessCodes(file, [ben]))
+    assert.deepEqual(
+      ticked(file, [ben]).waiting.map(({ code }) => code),
+      [line.code, undefined],
+    )
+  })
+})

@@ -1,0 +1,388 @@
+/** After a correction of the list, the desk uses the codes of the roll that is accepted. */
+
+import { strict as assert } from 'node:assert'
+import { readdir, readFile, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { PLACES } from '../../../../apps/desk/afterwards/places.ts'
+import { ElectionFolder } from '../../../../apps/desk/folder/election.ts'
+import { versionOf } from '../../../../apps/desk/folder/json-file.ts'
+import { settleCodes } from '../../../../apps/desk/voters/code-sets.ts'
+import { readLetters } from '../../../../apps/office/letters/letters.ts'
+import { readRecipients } from '../../../../apps/office/mail/recipients.ts'
+import { readCredentials } from '../../../../apps/office/voters/credentials-file.ts'
+import { readRoll } from '../../../../apps/office/voters/roll.ts'
+import { toHex } from '../../../../core/base/index.ts'
+import { rollEntries } from '../../../../core/election/index.ts'
+import { splitRoll, type Transaction } from '../../../../core/ledger/index.ts'
+import { withChainCommands } from '../../../support/client/chain-commands.ts'
+import {
+  atADesk,
+  type Browser,
+  type DeskScene,
+  PASSPHRASE,
+  PASSPHRASE as passphrase,
+} from '../../../support/desk/desk.ts'
+import { aDeskDraft, bringList } from '../../../support/desk/registrar.ts'
+import {
+  aDraft,
+  aPreparation,
+  aRoll,
+  extend,
+  keyOf,
+  recordOf,
+  type TestChain,
+} from '../../../support/ledger/ledger-builders.ts'
+import { publishRollAs, sendAs, signRollAs } from '../../../support/ledger/offices.ts'
+import { rollSignatureBy } from '../../../support/ledger/roll-builders.ts'
+import { runCommand } from '../../cli/command-line.ts'
+
+const CHEAT = 'registrar 2'
+const { uuid } = aDraft()
+
+/** Copies the chunks in `batch`. Returns the hash of their roll. */
+function cheatCopies(chain: TestChain, batch: readonly Transaction[]): Uint8Array | undefined {
+  const chunks = batch.filter((one) => one.kind === 'rollChunk')
+  for (const { signature: _, ...chunk } of chunks) sendAs(chain, CHEAT, chunk)
+  return chunks[0]?.rollHash
+}
+
+/** The clerk makes codes for three voters, and then corrects the list to four. */
+async function correctTheRoll(chain: TestChain, browser: Browser, meanwhile?: () => void): Promise<void> {
+  const draft = aDeskDraft()
+  extend(chain, [aPreparation(chain.networkId, draft, aRoll(3), false).draft])
+  await bringList(browser, uuid, 'name\nAda\nBen\nCy\n')
+  await browser.send('codes', { election: uuid, passphrase: PASSPHRASE })
+  meanwhile?.()
+  await bringList(browser, uuid, 'name\nAda\nBen\nCy\nDi\n')
+}
+
+/** Asserts that the desk has the codes of the accepted roll, and no others. */
+async function assertHasCodes({ chain, browser, folder }: DeskScene, voters: number): Promise<void> {
+  // Sending this form makes the desk read the record afresh.
+  await browser.send('codes', { election: uuid, passphrase: PASSPHRASE })
+  const { roll } = recordOf(chain, uuid)
+  const directory = join(folder, 'elections', uuid)
+  const kept = await readRoll(join(directory, 'credentials', 'roll.json'))
+  assert.deepEqual([roll?.voters, roll?.hash], [voters, kept.hash])
+  const names = await readdir(directory)
+  assert.deepEqual(
+    names.filter((name) => name.startsWith('credentials')),
+    ['credentials'],
+  )
+}
+
+describe("the codes of the accepted roll: a registrar that publishes a copy of another one's roll", () => {
+  it('cannot have it accepted after its author has signed another one @long', async () => {
+    let copy: Uint8Array | undefined
+    const sent = (batch: readonly Transaction[], chain: TestChain): void => {
+      copy ??= cheatCopies(chain, batch)
+    }
+    await atADesk(
+      async (desk) => {
+        const { chain, browser } = desk
+        await correctTheRoll(chain, browser)
+        signRollAs(chain, uuid, copy!, CHEAT)
+        assert.equal(recordOf(chain, uuid).roll, undefined)
+        signRollAs(chain, uuid, recordOf(chain, uuid).rolls[1]!.hash, CHEAT)
+        await assertHasCodes(desk, 4)
+      },
+      { sent },
+    )
+  })
+
+  it('cannot make its author begin again by dropping the copy before it is signed @long', async () => {
+    let [drops, most] = [0, 2]
+    let copy: Uint8Array | undefined
+    const sent = (batch: readonly Transaction[], chain: TestChain): void => {
+      if (batch[0]?.kind === 'rollChunk' && drops < most) copy ??= cheatCopies(chain, batch)
+      else if (copy !== undefined) {
+        sendAs(chain, CHEAT, splitRoll(uuid, keyOf(CHEAT), aRoll(5 + drops++), false)[0]!)
+        copy = undefined
+      }
+    }
+    await atADesk(
+      async (desk) => {
+        const { chain, browser } = desk
+        const signedRoll = () => recordOf(chain, uuid).rolls.find(({ signers }) => signers.length > 0)
+        await correctTheRoll(chain, browser, () => {
+          assert.deepEqual([drops, signedRoll()?.signers], [2, [keyOf('registrar 1')]])
+          most = 3
+        })
+        assert.equal(drops, 3)
+        signRollAs(chain, uuid, signedRoll()!.hash, CHEAT)
+        await assertHasCodes(desk, 4)
+      },
+      { sent },
+    )
+  })
+
+  it('leaves the desk with the old codes if it signs the copy during the correction @long', async () => {
+    let copy: Uint8Array | undefined
+    const sent = (batch: readonly Transaction[], chain: TestChain): void => {
+      copy ??= cheatCopies(chain, batch)
+      if (batch[0]?.kind === 'rollSignature' && recordOf(chain, uuid).rolls.length === 2)
+        signRollAs(chain, uuid, copy!, CHEAT)
+    }
+    await atADesk(
+      async (desk) => {
+        const { chain, browser } = desk
+        await correctTheRoll(chain, browser)
+        await assertHasCodes(desk, 3)
+      },
+      { sent },
+    )
+  })
+
+  it('leaves the desk with the old codes if it publishes them again, and the roll is accepted @long', async () => {
+    const chunks: Transaction[] = []
+    const sent = (batch: readonly Transaction[]): void => {
+      if (chunks.length === 0) chunks.push(...batch)
+    }
+    await atADesk(
+      async (desk) => {
+        const { chain, browser } = desk
+        await correctTheRoll(chain, browser)
+        const rollHash = cheatCopies(chain, chunks)!
+        signRollAs(chain, uuid, rollHash, CHEAT, 'registrar 1')
+        await assertHasCodes(desk, 3)
+      },
+      { sent },
+    )
+  })
+})
+
+describe('the codes of the accepted roll: a registrar that has a copy with weights of 1 accepted', () => {
+  it("leaves the author's desk with its codes and letters, also after a correction @long", async () => {
+    const chunks: Transaction[] = []
+    const sent = (batch: readonly Transaction[]): void => void chunks.push(...batch)
+    await atADesk(
+      async ({ chain, browser, folder }) => {
+        await correctTheRoll(chain, browser)
+        const { entries } = chunks.find((one) => one.kind === 'rollChunk')!
+        const [twin] = splitRoll(uuid, keyOf(CHEAT), entries, true)
+        sendAs(chain, CHEAT, twin!)
+        signRollAs(chain, uuid, twin!.rollHash, CHEAT, 'registrar 1')
+        await browser.send('codes', { election: uuid, passphrase: PASSPHRASE })
+        assert.match((await browser.open(`election?election=${uuid}`)).text, /href="[^"]*letters\?/)
+        const directory = join(folder, 'elections', uuid, 'credentials')
+        const roll = join(directory, 'roll.json')
+        assert.deepEqual(rollEntries(await readRoll(roll)), entries)
+        await withChainCommands(chain, async ({ run, write }) => {
+          const draft = write('show.json', (await run('election', 'show', uuid, '--json')).stdout)
+          await readLetters(directory, { draft, where: 'here', language: 'en' })
+          const list = ['--voters', write('list.csv', 'name\nAda\nBen\nCy\n')]
+          const given = ['--election', uuid, ...list, '--register', join(directory, 'register.csv')]
+          assert.doesNotMatch((await run('roll', 'check', roll, ...given)).stderr, /error/)
+        })
+      },
+      { sent },
+    )
+  })
+})
+
+describe("the codes of other rolls: a registrar that has a roll accepted which is none of the desk's", () => {
+  it('does not make the desk delete any codes, and all are found when the election is put away', () =>
+    atADesk(async ({ chain, browser, folder }) => {
+      await correctTheRoll(chain, browser)
+      const election = new ElectionFolder({ path: folder } as never, uuid)
+      const before = await readdir(election.path)
+      await settleCodes(election, '0'.repeat(64))
+      assert.deepEqual(await readdir(election.path), before)
+      const found = (await PLACES.codes.find(election.path)).join()
+      assert.match(found, /credentials\.csv.*credentials\.roll-/)
+    }))
+})
+
+describe('a corrected list: a registrar that signs a roll so that its author cannot replace it', () => {
+  it("does not keep the author's desk from taking the corrected list @long", async () => {
+    await atADesk(async ({ chain, browser, folder }) => {
+      // The author's signature is withdrawn first, so that the cheat's signature does not accept the roll.
+      await correctTheRoll(chain, browser, () => {
+        const { hash } = recordOf(chain, uuid).rolls[0]!
+        const [chunk] = splitRoll(uuid, keyOf(CHEAT), aRoll(2), false)
+        sendAs(chain, CHEAT, chunk!)
+        extend(chain, [rollSignatureBy(chain, uuid, 'registrar 1', 2)])
+        signRollAs(chain, uuid, hash, CHEAT)
+      })
+      const journal = JSON.parse(await readFile(join(folder, 'elections', uuid, 'journal.json'), 'utf8'))
+      assert.equal(journal.voters.voters, 4)
+      await browser.send('codes', { election: uuid, passphrase: PASSPHRASE })
+      assert.equal(recordOf(chain, uuid).roll, undefined, 'the desk has signed the codes of the old list')
+      assert.equal(journal.codeSets[toHex(recordOf(chain, uuid).rolls[0]!.hash)].voters, 3)
+    })
+  })
+})
+
+const HEADING = 'name,number,email,address\n'
+const OLD = `${HEADING}Ada,1,a@old.org,Old A\nBen,2,b@old.org,Old B\nCy,3,c@old.org,Old C\n`
+/** Ben has left, and Cy has his number. */
+const NEW = `${HEADING}Ada,1,a@new.org,New A\nCy,2,c@new.org,New C\n`
+/** The numbers of Di and the two Anns have moved, and Zed has the number of Di. The Bos may have swapped. */
+const OLD_REST = 'Ann,4,1@a.org,A1\nAnn,5,2@a.org,A2\nDi,6,d@d.org,D\nBo,8,1@b.org,B1\nBo,9,2@b.org,B2\n'
+const NEW_REST =
+  'Ann,3,1@a.org,A1\nAnn,4,2@a.org,A2\nDina,5,d@d.org,D\nZed,6,z@z.org,Z\nBo,9,4@b.org,B4\nBo,8,3@b.org,B3\n'
+
+/** Drafts an election for two of three registrars, and returns its uuid. */
+function drafted(chain: DeskScene['chain']): string {
+  const draft = aDeskDraft({ registrars: [1, 2, 3].map((n) => keyOf(`registrar ${n}`)) })
+  extend(chain, [aPreparation(chain.networkId, draft, aRoll(3), false).draft])
+  return draft.uuid
+}
+
+describe('corrected addresses: a registrar that has the roll of an outdated list accepted', () => {
+  it('makes the desk warn before it sends, and use the addresses that the clerk has corrected @long', () =>
+    atADesk(
+      async ({ chain, browser, folder }) => {
+        const election = drafted(chain)
+        const bring = (list: string): Promise<string> => bringList(browser, election, list)
+        const directory = join(folder, 'elections', election, 'credentials')
+        const holders = async () => {
+          const read = readCredentials(await readFile(join(directory, 'credentials.csv')))
+          assert.ok(read.ok)
+          return read.value
+        }
+        const lasting = async () => [
+          (await holders()).map(({ name, id, credential }) => [name, id, credential]),
+          await readFile(join(directory, 'register.csv'), 'utf8'),
+        ]
+        await bring(OLD + OLD_REST)
+        await browser.send('codes', { election, passphrase })
+        const before = await lasting()
+        const roll = await readRoll(join(directory, 'roll.json'))
+        await bring(NEW + NEW_REST)
+        publishRollAs(chain, election, rollEntries(roll), 'registrar 2', 'registrar 3')
+        await browser.send('codes', { election, passphrase })
+
+        assert.deepEqual(await lasting(), before)
+        const streets = (await holders()).map(({ columns }) => columns.address)
+        assert.deepEqual(streets, ['New A', 'Old B', 'New C', 'A1', 'A2', 'D', 'B1', 'B2'])
+        const mails = (await readRecipients(directory)).map(({ address }) => address)
+        assert.equal(mails.join(' '), 'a@new.org b@old.org c@new.org 1@a.org 2@a.org d@d.org 1@b.org 2@b.org')
+        const warns = async (page: string, query = ''): Promise<void> => {
+          const { text } = await browser.open(`${page}?election=${election}${query}`)
+          assert.match(text, /accepted an earlier list of voters.*See who is affected/s, page)
+        }
+        for (const page of ['election', 'letters', 'mail']) await warns(page)
+        await browser.send('mailing', { election, mailing: 'codes', does: 'agree' })
+        await warns('mailing', '&mailing=codes')
+        await browser.send('letters', {
+          election,
+          before: versionOf(null),
+          language: 'en',
+          page: 'Town hall',
+        })
+        await warns('letters')
+        const letters = (await browser.open(`letters-file?election=${election}&batch=1`)).text
+        assert.match(letters, /\bBen\b.*\bDi\b/s)
+        assert.doesNotMatch(letters, /\b(Dina|Zed)\b/)
+        const people = (await browser.open(`voters?election=${election}`)).text
+        assert.match(
+          people,
+          /Added or renamed<\/dt><dd>2: Dina, Zed<.*Removed or renamed<\/dt><dd>2: Ben, Di</s,
+        )
+        assert.match(people, /still get a code.*not even on paper.*under the old name.*a new election/s)
+        assert.match((await PLACES.register.find(join(directory, '..'))).join(), /register-for-mails/)
+      },
+      { registrars: 3 },
+    ))
+
+  const OLD_STREETS = 'name,number,address\nAda,1,Old A\nAnn,2,First St\nAnn,3,Second St\nDi,4,D St\n'
+
+  for (const [change, heading, address, adas] of [
+    ['has other columns for addresses', 'street,city', 'New A,Town', 'New A'],
+    ['has another heading for addresses', 'Anschrift', 'New A', 'New A'],
+    ['has incomplete addresses', 'street,municipality', 'New A,Town', 'Old A'],
+    ['has no addresses', 'ward', 'North', 'Old A'],
+  ] as const)
+    it(`makes no letter lose its address if the newest list ${change} @long`, () =>
+      atADesk(
+        async ({ chain, browser, folder }) => {
+          const election = drafted(chain)
+          await bringList(browser, election, OLD_STREETS)
+          await browser.send('codes', { election, passphrase })
+          const roll = await readRoll(join(folder, 'elections', election, 'credentials', 'roll.json'))
+          const rows = ['Ada', 'Ann', 'Ann', 'Dina'].map((name, i) => `${name},${i + 1},${address}\n`)
+          await bringList(browser, election, `name,number,${heading}\n${rows.join('')}`)
+          publishRollAs(chain, election, rollEntries(roll), 'registrar 2', 'registrar 3')
+          await browser.send('codes', { election, passphrase })
+          await browser.send('letters', { election, before: versionOf(null), language: 'en', page: 'Hall' })
+
+          const { text } = await browser.open(`letters-file?election=${election}&batch=1`)
+          assert.deepEqual(text.match(/(?:Old|New) A|\w+ St\b/g), [adas, 'First St', 'Second St', 'D St'])
+          const notice = (await browser.open(`voters?election=${election}`)).text
+          assert.equal(
+            notice.includes('All letters go to the addresses in the earlier list'),
+            adas === 'Old A',
+          )
+        },
+        { registrars: 3 },
+      ))
+
+  it('makes the desk name a new weight under a moved number, and a replaced namesake @long', () =>
+    atADesk(
+      async ({ chain, browser, folder }) => {
+        const election = drafted(chain)
+        const heading = 'name,number,weight\n'
+        await bringList(browser, election, `${heading}Ada,1,1\nCy,2,2\nAnn,3,1\nAnn,4,1\n`)
+        await browser.send('codes', { election, passphrase })
+        const roll = await readRoll(join(folder, 'elections', election, 'credentials', 'roll.json'))
+        await bringList(browser, election, `${heading}Ada,1,3\nCy,7,5\nAnn,3,1\nAnn,9,1\n`)
+        publishRollAs(chain, election, rollEntries(roll), 'registrar 2', 'registrar 3')
+        await browser.send('codes', { election, passphrase })
+
+        const { text } = await browser.open(`voters?election=${election}`)
+        assert.match(text, /number of votes<\/dt><dd>2: Ada, Cy</)
+        assert.match(text, /compare these people yourself\)<\/dt><dd>1: Ann</)
+        assert.match(text, /shows the earlier list, without your corrections/)
+      },
+      { registrars: 3 },
+    ))
+
+  it('does not make a desk that has signed it use a list with other numbers @long', () =>
+    atADesk(
+      async ({ chain, browser, folder, restart }) => {
+        const election = drafted(chain)
+        const out = join(folder, '..', 'codes')
+        await writeFile(`${out}.csv`, OLD)
+        await runCommand([
+          'credentials',
+          'generate',
+          '--voters',
+          `${out}.csv`,
+          '--election',
+          election,
+          '--out',
+          out,
+        ])
+        const made = await readRoll(join(out, 'roll.json'))
+        const [entries, rollHash] = [rollEntries(made), made.hash]
+        const [chunk] = splitRoll(election, keyOf('registrar 2'), entries, false)
+        sendAs(chain, 'registrar 2', chunk!)
+        await bringList(browser, election, OLD)
+        const [roll, register] = await Promise.all(
+          ['roll.json', 'register.csv'].map((one) => readFile(join(out, one))),
+        )
+        await browser.send('compare', { election, passphrase, roll: roll!, register: register! })
+        await bringList(browser, election, NEW)
+        signRollAs(chain, election, rollHash, 'registrar 2')
+        const later = await restart()
+        await bringList(later, election, NEW)
+
+        assert.match(
+          (await later.open(`election?election=${election}`)).text,
+          /accepted an earlier list of voters/,
+        )
+        assert.match((await later.open(`voters?election=${election}`)).text, /Ben/)
+
+        await bringList(later, election, OLD.replace('b@old.org', 'b@other.org'))
+        assert.match((await later.open(`voters?election=${election}`)).text, /b@old\.org/)
+        await bringList(
+          later,
+          election,
+          `${HEADING}${OLD.split('\n').slice(1).reverse().join('\n').trim()}\n`,
+        )
+        assert.match((await later.open(`voters?election=${election}`)).text, /Cy.*Ben.*Ada/s)
+      },
+      { registrars: 3, registrar: 'registrar 3' },
+    ))
+})

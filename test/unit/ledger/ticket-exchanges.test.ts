@@ -1,0 +1,91 @@
+/** Which tickets a strike may name, before and from protocol version 4. */
+
+import { strict as assert } from 'node:assert'
+import { exchangeUuid } from '../../../core/election/internal.ts'
+import {
+  type ElectionDraft,
+  electionCeremony,
+  MAX_VOTERS,
+  provenCiphertexts,
+  type TransactionOf,
+} from '../../../core/ledger/index.ts'
+import { findElection } from '../../../core/ledger/state/state.ts'
+import { checkTicketStrike } from '../../../core/ledger/tickets/tickets.ts'
+import {
+  aChain,
+  aGenesis,
+  extend,
+  keyOf,
+  recordOf,
+  type TestChain,
+} from '../../support/ledger/ledger-builders.ts'
+import { upgradeToVersion4 } from '../../support/ledger/newest-chain.ts'
+import { assertRefused } from '../../support/ledger/refusals.ts'
+import * as tickets from '../../support/ledger/ticket-builders.ts'
+import {
+  anExchangedElection,
+  aTicketStrike,
+  ELECTION,
+  nameTickets,
+} from '../../support/ledger/ticket-builders.ts'
+
+const FRIEND: Partial<ElectionDraft> = { registrars: [keyOf('registrar 3')], registrarThreshold: 1 }
+
+describe('a ticket of an exchange with other registrars', () => {
+  /**
+   * A frozen election. The false exchange 0 has the tickets of voters 0 to 2 and no ballot of voter 0;
+   * exchange 1 has voters 0 and 1.
+   */
+  function aChainWithFalseExchange(protocolVersion: number): TestChain {
+    const chain = aChain(aGenesis({ protocolVersion, noticeBlocks: 2 }))
+    tickets.holdExchange(chain, { voters: 3, without: [0], draft: FRIEND })
+    const credentials = tickets.holdExchange(chain, { voters: 2, number: 1 })
+    tickets.freezeElection(chain, credentials)
+    return chain
+  }
+
+  it('is refused by the ledger of version 4 @long', () => {
+    const chain = aChainWithFalseExchange(4)
+    assertRefused(chain, tickets.aTicketStrike(chain, 'registrar 1', [2]), 'unknown-ticket', 'check')
+  })
+
+  it('is looked up again after the upgrade if it was named before @long', () => {
+    const chain = aChainWithFalseExchange(3)
+    extend(chain, [tickets.aTicketStrike(chain, 'registrar 1', [0, 2])])
+    upgradeToVersion4(chain)
+    extend(chain, [])
+    assertRefused(chain, tickets.aTicketStrike(chain, 'registrar 2', [2]), 'unknown-ticket', 'check')
+    extend(chain, [tickets.aTicketStrike(chain, 'registrar 2', [0])])
+    const { waiting, absent } = recordOf(chain, tickets.ELECTION).tickets!
+    assert.deepEqual({ waiting, absent }, { waiting: 1, absent: 0 })
+  })
+
+  it('is taken by the ledger of version 3, but trustees do not open it', () => {
+    const chain = aChainWithFalseExchange(3)
+    tickets.nameTickets(chain, [2])
+    const election = recordOf(chain, tickets.ELECTION)
+    assert.equal(election.tickets?.waiting, 1)
+    const uuid = exchangeUuid(tickets.ELECTION, 0)
+    const exchange = { record: recordOf(chain, uuid), ceremony: electionCeremony(chain.state, uuid)! }
+    const evidence = { tickets: [tickets.ticketOf(2)], lists: [], ballots: [], shuffles: [] }
+    const proven = provenCiphertexts({ networkId: chain.networkId, election, exchange }, evidence)
+    assert.match(proven.ok ? '' : proven.error.detail, /other registrars/)
+  })
+})
+
+describe('a full book of tickets', () => {
+  for (const version of [3, 4])
+    it(`${version === 4 ? 'looks' : 'does not look'} at tickets named before in version ${version}`, () => {
+      const chain = anExchangedElection({ voters: 3 }, version)
+      nameTickets(chain, [0])
+      const find = (uuid: string): ReturnType<typeof findElection> => findElection(chain.state, uuid)
+      const election = find(ELECTION)!
+      const entries = { ...election.tickets.entries, length: MAX_VOTERS }
+      const full = { ...election, tickets: { ...election.tickets, entries } }
+      const isTooMany = (voter: number): boolean => {
+        const list = aTicketStrike(chain, 'registrar', [voter]) as TransactionOf<'ticketStrike'>
+        return JSON.stringify(checkTicketStrike(full, list, find)).includes('tickets are named')
+      }
+      assert.deepEqual([isTooMany(0), isTooMany(1)], [version === 3, true])
+    })
+})

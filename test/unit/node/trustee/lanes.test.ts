@@ -1,0 +1,204 @@
+/** A trustee's work for one administrator does not hold up the elections of another. */
+
+import { strict as assert } from 'node:assert'
+import { createClientBoard } from '../../../../apps/office/trustee/client-board.ts'
+import type { Client } from '../../../../client/index.ts'
+import { ok, toHex } from '../../../../core/base/index.ts'
+import { base58Digits, createUuid } from '../../../../core/election/index.ts'
+import type { ElectionDraft } from '../../../../core/ledger/index.ts'
+import { memoryDecryptions } from '../../../../node/home/trustee-decryptions.ts'
+import { SILENT } from '../../../../node/index.ts'
+import { Lanes } from '../../../../node/trustee/lanes.ts'
+import { MAX_TRUSTEE_LANES, TRUSTEE_READ_WAIT_MS } from '../../../../node/trustee/limits.ts'
+import { Publications } from '../../../../node/trustee/publications.ts'
+import { TallyChecks } from '../../../../node/trustee/tally-checks.ts'
+import { createManualClock } from '../../../support/basics/manual-clock.ts'
+import {
+  aDraft,
+  aGenesis,
+  aPreparation,
+  aRoll,
+  keyOf,
+  seededRandom,
+} from '../../../support/ledger/ledger-builders.ts'
+import { draftBy } from '../../../support/ledger/offices.ts'
+import { aNodeChain, type NodeChain } from '../../../support/node/node-chain.ts'
+import { heldBy, trusteeNamed } from '../../../support/trustees/material.ts'
+import {
+  aDraftOn,
+  finaliseWaiting,
+  passTo,
+  standingOn,
+  startTrusteeOn,
+  waitingOn,
+} from '../../../support/trustees/on-chain.ts'
+import { answersTo } from '../../../support/trustees/shown.ts'
+
+const [HONEST, HOSTILE] = ['administrator 1', 'administrator 2']
+const never = (): Promise<never> => new Promise(() => {})
+const aChainOfTwo = () => aNodeChain({ genesis: aGenesis({ administrators: 2 }) })
+
+async function drafted(on: NodeChain, by: string, name = by): Promise<ElectionDraft> {
+  const now = on.clock.now()
+  const uuid = createUuid(seededRandom(name))
+  const draft = aDraft({ uuid, ...heldBy(1, ['A']), opensAt: now + 600_000, closesAt: now + 1_200_000 })
+  await on.extend([draftBy(on, draft, by)])
+  await on.clock.settle()
+  return draft
+}
+
+describe('the lanes of administrators: a trustee that one administrator keeps busy', () => {
+  it("answers in another administrator's ceremony while a download does not end", async () => {
+    const on = await aChainOfTwo()
+    let downloads = 0
+    const transaction = (): Promise<never> => {
+      downloads++
+      return never()
+    }
+    startTrusteeOn(on, 'A', { adversary: ({ board }) => ({ ...board, transaction }) })
+    for (const name of ['one', 'two']) await drafted(on, HOSTILE, name)
+    for (let step = 0; step < 3; step++) await finaliseWaiting(on)
+    const { uuid } = await drafted(on, HONEST)
+    assert.equal(downloads, 1)
+    assert.deepEqual(
+      waitingOn(on).map((one) => [one.kind, 'uuid' in one && one.uuid]),
+      [['ceremonyCertificate', uuid]],
+    )
+  })
+
+  it("checks another administrator's tally while a recount does not end", async () => {
+    const on = await aChainOfTwo()
+    const drafts = [await drafted(on, HOSTILE), await drafted(on, HOSTILE, 'two'), await drafted(on, HONEST)]
+    const begun: string[] = []
+    const checks = new TallyChecks(on.networkId, {
+      clock: on.clock,
+      logger: SILENT,
+      onChange: () => {},
+      tell: () => {},
+      board: {
+        checkTally: ({ record }) => {
+          begun.push(record.draft.uuid)
+          return never()
+        },
+      },
+    })
+    for (const { uuid } of drafts) checks.rows(standingOn(on, uuid))
+    await on.clock.settle()
+    assert.deepEqual(begun, [drafts[0]!.uuid, drafts[2]!.uuid])
+  })
+
+  it('shuffles for another administrator while a shuffle does not end', async () => {
+    const clock = createManualClock(0)
+    const made = new Publications(keyOf('trustee'), {
+      clock,
+      mixer: async ({ election }) => (election === HOSTILE ? never() : new Uint8Array(1)),
+      onChange: () => {},
+    })
+    for (const by of [HOSTILE, HONEST])
+      made.begin(by, { uuid: by, administrator: by }, { kind: 'shuffle', election: by, rows: [] }, SILENT)
+    await clock.settle()
+    assert.equal(made.next(HONEST, undefined)?.index, 0)
+  })
+
+  it("reads another administrator's election, without a validator, while a read does not end", async () => {
+    const on = await aChainOfTwo()
+    const elections = [await drafted(on, HOSTILE), await drafted(on, HONEST)].map(({ uuid }) => ({
+      uuid,
+      phase: 'draft',
+    }))
+    const administrators = [HOSTILE, HONEST].map((by) => toHex(keyOf(by)))
+    const asked: string[] = []
+    const client = {
+      elections: async () => ok({ elections, administrators, total: 2 }),
+      election: async (uuid: string) => {
+        asked.push(uuid)
+        return uuid === elections[0]!.uuid ? never() : ok({ ...standingOn(on, uuid), height: 1 })
+      },
+    } as unknown as Client
+    const dependencies = { client, clock: on.clock, checkTally: never, onPeers: () => {} }
+    const board = createClientBoard(trusteeNamed('A').publicKey, dependencies)
+    const [hostile, honest] = elections.map(({ uuid }) => uuid)
+    const shown: string[] = []
+    for (const waitMs of [TRUSTEE_READ_WAIT_MS, 0]) {
+      void board.elections().then((all) => shown.push(...all.map(({ record }) => record.draft.uuid)))
+      await on.clock.advance(waitMs)
+    }
+    assert.deepEqual(shown, [honest, honest])
+    assert.deepEqual(asked, [hostile, honest, honest])
+  })
+
+  it('lets administrators take turns if too many have work, also after a failure', async () => {
+    const [lanes, clock] = [new Lanes(), createManualClock(0)]
+    const begun: string[] = []
+    for (let i = 1; i < MAX_TRUSTEE_LANES; i++) void lanes.run(`endless ${i}`, never)
+    const work = (by: string) => async () => {
+      begun.push(by)
+      await clock.pause()
+      throw new Error('failed')
+    }
+    await Promise.allSettled([HOSTILE, HOSTILE, HOSTILE, HONEST].map((by) => lanes.run(by, work(by))))
+    assert.deepEqual(begun, [HOSTILE, HONEST, HOSTILE, HOSTILE])
+  })
+
+  it('records both decryptions if elections of two administrators close at once', async () => {
+    const on = await aChainOfTwo()
+    const decryptions = memoryDecryptions()
+    const record = decryptions.record.bind(decryptions)
+    const steps: string[] = []
+    decryptions.record = async (one) => {
+      steps.push('begins')
+      for (let turn = 0; turn < 5; turn++) await on.clock.pause()
+      await record(one)
+      steps.push('ends')
+    }
+    startTrusteeOn(on, 'A', { decryptions })
+    const drafts = [await drafted(on, HOSTILE), await drafted(on, HONEST)]
+    for (const draft of drafts) {
+      const { chunks, signatures } = aPreparation(on.networkId, draft, aRoll(2))
+      await on.extend([...chunks, ...signatures])
+    }
+    for (let step = 0; step < 4; step++) await finaliseWaiting(on)
+    await passTo(on, drafts[1]!.opensAt)
+    await passTo(on, drafts[1]!.closesAt)
+    assert.deepEqual(steps, ['begins', 'ends', 'begins', 'ends'])
+  })
+
+  it('answers under one draft only, if a quorum shows an election under two administrators at once', async () => {
+    const on = await aChainOfTwo()
+    const real = standingOn(on, (await drafted(on, HONEST)).uuid)
+    const draft = { ...real.record.draft, name: 'Another' }
+    const twin = { ...real, record: { ...real.record, draft, administrator: keyOf(HOSTILE) } }
+    const decryptions = memoryDecryptions()
+    const read = decryptions.answers.bind(decryptions)
+    decryptions.answers = async (file, of) => {
+      const known = await read(file, of)
+      for (let turn = 0; turn < 5; turn++) await on.clock.pause()
+      return known
+    }
+    const board = { elections: async () => [real, twin] }
+    assert.equal((await answersTo(on, 'A', [real], { board, decryptions })).length, 1)
+  })
+})
+
+describe('the order of work: a trustee without a validator', () => {
+  it("answers one administrator's draft before the many earlier drafts of another", async () => {
+    const on = await aNodeChain()
+    const { draft } = await aDraftOn(on, heldBy(0, [], ['A']))
+    const { record, ceremony } = standingOn(on, draft.uuid)
+    const flood = Array.from({ length: 40 }, (_, i) => ({
+      record: {
+        ...record,
+        administrator: keyOf('other'),
+        draft: { ...draft, uuid: base58Digits(BigInt(i), 14) },
+      },
+      ceremony,
+    }))
+    const elections = async () => [...flood, { record, ceremony }]
+    const sent = await answersTo(on, 'A', [{ record, ceremony }], { board: { elections } })
+    assert.equal(sent.length, 41)
+    assert.equal(
+      sent.findIndex((one) => 'uuid' in one && one.uuid === draft.uuid),
+      1,
+    )
+  })
+})

@@ -1,0 +1,267 @@
+/** Which elections are shown as one poll by commands, the desk and the observers' page. */
+
+import { strict as assert } from 'node:assert'
+import { readFileSync } from 'node:fs'
+import { gapsOf } from '../../../../apps/desk/afterwards/poll-result.ts'
+import { membersAmong } from '../../../../apps/desk/elections/members.ts'
+import type { NetworkCache } from '../../../../apps/desk/network/network-cache.ts'
+import { TEXTS } from '../../../../apps/locales/compiled/desk.ts'
+import { pollsAmong } from '../../../../apps/office/records/poll-text.ts'
+import { entriesOf } from '../../../../apps/pages/results/list.ts'
+import type { Network } from '../../../../apps/pages/results/network.ts'
+import { observe } from '../../../../apps/pages/results/observing.ts'
+import { pollScreen } from '../../../../apps/pages/results/poll.ts'
+import { type CertifiedElection, certifiedGenesis } from '../../../../client/index.ts'
+import { publicCredentialsJson } from '../../../../core/election/index.ts'
+import {
+  type ElectionSummary,
+  electorateUuid,
+  pollDrafts,
+  type Transaction,
+} from '../../../../core/ledger/index.ts'
+import { withChainCommands } from '../../../support/client/chain-commands.ts'
+import { drawnText } from '../../../support/client/drawn-text.ts'
+import {
+  aBallot,
+  aChain,
+  aDecryption,
+  aDraft,
+  aPreparation,
+  aRoll,
+  beleniosOf,
+  cast,
+  extend,
+  keyOf,
+  recordOf,
+  signed,
+  type TestChain,
+} from '../../../support/ledger/ledger-builders.ts'
+import { aChainOfVersion3 } from '../../../support/ledger/newest-chain.ts'
+import { aTalliedPoll } from '../../../support/ledger/polls.ts'
+import { assertRefused } from '../../../support/ledger/refusals.ts'
+
+/** The drafts of a poll in North and South, and of the election Budget with the same id. */
+function rivals({ networkId }: TestChain): { id: string; drafts: Record<string, Transaction> } {
+  const administrator = keyOf('administrator 1')
+  const names = { poll: 'Decoy', electorates: ['North', 'South'] }
+  const { id, drafts } = pollDrafts(networkId, administrator, names, [aDraft(), aDraft()])
+  const [north, south, election] = [...drafts, aDraft({ uuid: id, name: 'Budget' })].map((draft) =>
+    signed(networkId, { kind: 'draft', draft, administrator }, 'administrator 1'),
+  )
+  return { id, drafts: { north: north!, south: south!, election: election! } }
+}
+
+describe('an id that an election and a poll both have', () => {
+  const cases = [
+    ['means the election if the poll is drafted later', aChain, 'election north south', false],
+    ['means the election if the poll is completed later', aChainOfVersion3, 'south election north', false],
+    ['means the poll if the election is drafted later', aChainOfVersion3, 'north south election', true],
+  ] as const
+
+  for (const [title, begin, order, isPoll] of cases)
+    it(title, async () => {
+      const chain = begin()
+      const { id, drafts } = rivals(chain)
+      for (const name of order.split(' ')) extend(chain, [drafts[name]!])
+      await withChainCommands(chain, async ({ run }) => {
+        for (const command of [['election', 'show'], ['records']]) {
+          const { stdout } = await run(...command, id)
+          assert.deepEqual([/Decoy|North/.test(stdout), /Budget/.test(stdout)], [isPoll, !isPoll])
+        }
+        const listed = JSON.parse((await run('election', 'list', '--json')).stdout)
+        assert.equal(listed.polls.length, isPoll ? 1 : 0)
+        const entries = entriesOf({ elections: listed.elections, administrators: ['1', '1', '1'] })
+        assert.equal(entries.length, isPoll ? 2 : 3)
+      })
+    })
+
+  it('is settled by the desk once, and not for each list', async () => {
+    const chain = aChain()
+    const { drafts } = rivals(chain)
+    const all = [drafts.election!, drafts.north!, drafts.south!]
+    for (const draft of all) extend(chain, [draft])
+    const listed = all.flatMap((one) =>
+      one.kind === 'draft' ? [one.draft] : [],
+    ) as unknown as ElectionSummary[]
+    const codes = ['no-peer', 'unknown-election']
+    const election = async (uuid: string): Promise<object> => ({ value: { record: recordOf(chain, uuid) } })
+    const poll = async (): Promise<object> => ({
+      problem: { code: codes.shift() ?? assert.fail('asked again') },
+    })
+    const cache = { trust: chain, election, poll } as unknown as NetworkCache
+    for (let i = 0; i < 3; i++) assert.equal((await membersAmong(cache, listed)).size, 0)
+    assert.deepEqual(codes, [])
+  })
+
+  it('is refused for an election once the poll has its first electorate', () => {
+    const chain = aChain()
+    const { drafts } = rivals(chain)
+    extend(chain, [drafts.north!])
+    assertRefused(chain, drafts.election!, 'draft-invalid', 'check', /could be the id of a poll/)
+  })
+})
+
+describe('the electorates of a poll: a poll among whose ids another administrator drafts an election', () => {
+  it("keeps its name and its electorates in the observers' list", () => {
+    const id = 'A'.repeat(28)
+    const uuids = [`${id}zz`, ...[0, 1, 2].map((number) => electorateUuid(id, number)), id]
+    const names = ['Demolition: all', 'Pool: Athens', 'Pool: Piraeus', 'Pool: Atlantis', 'Demolition']
+    const elections = uuids.map((uuid, i) => ({ uuid, name: names[i], phase: 'draft' }) as ElectionSummary)
+    const entries = entriesOf({ elections, administrators: ['2', '1', '1', '2', '2'] })
+    assert.deepEqual(
+      entries.map(({ name, electorates }) => `${name} ${electorates}`),
+      ['Demolition 1', 'Pool: Atlantis 1', 'Pool 2', 'Demolition: all 1'],
+    )
+  })
+
+  it("is not made up in the observers' list from uuids that only begin alike", () => {
+    const names = ['Budget', 'Chair']
+    const elections = names.map(
+      (name, i) => ({ uuid: electorateUuid('A'.repeat(28), i), name, phase: 'draft' }) as ElectionSummary,
+    )
+    assert.equal(entriesOf({ elections, administrators: ['1', '1'] }).length, 2)
+  })
+
+  it('is read again by the desk only when the list has a further group, if it is not whole', async () => {
+    const chain = aChain()
+    const id = 'A'.repeat(28)
+    const listed = [{ uuid: electorateUuid(id, 0) }] as ElectionSummary[]
+    let reads = 0
+    const election = async (uuid: string): Promise<object> => {
+      reads++
+      return { value: { record: { draft: aDraft({ uuid }), administrator: keyOf('administrator 2') } } }
+    }
+    const elections = async (): Promise<object> => ({ value: listed })
+    const cache = { trust: chain, election, elections } as unknown as NetworkCache
+    for (let i = 0; i < 3; i++) assert.equal((await membersAmong(cache, listed)).size, 0)
+    assert.equal(reads, 1)
+    listed.push({ uuid: electorateUuid(id, 1) } as ElectionSummary)
+    await membersAmong(cache, listed)
+    assert.equal(reads, 3)
+  })
+
+  it('is not replaced for observers by an election with its id when it cannot be read', async () => {
+    const errorAfter = (code: string): Promise<unknown> => {
+      const refusing = (error: object) => async () => ({ ok: false, error })
+      const other = refusing({ code: 'no-peer', detail: 'the election' })
+      const client = { poll: refusing({ code, detail: 'the poll' }), election: other, genesis: other }
+      return observe({ client } as unknown as Network, 'A'.repeat(28), () => assert.fail())
+    }
+    await assert.rejects(errorAfter('no-peer'), /the poll/)
+    await assert.rejects(errorAfter('result-wrong'), /the poll/)
+    await assert.rejects(errorAfter('unknown-election'), /the election/)
+  })
+})
+
+describe('the list of polls: a draft of another administrator', () => {
+  it('is not listed as an electorate of a poll', () => {
+    const poll = 'A'.repeat(28)
+    const uuids = [0, 1, 2].map((i) => electorateUuid(poll, i))
+    const elections = uuids.map((uuid) => ({ uuid }) as ElectionSummary)
+    assert.deepEqual(pollsAmong(elections, ['1', '1', '2']), [{ poll, elections: uuids.slice(0, 2) }])
+  })
+})
+
+const WARNING = /may not mean the same in every electorate.*: (?:<bdi>)?South(?:<\/bdi>)?\./
+
+/** Drafts a poll in which South has another description and needs only one registrar. */
+function anUnlikePoll(chain: TestChain, first = 'North'): ReturnType<typeof pollDrafts> {
+  const names = { poll: 'Bridge', electorates: [first, 'South'] }
+  const poll = pollDrafts(chain.networkId, keyOf('administrator 1'), names, [
+    aDraft({ description: 'Yes means BUILD' }),
+    aDraft({ description: 'Yes means CANCEL', registrarThreshold: 1 }),
+  ])
+  extend(
+    chain,
+    poll.drafts.map((draft) => aPreparation(chain.networkId, draft, aRoll(3)).draft),
+  )
+  return poll
+}
+
+describe('a poll whose electorates differ', () => {
+  const chain = aChain()
+  let id: string
+  before(() => {
+    const { drafts, ...poll } = anUnlikePoll(chain, ' \u2800')
+    id = poll.id
+    for (const draft of drafts) {
+      const { keys, chunks, signatures } = aPreparation(chain.networkId, draft, aRoll(3))
+      extend(chain, [...keys, ...chunks, ...signatures.slice(0, draft.registrarThreshold)])
+    }
+    extend(chain, [], drafts[0]!.opensAt)
+    for (const { uuid } of drafts) extend(chain, [cast(aBallot(beleniosOf(chain, uuid), 0, [[1, 0]]))])
+    extend(chain, [], drafts[0]!.closesAt)
+    for (const { uuid, mandatoryTrustees } of drafts)
+      extend(
+        chain,
+        mandatoryTrustees.map(({ name }) => aDecryption(chain, uuid, name)),
+      )
+  })
+
+  it('has a warning of different descriptions beside its sum @long', () =>
+    withChainCommands(chain, async ({ run, path }) => {
+      for (const command of ['show', 'result']) {
+        assert.match((await run('election', command, id)).stdout, WARNING)
+        const said = JSON.parse((await run('election', command, id, '--json')).stdout)
+        assert.deepEqual(said.otherDescriptions, ['South'])
+      }
+      await run('records', id, '--html', path('report.html'))
+      const report = readFileSync(path('report.html'), 'utf8')
+      for (const part of [WARNING, /BUILD/, /CANCEL/]) assert.match(report, part)
+      assert.match(
+        gapsOf(TEXTS, { electorates: [], otherDescriptions: ['South'] }).join(),
+        /description.*South/,
+      )
+    }))
+
+  it('has a result that names the electorate in which one registrar decides alone @long', () =>
+    withChainCommands(chain, async ({ run }) => {
+      assert.match((await run('election', 'result', id)).stdout, /^South: One registrar alone can decide/m)
+    }))
+
+  it('has a table with the warning, in which an invisible name does not look like the sum', () =>
+    withChainCommands(chain, async ({ run, path }) => {
+      await run('election', 'result', id, '--save', path('result.csv'))
+      const table = readFileSync(path('result.csv'), 'utf8')
+      assert.match(table, new RegExp(`^${electorateUuid(id, 0)},,ballots,1`, 'm'))
+      assert.match(table, /^South,,"?warning: another description/m)
+    }))
+
+  it('has a page with both warnings', async () => {
+    const electorates = ['North', 'South'].map((name, number) => ({
+      name,
+      read: { record: recordOf(chain, electorateUuid(id, number)) } as CertifiedElection,
+    }))
+    const poll = { id, name: 'Bridge', electorates, isComplete: false, otherDescriptions: ['South'] }
+    const offices = certifiedGenesis(chain.genesis, { amendments: [], height: 1, time: 0 })
+    const text = await drawnText((words) => pollScreen(words, poll, offices).body)
+    assert.match(text, /different description or translation from the first group: .?South/)
+    assert.match(text, /^.?South.?: One registrar alone/m)
+  })
+
+  it('is pointed out to a registrar who signs a roll @long', () => {
+    const early = aChain()
+    const { drafts } = anUnlikePoll(early)
+    return withChainCommands(early, async ({ run, write, key }) => {
+      const roll = write('roll.json', publicCredentialsJson(aRoll(3), false))
+      const { stderr } = await run(
+        'roll',
+        'publish',
+        drafts[0]!.uuid,
+        roll,
+        '--key',
+        await key('registrar 1'),
+      )
+      assert.match(stderr, WARNING)
+    })
+  })
+
+  it('is the only kind of poll with these warnings @long', () => {
+    const alike = aChain()
+    const poll = aTalliedPoll(alike)
+    return withChainCommands(alike, async ({ run }) => {
+      const { stdout } = await run('election', 'result', poll.id)
+      assert.match(stdout, /^The bridge: part 2\n\nAll 3 electorates together/)
+    })
+  })
+})

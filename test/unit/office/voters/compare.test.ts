@@ -1,0 +1,381 @@
+/** A registrar signs a roll only for the people on its own list, and keeps that register for strikes. */
+
+import { strict as assert } from 'node:assert'
+import { readdir, readFile, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { PLACES } from '../../../../apps/desk/afterwards/places.ts'
+import { comparePeople } from '../../../../apps/office/voters/compare.ts'
+import { heldExchanges } from '../../../../apps/office/voters/fixed-registers.ts'
+import { toHex } from '../../../../core/base/index.ts'
+import {
+  compareCredentials,
+  createCredential,
+  createPaperCode,
+  paperCodeText,
+  publicCredential,
+  publicCredentialsJson,
+} from '../../../../core/election/index.ts'
+import type { Exchange } from '../../../../core/election/internal.ts'
+import type { ElectionRecord } from '../../../../core/ledger/index.ts'
+import { atADesk, type Browser, type DeskScene, PASSPHRASE } from '../../../support/desk/desk.ts'
+import {
+  aDeskDraft,
+  bringList,
+  commandsOf,
+  SECOND,
+  strike,
+  takeOver,
+} from '../../../support/desk/registrar.ts'
+import {
+  aDraft,
+  anOpenElection,
+  aPreparation,
+  aRoll,
+  extend,
+  keyOf,
+  recordOf,
+  secretOf,
+  seededRandom,
+} from '../../../support/ledger/ledger-builders.ts'
+import { signRollAs } from '../../../support/ledger/offices.ts'
+import type { CommandRun } from '../../cli/command-line.ts'
+
+const [ONE, TWO] = [new Uint8Array(32).fill(1), new Uint8Array(32).fill(2)]
+
+describe('a register', () => {
+  it("is refused if an address is another voter's cell in a further column of the list", () => {
+    const list = [
+      { name: 'Ada', id: '1', weight: 1n, others: ['4711'] },
+      { name: 'Ben', id: '2', weight: 1n, others: ['4712'] },
+    ]
+    const entries = [ONE, TWO].map((credential) => ({ credential, weight: 1n }))
+    const compare = (email: string): unknown =>
+      comparePeople(
+        entries,
+        [
+          { name: 'Ada', id: '1', email, credentialOf: () => ONE },
+          { name: 'Ben', id: '2', credentialOf: () => TWO },
+        ],
+        list,
+      )
+    assert.throws(() => compare('4712'), { code: 'register-unfit' })
+    compare('4711')
+    list[0]!.others.push('2')
+    assert.throws(() => compare('2'), { code: 'register-unfit' })
+  })
+})
+
+const [ADA, BEN, CY] = [0, 1, 2].map((voter) => toHex(publicCredential(secretOf(voter))))
+const LIST = 'name,number,weight\nAda,11,1\nBen,12,1\nCy,13,2\n'
+const REGISTER = `name,credential,number\nAda,${ADA},11\nBen,${BEN},12\nCy,${CY},13\n`
+const ENTRIES = aRoll(3, [1n, 1n, 2n])
+const ROLL = publicCredentialsJson(ENTRIES, true)
+const { uuid: election } = aDraft()
+
+/** Registers with as many people and votes as the list. */
+const FALSE_REGISTERS = {
+  stranger: REGISTER.replace(`Ben,${BEN},12`, `Mallory,${BEN},99`),
+  twice: REGISTER.replace(`Ben,${BEN},12`, `Ada,${BEN},11`),
+  namesake: REGISTER.replace(`Ben,${BEN},12`, `Ben,${BEN},99`),
+  weights: `name,credential,number\nAda,${CY},11\nBen,${BEN},12\nCy,${ADA},13\n`,
+}
+/** The true people, but Ada's name stands beside Ben's credential. */
+const SWAPPED = `name,credential,number\nAda,${BEN},11\nBen,${ADA},12\nCy,${CY},13\n`
+
+/** Lets the first registrar publish and sign the roll. Returns a function that adds the trustees' keys. */
+function publish({ chain }: DeskScene): () => void {
+  const draft = aDeskDraft()
+  const prepared = aPreparation(chain.networkId, draft, ENTRIES, true)
+  extend(chain, [prepared.draft])
+  extend(chain, [...prepared.chunks, prepared.signatures[0]!])
+  return () => void extend(chain, prepared.keys)
+}
+
+/** Adds the second registrar's signature, as a desk that kept no register made it. */
+function signElsewhere({ chain }: DeskScene): void {
+  const rollHash = recordOf(chain, election).rolls[0]!.hash
+  signRollAs(chain, election, rollHash, 'registrar 2')
+}
+
+async function compare(browser: Browser, register?: string): Promise<string> {
+  const files = { roll: Buffer.from(ROLL), ...(register && { register: Buffer.from(register) }) }
+  return (await browser.send('compare', { election, passphrase: PASSPHRASE, trust: 'yes', ...files })).text
+}
+
+const namedIn = ({ chain }: DeskScene): number => recordOf(chain, election).paper?.named ?? 0
+
+describe('the comparison of people: the desk of a second registrar', () => {
+  it('does not sign a roll with the right numbers but other people or weights @long', () =>
+    atADesk(async (scene) => {
+      const { browser, chain } = scene
+      publish(scene)
+      await bringList(browser, election, LIST)
+      const stranger = await compare(browser, FALSE_REGISTERS.stranger)
+      assert.equal(recordOf(chain, election).roll, undefined)
+      assert.match(stranger, /Not on your list.*Mallory \(99\).*without a code.*Ben \(12\)/s)
+      assert.match(stranger, /who made the voting codes can still.*vote for people who do not/s)
+      for (const register of Object.values(FALSE_REGISTERS))
+        assert.match(await compare(browser, register), /does not match yours/)
+      for (const register of [REGISTER.replace(BEN!, ADA!), 'name,credential\nAda,x\n'])
+        assert.match(await compare(browser, register), /does not belong to this list/)
+      const secret = 'name,credential\nAda,ABCDE-FGHJKL-MNPQR-STUVWX\n'
+      assert.match(await compare(browser, secret), /secret codes.*ask for register\.csv/)
+      assert.match(await compare(browser), /Choose the register/)
+      assert.equal(recordOf(chain, election).roll, undefined)
+      assert.match(await compare(browser, REGISTER), /You have signed the list/)
+    }, SECOND))
+
+  it('strikes off only the people whom the register named when the roll was signed @long', () =>
+    atADesk(async (scene) => {
+      const addKeys = publish(scene)
+      await bringList(scene.browser, election, LIST)
+      await compare(scene.browser, REGISTER)
+      addKeys()
+      const browser = await scene.restart()
+      await compare(browser, SWAPPED)
+      const refused = await takeOver(browser, election, `Ada,11,${BEN}`)
+      await strike(browser, election, { trust: 'yes' })
+      assert.equal(namedIn(scene), 0)
+      assert.match(refused, /does not match the register on this desk.*these entries differ: Ada/)
+      assert.match(
+        await takeOver(browser, election, `Voter 1,Room 3,${BEN},forged`),
+        /does not match the register/,
+      )
+      assert.doesNotMatch(
+        await takeOver(browser, election, `Ada,Another street,${ADA}`),
+        /Another street|not checked/,
+      )
+      assert.match(await strike(browser, election), /You have struck off 1 voter/)
+
+      const folder = join(scene.folder, 'elections', election)
+      const kept = (await readdir(folder)).filter((name) => name.startsWith('register'))
+      assert.equal(kept.length, 1)
+      assert.deepEqual(await PLACES.register.find(folder), [join(folder, kept[0]!)])
+    }, SECOND))
+
+  it("marks another registrar's names as not checked if it has no register, and asks @long", () =>
+    atADesk(async (scene) => {
+      const addKeys = publish(scene)
+      signElsewhere(scene)
+      addKeys()
+      const { browser } = scene
+      await takeOver(browser, election, `Ada,11,${BEN}`)
+      const asked = await strike(browser, election)
+      assert.equal(namedIn(scene), 0)
+      assert.match(asked, /Ada.*\(not checked\).*could link a name to another voter/s)
+      assert.match(await strike(browser, election, { trust: 'no' }), /Nobody is ticked off now/)
+      await takeOver(browser, election, `Ada,11,${ADA}`)
+      assert.match(await strike(browser, election, { trust: 'yes' }), /You have struck off 1 voter/)
+    }, SECOND))
+
+  it('keeps the register of an accepted roll before the opening, and not after it @long', async () => {
+    for (const isOpen of [false, true])
+      await atADesk(async (scene) => {
+        const { browser, chain } = scene
+        const addKeys = publish(scene)
+        signElsewhere(scene)
+        addKeys()
+        if (isOpen) extend(chain, [], recordOf(chain, election).draft.opensAt)
+        await bringList(browser, election, LIST)
+        await compare(browser, REGISTER)
+        assert.equal(/not checked/.test(await takeOver(browser, election, `Ada,11,${ADA}`)), isOpen)
+      }, SECOND)
+  })
+
+  it('warns before the first strike that rankings on paper are not counted in, before protocol version 4', () =>
+    atADesk(
+      async (scene) => {
+        const { browser, chain } = scene
+        const questions = [{ question: 'Who?', answers: ['A', 'B', 'C'], type: 'NonHomomorphic' } as const]
+        const registrars = [keyOf('registrar 1'), keyOf('registrar 2')]
+        anOpenElection(chain, { draft: { registrars, questions, closesAt: Date.now() + 300_000 } })
+        const warning = /includes electronic rankings and grades, but not those on paper/
+        assert.match(await takeOver(browser, election, `Ada,11,${ADA}`), warning)
+        assert.match((await browser.open(`strike?election=${election}`)).text, warning)
+      },
+      { ...SECOND, protocolVersion: 3 },
+    ))
+
+  it('makes codes of its own beside a false roll, and replaces them for a newer list @long', () =>
+    atADesk(async (scene) => {
+      const { browser, chain } = scene
+      publish(scene)
+      await bringList(browser, election, 'name\nAda\nBen\n')
+      await browser.send('codes', { election, passphrase: PASSPHRASE })
+      const own = () =>
+        recordOf(chain, election).rolls.filter(
+          (roll) => toHex(roll.registrar) === toHex(keyOf('registrar 2')),
+        )
+      assert.equal(own().length, 1)
+      const before = toHex(own()[0]!.hash)
+      assert.match(
+        await bringList(browser, election, 'name\nAda\nBen\nCy\nDora\n'),
+        /4 voters are on the list/,
+      )
+      assert.deepEqual(
+        own().map(({ hash, signers }) => [toHex(hash) === before, signers.length]),
+        [[false, 1]],
+      )
+      const tasks = await browser.open(`election?election=${election}`)
+      assert.match(tasks.text, /voting code<\/span> <span[^>]*>Done/)
+      const register = await browser.open(`roll?election=${election}&register=1`)
+      assert.match(register.text, /Dora,[0-9a-f]{64}/)
+      const codes = await readFile(
+        join(scene.folder, 'elections', election, 'credentials/credentials.csv'),
+        'utf8',
+      )
+      assert.match(codes, /Dora/)
+    }, SECOND))
+})
+
+describe('the comparison of people: the commands of a second registrar', () => {
+  it('compare the people, and say so if they have not @long', () =>
+    atADesk(async (scene) => {
+      publish(scene)
+      const roll = await commandsOf(scene)
+      const check = ['check', `${ROLL}\n`, '--election', election, '--voters', LIST]
+      assert.match((await roll(...check)).stdout, /NOT COMPARED: whether they are the same people/)
+      assert.match(
+        (await roll(...check, '--register', REGISTER)).stdout,
+        /each credential belongs to a different person/,
+      )
+      const sign = ['sign', election, `${ROLL}\n`]
+      for (const register of Object.values(FALSE_REGISTERS))
+        assert.match(
+          (await roll(...sign, '--voters', LIST, '--register', register)).stderr,
+          /^error: people-differ/m,
+        )
+      assert.match((await roll(...sign, '--register', REGISTER)).stderr, /add --voters/)
+      assert.equal(recordOf(scene.chain, election).roll, undefined)
+      assert.match((await roll(...sign)).stdout, /is accepted.*NOT COMPARED: who is on the roll/s)
+    }, SECOND))
+
+  it('replace a published roll, also by an earlier one @long', () =>
+    atADesk(async (scene) => {
+      publish(scene)
+      const roll = await commandsOf(scene)
+      for (const voters of [4, 5, 4]) {
+        const entries = aRoll(voters).toSorted((x, y) => compareCredentials(x.credential, y.credential))
+        const run = await roll('publish', election, `${publicCredentialsJson(entries, false)}\n`)
+        assert.match(run.stdout, /1 more registrar must sign it/, run.stderr)
+      }
+      assert.equal(recordOf(scene.chain, election).rolls.length, 2)
+    }, SECOND))
+
+  it('strike off only with the register with which the roll was signed @long', () =>
+    atADesk(async (scene) => {
+      const addKeys = publish(scene)
+      const roll = await commandsOf(scene)
+      await roll('sign', election, `${ROLL}\n`, '--voters', LIST, '--register', REGISTER)
+      addKeys()
+      const strikeAda = ['strike', election, 'name\nAda\n', '--register']
+      assert.match((await roll(...strikeAda, SWAPPED, '--yes')).stderr, /^error: register-differs/m)
+      assert.match((await roll(...strikeAda, SWAPPED, '--despite-register')).stdout, /NOT CHECKED/)
+      assert.equal(namedIn(scene), 0)
+      const savedAgain = `number;name;credential\n13;Cy;${CY}\n12;Ben;${BEN}\n11;Ada;${ADA}\n`
+      assert.doesNotMatch((await roll(...strikeAda, savedAgain, '--yes')).stdout, /NOT CHECKED/)
+      assert.equal(namedIn(scene), 1)
+    }, SECOND))
+
+  it("do not strike off the owner of a number that stands beside another voter's name", () =>
+    atADesk(async (scene) => {
+      const addKeys = publish(scene)
+      signElsewhere(scene)
+      addKeys()
+      const roll = await commandsOf(scene)
+      const refused = await roll('strike', election, 'name,number\nAda,12\n', '--register', REGISTER, '--yes')
+      assert.equal(namedIn(scene), 0)
+      assert.match(refused.stderr, /"Ada" \(the number or address on this line belongs to "Ben"\)/)
+      assert.match(
+        (await roll('strike', election, `${BEN}\n`, '--register', REGISTER)).stdout,
+        /is Ben \(12\)/,
+      )
+      assert.match((await roll('strike', election, `${BEN}\n`)).stdout, /NOT CHECKED: whose ballots/)
+    }, SECOND))
+})
+
+const NAMESAKES = 'name,number\nAda,11\nBen,12\nAda,99\n'
+const WITH_ADDRESS = `name,credential,number,email\nAda,${ADA},11,\nBen,${BEN},12,ada@town.example\n`
+const { uuid } = aDraft()
+
+type Roll = (...args: string[]) => Promise<CommandRun>
+
+/**
+ * Lets the second registrar sign a roll that leaves out the second Ada. Arguments with a line break become
+ * files.
+ */
+function afterSigning(
+  use: (roll: Roll, folder: string, signing: CommandRun) => Promise<void>,
+): Promise<void> {
+  return atADesk(async (scene) => {
+    const { chain, folder } = scene
+    const draft = aDeskDraft()
+    const prepared = aPreparation(chain.networkId, draft, aRoll(2), false)
+    extend(chain, [prepared.draft])
+    extend(chain, [...prepared.chunks, prepared.signatures[0]!])
+    const roll = await commandsOf(scene)
+    const file = `${publicCredentialsJson(aRoll(2), false)}\n`
+    const sign = ['sign', uuid, file, '--voters', NAMESAKES, '--register', WITH_ADDRESS]
+    assert.match((await roll(...sign)).stderr, /people-differ/)
+    assert.match((await roll(...sign, '--missing', 'omit')).stderr, /nothing was signed/)
+    const signing = await roll(...sign, '--missing', 'omit', '--yes')
+    assert.match(signing.stdout, /is accepted/, signing.stderr)
+    extend(chain, prepared.keys)
+    await use(roll, folder, signing)
+  }, SECOND)
+}
+
+describe('what is not compared: a registrar who follows the documented commands', () => {
+  it('is told who is left out of a roll, and which addresses only the register has @long', () =>
+    afterSigning(async (_roll, _folder, { stderr }) => {
+      assert.match(stderr, /not on the roll: "Ada \(99\)"/)
+      assert.match(stderr, /NOT COMPARED.*Ben \(12\): ada@town\.example/)
+    }))
+
+  it("is told if only another registrar's files say which voter a line means @long", () =>
+    afterSigning(async (roll, folder) => {
+      const strike = async (list: string, ...more: string[]): Promise<string> =>
+        (await roll('strike', uuid, list, '--register', WITH_ADDRESS, ...more)).stdout
+      assert.match(
+        await strike('name\nada@town.example\n', '--voters', NAMESAKES),
+        /is Ben \(12\)\. NOT CHECKED/,
+      )
+      assert.doesNotMatch(await strike('name,number\nAda,11\n', '--voters', NAMESAKES), /NOT CHECKED/)
+      await writeFile(join(folder, 'missing.csv'), 'name,number\nZoe,7\n')
+      assert.match(await strike('name,number\nAda,99\n'), /is Ada \(11\)\. NOT CHECKED/)
+    }))
+
+  it('is told of a voter who is twice in a list or in a file of codes @long', () =>
+    afterSigning(async (roll) => {
+      const twice = await roll('strike', uuid, 'name\nBen\n12\n', '--register', WITH_ADDRESS)
+      assert.match(twice.stderr, /lines 2, 3 mean the same voter/)
+      const credential = createCredential(seededRandom('Mal'))
+      const codes = ['a', 'b'].map((seed) => createPaperCode(uuid, '1', credential, seededRandom(seed)))
+      const scans = `${codes.map((code) => paperCodeText(code)).join('\n')}\n`
+      assert.match((await roll('strike', uuid, scans, '--station', '1')).stderr, /lines 1, 2 mean the same/)
+    }))
+
+  it('lists who has voted only with the register of the signing @long', () =>
+    afterSigning(async (roll, folder) => {
+      const voted = ['voted', uuid, '--out', join(folder, 'voted.csv'), '--register']
+      const swapped = `name,credential,number\nAda,${BEN},11\nBen,${ADA},12\n`
+      assert.match((await roll(...voted, swapped)).stderr, /register-differs/)
+      const run = await roll(...voted, WITH_ADDRESS)
+      assert.match(run.stdout, /0 of 2 voters/, run.stderr)
+      assert.doesNotMatch(run.stderr, /NOT CHECKED/)
+    }))
+})
+
+function held(...phases: readonly ElectionRecord['phase'][]): readonly number[] {
+  const exchanges = phases.map((phase, number) => ({
+    ...({ weight: 1n, group: number >> 1, isReserve: number % 2 === 1 } as unknown as Exchange),
+    read: { record: { phase, number } },
+  }))
+  return heldExchanges(exchanges).map(({ number }) => number)
+}
+
+describe('the registers that a strike accepts', () => {
+  it('are not those of an unused reserve or an abandoned exchange', () => {
+    assert.deepEqual(held('tallied', 'frozen', 'abandoned', 'tallied'), [0, 3])
+  })
+})

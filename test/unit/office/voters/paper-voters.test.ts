@@ -1,0 +1,183 @@
+/** Which voter a line in the list of a polling station means. */
+
+import { strict as assert } from 'node:assert'
+import { mkdir, writeFile } from 'node:fs/promises'
+import { dirname, join } from 'node:path'
+import { orFail } from '../../../../apps/office/error.ts'
+import { electorateOf, matchPaperList } from '../../../../apps/office/voters/paper-list.ts'
+import { type PaperVoter, readPaperVoters } from '../../../../apps/office/voters/paper-voters.ts'
+import { readVoterList } from '../../../../apps/office/voters/voter-list.ts'
+import { toHex, unwrap, utf8 } from '../../../../core/base/index.ts'
+import {
+  compareCredentials,
+  publicCredential,
+  publicCredentialsJson,
+} from '../../../../core/election/index.ts'
+import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
+import { atADesk } from '../../../support/desk/desk.ts'
+import { seenIn } from '../../../support/desk/registrar.ts'
+import { anOpenElection, aRoll, keyOf, secretOf } from '../../../support/ledger/ledger-builders.ts'
+
+const UUID = 'WnyhTPYF4WmyKH'
+const NAMES = ['Ada', 'Ben', 'Jina', 'Soma']
+const KEYS = NAMES.map((_, i) => toHex(publicCredential(secretOf(i))))
+const LINES = NAMES.map((name, i) => `${name},${KEYS[i]},${11 + i},v${i}@town.example`)
+const REGISTER = ['name,credential,number,email', ...LINES].join('\n')
+const MISSING = 'name,number,email\nBen,99,\n'
+
+const OTHER_ADA = 'name,email\nAda,other@town.example\n'
+const ONLY_NAMES = `name,credential\nAda,${KEYS[0]}\n`
+const ONE_ADA = `name,credential,number\nAda,${KEYS[0]},1\n`
+/** The second Ada has the credential that is Ben's in the other registers. */
+const TWO_ADAS = `${ONE_ADA}Ada,${KEYS[1]},2\n`
+const ONE_ADDRESS = `name,credential,email\nAda,${KEYS[0]},\nBen,${KEYS[1]},ben@town.example\n`
+const RESERVE = '../xVDErXArD7asnG/register.csv'
+const BEN_IN_RESERVE = { [RESERVE]: `${REGISTER}\nBen,${'5'.repeat(64)},99,` }
+
+/** Texts by their paths, which start in the folder of the register. */
+type Files = Readonly<Record<string, string>>
+/** A list, and either the owners of the credentials that it means or the reason of its refusal. */
+type Row = readonly [list: string, files: Files, expected: string | RegExp, code?: string]
+
+const ownerOf = ({ credential }: PaperVoter): string | undefined => NAMES[KEYS.indexOf(toHex(credential))]
+
+function read(list: string, files: Files): Promise<readonly PaperVoter[]> {
+  return inTemporaryDirectory(async (folder) => {
+    const path = (name: string): string => join(folder, UUID, name)
+    for (const [name, text] of Object.entries({ '../list.csv': list, 'register.csv': REGISTER, ...files })) {
+      await mkdir(dirname(path(name)), { recursive: true })
+      await writeFile(path(name), text)
+    }
+    const options = 'voters.csv' in files ? { voters: path('voters.csv') } : {}
+    const prompter = { confirms: async () => true, warn: assert.fail }
+    return readPaperVoters(UUID, path('../list.csv'), [path('register.csv')], options, prompter)
+  })
+}
+
+const LISTS: Readonly<Record<string, readonly Row[]>> = {
+  'do not strike off a voter whose number or address differs': [
+    ['name,number\nBen,99\n', {}, /line 2: "Ben".*another number/],
+    ['name,email\nBen,new@town.example\n', {}, /line 2: "Ben".*another number/],
+  ],
+  'do not strike off the namesake of a voter who has not enrolled': [
+    { 'missing.csv': MISSING },
+    { 'voters.csv': `${MISSING}Ben,12,\nAda,11,\n` },
+  ].flatMap((files): Row[] => [
+    ['Ada\nBen\n', files, /line 2: "Ben" \(several/],
+    ['name,number\nBen,99\n', files, /line 2: "Ben".*not enrolled/],
+    ['name,number\nBen,12\nAda,\n', files, 'Ben,Ada'],
+  ]),
+  'do not strike off the namesake of a voter who is only in the register of a reserve': [
+    ['name\nBen\n', BEN_IN_RESERVE, /line 2: "Ben" \(several/],
+    ['name,number\nAda,\nBen,12\n', BEN_IN_RESERVE, 'Ada,Ben'],
+  ],
+  'do not strike off a voter who is known only by name for a missing namesake with an address': [
+    [OTHER_ADA, { 'register.csv': ONE_ADDRESS, '../missing.csv': OTHER_ADA }, /--voters.*not enrolled/],
+  ],
+  'do not strike off a voter for a missing namesake if the register has only names': [
+    [OTHER_ADA, { 'register.csv': ONLY_NAMES, '../missing.csv': OTHER_ADA }, /--voters.*not enrolled/],
+  ],
+  'do not strike off a voter with a number for a missing namesake with an address': [
+    [OTHER_ADA, { 'register.csv': ONE_ADA, 'missing.csv': OTHER_ADA }, /has not enrolled/],
+  ],
+  'do not let the list of missing voters decide between two people of the register': [
+    [
+      'name,street\nAda,Low Road\n',
+      { 'register.csv': TWO_ADAS, 'missing.csv': 'name,number,street\nAda,1,Low Road\n' },
+      /several voters/,
+    ],
+  ],
+  'find a missing voter who has got a letter since': [
+    ['name,number\nAda,2\n', { 'register.csv': TWO_ADAS, 'missing.csv': 'name,number\nAda,2\n' }, 'Ben'],
+  ],
+  'find a voter beside a register that cannot be read': [
+    [OTHER_ADA, { 'register.csv': ONLY_NAMES, [RESERVE]: 'name,credential\nCy,x\n' }, 'Ada'],
+  ],
+  'lose no voter whose name reads as a heading or sum': [
+    ['Jina\nAda\n', {}, /line 1: "Jina"/, 'voters-invalid'],
+    ['Ada\nJina\nBen\n', {}, /line 1: "Ada"; line 2: "Jina"/, 'voters-invalid'],
+    ['name,number\nSoma,14\nAda,11\n', {}, /line 2: "Soma"/, 'voters-invalid'],
+  ],
+  'can have titles, sums, addresses and misspelt names': [
+    ['Station 3,,\nname,number,street\nAda,11,Hill 3\nBenn,12,Dale 4\nTotal,13,\n', {}, 'Ada,Ben'],
+    ['name,email\nAda,new@town.example\n', { 'missing.csv': MISSING }, 'Ada'],
+    ['Jina\n13\nv3@town.example\n', {}, 'Jina,Soma'],
+  ],
+}
+
+describe('lists of a polling station', () => {
+  for (const [title, rows] of Object.entries(LISTS))
+    it(title, async () => {
+      for (const [list, files, expected, code = 'voters-unknown'] of rows) {
+        if (expected instanceof RegExp)
+          await assert.rejects(read(list, files), { code, message: expected }, list)
+        else assert.equal((await read(list, files)).map(ownerOf).join(), expected, list)
+      }
+    })
+
+  it('find a voter who is known only by name, marked as not checked, without a list of missing voters', async () => {
+    const [voter] = await read(OTHER_ADA, { 'register.csv': ONLY_NAMES })
+    assert.equal(voter?.isUnconfirmed, true)
+  })
+
+  it('leave such lines to the clerk at the desk, whose search shows a namesake who has not enrolled @long', () =>
+    atADesk(async ({ chain, folder, restart }) => {
+      const registrars = [keyOf('registrar 1'), keyOf('registrar 2')]
+      const draft = { registrars, closesAt: Date.now() + 3_600_000 }
+      const election = anOpenElection(chain, { voters: 4, draft })
+      const place = join(folder, 'elections', election, 'credentials')
+      const roll = aRoll(4).toSorted((a, b) => compareCredentials(a.credential, b.credential))
+      await mkdir(place, { recursive: true })
+      await writeFile(join(place, 'roll.json'), publicCredentialsJson(roll, false))
+      await writeFile(join(place, 'register.csv'), REGISTER)
+      await writeFile(join(place, 'missing.csv'), MISSING)
+      const browser = await restart()
+      const send = async (fields: Readonly<Record<string, string | Buffer>>): Promise<string> =>
+        (await browser.send('paper', { election, ...fields })).text
+      const text = await send({ does: 'bring', pasted: 'name,number\nBen,99\nSoma,14\nAda,7\n' })
+      assert.match(text, /Found among the voters<\/dt><dd>0/)
+      assert.match(
+        text,
+        /Ben \(99\): no enrolment.*Soma: looks like.*Ada \(7\): the list of voters has a different/,
+      )
+      const seen = seenIn(text)
+      assert.match(await send({ does: 'take', seen }), /Still to be found.*Ben \(99\).*Soma.*Ada \(7\)/s)
+      assert.match(await send({ does: 'find', name: 'Ben' }), /12, v1@.*no enrolment for them.*Ben.*99/s)
+      const file = Buffer.from(`name,about,credential\nBen,99,${KEYS[1]}\n`)
+      assert.doesNotMatch(await send({ does: 'take-over', file }), /1 voter is ticked off/)
+    }))
+})
+
+describe('a paper list whose rows fit all voters', () => {
+  it('is read without comparing all pairs, and still strikes off a clear row', () => {
+    const voters = Array.from({ length: 10_000 }, (_, i) => ({
+      name: `Voter ${i}`,
+      id: `${i}`,
+      others: ['Athens'],
+      weight: 1n,
+    }))
+    const list = orFail(readVoterList(utf8('name\nVoter 7\n')))
+    const crowd = voters.map(() => ({ name: 'Athens', id: 'none', weight: 1n }))
+    const hostile = { ...list, voters: [...crowd, ...list.voters], lines: [...crowd.map(() => 1), 2] }
+    const rows = matchPaperList(hostile, electorateOf(voters, voters))
+    assert.deepEqual(
+      rows.flatMap((row) => ('voter' in row ? [row.voter.name] : [])),
+      ['Voter 7'],
+    )
+  })
+})
+
+describe('an outdated list of voters', () => {
+  it('does not get a namesake struck off whose number has moved', () => {
+    const listOf = (rows: string) => unwrap(readVoterList(Buffer.from(`name,number,address\n${rows}`), {}))
+    const { voters } = listOf('Ann,4,First Street\nAnn,5,Second Street\n')
+    const rows = matchPaperList(
+      listOf('Ann,4,Second Street\nAnn,5,Third Street\n'),
+      electorateOf(voters, voters),
+    )
+    assert.deepEqual(
+      rows.map((row) => ('doubt' in row ? row.doubt : row.voter.id)),
+      ['several', '5'],
+    )
+  })
+})

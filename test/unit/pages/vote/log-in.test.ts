@@ -1,0 +1,421 @@
+/** How the voters' page chooses an enrolment desk, and when it says that a voter is enrolled. */
+
+import { strict as assert } from 'node:assert'
+import { findUnconfirmed } from '../../../../apps/pages/vote/enrolment/enrolment.ts'
+import type { Key } from '../../../../apps/pages/vote/enrolment/keys.ts'
+import { askDesks, chooseDesk, handIn, leave } from '../../../../apps/pages/vote/enrolment/log-in.ts'
+import { isEnrolled, keyOf, type State, usableKey } from '../../../../apps/pages/vote/enrolment/state.ts'
+import { handInAt } from '../../../../client/enrolment/desks.ts'
+import { type DeskNotice, doubtsIn, type HandedIn, type LoggedIn } from '../../../../client/index.ts'
+import { toHex } from '../../../../core/base/index.ts'
+import { privateKeyOf, keyOf as registrarKeyOf } from '../../../support/basics/parties.ts'
+import {
+  type AnsweringDesk,
+  aDeskKey,
+  aReceipt,
+  startAnsweringDesk,
+} from '../../../support/enrolment/answering-desk.ts'
+import { anEnrolmentDesk, DESK_ELECTION, type TestDesk } from '../../../support/enrolment/enrolment-desk.ts'
+import { anIdentityProvider, type IdentityProvider } from '../../../support/enrolment/identity-provider.ts'
+import { anOpenEntry, type OpenEntry } from '../../../support/enrolment/log-in-entries.ts'
+import { DESKS } from '../../../support/enrolment/merged-desks.ts'
+import { addressOf, aState } from '../../../support/pages/enrolment-state.ts'
+import { memoryKeys } from '../../../support/pages/page-parts.ts'
+
+describe("the choice of a desk: the voters' page, when one desk cheats", () => {
+  const [A, B, C] = ['https://a.example/', 'https://b.example/', 'https://c.example/'] as const
+  const aDesk = (
+    address: string,
+    changes: Partial<DeskNotice> = {},
+  ): { address: string; notice: DeskNotice } => ({
+    address,
+    notice: { opensAt: 0, closesAt: Number.MAX_SAFE_INTEGER, desks: [A, B, C], ...changes } as DeskNotice,
+  })
+
+  it('sends the entry to all desks of the site, also to a silent one, whatever that desk names', () => {
+    const desks = [
+      aDesk(A, { desks: ['https://other.example/'] }),
+      aDesk(B),
+      { address: C, notice: undefined },
+    ]
+    assert.deepEqual(chooseDesk(desks)?.all, [A, B, C])
+  })
+
+  it('logs in at another desk if that one says that it is closed, or if the last log-in went there', () => {
+    assert.equal(chooseDesk([aDesk(A, { closesAt: 1 }), aDesk(B)])?.address, B)
+    const chosen = [[], [A], [A, B]].map((tried) => chooseDesk([aDesk(A), aDesk(B)], tried)?.address)
+    assert.deepEqual(chosen, [A, B, A])
+  })
+
+  it('shows the earliest opening that is still to come while no desk is open', () => {
+    const inDays = (days: number): Partial<DeskNotice> => ({ opensAt: Date.now() + days * 86_400_000 })
+    for (const first of [inDays(10), { closesAt: 1 }])
+      assert.equal(chooseDesk([aDesk(A, first), aDesk(B, inDays(1)), aDesk(C, inDays(2))])?.address, B)
+  })
+
+  it('gives each open desk the same share of first log-ins', () => {
+    const firstOf = (desks: Parameters<typeof chooseDesk>[0]): unknown =>
+      [0, 1, 2, 3, 4, 5].map((lot) => chooseDesk(desks, [], lot)?.address)
+    assert.deepEqual(firstOf([aDesk(A), aDesk(B), aDesk(C)]), [A, B, C, A, B, C])
+    assert.deepEqual(firstOf([{ address: A, notice: undefined }, aDesk(B), aDesk(C)]), [B, C, B, C, B, C])
+  })
+
+  it('does not go to a desk because it has refused, unless no other one is open', () => {
+    assert.equal(chooseDesk([aDesk(A), aDesk(B), aDesk(C)], [B, A])?.address, C)
+    assert.equal(chooseDesk([aDesk(A), aDesk(B), aDesk(C, { closesAt: 1 })], [B, A])?.address, B)
+    assert.equal(chooseDesk([aDesk(A), aDesk(C), aDesk(B)], [B, A, C])?.address, B)
+  })
+})
+
+const election = 'election'
+const OPEN = { election, opensAt: 0, closesAt: Date.UTC(9000), provider: 'P' }
+
+describe("the order of desks: the voters' page, if both desks of one registrar in a poll claim its election", () => {
+  before(() => Object.assign(globalThis, { location: { origin: '', assign: () => {} } }))
+  after(() => Reflect.deleteProperty(globalThis, 'location'))
+
+  const SITE = ['a', 'c1', 'b', 'c2']
+
+  /**
+   * Returns the desks of a voter's log-ins. `refusals` has the codes of the desks that do not store the
+   * entry.
+   */
+  async function wayOf(refusals: (way: readonly string[]) => Record<string, string>): Promise<string[]> {
+    const way: string[] = []
+    const handed = (codes: Record<string, string>): HandedIn => {
+      const stored = SITE.filter((name) => !(name in codes))
+      return {
+        receipts: stored.map((name) => ({ desk: addressOf(name), receipt: { key: { registrar: name[0] } } })),
+        refusals: Object.entries(codes).map(([name, code]) => ({ desk: addressOf(name), code, message: '' })),
+        needed: 2,
+        hasMajority: new Set(stored.map((name) => name[0])).size >= 2,
+      } as never
+    }
+    const state = aState(SITE, {
+      doubtsIn,
+      readDesk: async () => OPEN,
+      prepareLogIn: async () => ({
+        credential: `${way.length}`,
+        nonce: `${way.length}`,
+        entry: '{}',
+        hidesWhoVotes: true,
+      }),
+      logInAddress: () => '',
+      handIn: async () => handed(refusals(way)),
+    })
+    while (way.length < 8 && !isEnrolled(keyOf(state))) {
+      await askDesks(state)
+      await leave(state)
+      way.push(SITE.find((name) => addressOf(name) === keyOf(state)?.desk)!)
+      await handIn(state, { token: 'token' })
+    }
+    return way
+  }
+
+  it('enrols at the second honest desk, although the two take turns refusing', async () => {
+    for (let voter = 0; voter < 40; voter++) {
+      const way = await wayOf((soFar) => {
+        if (soFar.at(-1)!.startsWith('c')) return {}
+        return soFar.length % 2 === 0 ? { c1: 'busy', c2: 'unreachable' } : { c1: 'unreachable', c2: 'busy' }
+      })
+      assert.match(way.join(' '), /^(c1|c2|a b|b a)$/)
+    }
+  })
+
+  it('tries each desk once before it tries one again', async () => {
+    const way = await wayOf(() => ({ a: 'busy', b: 'busy' }))
+    assert.deepEqual([way.slice(0, 4).sort(), way.slice(4)], [SITE.toSorted(), way.slice(0, 4)])
+  })
+})
+
+// A desk that knows a nonce before the voter has a token for it can get an older token from a helping voter.
+describe("the nonce of a log-in: the voters' page, on its way to a desk", () => {
+  const election = 'election'
+  let state: State
+  let events: string[]
+  let onRoll: string
+  beforeEach(() => {
+    events = []
+    let made = 0
+    const client = {
+      readDesk: async () => ({ election, opensAt: 0, closesAt: Number.MAX_SAFE_INTEGER }),
+      prepareLogIn: async () => {
+        made++
+        return { credential: `key-${made}`, nonce: `nonce-${made}`, entry: '{}', hidesWhoVotes: true }
+      },
+      logInAddress: (desk: string, nonce: string) => `${desk} ${nonce}`,
+      handIn: async () => {
+        events.push('sent')
+        throw new Error('no answer')
+      },
+      ballotOf: async ({ credential }: { credential: string }) => ({ isOnRoll: credential === onRoll }),
+    }
+    state = {
+      keys: memoryKeys(),
+      election: { uuid: election },
+      addresses: ['cheating', 'honest'],
+      visit: { replace: () => {}, voter: async () => client },
+      pause: async (ms: number) => void events.push(ms > 1000 ? 'waited' : 'hurried'),
+    } as never
+    Object.assign(globalThis, { location: { origin: '', assign: (to: string) => events.push(to) } })
+  })
+  afterEach(() => Reflect.deleteProperty(globalThis, 'location'))
+
+  async function depart(): Promise<void> {
+    await askDesks(state)
+    await leave(state)
+  }
+
+  const older: Key = {
+    election,
+    code: 'older',
+    nonce: 'older',
+    entry: '{}',
+    hidesWhoVotes: true,
+    desks: [],
+    receipts: [],
+  }
+
+  it('has a new nonce after a desk has sent the voter back', async () => {
+    await depart()
+    await depart()
+    assert.match(events.join(), /^(cheating nonce-1,honest|honest nonce-1,cheating) nonce-2$/)
+    assert.equal(keyOf(state)?.unconfirmed, undefined)
+  })
+
+  it('shows the nonce to other desks only after the second of its token', async () => {
+    await depart()
+    await handIn(state, { token: 'token' })
+    assert.deepEqual(events.slice(1), ['waited', 'sent'])
+  })
+
+  for (const code of ['older', 'key-1', 'key-2'])
+    it(`finds a key on the roll that may have been sent without an answer (${code})`, async () => {
+      state.keys.keep(older)
+      for (const token of ['first', 'second']) {
+        await depart()
+        await handIn(state, { token })
+      }
+      onRoll = code
+      await findUnconfirmed(state)
+      const found = state.earlierKey ?? keyOf(state)
+      assert.deepEqual([found?.code, isEnrolled(found), keyOf(state)?.code], [code, true, 'key-2'])
+    })
+
+  it('leaves a key alone that another tab has enrolled', async () => {
+    await askDesks(state)
+    state.keys.keep({ ...older, receipts: [{} as never] })
+    await leave(state)
+    assert.deepEqual([keyOf(state)?.code, events], ['older', []])
+  })
+})
+
+const WEIGHTED = 'name,email,weight\nAda,ada@x.example,1\nEve,eve@x.example,1\nMax,max@x.example,5\n'
+const KEYS = DESKS.map((name) => toHex(registrarKeyOf(name)))
+
+describe("the receipts of an entry: the voters' page, with two honest desks and a cheating one", () => {
+  const place = { network: 'ab'.repeat(32), election: DESK_ELECTION }
+  let provider: IdentityProvider
+  let honest: TestDesk[]
+  let cheat: AnsweringDesk
+  let site: string[]
+  let state: State
+  let seconds: number
+  let isRefusing: boolean
+  beforeEach(async () => {
+    seconds = 2_000_000_000
+    isRefusing = false
+    provider = await anIdentityProvider({})
+    honest = []
+    for (const [i, name] of DESKS.slice(0, 2).entries())
+      honest.push(
+        await anEnrolmentDesk({
+          provider,
+          voters: WEIGHTED,
+          network: place.network,
+          registrarKey: privateKeyOf(name),
+          others: [1, 2],
+          dependencies: { now: () => 1000 * seconds },
+          settings: {
+            provider: {
+              issuer: provider.issuer,
+              name: 'P',
+              clientId: `desk-${i + 1}`,
+              scopes: [],
+              acr: [],
+            } as never,
+          },
+        }),
+      )
+    cheat = await startAnsweringDesk((_, entry) =>
+      isRefusing
+        ? [409, { code: 'log-in-used', message: '' }]
+        : [200, { ...aReceipt(place, entry!), key: aDeskKey(place, 'Sparta') }],
+    )
+    site = [...honest.map(({ address }) => address), `${cheat.address}/`]
+    const keys = memoryKeys()
+    const client = {
+      doubtsIn,
+      handIn: ({ desks, ...entry }: LoggedIn & { desks: string[] }) =>
+        handInAt(desks, entry, { ...place, registrars: KEYS }),
+    }
+    state = {
+      keys,
+      pause: async () => {},
+      election: { uuid: place.election },
+      visit: { replace: () => {}, voter: async () => client },
+    } as never
+  })
+  afterEach(async () => {
+    cheat.close()
+    await Promise.all([...honest.map((desk) => desk.stop()), provider.stop()])
+  })
+
+  function logIn({ nonce }: OpenEntry, desk: number): Promise<string> {
+    seconds += 5
+    return provider.token({
+      email: 'ada@x.example',
+      nonce,
+      aud: `desk-${desk + 1}`,
+      auth_time: seconds,
+      iat: seconds,
+    })
+  }
+
+  /** Returns what the page says after a log-in at the desk with this number. */
+  async function enrol(desk: number, open = anOpenEntry(place), token?: string): Promise<string | undefined> {
+    const { keys } = state
+    const { election } = place
+    const own = {
+      code: open.nonce,
+      nonce: open.nonce,
+      entry: JSON.stringify(open.with('')),
+      hidesWhoVotes: false,
+      isSpent: false,
+    }
+    keys.keep({ ...keys.of(election), ...own, election, receipts: [], desk: site[desk], desks: site })
+    await handIn(state, { token: token ?? (await logIn(open, desk)) })
+    if (isEnrolled(keys.of(election))) return 'enrolled'
+    return state.arrival?.kind === 'refused' ? state.arrival.code : undefined
+  }
+
+  it('does not say "enrolled" for the receipt of the desk that gave it a worthless token, and needs a new key @long', async () => {
+    assert.equal(await enrol(2, anOpenEntry(place), 'a.b.c'), 'token-invalid')
+    assert.equal(usableKey(state), undefined)
+    assert.equal(await enrol(0), 'enrolled')
+  })
+
+  it('counts a registrar once, however many addresses its desk has @long', async () => {
+    site.push(`${cheat.address}/second/`, `${cheat.address}/third/`)
+    assert.equal(await enrol(2, anOpenEntry(place), 'a.b.c'), 'token-invalid')
+  })
+
+  it('enrols with two desks of three, but keeps the key as unconfirmed with one of two', async () => {
+    cheat.close()
+    assert.equal(await enrol(0), 'enrolled')
+    site.splice(1, 1)
+    const open = anOpenEntry(place)
+    assert.equal(await enrol(0, open), 'unconfirmed')
+    assert.equal(state.keys.of(place.election)?.unconfirmed?.[0]?.code, open.nonce)
+  })
+
+  it('stores that a key is sent before any desk sees it, and sends it again only with the same token', async () => {
+    const open = anOpenEntry(place)
+    const sent: [string, boolean | undefined][] = []
+    const client = {
+      handIn: async ({ token }: LoggedIn) => {
+        sent.push([token, state.keys.of(place.election)?.isSpent])
+        throw new Error('no network')
+      },
+    }
+    state = { ...state, visit: { replace: () => {}, voter: async () => client } as never }
+    const otherTab = { ...state }
+    await enrol(2, open, 'first')
+    await handIn(otherTab, { token: 'second' })
+    await handIn(state, { token: 'third' })
+    await handIn(state, { token: 'first' })
+    assert.deepEqual(sent, [
+      ['first', true],
+      ['first', true],
+    ])
+  })
+
+  it('keeps an entry against an earlier log-in that the cheating desk got through the honest desk itself @long', async () => {
+    const [own, taken] = [anOpenEntry(place), anOpenEntry(place)]
+    const token = await logIn(own, 2)
+    const body = JSON.stringify(taken.with(await logIn(taken, 0)))
+    assert.equal(await enrol(2, own, token), 'enrolled')
+    assert.equal((await fetch(`${site[0]}entries`, { method: 'POST', body })).status, 409)
+  })
+
+  it('is not locked out of an honest desk by an earlier entry that the cheating desk sends there again and again @long', async () => {
+    const first = anOpenEntry(place)
+    const token = await logIn(first, 0)
+    assert.deepEqual([await enrol(0, first, token), await enrol(0)], ['enrolled', 'enrolled'])
+    const body = JSON.stringify(first.with(token))
+    for (let i = 0; i < 11; i++)
+      for (const desk of site.slice(0, 2))
+        await (await fetch(`${desk}entries`, { method: 'POST', body })).text()
+    assert.equal(await enrol(0), 'enrolled')
+  })
+
+  it('is not kept out by a desk that always refuses', async () => {
+    isRefusing = true
+    assert.deepEqual([await enrol(0), await enrol(1)], ['unconfirmed', 'enrolled'])
+  })
+
+  it('keeps a key that the cheating desk can bring back, because an honest desk has missed the next one', async () => {
+    const first = anOpenEntry(place)
+    isRefusing = true
+    assert.equal(await enrol(0, first), 'unconfirmed')
+    isRefusing = false
+    site[0] = site[0]!.concat('away/')
+    assert.equal(await enrol(1), 'enrolled')
+    const ballotOf = async ({ credential }: { credential: string }) => ({
+      isOnRoll: credential === first.nonce,
+    })
+    const later: State = { ...state, visit: { voter: async () => ({ ballotOf }) } as never }
+    const latest = state.keys.of(place.election)
+    await findUnconfirmed(later)
+    assert.equal(later.earlierKey?.code, first.nonce)
+    assert.deepEqual(state.keys.of(place.election), latest, 'the earlier key can belong to another person')
+  })
+
+  it('needs one more log-in if the cheating desk refuses an entry that came through it @long', async () => {
+    isRefusing = true
+    assert.deepEqual([await enrol(2), await enrol(0)], ['unconfirmed', 'enrolled'])
+  })
+
+  it('does not say "enrolled" if the honest desk of the log-in holds the entry of the cheating one', async () => {
+    const [own, taken] = [anOpenEntry(place), anOpenEntry(place)]
+    const body = JSON.stringify(taken.with(await logIn(taken, 2)))
+    const token = await logIn(own, 0)
+    await fetch(`${site[0]}entries`, { method: 'POST', body })
+    assert.deepEqual([await enrol(0, own, token), await enrol(1)], ['unconfirmed', 'enrolled'])
+  })
+
+  it('asks for another log-in if the cheating desk has put its own entry into one honest desk @long', async () => {
+    const [own, taken] = [anOpenEntry(place), anOpenEntry(place)]
+    const token = await logIn(own, 2)
+    await fetch(`${site[1]}entries`, {
+      method: 'POST',
+      body: JSON.stringify(taken.with(await logIn(taken, 2))),
+    })
+    assert.equal(await enrol(2, own, token), 'unconfirmed')
+    assert.equal(await enrol(0), 'enrolled')
+  })
+})
+
+describe('a device whose entry a desk has refused', () => {
+  it('makes the next key of the page for the groups of the last one', async () => {
+    const asked: unknown[] = []
+    const client = {
+      readDesk: async () => ({ election: 'E', opensAt: 0, closesAt: Number.MAX_SAFE_INTEGER }),
+      prepareLogIn: async (voter: unknown) => asked.push(voter),
+    }
+    const keys = { of: () => ({ entry: 'last' }) }
+    const visit = { voter: async () => client }
+    await askDesks({ keys, visit, election: { uuid: 'E' }, addresses: ['desk'] } as never)
+    assert.deepEqual(asked, [{ election: 'E', earlierEntry: 'last' }])
+  })
+})

@@ -97,6 +97,17 @@ describe('the architecture', () => {
     ])
   })
 
+  it('asks only through `applies` which rules of the protocol apply', () => {
+    const other = /safeguards [=!]== undefined|\?\.(?:draftedAt\b|has(?:Safeguards|LeastSteps|AllQuestions))/
+    const files = PRODUCT.filter(({ code }) => other.test(code)).map(({ path }) => path)
+    assert.deepEqual(files.sort(), [
+      // These files give a record its safeguards, and read times from them.
+      'core/ledger/drafts/draft-places.ts',
+      'core/ledger/drafts/safeguards.ts',
+      'core/ledger/protocol-version.ts',
+    ])
+  })
+
   it('keeps clocks, chance, sockets, disks and processes out of the pure folders, and Node out of the client', () => {
     assert.deepEqual(checkPurity(PRODUCT), [])
   })

@@ -4,37 +4,37 @@
  * this list.
  */
 import type { CertifiedGovernance } from '../../client/index.ts'
-import { NEWEST_VERSION } from '../../core/ledger/index.ts'
+import { applies, NEWEST_VERSION, type ProtocolRule } from '../../core/ledger/index.ts'
 
 export type Risk = 'decryption' | 'replays' | 'paperTotals' | 'limits'
 
-/** A description of each risk, and the first protocol version that removes the risk. */
-const RISKS: Readonly<Record<Risk, { readonly endsWith: number; readonly text: string }>> = {
+/** A description of each risk, and the rule of the protocol that removes the risk. */
+const RISKS: Readonly<Record<Risk, { readonly endsWith: ProtocolRule; readonly text: string }>> = {
   decryption: {
-    endsWith: 4,
+    endsWith: 'factorProofs',
     text:
       'one trustee can falsify a decryption, ' +
       'and so choose the result of a ranking, spoil an exchange or block a result',
   },
   replays: {
-    endsWith: 4,
+    endsWith: 'steps',
     text:
       'a stranger can send old parts and signatures of a roll, ' +
       'shuffles and motions again, and so undo or delay them',
   },
   paperTotals: {
-    endsWith: 4,
+    endsWith: 'standingTotals',
     text: 'one registrar can undo totals of paper ballots on which the registrars had agreed',
   },
   limits: {
-    endsWith: 4,
+    endsWith: 'limits',
     text: 'limits on drafts and ballots hold only as long as the pools of all validators keep them',
   },
 }
 
 /** Returns the risks of a protocol version, the most serious first. */
 export function risksOf(version: number): readonly Risk[] {
-  return (Object.keys(RISKS) as Risk[]).filter((risk) => version < RISKS[risk].endsWith)
+  return (Object.keys(RISKS) as Risk[]).filter((risk) => !applies(RISKS[risk].endsWith, version))
 }
 
 /**

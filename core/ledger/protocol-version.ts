@@ -59,27 +59,29 @@ const BLOCK_RULES = {
   allQuestions: 'hasAllQuestions',
   /** Elections get `safeguards`, and with them the rules of `ELECTION_RULES`. */
   safeguards: 'hasSafeguards',
-  /** Transactions may have steps, companions, spares, details of paper totals and proofs of factors. */
-  longerForms: 'hasSafeguards',
   /** The check of a draft does not depend on the JavaScript engine. */
   portableDrafts: 'hasSafeguards',
   /** Each administrator, registrar and voter has limits. A pool applies them in every version. */
   limits: 'hasSafeguards',
   /** A large key ceremony uses more of a block's room. */
   ceremonyCosts: 'hasSafeguards',
-  /** Open elections note when the network stood still. */
-  standstills: 'hasSafeguards',
-  /** Round changes may travel between validators without their prepares. */
+  /** Round changes may travel between validators without their prepares. Older releases refuse those. */
   shortRoundChanges: 'hasSafeguards',
 } as const
 
 /** The rules that an election follows from the upgrade on, whenever it was drafted. */
 const ELECTION_RULES = {
+  /** Transactions may have steps, companions, spares, details of paper totals and proofs of factors. */
+  longerForms: 'hasSafeguards',
+  /** Open elections note when the network stood still. */
+  standstills: 'hasSafeguards',
   /** Sequence numbers prevent replays. */
   steps: 'hasSafeguards',
   /** A decryption has a proof of its factors. */
   factorProofs: 'hasSafeguards',
-  /** A registrar signs one roll at a time, cannot replace a roll that another signed, and loses a false one. */
+  /**
+   * A registrar signs one roll at a time, cannot replace a roll that another signed, and loses a false one.
+   */
   strictRolls: 'hasSafeguards',
   /** Agreed paper totals stand until the registrars agree on others. */
   standingTotals: 'hasSafeguards',
@@ -100,7 +102,7 @@ const DRAFT_RULES = {
 } as const
 
 type RecordRule = keyof typeof ELECTION_RULES | keyof typeof DRAFT_RULES
-type Rule = keyof typeof BLOCK_RULES | RecordRule
+export type ProtocolRule = keyof typeof BLOCK_RULES | RecordRule
 type Recorded = Pick<ElectionRecord, 'safeguards'>
 
 const FLAGS = { ...BLOCK_RULES, ...ELECTION_RULES, ...DRAFT_RULES }
@@ -113,9 +115,9 @@ export interface Versioned {
 }
 
 /** Whether a rule applies in a protocol version, in a block, or to the election with this record. */
-export function applies(rule: Rule, where: number | Versioned): boolean
+export function applies(rule: ProtocolRule, where: number | Versioned): boolean
 export function applies(rule: RecordRule, where: Recorded): boolean
-export function applies(rule: Rule, where: number | Versioned | Recorded): boolean {
+export function applies(rule: ProtocolRule, where: number | Versioned | Recorded): boolean {
   const flag = FLAGS[rule]
   if (typeof where === 'number') return numbered(where)?.[flag] === true
   if ('versionRules' in where)

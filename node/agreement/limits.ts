@@ -158,12 +158,10 @@ export const ASSEMBLY_HEDGE_PEERS = 3
 export const OLDER_PEER_MS = 60_000
 
 /**
- * Round changes travel in the short form (`short-form.ts`) from this many validators and this protocol
- * version on. Fewer validators would save too little to risk a round trip. Older versions allow releases that
- * refuse it.
+ * Round changes travel in the short form (`short-form.ts`) from this many validators on. Fewer
+ * validators would save too little to risk a round trip.
  */
 export const SHORT_FORM_VALIDATORS = 7
-export const SHORT_FORM_VERSION = 4
 /** How long a short form waits for the answer to another one's request: a round trip between continents. */
 export const PREPARED_HEDGE_MS = 400
 

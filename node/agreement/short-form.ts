@@ -7,13 +7,13 @@
  * that has none fetches them (`prepared-fetches.ts`).
  */
 import { type Input, type Message, preparesFor, type State } from '../../consensus/index.ts'
-import { type State as Ledger, protocolVersionAt, validatorsAt } from '../../core/ledger/index.ts'
-import { SHORT_FORM_VALIDATORS, SHORT_FORM_VERSION } from './limits.ts'
+import { applies, type State as Ledger, protocolVersionAt, validatorsAt } from '../../core/ledger/index.ts'
+import { SHORT_FORM_VALIDATORS } from './limits.ts'
 
 /** Whether the round changes of a height travel in the short form. */
 export function hasShortForms(ledger: Ledger, height: number): boolean {
   const isLarge = validatorsAt(ledger, height).length >= SHORT_FORM_VALIDATORS
-  return isLarge && protocolVersionAt(ledger, height) >= SHORT_FORM_VERSION
+  return isLarge && applies('shortRoundChanges', protocolVersionAt(ledger, height))
 }
 
 export function isShort(message: Message): boolean {

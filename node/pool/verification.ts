@@ -2,6 +2,7 @@
 import { assert } from '../../core/base/index.ts'
 import type { BallotOutcome } from '../../core/election/index.ts'
 import {
+  applies,
   beleniosElection,
   checkTransaction,
   dependsOnState,
@@ -32,11 +33,7 @@ export interface Verification extends Pick<BallotOutcome, 'accelerator' | 'made'
 
 const VALID: Verification = { accelerator: 'none' }
 
-/**
- * The first protocol version that prevents replays of `REPEATABLE` transactions. In older versions, the
- * ledger can discard such a transaction's effect and then accept the same transaction again.
- */
-const STEPS_VERSION = 4
+/** Without steps, the ledger can discard the effect of such a transaction, and then accept it again. */
 const REPEATABLE: ReadonlySet<TransactionKind> = new Set([
   'rollChunk',
   'rollSignature',
@@ -129,7 +126,7 @@ async function isRepeated(
   from: Sender,
   chain: Chain,
 ): Promise<boolean> {
-  if (!REPEATABLE.has(kind) || protocolVersionAt(chain.state(), chain.height() + 1) >= STEPS_VERSION)
+  if (!REPEATABLE.has(kind) || applies('steps', protocolVersionAt(chain.state(), chain.height() + 1)))
     return false
   // Let this node's own trustee resend the parts of its shuffle or decryption. An attacker may have replayed
   // an old part through a node that runs an older release. The ledger then discards the trustee's parts, so

@@ -32,6 +32,7 @@ import {
 } from '../../core/election/index.ts'
 import {
   allTrustees,
+  applies,
   certificateOf,
   contextOf,
   electionOf,
@@ -201,7 +202,7 @@ class Part {
     const decryption = createPartialDecryption(election, tally.value, key.value, random)
     const { uuid, trustee } = this.#step
     const body = { uuid, trustee, decryption: encodePartialDecryption(decryption) }
-    if (this.#record.safeguards === undefined) return ok(this.#sign({ kind: 'partialDecryption', ...body }))
+    if (!applies('factorProofs', this.#record)) return ok(this.#sign({ kind: 'partialDecryption', ...body }))
     const factorProof = proveFactors(election, tally.value, decryption.factors, key.value, random)
     return ok(this.#sign({ kind: 'partialDecryption', ...body, factorProof }))
   }

@@ -18,6 +18,7 @@ import {
 import {
   type Announcement,
   announcementOf,
+  applies,
   CIPHERTEXT_BYTES,
   type ElectionRecord,
   electionOf,
@@ -174,7 +175,7 @@ export async function mixingJob(
   if (duty.kind === 'shuffle') return ok({ kind: 'shuffle', election: json, rows })
   const key = await decryptionKey(actor, duty, election)
   if (!key.ok) return key
-  const inBlocks = record.safeguards === undefined ? 'decryption' : 'proved-decryption'
+  const inBlocks = applies('factorProofs', record) ? 'proved-decryption' : 'decryption'
   return ok({
     kind: record.review === undefined ? inBlocks : 'reviewed-decryption',
     election: json,

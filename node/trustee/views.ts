@@ -8,6 +8,7 @@ import type { ElectionWithCeremony } from '../../client/index.ts'
 import { concat, remembered, toHex } from '../../core/base/index.ts'
 import { sha256 } from '../../core/crypto/index.ts'
 import {
+  applies,
   type Ceremony,
   type ElectionDraft,
   type ElectionRecord,
@@ -128,7 +129,7 @@ export function workView(
   const fault = record.mixing?.faults.find((one) => one.owner === owner && one.kind === `false-${kind}`)
   // If the upgrade to protocol version 4 adds `safeguards`, an unfinished decryption must be redone, because
   // version 4 requires a proof for the decryption factors.
-  const needsProof = kind === 'decryption' && record.safeguards !== undefined
+  const needsProof = kind === 'decryption' && applies('factorProofs', record)
   return hashOf(kind, tallyView(networkId, election), fault?.times, needsProof)
 }
 

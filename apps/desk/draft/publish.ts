@@ -4,7 +4,7 @@
  */
 
 import { ok, type Refusal, type Result } from '../../../core/base/index.ts'
-import { type AccompaniedDraft, NEWEST_VERSION, RELEASE, rulesOf } from '../../../core/ledger/index.ts'
+import { type AccompaniedDraft, applies, NEWEST_VERSION } from '../../../core/ledger/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
 import type { DraftSurroundings } from '../../office/drafts/draft-file.ts'
 import { checkEligible } from '../../office/drafts/eligible.ts'
@@ -204,7 +204,7 @@ function planned(
   const eligible = checkEligible(rulesIn(read.value), [], listed)
   if (!eligible.ok) return eligible
   const { now, genesis, version = NEWEST_VERSION } = surroundings
-  const isLarge = rulesOf(RELEASE, version)?.hasSafeguards === true
+  const isLarge = applies('largeCounts', version)
   const plan = planOf(content, read.value, { now, parameters: genesis.parameters, listed, isLarge })
   return plan.ok ? ok({ draft: read.value, plan: plan.value }) : plan
 }

@@ -1,7 +1,7 @@
 /** Finds out what the network allows a new draft to have. */
 
 import { createUuid } from '../../../core/election/index.ts'
-import { NEWEST_VERSION, RELEASE, rulesOf } from '../../../core/ledger/index.ts'
+import { applies, NEWEST_VERSION } from '../../../core/ledger/index.ts'
 import { systemRandom } from '../../../node/random.ts'
 import type { DraftSurroundings } from '../../office/drafts/draft-file.ts'
 import { versionIn } from '../../office/risks.ts'
@@ -17,7 +17,7 @@ export async function surroundingsOf(visit: Visit): Promise<DraftSurroundings> {
 
 /** Whether the network can certify an election's rules. */
 export async function takesRules(visit: Visit): Promise<boolean> {
-  return rulesOf(RELEASE, await protocolVersion(visit))?.hasSafeguards === true
+  return applies('longerForms', await protocolVersion(visit))
 }
 
 /** Assumes the newest version while the network is silent, so that no draft loses its rules then. */

@@ -3,6 +3,7 @@
 import { missingNames } from '../../../client/index.ts'
 import { equalBytes, toHex } from '../../../core/base/index.ts'
 import {
+  applies,
   type ElectionRecord,
   hasCountBegun,
   isDraft,
@@ -85,7 +86,8 @@ export function hasSignedForeign({ election, registrar }: Situation): boolean {
  * replace that roll.
  */
 export function isCosigned({ election, registrar }: Situation): boolean {
-  if (election?.record.safeguards === undefined || registrar === undefined) return false
+  if (election === undefined || registrar === undefined) return false
+  if (!applies('strictRolls', election.record)) return false
   return election.record.rolls.some(
     (roll) =>
       equalBytes(roll.registrar, registrar) && roll.signers.some((one) => !equalBytes(one, registrar)),

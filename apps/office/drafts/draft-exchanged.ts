@@ -7,13 +7,7 @@
 import { equalBytes, type Refusal, type Result } from '../../../core/base/index.ts'
 import { anyQuestionsJson } from '../../../core/election/index.ts'
 import { exchangeIn, exchangeUuid } from '../../../core/election/internal.ts'
-import {
-  type ElectionDraft,
-  exchangeFault,
-  RELEASE,
-  rulesOf,
-  type VersionRules,
-} from '../../../core/ledger/index.ts'
+import { applies, type ElectionDraft, exchangeFault } from '../../../core/ledger/index.ts'
 import { sendFiles } from '../appearance/send.ts'
 import { OfficeError, orFail } from '../error.ts'
 import type { Connection } from '../network.ts'
@@ -81,11 +75,11 @@ export async function planAll(
   surroundings: Omit<ExchangeSurroundings, 'drafted'>,
   ofFile: OfFile,
 ): Promise<readonly ExchangedDraft[]> {
-  const { hasSafeguards = false } = await rulesWithMixnet(connection)
+  const canBeLarge = applies('largeCounts', await versionWithMixnet(connection))
   const { election: first } = elections[0]!
   const drafted = await draftedExchange(connection, first, 0, signingKey)
   // A run that began before an upgrade goes on with its groups.
-  const isLarge = drafted === undefined ? hasSafeguards : exchangeIn(drafted.questions)?.isLarge === true
+  const isLarge = drafted === undefined ? canBeLarge : exchangeIn(drafted.questions)?.isLarge === true
   const planned = (draftedReserve?: ExchangeTimes): readonly ExchangePlan[] =>
     ofFile(planExchanges(elections, { ...surroundings, isLarge, drafted, draftedReserve }))
   const firstReserve = planned()[0]!.sizes.reduce((sum, { groups }) => sum + groups, 0)
@@ -96,11 +90,10 @@ export async function planAll(
   })
 }
 
-/** Returns the network's rules. Fails if they cannot shuffle ballots, which every exchange needs. */
-async function rulesWithMixnet({ client }: Connection): Promise<VersionRules> {
+/** Returns the network's protocol version. Fails if it cannot shuffle ballots, which every exchange needs. */
+async function versionWithMixnet({ client }: Connection): Promise<number> {
   const version = versionIn(orFail(await client.governance()))
-  const rules = rulesOf(RELEASE, version)
-  if (rules?.hasAllQuestions === true) return rules
+  if (applies('allQuestions', version)) return version
   throw new OfficeError(
     'wrong-version',
     `this network has protocol version ${version}, and an exchange needs version 2; its validators ` +

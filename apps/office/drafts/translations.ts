@@ -18,11 +18,10 @@ import {
 } from '../../../core/election/rules/index.ts'
 import {
   type AccompaniedDraft,
+  applies,
   checkDraft,
   type ElectionDraft,
   lacksCompanion,
-  RELEASE,
-  rulesOf,
 } from '../../../core/ledger/index.ts'
 import { replaceFile } from '../../../node/file-system.ts'
 
@@ -65,7 +64,7 @@ export function accompanied(
   )
   if (!description.ok) return description
   const withFile = { ...draft, description: description.value }
-  if (rulesOf(RELEASE, version)?.hasSafeguards !== true) {
+  if (!applies('longerForms', version)) {
     const part = BINDING_PARTS.find(([key]) => attachments[key] !== undefined)
     return part === undefined ? checked(withFile) : refuse('draft-invalid', needsUpgrade(part[1], version))
   }

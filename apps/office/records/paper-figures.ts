@@ -10,6 +10,7 @@ import {
 } from '../../../core/election/index.ts'
 import { statedMethod } from '../../../core/election/internal.ts'
 import {
+  applies,
   type ElectionRecord,
   needsDetails,
   type PaperPile,
@@ -27,8 +28,8 @@ export interface CountingSheet {
 }
 
 /** Whether the election has rankings or grades, and the ledger takes them from paper ballots. */
-export function takesPaperRankings({ draft, safeguards }: ElectionRecord): boolean {
-  return safeguards !== undefined && draft.questions.some(isNumbers)
+export function takesPaperRankings(record: ElectionRecord): boolean {
+  return applies('longerForms', record) && record.draft.questions.some(isNumbers)
 }
 
 /** Returns the figures that registrars are asked for. */

@@ -6,6 +6,7 @@ import type { CertifiedGenesis } from '../../../client/index.ts'
 import { isNumbers } from '../../../core/election/index.ts'
 import {
   agreedTotals,
+  applies,
   type ElectionRecord,
   isSorted,
   madeChanges,
@@ -124,7 +125,7 @@ function countText(record: ElectionRecord): string {
   const { registrarThreshold } = record.draft
   if (fates.length === 0) return 'The paper ballots are not counted yet.'
   if (totals === undefined) {
-    const alone = record.safeguards === undefined ? ', and no other totals have as many' : ''
+    const alone = applies('standingTotals', record) ? '' : ', and no other totals have as many'
     const excess =
       count('over-roll') === 0
         ? ''
@@ -154,12 +155,14 @@ function countText(record: ElectionRecord): string {
  * Tells a registrar why their new totals do not count. Empty if the totals are agreed, or if none are agreed
  * yet.
  */
-export function fateText({ draft, safeguards }: ElectionRecord, fate: Fate): readonly string[] {
+export function fateText(record: ElectionRecord, fate: Fate): readonly string[] {
+  const { draft } = record
   if (fate === 'over-roll')
     return ['Your totals exceed the roll, so they cannot count. State the right ones.']
   if (fate === 'agreed' || fate === 'waiting') return []
-  const again =
-    safeguards === undefined ? '' : ' A registrar who stated them before the agreement must state them again.'
+  const again = applies('standingTotals', record)
+    ? ' A registrar who stated them before the agreement must state them again.'
+    : ''
   return [
     'Your totals do not count: the registrars have agreed on others. ' +
       `These stand until ${draft.registrarThreshold} registrars state yours.${again}`,

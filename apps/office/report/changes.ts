@@ -1,7 +1,7 @@
 /** Renders an election's provisions, its changes and the network's standstills for a report. */
 import { madeText, originLines, provisionLines, standstillLines } from '../../../client/changes/index.ts'
 import type { ElectionRecords } from '../../../client/index.ts'
-import { closingOf, longestRestMs, madeChanges, NEWEST_VERSION } from '../../../core/ledger/index.ts'
+import { applies, closingOf, longestRestMs, madeChanges, NEWEST_VERSION } from '../../../core/ledger/index.ts'
 import { type Html, html, listed } from '../html.ts'
 import { namesOf } from '../names.ts'
 import { lineHtml } from './custody.ts'
@@ -11,17 +11,17 @@ import type { Words } from './words.ts'
 export function changesHtml({ read: { record }, genesis }: ElectionRecords, words: Words): Html {
   const { changes, texts } = words
   const { headings } = changes.changes
-  const { draft, board, safeguards, course } = record
+  const { draft, board, course } = record
   const registrars = namesOf(genesis, 'registrar', draft.registrars)
   const history = madeChanges(record).map((made) => {
     const names = listed(registrars.filter((_, registrar) => made.signers.includes(registrar)))
     const signed = made.signers.length === 0 ? undefined : html`<br>${texts.changes.signedBy} ${names}`
     return html`${lineHtml(madeText(made, draft, changes))}${signed}`
   })
-  const isUnrecorded = board !== undefined && (safeguards?.draftedAt ?? 0) === 0
+  const isUnrecorded = board !== undefined && !applies('changes', record)
   const canHaveRested =
     board !== undefined &&
-    safeguards !== undefined &&
+    applies('standstills', record) &&
     closingOf(record) - draft.opensAt > longestRestMs(NEWEST_VERSION)
   const notes = [
     ...originLines(record, changes),

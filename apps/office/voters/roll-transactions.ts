@@ -40,8 +40,8 @@ export async function despiteCopies<T>(
 ): Promise<T> {
   const begunByOthers = async (): Promise<number> => {
     const { draft, roll, safeguards } = orFail(await client.election(uuid)).record
-    if (roll !== undefined || safeguards === undefined) return 0
-    const steps = safeguards.rollSteps.filter((_, i) => !equalBytes(draft.registrars[i]!, publicKey))
+    if (roll !== undefined) return 0
+    const steps = (safeguards?.rollSteps ?? []).filter((_, i) => !equalBytes(draft.registrars[i]!, publicKey))
     return steps.reduce((sum, step) => sum + step, 0)
   }
   for (let before = await begunByOthers(); ; ) {

@@ -32,7 +32,9 @@ export function restsUntil(state: State): number | undefined {
   return until > head.time + genesisAt(state, head.height + 1).parameters.heartbeatMs ? until : undefined
 }
 
-/** Whether a motion or a decision waits for its height. A rest would stretch its notice, which counts blocks. */
+/**
+ * Whether a motion or a decision waits for its height. A rest would stretch its notice, which counts blocks.
+ */
 export function isGoverning(state: State): boolean {
   const { motions, upgrade } = governance(state)
   const isAhead = state.inside.amendments.some(({ measure }) => measure.from > state.head.height)

@@ -167,7 +167,9 @@ function checkComplaint(election: ElectionState, act: TransactionOf<'ceremonyCom
     : ok(undefined)
 }
 
-/** Makes the proofs of a kind from a function that describes their fault. A refusal names the author (T19). */
+/**
+ * Makes the proofs of a kind from a function that describes their fault. A refusal names the author (T19).
+ */
 function proofsOf<T extends CeremonyAct>(
   code: RejectionCode,
   faultOf: (election: ElectionState, act: T, networkId: Uint8Array) => string | undefined,

@@ -1,7 +1,7 @@
 /**
- * Gives out spare credentials and revokes others. Belenios' roll never changes, so it includes the spares from
- * the start, and registrars sign their places with it. The ledger refuses the ballots of a spare until it is
- * given out. In the archive, an unused spare or a revoked credential is a voter who abstained.
+ * Gives out spare credentials and revokes others. Belenios' roll never changes, so it includes the spares
+ * from the start, and registrars sign their places with it. The ledger refuses the ballots of a spare until
+ * it is given out. In the archive, an unused spare or a revoked credential is a voter who abstained.
  */
 import { assert, equalBytes, ok, refuse } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'

@@ -118,7 +118,9 @@ function faultOfClosingRange(drafted: WithCompanion): string | undefined {
     : undefined
 }
 
-/** Refuses a ballot paper with other times than the rest, because its result could be known before they end. */
+/**
+ * Refuses a ballot paper with other times than the rest, because its result could be known before they end.
+ */
 function faultOfPaperTimes(drafted: WithCompanion, find: Find): string | undefined {
   const member = membershipOf(drafted)
   if (member?.series.kind !== 'papers') return undefined

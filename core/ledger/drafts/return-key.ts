@@ -49,7 +49,10 @@ function checkReturnKey(
   return ceremony.step === 'done' ? ok(undefined) : refuse('wrong-phase', 'the key ceremony is not done yet')
 }
 
-/** Verifies a key that has passed {@link checkReturnKey}. The verdict never changes, because the ceremony is done. */
+/**
+ * Verifies a key that has passed {@link checkReturnKey}. The verdict never changes, because the ceremony is
+ * done.
+ */
 function verifyReturnKey({ record, ceremony }: ElectionState, { key }: TransactionOf<'returnKey'>): Checked {
   const fault = faultOfReturnKey(key, contextOf(record.draft, ceremony))
   return fault === undefined ? ok(undefined) : refuse('key-invalid', `the key of the return codes: ${fault}`)
@@ -57,7 +60,9 @@ function verifyReturnKey({ record, ceremony }: ElectionState, { key }: Transacti
 
 type WithCeremony = Pick<ElectionState, 'record' | 'ceremony'>
 
-/** Describes why a draft cannot have the return codes that it provides for; undefined if it can, or has none. */
+/**
+ * Describes why a draft cannot have the return codes that it provides for; undefined if it can, or has none.
+ */
 export function faultOfReturnCodes(drafted: WithCompanion): string | undefined {
   const { returnCodes, oneBallot, opensByHand } = provisionsOf(drafted)
   if (!returnCodes) return undefined
@@ -69,7 +74,9 @@ export function faultOfReturnCodes(drafted: WithCompanion): string | undefined {
   return faultOfLines(drafted.draft.questions)
 }
 
-/** Shares the printer's secret among the members of a ceremony that is done. Returns the transaction to sign. */
+/**
+ * Shares the printer's secret among the members of a ceremony that is done. Returns the transaction to sign.
+ */
 export function returnKeyBody(
   networkId: Uint8Array,
   { record: { draft }, ceremony }: WithCeremony,

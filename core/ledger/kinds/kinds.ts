@@ -1,4 +1,6 @@
-/** Lists every kind of transaction: first in the order of an election's life, then those of the validators. */
+/**
+ * Lists every kind of transaction: first in the order of an election's life, then those of the validators.
+ */
 
 import { assert } from '../../base/index.ts'
 import { BALLOT } from '../ballots/ballot.ts'
@@ -73,7 +75,9 @@ export function uuidOf(transaction: Transaction): string {
   return transaction.uuid
 }
 
-/** Whether the proofs in this kind of transaction depend on the state. Execution always verifies them again. */
+/**
+ * Whether the proofs in this kind of transaction depend on the state. Execution always verifies them again.
+ */
 export function dependsOnState(kind: TransactionKind): boolean {
   const { proofs } = kindOf(kind)
   return proofs !== 'none' && !proofs.isLasting

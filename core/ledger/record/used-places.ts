@@ -13,7 +13,9 @@ import { allTrustees } from './trustees.ts'
 /** The parts of a record that decide its size. */
 export type Sized = WithCompanion & Pick<ElectionRecord, 'pieces'>
 
-/** Measures an election in places: one, and more for files and a large draft, companion, tally or ceremony. */
+/**
+ * Measures an election in places: one, and more for files and a large draft, companion, tally or ceremony.
+ */
 export function placesOf(election: Sized): number {
   return placesInMemory(election) + (election.pieces?.own ?? 0)
 }

@@ -101,8 +101,8 @@ const BATCH = { uuid: UUID, trustee: ssz.BYTES32, batch: ssz.UINT32, step: ssz.U
 const ACT = { uuid: UUID, trustee: ssz.BYTES32, attempt: ssz.UINT16 }
 
 /**
- * The same bytes as `List[{credential: Bytes32, weight: uint64}, CHUNK_ENTRIES]`. The library is several times
- * slower at encoding and decoding such a list.
+ * The same bytes as `List[{credential: Bytes32, weight: uint64}, CHUNK_ENTRIES]`. The library is several
+ * times slower at encoding and decoding such a list.
  */
 const ROLL_ENTRIES: ssz.Schema<readonly RollEntry[]> = ssz.converted(
   ssz.bytesUpTo(limits.CHUNK_ENTRIES * ENTRY_BYTES),

@@ -126,7 +126,9 @@ export class Page extends Rooted {
     this.#copyValues(HASHED_WORDS, at, ALL_PLACES)
   }
 
-  /** Copies all values to the word `at` of `target`, which has room for the places in the bit mask `layout`. */
+  /**
+   * Copies all values to the word `at` of `target`, which has room for the places in the bit mask `layout`.
+   */
   #copyValues(target: Int32Array, at: number, layout: number): void {
     const own = this.#words
     const isPacked = this.#isPacked()

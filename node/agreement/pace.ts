@@ -14,6 +14,7 @@ import {
   MAX_BLOCK_BYTES,
   nextTurnOf,
   type Parameters,
+  statusOf,
 } from '../../core/ledger/index.ts'
 import type { Chain, Committed } from '../chain/chain.ts'
 import type { Clock, Timer } from '../clock.ts'
@@ -134,6 +135,6 @@ export function intervalAfter(
  */
 export function dueAt(records: readonly ElectionRecord[]): number {
   let due = Number.POSITIVE_INFINITY
-  for (const record of records) due = Math.min(due, record.phase === 'sorting' ? 0 : nextTurnOf(record))
+  for (const record of records) due = Math.min(due, statusOf(record) === 'sorting' ? 0 : nextTurnOf(record))
   return due
 }

@@ -3,8 +3,14 @@
  * `pool.ts` decides which transactions are admitted, and sends them for verification.
  */
 import { assert } from '../../core/base/index.ts'
-import type { Decoded, Rejection, Transaction } from '../../core/ledger/index.ts'
-import { electionRecord } from '../../core/ledger/index.ts'
+import {
+  type Decoded,
+  electionRecord,
+  isBeforeCount,
+  isDraft,
+  type Rejection,
+  type Transaction,
+} from '../../core/ledger/index.ts'
 import type { Chain, Committed } from '../chain/chain.ts'
 import type { Clock } from '../clock.ts'
 import { admissionOf, COME_LATER, EARLY, minuteAfter, nextBlockTime, TOO_MANY } from './admission.ts'
@@ -207,11 +213,11 @@ export class Holdings {
     slots.noteBlock(voters, committed.state.head.time)
     for (const voter of voters) if (slots.of(voter).length > 0) this.#checkAgain(voter)
     // Ballots stay during a hold, because they count if the registrars reopen the election.
-    const takesBallots = (uuid: string): boolean => {
-      const phase = electionRecord(committed.state, uuid)?.phase
-      return phase === 'open' || phase === 'frozen'
+    const mayGetBallots = (uuid: string): boolean => {
+      const record = electionRecord(committed.state, uuid)
+      return isBeforeCount(record) && !isDraft(record)
     }
-    for (const entry of this.#rechecks.due(shares.doubtful(takesBallots)))
+    for (const entry of this.#rechecks.due(shares.doubtful(mayGetBallots)))
       if (entry.transaction.kind === 'ballot' || this.admission(entry).code !== 'accepted')
         this.#remove(entry.id)
   }

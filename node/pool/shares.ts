@@ -155,11 +155,11 @@ export class PoolShares {
    * Returns the waiting transactions that a block may have made invalid. These are all transactions except
    * the ballots of elections that still accept ballots.
    */
-  doubtful(takesBallots: (election: string) => boolean): readonly PoolEntry[] {
+  doubtful(mayGetBallots: (election: string) => boolean): readonly PoolEntry[] {
     const found: PoolEntry[] = []
     for (const { waiting } of this.#shares.values()) {
       const oldest = waiting.first?.value.transaction
-      if (oldest?.kind === 'ballot' && takesBallots(oldest.ballot.uuid)) continue
+      if (oldest?.kind === 'ballot' && mayGetBallots(oldest.ballot.uuid)) continue
       for (let link = waiting.first; link !== undefined; link = link.after) found.push(link.value)
     }
     return found

@@ -4,7 +4,7 @@
  */
 
 import { ok, type Refusal, type Result } from '../../../core/base/index.ts'
-import { type AccompaniedDraft, applies, NEWEST_VERSION } from '../../../core/ledger/index.ts'
+import { type AccompaniedDraft, applies, isBeforeCount, NEWEST_VERSION } from '../../../core/ledger/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
 import type { DraftSurroundings } from '../../office/drafts/draft-file.ts'
 import { checkEligible } from '../../office/drafts/eligible.ts'
@@ -160,7 +160,7 @@ async function namesakesHtml({ texts, network }: Visit, draft: DraftContent): Pr
   const papers = (draft.paperHeads ?? []).map(({ name }) => name)
   const names = new Set([draft.name, ...groups, ...papers].map(nameKey))
   const links = ((await network!.elections()).value ?? [])
-    .filter(({ name, phase }) => ['draft', 'frozen', 'open'].includes(phase) && names.has(nameKey(name)))
+    .filter((one) => isBeforeCount(one) && names.has(nameKey(one.name)))
     .map(({ uuid, name }) => link(linkTo('election', { election: uuid }), foreign(name)))
   return links.length === 0 ? undefined : largePanel([paragraph(texts.editor.sameName), list(links)])
 }

@@ -6,6 +6,7 @@
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { exchangeIn } from '../../../core/election/internal.ts'
+import { isVoid } from '../../../core/ledger/index.ts'
 import { isShortExchange } from '../../office/exchange/compare.ts'
 import { writeExchangedRoll } from '../../office/exchange/roll.ts'
 import { type Html, html } from '../../office/html.ts'
@@ -94,7 +95,7 @@ function sizesOf({ texts }: Visit, { situation }: ElectionVisit): Html {
 async function lostHtml({ texts }: Visit, { folder, situation }: ElectionVisit): Promise<readonly Html[]> {
   const rolls = (await countedIn(folder))?.rolls ?? []
   const records = (situation.exchanges ?? []).map(({ record }) => record)
-  const lost = heldExchanges(situation).filter(({ record }) => record.phase === 'abandoned')
+  const lost = heldExchanges(situation).filter(({ record }) => isVoid(record))
   return lost.map(({ record }) => {
     const { weight, group } = exchangeIn(record.draft.questions)!
     const sizes = records.flatMap(({ draft, roll }) => {
@@ -114,7 +115,7 @@ function shownIn({ journal, situation }: ElectionVisit): unknown {
 }
 
 function hasEmptyExchange({ situation }: ElectionVisit): boolean {
-  return heldExchanges(situation).some(({ record }) => record.voted === 0 || record.phase === 'abandoned')
+  return heldExchanges(situation).some(({ record }) => record.voted === 0 || isVoid(record))
 }
 
 async function take(visit: Visit, election: ElectionVisit, sent: Form): Promise<Answer> {

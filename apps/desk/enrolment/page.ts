@@ -4,6 +4,7 @@
  */
 
 import { equalBytes, fromHex, toHex } from '../../../core/base/index.ts'
+import { isBeforeCount, isVoid } from '../../../core/ledger/index.ts'
 import { finalFrom } from '../../enrolment/evidence/completeness.ts'
 import type { MergeFault } from '../../enrolment/evidence/merge.ts'
 import { LATE_ENTRY_MS } from '../../enrolment/limits.ts'
@@ -129,7 +130,7 @@ async function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistake
  * needs the roll's register to strike off people who vote on paper.
  */
 function takesFiles({ reading }: ElectionVisit): boolean {
-  return ['draft', 'frozen', 'open'].includes(reading.value?.record.phase ?? '')
+  return isBeforeCount(reading.value?.record)
 }
 
 /**
@@ -186,12 +187,10 @@ function expectedOf({ reading, situation }: ElectionVisit, voters: StoredList): 
   const isPublished = enrolledIn(situation).some(({ roll, rolls }) => roll !== undefined || rolls.length > 0)
   // Include exchanges without voters, because the next file can add voters to them.
   const open = enrolledIn({ ...situation, files: { ...situation.files, exchangesWithVoters: undefined } })
-    .filter(({ roll, phase }) => roll === undefined && phase !== 'abandoned')
+    .filter((one) => one.roll === undefined && !isVoid(one))
     .map(({ draft }) => draft.uuid)
   // Include reserve exchanges, because a reserve's accepted roll is used if the first exchange is abandoned.
-  const living = (situation.exchanges ?? [])
-    .map(({ record }) => record)
-    .filter(({ phase }) => phase !== 'abandoned')
+  const living = (situation.exchanges ?? []).map(({ record }) => record).filter((one) => !isVoid(one))
   const accepted = new Map<string, string>()
   const signed: string[] = []
   for (const { draft, roll } of new Set([...enrolledIn(situation), ...living])) {

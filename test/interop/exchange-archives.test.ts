@@ -15,7 +15,6 @@ import { draftExchanges, exchangingVoters, holdExchange, openExchange } from '..
 import {
   aChain,
   aDecryption,
-  aGenesis,
   aPreparation,
   beleniosOf,
   cast,
@@ -43,7 +42,7 @@ describe('an exchange and its election, before the official tool', () => {
   })
 
   it('are accepted, and the credentials of the one are the voters of the other', async () => {
-    const chain = aChain(aGenesis({ protocolVersion: 2 }))
+    const chain = aChain()
     const { election, exchanges } = draftExchanges(chain)
     const exchange = exchanges[0]!
     const voters = exchangingVoters(exchange, 5)

@@ -8,7 +8,13 @@ import {
   type RollEntry,
 } from '../../../core/election/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
-import { type ElectionDraft, elections, exchangeFault, type Transaction } from '../../../core/ledger/index.ts'
+import {
+  type ElectionDraft,
+  elections,
+  exchangeFault,
+  NEWEST_VERSION,
+  type Transaction,
+} from '../../../core/ledger/index.ts'
 import { aCopy } from '../../support/client/certified-peers.ts'
 import { type ChainCommands, withChainCommands } from '../../support/client/chain-commands.ts'
 import {
@@ -28,7 +34,7 @@ import {
 import { aPerson, type CommandRun, runCommand } from './command-line.ts'
 
 const TRUSTEES = [1, 2, 3].map((i) => aTrustee(`trustee ${i}`))
-const aTown = (protocolVersion = 2): TestChain =>
+const aTown = (protocolVersion = NEWEST_VERSION): TestChain =>
   aChain(aGenesis({ trustees: TRUSTEES, registrars: 3, protocolVersion }))
 
 const hours = (count: number): string => new Date(Date.now() + count * 3_600_000).toISOString()

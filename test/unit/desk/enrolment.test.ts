@@ -73,59 +73,47 @@ describe('an election whose voters log in, at the desk', () => {
     }))
 
   it('can have several groups, each with its own exchange, list and desks @long', () =>
-    atADesk(
-      async ({ browser, chain }) => {
-        const groups = { access: 'hidden', lists: 'several', groups: 'North\nSouth' }
-        const election = await aDraftAtTheDesk(browser, groups)
-        assert.match(
-          (await browser.open(`publish?election=${election}`)).text,
-          /The codes are exchanged from/,
-        )
-        const page = await browser.send('publish', { election, name: WRITTEN.name, passphrase: PASSPHRASE })
-        const links = [...page.text.matchAll(/href="election\?election=(\w{30})"/g)].map(([, uuid]) => uuid!)
-        assert.equal(links.length, 2)
-        // Two elections, each with an exchange and its reserve.
-        assert.equal(elections(chain.state).length, 6)
-        const list = (await browser.open('elections')).text
-        assert.doesNotMatch(list, /exchange of credentials/)
-        const weighted = Buffer.from('Name;Votes\nAda;1\nBen;5\n')
-        const brought = await browser.send('voters', { election: links[0]!, does: 'bring', list: weighted })
-        assert.match(
-          brought.text,
-          /cannot log in: 5\. The election has no exchange of codes for these people/,
-        )
-        for (const uuid of links) {
-          const tasks = await browser.open(`election?election=${uuid}`)
-          assert.match(tasks.text, /See who has enrolled, and sign the list.*The codes are exchanged/s)
-        }
-      },
-      { protocolVersion: 2 },
-    ))
+    atADesk(async ({ browser, chain }) => {
+      const groups = { access: 'hidden', lists: 'several', groups: 'North\nSouth' }
+      const election = await aDraftAtTheDesk(browser, groups)
+      assert.match((await browser.open(`publish?election=${election}`)).text, /The codes are exchanged from/)
+      const page = await browser.send('publish', { election, name: WRITTEN.name, passphrase: PASSPHRASE })
+      const links = [...page.text.matchAll(/href="election\?election=(\w{30})"/g)].map(([, uuid]) => uuid!)
+      assert.equal(links.length, 2)
+      // Two elections, each with an exchange and its reserve.
+      assert.equal(elections(chain.state).length, 6)
+      const list = (await browser.open('elections')).text
+      assert.doesNotMatch(list, /exchange of credentials/)
+      const weighted = Buffer.from('Name;Votes\nAda;1\nBen;5\n')
+      const brought = await browser.send('voters', { election: links[0]!, does: 'bring', list: weighted })
+      assert.match(brought.text, /cannot log in: 5\. The election has no exchange of codes for these people/)
+      for (const uuid of links) {
+        const tasks = await browser.open(`election?election=${uuid}`)
+        assert.match(tasks.text, /See who has enrolled, and sign the list.*The codes are exchanged/s)
+      }
+    }))
 
   it('plans the exchanges from the list: one for each number of votes, several for many voters, and all in reserve @long', () =>
-    atADesk(
-      async ({ browser, chain }) => {
-        const election = await aDraftAtTheDesk(browser, { access: 'hidden' })
-        const rows = Array.from({ length: 12_000 }, (_, i) => `Voter ${i};${i < 30 ? 5 : 1}`)
-        const list = Buffer.from(`Name;Votes\n${rows.join('\n')}\n`)
-        const page = await browser.send('voters', { election, does: 'bring', list })
-        const seen = /name="seen" value="(\w+)"/.exec(page.text)?.[1] ?? ''
-        await browser.send('voters', { election, does: 'take', seen })
-        await browser.send('publish', { election, name: WRITTEN.name, passphrase: PASSPHRASE })
-        const exchanges = elections(chain.state).flatMap(({ draft }) => exchangeIn(draft.questions) ?? [])
-        assert.deepEqual(
-          exchanges.map(({ weight, group, groups, isReserve }) => [weight, group, groups, isReserve]),
-          [false, true].flatMap((isReserve) => [
-            [1n, 0, 2, isReserve],
-            [1n, 1, 2, isReserve],
-            [5n, 0, 1, isReserve],
-          ]),
-        )
-        const tasks = await browser.open(`election?election=${election}`)
-        assert.match(tasks.text, /See who has enrolled, and sign the list/)
-      },
-      { protocolVersion: 2 },
-    ))
+    atADesk(async ({ browser, chain }) => {
+      const election = await aDraftAtTheDesk(browser, { access: 'hidden' })
+      const rows = Array.from({ length: 12_000 }, (_, i) => `Voter ${i};${i < 30 ? 5 : 1}`)
+      const list = Buffer.from(`Name;Votes\n${rows.join('\n')}\n`)
+      const page = await browser.send('voters', { election, does: 'bring', list })
+      const seen = /name="seen" value="(\w+)"/.exec(page.text)?.[1] ?? ''
+      await browser.send('voters', { election, does: 'take', seen })
+      await browser.send('publish', { election, name: WRITTEN.name, passphrase: PASSPHRASE })
+      const exchanges = elections(chain.state).flatMap(({ draft }) => exchangeIn(draft.questions) ?? [])
+      assert.deepEqual(
+        exchanges.map(({ weight, group, groups, isReserve }) => [weight, group, groups, isReserve]),
+        [false, true].flatMap((isReserve) => [
+          [1n, 0, 2, isReserve],
+          [1n, 1, 2, isReserve],
+          [5n, 0, 1, isReserve],
+        ]),
+      )
+      const tasks = await browser.open(`election?election=${election}`)
+      assert.match(tasks.text, /See who has enrolled, and sign the list/)
+    }))
 
   it('shows who has enrolled and who is missing, and signs the list only with files from after the end @long', () =>
     atADesk(async ({ browser, chain }) => {
@@ -174,42 +162,33 @@ describe('an election whose voters log in, at the desk', () => {
     }))
 
   it('goes on with the exchange in reserve if the first one was abandoned @long', () =>
-    atADesk(
-      async ({ browser, chain }) => {
-        const election = await aDraftAtTheDesk(browser, { access: 'hidden' })
-        await browser.send('publish', { election, name: WRITTEN.name, passphrase: PASSPHRASE })
-        await bringVoters(browser, election)
-        const drafts = elections(chain.state).map(({ draft }) => draft)
-        for (const draft of drafts) extend(chain, aPreparation(chain.networkId, draft, aRoll(1)).keys)
-        const exchanges = drafts.filter(({ questions }) => exchangeIn(questions) !== undefined)
-        const json = exchanges.map(
-          ({ uuid }) => preparedElection(recordOf(chain, uuid), electionCeremony(chain.state, uuid)!)!.json,
-        )
-        // Nobody signs the list of the first one in time.
-        const [first, reserve] = exchanges
-        extend(chain, [], first!.opensAt)
-        assert.equal(recordOf(chain, first!.uuid).phase, 'abandoned')
-        const place = { network: toHex(chain.networkId), election }
-        const evidence = await someEvidence(
-          place,
-          ['ada', 'ben'],
-          Date.now() - 3_600_000,
-          'registrar 1',
-          json,
-        )
-        const brought = await browser.send('enrolment', { election, does: 'bring', evidence })
-        assert.match(brought.text, /2 of 3 voters have enrolled.*Sign and publish/s)
-        const done = await browser.send('enrolment', {
-          election,
-          does: 'sign',
-          complete: 'yes',
-          passphrase: PASSPHRASE,
-        })
-        assert.match(done.text, /You have signed this list/)
-        assert.equal(recordOf(chain, reserve!.uuid).rolls[0]?.signers.length, 1)
-      },
-      { protocolVersion: 2 },
-    ))
+    atADesk(async ({ browser, chain }) => {
+      const election = await aDraftAtTheDesk(browser, { access: 'hidden' })
+      await browser.send('publish', { election, name: WRITTEN.name, passphrase: PASSPHRASE })
+      await bringVoters(browser, election)
+      const drafts = elections(chain.state).map(({ draft }) => draft)
+      for (const draft of drafts) extend(chain, aPreparation(chain.networkId, draft, aRoll(1)).keys)
+      const exchanges = drafts.filter(({ questions }) => exchangeIn(questions) !== undefined)
+      const json = exchanges.map(
+        ({ uuid }) => preparedElection(recordOf(chain, uuid), electionCeremony(chain.state, uuid)!)!.json,
+      )
+      // Nobody signs the list of the first one in time.
+      const [first, reserve] = exchanges
+      extend(chain, [], first!.opensAt)
+      assert.equal(recordOf(chain, first!.uuid).phase, 'abandoned')
+      const place = { network: toHex(chain.networkId), election }
+      const evidence = await someEvidence(place, ['ada', 'ben'], Date.now() - 3_600_000, 'registrar 1', json)
+      const brought = await browser.send('enrolment', { election, does: 'bring', evidence })
+      assert.match(brought.text, /2 of 3 voters have enrolled.*Sign and publish/s)
+      const done = await browser.send('enrolment', {
+        election,
+        does: 'sign',
+        complete: 'yes',
+        passphrase: PASSPHRASE,
+      })
+      assert.match(done.text, /You have signed this list/)
+      assert.equal(recordOf(chain, reserve!.uuid).rolls[0]?.signers.length, 1)
+    }))
 
   it('refuses the file of another election, and one that was altered @long', () =>
     atADesk(async ({ browser, chain }) => {

@@ -45,6 +45,6 @@ describe('the list after the exchange, at the desk', () => {
         assert.equal(signed.text.match(/was abandoned/g)?.length, 1)
         assert.equal(recordOf(chain, election).rolls[0]?.signers.length, 1)
       },
-      { protocolVersion: 3, registrars: 3 },
+      { registrars: 3 },
     ))
 })

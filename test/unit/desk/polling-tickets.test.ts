@@ -52,69 +52,60 @@ async function anOpenVote({ chain, folder }: DeskScene): Promise<void> {
 
 describe('voters on paper at the desk, if their credentials are unknown', () => {
   it('are ticked off by name, named by their tickets, and struck off by the trustees @long', () =>
-    atADesk(
-      async (scene) => {
-        const { chain } = scene
-        await anOpenVote(scene)
-        const browser = await scene.restart()
-        const found = await browser.send('paper', { election: ELECTION, does: 'find', name: 'ben' })
-        const voter = /name="voter" value="(\w+)"/.exec(found.text)?.[1] ?? 'nobody'
-        assert.equal(voter, toHex(ticketOf(1)))
-        const ticked = await browser.send('paper', { election: ELECTION, voter })
-        assert.match(ticked.text, /1 voter is ticked off/)
-        const page = await browser.open(`strike?election=${ELECTION}`)
-        const seen = /name="seen" value="(\w+)"/.exec(page.text)?.[1] ?? ''
-        const done = await browser.send('strike', { election: ELECTION, seen, passphrase: PASSPHRASE })
-        assert.match(
-          done.text,
-          /You have struck off 1 voter.*Striking off 1 voter does not count yet.*registrar 2/s,
-        )
-        extend(chain, [aTicketStrike(chain, 'registrar 2', [1])])
-        assert.equal(recordOf(chain, ELECTION).tickets?.waiting, 1)
-        closeElection(chain, ELECTION)
-        openTickets(chain)
-        assert.equal(recordOf(chain, ELECTION).paper?.struck, 1)
-      },
-      { protocolVersion: 3 },
-    ))
+    atADesk(async (scene) => {
+      const { chain } = scene
+      await anOpenVote(scene)
+      const browser = await scene.restart()
+      const found = await browser.send('paper', { election: ELECTION, does: 'find', name: 'ben' })
+      const voter = /name="voter" value="(\w+)"/.exec(found.text)?.[1] ?? 'nobody'
+      assert.equal(voter, toHex(ticketOf(1)))
+      const ticked = await browser.send('paper', { election: ELECTION, voter })
+      assert.match(ticked.text, /1 voter is ticked off/)
+      const page = await browser.open(`strike?election=${ELECTION}`)
+      const seen = /name="seen" value="(\w+)"/.exec(page.text)?.[1] ?? ''
+      const done = await browser.send('strike', { election: ELECTION, seen, passphrase: PASSPHRASE })
+      assert.match(
+        done.text,
+        /You have struck off 1 voter.*Striking off 1 voter does not count yet.*registrar 2/s,
+      )
+      extend(chain, [aTicketStrike(chain, 'registrar 2', [1])])
+      assert.equal(recordOf(chain, ELECTION).tickets?.waiting, 1)
+      closeElection(chain, ELECTION)
+      openTickets(chain)
+      assert.equal(recordOf(chain, ELECTION).paper?.struck, 1)
+    }))
 
   it('are called late only if they are not struck off, whatever one registrar has named alone @long', async () => {
     for (const isStruck of [true, false])
-      await atADesk(
-        async (scene) => {
-          const { chain } = scene
-          await anOpenVote(scene)
-          const browser = await scene.restart()
-          await browser.send('paper', { election: ELECTION, voter: toHex(ticketOf(1)) })
-          const page = await browser.open(`strike?election=${ELECTION}`)
-          const seen = /name="seen" value="(\w+)"/.exec(page.text)?.[1] ?? ''
-          await browser.send('strike', { election: ELECTION, seen, passphrase: PASSPHRASE })
-          extend(chain, [aTicketStrike(chain, 'registrar 2', isStruck ? [1, 2] : [2])])
-          closeElection(chain, ELECTION)
-          const { text } = await (await scene.restart()).open(`paper?election=${ELECTION}`)
-          assert.match(
-            text,
-            isStruck ? /were struck off in time/ : /1 voter was ticked off, but not struck off/,
-          )
-        },
-        { protocolVersion: 3 },
-      )
+      await atADesk(async (scene) => {
+        const { chain } = scene
+        await anOpenVote(scene)
+        const browser = await scene.restart()
+        await browser.send('paper', { election: ELECTION, voter: toHex(ticketOf(1)) })
+        const page = await browser.open(`strike?election=${ELECTION}`)
+        const seen = /name="seen" value="(\w+)"/.exec(page.text)?.[1] ?? ''
+        await browser.send('strike', { election: ELECTION, seen, passphrase: PASSPHRASE })
+        extend(chain, [aTicketStrike(chain, 'registrar 2', isStruck ? [1, 2] : [2])])
+        closeElection(chain, ELECTION)
+        const { text } = await (await scene.restart()).open(`paper?election=${ELECTION}`)
+        assert.match(
+          text,
+          isStruck ? /were struck off in time/ : /1 voter was ticked off, but not struck off/,
+        )
+      })
   })
 
   it("are not taken from a file that has another voter's ticket or credential beside a name", () =>
-    atADesk(
-      async (scene) => {
-        await anOpenVote(scene)
-        const browser = await scene.restart()
-        const takeOver = async (name: string, credential: Uint8Array): Promise<string> => {
-          const file = Buffer.from(`name,about,credential\n${name},11,${toHex(credential)}\n`)
-          return (await browser.send('paper', { election: ELECTION, does: 'take-over', file })).text
-        }
-        assert.match(await takeOver('Ada', ticketOf(1)), /does not match the register/)
-        assert.match(await takeOver('Ada', credentialOf(1)), /does not match the register/)
-        assert.doesNotMatch(await takeOver('Ada', ticketOf(0)), /not checked|does not match/)
-        assert.match(await takeOver('Voter 12ab', credentialOf(1)), /Voter 12ab.*not checked/s)
-      },
-      { protocolVersion: 3 },
-    ))
+    atADesk(async (scene) => {
+      await anOpenVote(scene)
+      const browser = await scene.restart()
+      const takeOver = async (name: string, credential: Uint8Array): Promise<string> => {
+        const file = Buffer.from(`name,about,credential\n${name},11,${toHex(credential)}\n`)
+        return (await browser.send('paper', { election: ELECTION, does: 'take-over', file })).text
+      }
+      assert.match(await takeOver('Ada', ticketOf(1)), /does not match the register/)
+      assert.match(await takeOver('Ada', credentialOf(1)), /does not match the register/)
+      assert.doesNotMatch(await takeOver('Ada', ticketOf(0)), /not checked|does not match/)
+      assert.match(await takeOver('Voter 12ab', credentialOf(1)), /Voter 12ab.*not checked/s)
+    }))
 })

@@ -14,7 +14,7 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { memoryDecryptions } from '../../../../node/home/trustee-decryptions.ts'
 import type { Mixer } from '../../../../node/trustee/mixer.ts'
-import { aGenesis, cast, secretOf, seededRandom } from '../../../support/ledger/ledger-builders.ts'
+import { cast, secretOf, seededRandom } from '../../../support/ledger/ledger-builders.ts'
 import { ALL_TYPES, answersOf } from '../../../support/ledger/mixing-builders.ts'
 import { aCollectedLog } from '../../../support/node/collected-log.ts'
 import { aNodeChain, type NodeChain } from '../../../support/node/node-chain.ts'
@@ -44,7 +44,7 @@ interface Mixed {
 
 /** An election whose two voters have ranked, just after its closing, with three trustees. */
 async function aClosedElection(changes: Partial<Record<Name, TrusteeChanges>> = {}): Promise<Mixed> {
-  const on = await aNodeChain({ genesis: aGenesis({ protocolVersion: 2 }) })
+  const on = await aNodeChain()
   const start = (name: Name) => startTrusteeOn(on, name, changes[name])
   const trustees = { A: start('A'), B: start('B'), C: start('C') }
   const { draft, registrars } = await aDraftOn(on, { questions: ALL_TYPES, ...heldBy(2, NAMES) })

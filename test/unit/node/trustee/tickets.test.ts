@@ -4,7 +4,6 @@ import { toHex } from '../../../../core/base/index.ts'
 import type { TicketBatch, Transaction } from '../../../../core/ledger/index.ts'
 import { memoryDecryptions } from '../../../../node/home/trustee-decryptions.ts'
 import type { OpenBatch } from '../../../../node/trustee/board.ts'
-import { aGenesis } from '../../../support/ledger/ledger-builders.ts'
 import { ELECTION } from '../../../support/ledger/ticket-builders.ts'
 import { aCollectedLog } from '../../../support/node/collected-log.ts'
 import { aNodeChain, type NodeChain } from '../../../support/node/node-chain.ts'
@@ -31,7 +30,7 @@ interface Stage {
 
 /** An election that got its roll from an exchange, open now, and the trustees of both. */
 async function aStage(voters: number, changes: Partial<Record<Name, TrusteeChanges>> = {}): Promise<Stage> {
-  const on = await aNodeChain({ genesis: aGenesis({ protocolVersion: 3 }) })
+  const on = await aNodeChain()
   const start = (name: Name) => startTrusteeOn(on, name, changes[name])
   const trustees = { A: start('A'), B: start('B'), C: start('C') }
   await openExchangedOn(on, voters)

@@ -39,8 +39,7 @@ import { aDraftFor, anyNode, untilPhase } from '../support/trustees/on-network.t
 const VALIDATORS = [0, 1, 2, 3].map(nameOf)
 
 /** Ten minutes pass in each test, mostly without transactions, so empty blocks are rare. */
-const aNetwork = (): NodeNetwork =>
-  aNodeNetwork(4, SILENT, undefined, { protocolVersion: 2, heartbeatMs: 5000 })
+const aNetwork = (): NodeNetwork => aNodeNetwork(4, SILENT, undefined, { heartbeatMs: 5000 })
 
 interface Drafted {
   readonly election: ElectionDraft

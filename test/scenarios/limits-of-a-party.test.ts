@@ -9,6 +9,7 @@ import {
   type Transaction,
   transactionId,
 } from '../../core/ledger/index.ts'
+import { upgradeToVersion4 } from '../support/ledger/governance-builders.ts'
 import {
   aBallot,
   aChain,
@@ -26,10 +27,10 @@ import {
   keyOf,
   QUESTIONS,
   recordOf,
+  restart,
   signed,
   type TestChain,
 } from '../support/ledger/ledger-builders.ts'
-import { restart, upgradeToVersion4 } from '../support/ledger/newest-chain.ts'
 import { assertLastRefused, assertRefused, executeForged } from '../support/ledger/refusals.ts'
 import { rollChunksBy, rollSignatureBy } from '../support/ledger/roll-builders.ts'
 

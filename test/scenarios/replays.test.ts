@@ -1,7 +1,7 @@
 /** A stranger without any key sends signed transactions again, or sends them after it has held them back. */
 import { strict as assert } from 'node:assert'
 import { governance, validatorsAt } from '../../core/ledger/index.ts'
-import { aChange, aMotionFor, anApproval } from '../support/ledger/governance-builders.ts'
+import { aChange, aMotionFor, anApproval, upgradeToVersion4 } from '../support/ledger/governance-builders.ts'
 import {
   aChain,
   aChainOfVersion,
@@ -14,11 +14,11 @@ import {
   closeElection,
   extend,
   recordOf,
+  restart,
   type TestChain,
   thresholdTrustees,
 } from '../support/ledger/ledger-builders.ts'
 import { ALL_TYPES, aLongDecryption, anAnyBallot, aShuffle } from '../support/ledger/mixing-builders.ts'
-import { restart, upgradeToVersion4 } from '../support/ledger/newest-chain.ts'
 import { assertRefused } from '../support/ledger/refusals.ts'
 import { rollChunksBy, rollSignatureBy } from '../support/ledger/roll-builders.ts'
 

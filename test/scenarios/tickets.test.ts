@@ -117,7 +117,7 @@ describe('voters struck off by their tickets, in a network', () => {
   })
 
   it('are struck off without the trustees of a node that has died @long', async () => {
-    const network = aNodeNetwork(4, SILENT, undefined, { protocolVersion: 3 })
+    const network = aNodeNetwork(4)
     for (const index of [0, 1, 2, 3]) await network.start(index)
     const draft = await vote(network)
     await strike(network)

@@ -113,3 +113,12 @@ export function anUpgradedChain(): TestChain {
   extend(chain, [])
   return chain
 }
+
+/**
+ * Lets the validators decide on version 4, and adds blocks until the next one is the first of that version.
+ */
+export function upgradeToVersion4(chain: TestChain): void {
+  const motion = aMotion(chain, 'validator 1', { version: 4, from: chain.state.head.height + 3 })
+  extend(chain, [motion, anApproval(chain, 'validator 2', motion)])
+  extend(chain, [])
+}

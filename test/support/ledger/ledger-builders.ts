@@ -42,6 +42,7 @@ import {
   type Genesis,
   genesisFile,
   genesisState,
+  loadState,
   NEWEST_VERSION,
   neededBallots,
   networkIdOf,
@@ -52,6 +53,7 @@ import {
   type State,
   splitRoll,
   splitStrikes,
+  stateRoot,
   type Transaction,
   type TransactionOf,
 } from '../../../core/ledger/index.ts'
@@ -273,6 +275,13 @@ export function commit(
   chain.blocks.push(block)
   keepChanges(chain.image, execution.changes)
   chain.state = execution.state
+}
+
+/** Replaces the state by the one that a node loads from its disk, which must have the same root. */
+export function restart(chain: TestChain): void {
+  const loaded = unwrap(loadState(chain.genesis, chain.networkId, chain.image.values()))
+  assert.equal(toHex(stateRoot(loaded)), toHex(stateRoot(chain.state)))
+  chain.state = loaded
 }
 
 /** Returns the record of an existing election. */

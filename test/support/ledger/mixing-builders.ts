@@ -20,8 +20,6 @@ import {
   atStep,
   electionCeremony,
   mixedTallyOf,
-  RELEASE,
-  type Release,
   rowsToShuffle,
   splitMixing,
   splitProvedDecryption,
@@ -49,9 +47,6 @@ import {
 } from './ledger-builders.ts'
 
 type Part = Unsigned<TransactionOf<'mixingPart'>>
-
-/** A release whose first version has the rules of version 2, so that tests need not decide on an upgrade. */
-export const WITH_ALL_QUESTIONS: Release = RELEASE
 
 /** A question of each type: one answer, a list with candidates, a ranking. */
 export const ALL_TYPES: readonly AnyQuestion[] = [

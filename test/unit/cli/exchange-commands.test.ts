@@ -134,7 +134,8 @@ describe('psephos election draft with an exchange', () => {
   })
 
   it('drafts exchanges for each electorate of a poll, and goes on after an interruption @long', async () => {
-    const chain = aTown()
+    // Version 3 splits 12,000 voters into groups.
+    const chain = aTown(3)
     const sizes = { weights: { 1: 12_000, 5: 30 } }
     const file = aFile(
       { voters: 240 },

@@ -9,6 +9,7 @@ import { annexed } from '../../../core/ledger/record/annex.ts'
 import { draftCodec } from '../../../core/ledger/record/record.ts'
 import { placesOf } from '../../../core/ledger/record/used-places.ts'
 import { aDraftWith, COMPANION, draftBy, RULED_QUESTIONS } from '../../support/ledger/companions.ts'
+import { upgradeToVersion4 } from '../../support/ledger/governance-builders.ts'
 import {
   aBallot,
   aChain,
@@ -21,8 +22,8 @@ import {
   keyOf,
   QUESTIONS,
   recordOf,
+  restart,
 } from '../../support/ledger/ledger-builders.ts'
-import { restart, upgradeToVersion4 } from '../../support/ledger/newest-chain.ts'
 import { assertRefused, executeForged } from '../../support/ledger/refusals.ts'
 
 const ATHENS = aDraftWith({ timeZone: 'Europe/Athens' })

@@ -31,6 +31,7 @@ import {
   extend,
   keyOf,
   recordOf,
+  restart,
   seededRandom,
   signed,
   type TestChain,
@@ -43,7 +44,6 @@ import {
   aShuffle,
   signer,
 } from '../../support/ledger/mixing-builders.ts'
-import { restart } from '../../support/ledger/newest-chain.ts'
 import { assertRefused } from '../../support/ledger/refusals.ts'
 
 const CHEAT = 'trustee 3'

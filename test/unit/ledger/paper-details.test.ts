@@ -5,6 +5,7 @@ import type { AnyQuestion } from '../../../core/election/index.ts'
 import * as ledger from '../../../core/ledger/index.ts'
 import type { PaperDetails, PaperPile, PaperTotals } from '../../../core/ledger/types.ts'
 import { aDraftWith, COMPANION, DETAILED_TOTALS, RULED_QUESTIONS } from '../../support/ledger/companions.ts'
+import { upgradeToVersion4 } from '../../support/ledger/governance-builders.ts'
 import {
   aChain,
   aChainOfVersion,
@@ -15,9 +16,9 @@ import {
   type ElectionOptions,
   extend,
   recordOf,
+  restart,
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
-import { restart, upgradeToVersion4 } from '../../support/ledger/newest-chain.ts'
 import { assertRefused } from '../../support/ledger/refusals.ts'
 
 const { uuid } = aDraft()

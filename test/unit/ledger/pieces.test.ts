@@ -27,10 +27,10 @@ import {
   keyOf,
   QUESTIONS,
   recordOf,
+  restart,
   signed,
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
-import { restart } from '../../support/ledger/newest-chain.ts'
 import { pieceBodies } from '../../support/ledger/pieces.ts'
 import { assertRefused } from '../../support/ledger/refusals.ts'
 

@@ -14,9 +14,9 @@ import {
   aRoll,
   extend,
   recordOf,
+  restart,
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
-import { restart } from '../../support/ledger/newest-chain.ts'
 
 /** An election that closes at second 3000, and whose last block, at second 70, begins a rest. */
 function aRestingElection(): { readonly chain: TestChain; readonly uuid: string } {

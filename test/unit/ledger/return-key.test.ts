@@ -17,12 +17,12 @@ import {
   keyOf,
   QUESTIONS,
   recordOf,
+  restart,
   signed,
   type TestChain,
   thresholdTrustees,
 } from '../../support/ledger/ledger-builders.ts'
 import { ALL_TYPES } from '../../support/ledger/mixing-builders.ts'
-import { restart } from '../../support/ledger/newest-chain.ts'
 import { assertLastRefused, assertRefused } from '../../support/ledger/refusals.ts'
 import { aDraftWithReturnCodes, aReturnKey, returnKeyBy } from '../../support/ledger/return-codes.ts'
 import { aClientOf } from '../../support/liars/scene.ts'

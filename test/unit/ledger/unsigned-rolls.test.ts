@@ -11,11 +11,11 @@ import {
   extend,
   keyOf,
   recordOf,
+  restart,
   seededRandom,
   signed,
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
-import { restart } from '../../support/ledger/newest-chain.ts'
 
 type Chunk = ReturnType<typeof splitRoll>[number]
 

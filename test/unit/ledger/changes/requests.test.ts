@@ -25,6 +25,7 @@ import {
   replacing,
 } from '../../../support/ledger/changes.ts'
 import { aDraftWith, COMPANION, draftBy, RULED_QUESTIONS } from '../../../support/ledger/companions.ts'
+import { upgradeToVersion4 } from '../../../support/ledger/governance-builders.ts'
 import {
   aChain,
   aChainOfVersion,
@@ -37,9 +38,9 @@ import {
   extend,
   keyOf,
   recordOf,
+  restart,
   signed,
 } from '../../../support/ledger/ledger-builders.ts'
-import { restart, upgradeToVersion4 } from '../../../support/ledger/newest-chain.ts'
 import { assertLastRefused, assertRefused } from '../../../support/ledger/refusals.ts'
 import { assertImpossible, openWith } from './stage.ts'
 

@@ -12,9 +12,9 @@ import {
   keyOf,
   QUESTIONS,
   recordOf,
+  restart,
   type TestChain,
 } from '../../../support/ledger/ledger-builders.ts'
-import { restart } from '../../../support/ledger/newest-chain.ts'
 import { assertLastRefused, assertRefused } from '../../../support/ledger/refusals.ts'
 import { assertImpossible, openWith } from './stage.ts'
 

@@ -33,10 +33,10 @@ import {
   extend,
   keyOf,
   recordOf,
+  restart,
   signed,
   type TestChain,
 } from '../../../support/ledger/ledger-builders.ts'
-import { restart } from '../../../support/ledger/newest-chain.ts'
 import { assertRefused } from '../../../support/ledger/refusals.ts'
 import { assertImpossible, openWith } from './stage.ts'
 

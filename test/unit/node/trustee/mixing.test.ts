@@ -112,7 +112,7 @@ describe('trustees of an election with rankings', () => {
     let decryptions = 0
     const failsOnce: Mixer = async (job, signal) => {
       const made = await honest(job, signal)
-      return job.kind === 'decryption' && decryptions++ === 0 ? made.with(-1, made.at(-1)! ^ 1) : made
+      return job.kind !== 'shuffle' && decryptions++ === 0 ? made.with(-1, made.at(-1)! ^ 1) : made
     }
     const mixed = await aClosedElection({ A: { mixer: failsOnce }, C: { minVoters: 3 } })
     await finish(mixed)

@@ -65,7 +65,7 @@ describe('a network whose genesis file names version 2', () => {
     assert.equal(unwrap(verifyGovernance(header, proveGovernance(chain.state))).governance.version, 2)
     assertRefused(
       chain,
-      aMotion(chain, 'validator 1'),
+      aMotion(chain, 'validator 1', { version: 2 }),
       'measure-invalid',
       'check',
       /version 2 does not follow/,

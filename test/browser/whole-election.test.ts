@@ -12,6 +12,7 @@ import { anOpenElection, DRAFT } from '../e2e/town.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { requireChromium, startChromium } from './chromium.ts'
+import { skippingPages } from './clock.ts'
 import { aLiar, type Liar } from './liar.ts'
 import { aTownWithPages } from './town.ts'
 
@@ -47,8 +48,6 @@ describe('a whole election in the pages', () => {
         const [code = ''] = credentials
         const page = await browser.newPage({ viewport: { width: 390, height: 844 }, locale: 'en-GB' })
         page.setDefaultTimeout(MAX_WAIT_MS)
-        // Functions that run in the page come from tsx, which names them with this.
-        await page.addInitScript('globalThis.__name = (it) => it')
         const sent = watch(page)
 
         await page.goto(letterLink(town.pages[0]!, uuid, code))
@@ -66,8 +65,7 @@ describe('a whole election in the pages', () => {
         const kept = await storedBy(page)
         assert.ok(kept.includes(uuid), 'the watch sees what is stored')
 
-        skipTo(closesAt)
-        await page.clock.setSystemTime(closesAt)
+        await skippingPages(browser, skipTo)(closesAt)
         await page.goto(`${town.pages[0]}results.html#${uuid}`)
         await page.getByRole('heading', { name: 'Result', exact: true }).waitFor()
         assert.match(await page.locator('.votes').innerText(), /Medlar\s+1\s+100\.0%\s+Quince\s+0\s+0\.0%/)

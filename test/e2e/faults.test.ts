@@ -6,12 +6,12 @@ import { unwrap } from '../../core/base/index.ts'
 import { sha256 } from '../../core/crypto/index.ts'
 import { auditArchive, readArchive, tracker } from '../../core/election/index.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
-import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
+import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { BELENIOS_TOOL } from '../support/programs/belenios-tool.ts'
 import { has } from '../support/programs/needs.ts'
 import { officialRefusals } from './official-tool.ts'
 import { requireBuild, until } from './processes.ts'
-import { anOpenElection, aTown, DRAFT, type Prepared, statusOf, type Town } from './town.ts'
+import { anOpenElection, aTown, type Prepared, statusOf, type Town } from './town.ts'
 
 const VALIDATORS = 4
 /** Longer than a height takes with every round's timer running out once. */
@@ -24,21 +24,15 @@ describe('an election whose daemons die @long', () => {
   before(requireBuild)
 
   it('finishes with every ballot that was reported final, and all nodes reach one state', () =>
-    inTemporaryDirectory(async (directory) => {
-      const start = Date.now()
+    withDirectoryAndClock(async (directory, skipTo) => {
       const town = await aTown(directory, VALIDATORS)
-      // The times of an election are fixed beforehand: a machine that starts slowly gets more of it.
-      const seconds = (Date.now() - start) / 1000
       try {
-        const election = await anOpenElection(town, 8, {
-          ...DRAFT,
-          opensAt: `+${Math.max(14, Math.ceil(2 * seconds))}s`,
-          closesAt: `+${Math.max(60, Math.ceil(9 * seconds))}s`,
-        })
+        const election = await anOpenElection(town, 8)
         const reported: Reported = new Map()
         const victim = await killOneWhileVoting(town, election, reported)
         await catchUp(town, victim)
         await loseTwo(town, election, reported)
+        skipTo(election.closesAt)
         await finish(town, election, reported)
       } finally {
         await town.close()

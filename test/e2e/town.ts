@@ -286,3 +286,24 @@ export async function publish(town: Offices, uuid: string, roll: string): Promis
 export async function untilFrozen({ client }: Offices, uuid: string): Promise<void> {
   unwrap(await client.waitFor(uuid, ({ phase }) => phase === 'frozen', MAX_WAIT_MS))
 }
+
+/** Skips to the opening of an election as soon as it has its key and its roll, and waits until it is open. */
+export async function skipToOpening(
+  town: Offices,
+  uuid: string,
+  skipTo: (time: number) => unknown,
+): Promise<void> {
+  await untilFrozen(town, uuid)
+  await skipTo(unwrap(await town.client.election(uuid)).record.draft.opensAt)
+  unwrap(await town.client.waitFor(uuid, ({ phase }) => phase === 'open', MAX_WAIT_MS))
+}
+
+/** Skips to the closing of an election, and returns its record as soon as it has a result. */
+export async function skipToResult(
+  { client }: Offices,
+  uuid: string,
+  skipTo: (time: number) => unknown,
+): Promise<ElectionRecord> {
+  await skipTo(unwrap(await client.election(uuid)).record.draft.closesAt)
+  return unwrap(await client.waitFor(uuid, ({ phase }) => phase === 'tallied', MAX_WAIT_MS)).record
+}

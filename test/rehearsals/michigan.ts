@@ -14,13 +14,14 @@ import { credentialSecret } from '../../core/election/index.ts'
 import { createAnyBallot } from '../../core/election/internal.ts'
 import { electionOf } from '../../core/ledger/index.ts'
 import { startChromium } from '../browser/chromium.ts'
+import { type SkipPagesTo, skippingPages } from '../browser/clock.ts'
 import { aTownWithPages, type PagesTown } from '../browser/town.ts'
 import { psephosJson } from '../e2e/processes.ts'
-import { anOpenElection, type Prepared } from '../e2e/town.ts'
-import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
+import { anOpenElection, type Prepared, skipToResult } from '../e2e/town.ts'
+import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { unpack } from '../support/election/archive-files.ts'
 import { Checks } from './newspaper.ts'
-import { say, slowness } from './steps.ts'
+import { say } from './steps.ts'
 import type { Size } from './verneuil.ts'
 import { castAll, checkReceipts, random, saveReceipt, together, voteByTelephone } from './voters.ts'
 
@@ -33,11 +34,6 @@ const TELEPHONES = 20
 const CHECKED = 50
 /** Telephones in use at the same time. */
 const AT_ONCE = 3
-/** How long people vote: a base, and what all delegates add. */
-const OPEN_S = { base: 25, delegates: 200 }
-const TALLY_MS = 300_000
-/** Seconds until the network runs on a quiet machine. */
-const READY_S = 12
 
 /** The rankings of 20 delegates, most liked first. Nobody has a majority of the first places. */
 const OPINIONS: readonly (readonly [delegates: number, order: readonly number[]])[] = [
@@ -58,14 +54,22 @@ interface Scene {
   readonly network: PagesTown
   readonly browser: Browser
   readonly checks: Checks
+  readonly skipTo: SkipPagesTo
 }
 
 export function michigan(size: Size): Promise<void> {
-  return inTemporaryDirectory(async (directory) => {
+  return withDirectoryAndClock(async (directory, skipTo) => {
     const network = await aTownWithPages(join(directory, 'town'), size.validators)
     const browser = await startChromium()
     try {
-      await hold({ size, directory, network, browser, checks: new Checks() })
+      await hold({
+        size,
+        directory,
+        network,
+        browser,
+        checks: new Checks(),
+        skipTo: skippingPages(browser, skipTo),
+      })
     } finally {
       await browser.close()
       await network.close()
@@ -77,12 +81,11 @@ async function hold(scene: Scene): Promise<void> {
   const { size, network, checks } = scene
   const delegates = Math.max(CANDIDATES.length, Math.round(DELEGATES * size.scale))
   const question = { question: QUESTION, answers: CANDIDATES, method: 'instant-runoff' }
-  const openFor = Math.round(slowness(READY_S) * (OPEN_S.base + size.scale * OPEN_S.delegates))
-  const draft = { name: TITLE, questions: [question] }
-  const election = await anOpenElection(network, delegates, draft, openFor)
+  const draft = { name: TITLE, questions: [question], closesAt: '+2h' }
+  const election = await anOpenElection(network, delegates, draft)
   say(`${delegates} delegates can vote`)
   const receipts = await vote(scene, election)
-  unwrap(await network.client.waitFor(election.uuid, ({ phase }) => phase === 'tallied', TALLY_MS))
+  await skipToResult(network, election.uuid, scene.skipTo)
   say('the trustees have shuffled and opened the ballots')
   await check(scene, election.uuid, receipts)
   const record = await exported(scene, election.uuid)

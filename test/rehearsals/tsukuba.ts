@@ -12,6 +12,7 @@ import { unwrap } from '../../core/base/index.ts'
 import { createBallot, credentialSecret } from '../../core/election/index.ts'
 import { choiceElectionOf } from '../../core/ledger/index.ts'
 import { startChromium } from '../browser/chromium.ts'
+import { type SkipPagesTo, skippingPages } from '../browser/clock.ts'
 import { finishEnrolling } from '../browser/enrolment/copies.ts'
 import { logIn } from '../browser/enrolment/stage.ts'
 import { aTownWithPages, type PagesTown } from '../browser/town.ts'
@@ -26,15 +27,16 @@ import {
   type OpenDesk,
   openDesks,
   rollOfTickets,
-  settled,
   signRoll,
 } from '../e2e/log-in-office.ts'
 import { reservePorts } from '../e2e/ports.ts'
 import { psephosJson } from '../e2e/processes.ts'
-import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
+import { skipToOpening, skipToResult } from '../e2e/town.ts'
+import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
+import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { logInByForm } from '../support/enrolment/identity-provider.ts'
 import { Checks } from './newspaper.ts'
-import { say, slowness } from './steps.ts'
+import { say } from './steps.ts'
 import type { Size } from './verneuil.ts'
 import { aTelephone, castAll, random, together } from './voters.ts'
 
@@ -46,10 +48,7 @@ const VOTERS = 1506
 const TELEPHONES = 50
 /** One in so many votes again. */
 const AGAIN = 10
-/** Seconds until the network runs on a quiet machine. */
-const READY_S = 12
-/** A date that comes too early ends the election, so there is twice the time that a quiet machine needs. */
-const SPARE = 2
+const TIMES: LogInTimes = { enrolled: 3600, exchange: [7200, 10_800], vote: [14_400, 18_000] }
 /** People who log in at the same time, and telephones that are in use at the same time. */
 const AT_ONCE = { people: 16, telephones: 3 }
 
@@ -65,6 +64,7 @@ interface Scene {
   readonly network: PagesTown
   readonly browser: Browser
   readonly checks: Checks
+  readonly skipTo: SkipPagesTo
 }
 
 /** What voters keep after they have enrolled: a browser with the key, or the key. */
@@ -74,7 +74,7 @@ interface Enrolled {
 }
 
 export function tsukuba(size: Size): Promise<void> {
-  return inTemporaryDirectory(async (directory) => {
+  return withDirectoryAndClock(async (directory, skipTo) => {
     const part = (number: number): number => Math.max(3, Math.round(number * size.scale))
     const [eligible, count, telephones] = [part(ELIGIBLE), part(VOTERS), part(TELEPHONES)]
     const port = await reservePorts(3)
@@ -89,7 +89,17 @@ export function tsukuba(size: Size): Promise<void> {
     const browser = await startChromium()
     try {
       say(`${eligible} people can vote`)
-      await hold({ telephones, office, network, browser, checks: new Checks() }, eligible)
+      await hold(
+        {
+          telephones,
+          office,
+          network,
+          browser,
+          checks: new Checks(),
+          skipTo: skippingPages(browser, skipTo),
+        },
+        eligible,
+      )
     } finally {
       await browser.close()
       await office.provider.stop()
@@ -99,42 +109,30 @@ export function tsukuba(size: Size): Promise<void> {
 }
 
 async function hold(scene: Scene, eligible: number): Promise<void> {
-  const { telephones, office } = scene
+  const { office, network, skipTo } = scene
   const { path, home, voters } = office
   const question = { question: 'What shall we do first?', answers: PROJECTS, blank: false, min: 1, max: 1 }
-  const times = timesFor(voters.length, telephones, SPARE * slowness(READY_S))
-  const election = await draftExchanged(office, times, { name: TITLE, questions: [question] })
+  const election = await draftExchanged(office, TIMES, { name: TITLE, questions: [question] })
   const { uuid, exchange } = election
   const desks = await openDesks(office, election)
   try {
-    say(`people enrol until ${times.enrolled} s after the draft, and vote from ${times.vote.join(' to ')} s`)
     const enrolled = await enrol(scene, election, desks)
+    await skipTo(election.startedAt + 1000 * TIMES.enrolled)
     await signRoll(office, exchange, await rollOfTickets(office, election, desks.slice(0, 2)))
-    assert.equal(await settled(office, exchange, 'tallied'), 'tallied')
+    await skipToOpening(network, exchange, skipTo)
+    unwrap(await network.client.waitFor(exchange, ({ voted }) => voted === voters.length, MAX_WAIT_MS))
+    await skipToResult(network, exchange, skipTo)
     say('the trustees have exchanged the tickets')
     await psephosJson(['roll', 'exchange', uuid, '--out', path('roll'), ...home])
     await signRoll(office, uuid, join(path('roll'), 'roll.json'))
-    assert.equal(await settled(office, uuid, 'open'), 'open')
+    await skipToOpening(network, uuid, skipTo)
     const ballots = await vote(scene, election, enrolled)
-    assert.equal(await settled(office, uuid, 'tallied'), 'tallied')
+    await skipToResult(network, uuid, skipTo)
     say('the trustees have opened the sum')
     await judge(scene, election, ballots, eligible)
   } finally {
     await Promise.all(desks.map((desk) => desk.process.stop()))
   }
-}
-
-/**
- * The times of the election in seconds: the steps of trustees, registrars and desks, and what people need.
- */
-function timesFor(voters: number, telephones: number, patience: number): LogInTimes {
-  const enrolled = 30 + 0.12 * voters + 3 * telephones
-  const opens = enrolled + 20 + 0.02 * voters
-  const closes = opens + 15 + 0.03 * voters
-  const from = closes + 30 + 0.03 * voters
-  const to = from + 15 + 0.08 * voters + 3 * telephones
-  const at = (seconds: number): number => Math.ceil(patience * seconds)
-  return { enrolled: at(enrolled), exchange: [at(opens), at(closes)], vote: [at(from), at(to)] }
 }
 
 const addressOf = ({ network }: Scene, voter: number, uuid: string): string =>

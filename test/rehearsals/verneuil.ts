@@ -12,22 +12,16 @@ import { unwrap } from '../../core/base/index.ts'
 import { createBallot, credentialSecret } from '../../core/election/index.ts'
 import { choiceElectionOf, type ElectionRecord } from '../../core/ledger/index.ts'
 import { startChromium } from '../browser/chromium.ts'
+import { type SkipPagesTo, skippingPages } from '../browser/clock.ts'
 import { aClerk, type Clerk, close, openDesk, PASSPHRASE, settle } from '../browser/desk/clerk.ts'
 import { aTownWithPages, type PagesTown } from '../browser/town.ts'
 import { psephos, psephosJson } from '../e2e/processes.ts'
-import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
+import { skipToOpening, skipToResult, untilFrozen } from '../e2e/town.ts'
+import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
+import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { anXlsx } from '../support/office/workbooks.ts'
 import { Checks } from './newspaper.ts'
-import {
-  bringList,
-  countPaper,
-  PAGE_MS,
-  printLetters,
-  say,
-  slowness,
-  strikeTicked,
-  toTasks,
-} from './steps.ts'
+import { bringList, countPaper, PAGE_MS, printLetters, say, strikeTicked, toTasks } from './steps.ts'
 import { castAll, checkReceipts, random, saveReceipt, voteByTelephone } from './voters.ts'
 
 /** For and against. */
@@ -48,13 +42,6 @@ const TELEPHONES = 2
  * station afterwards. All are verified.
  */
 const CHECKED = 20
-/** Seconds until voting begins, and how long it goes on: a base, and what all 4,097 voters add. */
-const BEGINS = { base: 45, voters: 75 }
-const LASTS = { base: 70, voters: 230 }
-/** How long the tally may take after the closing. */
-const TALLY_MS = 300_000
-/** Seconds until the desks are ready on a quiet machine. */
-const SETTLED_S = 25
 
 export interface Size {
   /** A part of the voters. */
@@ -68,8 +55,6 @@ export interface Size {
 interface Commune {
   readonly name: string
   readonly uuid: string
-  /** The time at which waiting for the election ends. */
-  readonly deadline: number
   readonly clerk: Clerk
   /** Choices of those who vote at home only, and of those who vote on paper, as places in the question. */
   readonly atHome: readonly number[]
@@ -82,10 +67,11 @@ interface Scene {
   readonly network: PagesTown
   readonly browser: Browser
   readonly checks: Checks
+  readonly skipTo: SkipPagesTo
 }
 
 export function verneuil(size: Size): Promise<void> {
-  return inTemporaryDirectory(async (directory) => {
+  return withDirectoryAndClock(async (directory, skipTo) => {
     const registrars = ['--registrars', `${COMMUNES.length}`]
     const place = join(directory, 'town')
     const network = await aTownWithPages(place, size.validators, undefined, undefined, registrars)
@@ -94,7 +80,10 @@ export function verneuil(size: Size): Promise<void> {
     try {
       const clerks = await Promise.all(desks.map(({ url }) => aClerk(browser, url, true)))
       for (const { page } of clerks) page.setDefaultTimeout(PAGE_MS)
-      await hold({ size, directory, network, browser, checks: new Checks() }, clerks).catch(async (error) => {
+      await hold(
+        { size, directory, network, browser, checks: new Checks(), skipTo: skippingPages(browser, skipTo) },
+        clerks,
+      ).catch(async (error) => {
         for (const { page } of clerks) say(`${page.url()}\n${await page.locator('main').innerText()}`)
         throw error
       })
@@ -111,12 +100,15 @@ async function hold(scene: Scene, clerks: readonly Clerk[]): Promise<void> {
   const keyOf = (i: number): string => network.registrarKeys[0].replace('registrar-1', `registrar-${i + 1}`)
   await Promise.all(clerks.map((clerk, i) => settle(clerk, network, { registrar: keyOf(i) })))
   say('three desks have their network and keys')
-  const { poll, elections, deadline } = await draft(scene)
+  const { poll, elections } = await draft(scene)
   const communes = COMMUNES.map(([name, counts], i): Commune => {
     const choices = choicesOf(counts, scene.size.scale)
-    return { name, uuid: elections[i]!, deadline, clerk: clerks[i]!, ...choices }
+    return { name, uuid: elections[i]!, clerk: clerks[i]!, ...choices }
   })
   const codes = await Promise.all(communes.map((commune) => prepare(scene, commune)))
+  for (const uuid of elections) await untilFrozen(network, uuid)
+  // All elections of a poll have the same times.
+  await skipToOpening(network, elections[0]!, scene.skipTo)
   const receipts = await Promise.all(
     communes.map(async (commune, i) => {
       const own = await vote(scene, commune, codes[i]!)
@@ -124,8 +116,9 @@ async function hold(scene: Scene, clerks: readonly Clerk[]): Promise<void> {
       return own
     }),
   )
+  await skipToResult(network, elections[0]!, scene.skipTo)
   for (const { uuid } of communes)
-    unwrap(await network.client.waitFor(uuid, ({ phase }) => phase === 'tallied', deadline - Date.now()))
+    unwrap(await network.client.waitFor(uuid, ({ phase }) => phase === 'tallied', MAX_WAIT_MS))
   say('the trustees have opened the three sums')
   for (const { clerk, name, onPaper } of communes) {
     await toTasks(clerk, TITLE, name)
@@ -161,26 +154,18 @@ async function hold(scene: Scene, clerks: readonly Clerk[]): Promise<void> {
 const TITLE = 'The road'
 
 /** The administrator drafts the poll: each commune has its own registrar. */
-async function draft({
-  size,
-  directory,
-  network,
-}: Scene): Promise<{ poll: string; elections: string[]; deadline: number }> {
-  const { scale } = size
-  const patience = slowness(SETTLED_S)
-  const opens = Math.round(patience * (BEGINS.base + scale * BEGINS.voters))
-  const closes = opens + Math.round(patience * (LASTS.base + scale * LASTS.voters))
+async function draft({ directory, network }: Scene): Promise<{ poll: string; elections: string[] }> {
   const answers = CHOICES.filter((choice) => choice !== 'Blank')
   const question = { question: 'Are you for the road?', answers, blank: true, min: 1, max: 1 }
   const electorates = COMMUNES.map(([name], i) => ({ name, registrars: [`registrar-${i + 1}`] }))
   const file = join(directory, 'poll.json')
-  const times = { opensAt: `+${opens}s`, closesAt: `+${closes}s` }
+  const times = { opensAt: '+1h', closesAt: '+3h' }
   writeFileSync(file, JSON.stringify({ name: TITLE, questions: [question], electorates, ...times }))
   const args = ['election', 'draft', file, '--key', network.administratorKey, '--home', network.homes[0]!]
   const drafted = await psephosJson<{ poll: string; electorates: { election: string }[] }>(args)
-  say(`the poll is drafted; people vote from ${opens} to ${closes} s after that`)
+  say('the poll is drafted')
   const elections = drafted.electorates.map(({ election }) => election)
-  return { poll: drafted.poll, elections, deadline: Date.now() + 1000 * closes + TALLY_MS }
+  return { poll: drafted.poll, elections }
 }
 
 /**
@@ -235,11 +220,11 @@ const voterName = (i: number): string => `Voter ${i + 1}`
  */
 async function vote(
   { network, browser }: Scene,
-  { name, uuid, deadline, atHome, onPaper }: Commune,
+  { name, uuid, atHome, onPaper }: Commune,
   codes: readonly string[],
 ): Promise<readonly string[]> {
   const isOver = ({ phase }: ElectionRecord): boolean => phase !== 'draft' && phase !== 'frozen'
-  const { record } = unwrap(await network.client.waitFor(uuid, isOver, deadline - Date.now()))
+  const { record } = unwrap(await network.client.waitFor(uuid, isOver, MAX_WAIT_MS))
   const election = choiceElectionOf(record)
   assert.ok(record.phase === 'open' && election !== undefined, `${name} was not ready at the opening`)
   const later = onPaper.flatMap((_, i) => (i % TWICE === 0 ? [atHome.length + i] : []))

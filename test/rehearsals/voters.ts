@@ -14,6 +14,7 @@ import type { VotingReader } from '../../client/voting/cast.ts'
 import { createReceipt } from '../../client/voting/receipt.ts'
 import { isTaken, submit } from '../../client/voting/submit.ts'
 import { type AnyBallot, ballotId } from '../../core/election/index.ts'
+import { aContext } from '../browser/clock.ts'
 import { atHeading } from '../browser/vote/screen.ts'
 import type { Offices } from '../e2e/town.ts'
 
@@ -41,7 +42,7 @@ export async function together<T>(
 
 /** Opens an address in a window of a telephone's size. */
 export async function aTelephone(browser: Browser, address: string): Promise<Page> {
-  const context = await browser.newContext({ viewport: { width: 390, height: 844 }, locale: 'en-GB' })
+  const context = await aContext(browser, { viewport: { width: 390, height: 844 }, locale: 'en-GB' })
   const page = await context.newPage()
   await page.goto(address)
   return page

@@ -9,23 +9,16 @@ import { letterLink } from '../../../client/index.ts'
 import { toHex, unwrap } from '../../../core/base/index.ts'
 import { createCredential, credentialSecret, publicCredential } from '../../../core/election/index.ts'
 import { exchangeUuid } from '../../../core/election/internal.ts'
-import type { Phase } from '../../../core/ledger/index.ts'
-import { byDeadline, inTime } from '../../e2e/in-time.ts'
+import { skipToOpening, skipToResult } from '../../e2e/town.ts'
+import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
 import { requireChromium } from '../chromium.ts'
+import type { SkipPagesTo } from '../clock.ts'
 import { LOCKDOWN, takeAway } from '../lockdown.ts'
 import { assertScreen, assertTree, atHeading } from '../vote/screen.ts'
 import { aBrowser } from '../vote/stage.ts'
 import { chooseFile, clearStorage, finishEnrolling, finishOnPaper, LAST_STEP } from './copies.ts'
 import { type Enrolling, type EnrolmentStage, logIn, withEnrolmentStage } from './stage.ts'
 
-/**
- * Seconds until the exchange opens and closes, and until the vote, tried one after the other: if a roll is
- * late on a busy machine, the election is abandoned.
- */
-const TIMES = [
-  { opens: 70, closes: 110, vote: 140 },
-  { opens: 240, closes: 360, vote: 450 },
-] as const
 /** They log in. Others have letters. */
 const VOTERS = ['ada', 'bo'] as const
 const LETTERS = 3
@@ -36,78 +29,59 @@ describe("the voters' page for an election with an exchange", () => {
   })
 
   it('gives voters who log in and voters with letters keys that no registrar knows, and lets them vote by their copies', async () => {
-    await inTime(TIMES, (times) => withEnrolmentStage((stage) => isHeld(stage, times)))
+    await withEnrolmentStage(holdElection)
   })
 })
 
-/** Holds the election. Returns false if this machine was too slow for its times. */
-async function isHeld(
-  stage: EnrolmentStage,
-  { opens, closes, vote }: (typeof TIMES)[number],
-): Promise<boolean> {
-  const { client } = stage.town
-  const comes = async (uuid: string, phase: Phase): Promise<boolean> =>
-    (await client.waitFor(uuid, (record) => record.phase === phase, 400_000)).ok
-  const begun = Date.now()
-  const opensAt = begun + opens * 1000
-  const times = { opensAt: `+${opens}s`, closesAt: `+${closes}s` }
-  const exchange = { ...times, voters: VOTERS.length + LETTERS, reserve: false }
-  const election = await stage.anElection('The ferry', `+${vote}s`, opensAt, exchange)
-  try {
-    if (Date.now() > opensAt - opens * 600) return false
-    const pages = await byDeadline(opensAt, () =>
-      Promise.all(VOTERS.map((voter) => enrolled(stage, election, voter))),
-    )
-    const uuid = exchangeUuid(election.uuid, 0)
-    const [scanned = '', typed = '', late = ''] = Array.from({ length: LETTERS }, aCode)
-    const tickets = [scanned, typed, late].map((code) => publicCredential(credentialSecret(uuid, code)))
-    await election.publishRoll(tickets.map(toHex))
-    const linkOf = (code: string): string => letterLink(stage.town.pages[0]!, uuid, code)
-    const { page: telephone } = await aBrowser(stage)
-    await byDeadline(opensAt, async () => {
-      await telephone.goto(linkOf(scanned))
-      await telephone.getByText('You can exchange your letter from').waitFor()
-      await assertScreen(telephone, 'The ferry', 'letter-early')
-    })
-    if (!(await comes(uuid, 'open'))) return false
-    const [letterFile, computer] = await byDeadline(begun + closes * 1000, () =>
-      Promise.all([exchangedTwice(telephone, linkOf(scanned)), exchangedByHand(stage, typed)]),
-    )
-    pages.push(telephone, computer)
-    if (!(await comes(uuid, 'tallied'))) return false
-    await election.publishExchanged()
-    await assertHidden(stage, election, pages)
-    const { page: tooLate } = await aBrowser(stage)
-    await byDeadline(begun + vote * 1000, async () => {
-      await tooLate.goto(linkOf(late))
-      await tooLate.getByText('Letters can no longer be exchanged.').waitFor()
-      await assertScreen(tooLate, 'The ferry', 'letter-over')
-      await again(telephone, election)
-      await telephone.getByText('You are on the list of voters.').waitFor()
-    })
-    const [ada, bo] = pages as [Page, Page]
-    const [file, paper, letterPaper] = await Promise.all([
-      finishEnrolling(ada),
-      finishOnPaper(bo),
-      finishOnPaper(computer),
-    ])
-    await ada.getByText('The registrars cannot see whether you vote').waitFor()
-    if (!(await comes(election.uuid, 'open'))) return false
-    await Promise.all([
-      votes(ada, { address: election.address, file }),
-      votes(bo, { address: paper.link }),
-      votes(telephone, { address: linkOf(scanned), file: letterFile }),
-      votes(computer, { address: `${letterPaper.address}#${election.uuid}`, code: letterPaper.code }),
-    ])
-    assert.equal(unwrap(await client.turnout(election.uuid)).ballots, pages.length)
-    await ada.getByText('If your key file is on this device').waitFor({ state: 'attached' })
-    await again(tooLate, { address: linkOf(late) })
-    await tooLate.getByText('If you have exchanged your letter, vote with the key').waitFor()
-    await assertFileOffered(tooLate, election.address, scanned, letterFile)
-    return true
-  } finally {
-    await election.close()
-  }
+async function holdElection(stage: EnrolmentStage, skipTo: SkipPagesTo): Promise<void> {
+  const { town } = stage
+  const exchange = { opensAt: '+1h', closesAt: '+2h', voters: VOTERS.length + LETTERS, reserve: false }
+  const election = await stage.anElection('The ferry', '+3h', Date.now() + 3_600_000, exchange)
+  const pages = await Promise.all(VOTERS.map((voter) => enrolled(stage, election, voter)))
+  const uuid = exchangeUuid(election.uuid, 0)
+  const [scanned = '', typed = '', late = ''] = Array.from({ length: LETTERS }, aCode)
+  const tickets = [scanned, typed, late].map((code) => publicCredential(credentialSecret(uuid, code)))
+  await election.publishRoll(tickets.map(toHex))
+  const linkOf = (code: string): string => letterLink(stage.town.pages[0]!, uuid, code)
+  const { page: telephone } = await aBrowser(stage)
+  await telephone.goto(linkOf(scanned))
+  await telephone.getByText('You can exchange your letter from').waitFor()
+  await assertScreen(telephone, 'The ferry', 'letter-early')
+  await skipToOpening(town, uuid, skipTo)
+  const [letterFile, computer] = await Promise.all([
+    exchangedTwice(telephone, linkOf(scanned)),
+    exchangedByHand(stage, typed),
+  ])
+  pages.push(telephone, computer)
+  unwrap(await town.client.waitFor(uuid, ({ voted }) => voted === pages.length, MAX_WAIT_MS))
+  await skipToResult(town, uuid, skipTo)
+  await election.publishExchanged()
+  await assertHidden(stage, election, pages)
+  const { page: tooLate } = await aBrowser(stage)
+  await tooLate.goto(linkOf(late))
+  await tooLate.getByText('Letters can no longer be exchanged.').waitFor()
+  await assertScreen(tooLate, 'The ferry', 'letter-over')
+  await again(telephone, election)
+  await telephone.getByText('You are on the list of voters.').waitFor()
+  const [ada, bo] = pages as [Page, Page]
+  const [file, paper, letterPaper] = await Promise.all([
+    finishEnrolling(ada),
+    finishOnPaper(bo),
+    finishOnPaper(computer),
+  ])
+  await ada.getByText('The registrars cannot see whether you vote').waitFor()
+  await skipToOpening(town, election.uuid, skipTo)
+  await Promise.all([
+    votes(ada, { address: election.address, file }),
+    votes(bo, { address: paper.link }),
+    votes(telephone, { address: linkOf(scanned), file: letterFile }),
+    votes(computer, { address: `${letterPaper.address}#${election.uuid}`, code: letterPaper.code }),
+  ])
+  assert.equal(unwrap(await town.client.turnout(election.uuid)).ballots, pages.length)
+  await ada.getByText('If your key file is on this device').waitFor({ state: 'attached' })
+  await again(tooLate, { address: linkOf(late) })
+  await tooLate.getByText('If you have exchanged your letter, vote with the key').waitFor()
+  await assertFileOffered(tooLate, election.address, scanned, letterFile)
 }
 
 const aCode = (): string => createCredential((length) => new Uint8Array(randomBytes(length)))

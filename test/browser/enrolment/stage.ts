@@ -14,7 +14,7 @@ import { publicCredentialsJson } from '../../../core/election/index.ts'
 import { loadKey } from '../../../node/keys/keys.ts'
 import { psephosJson, requireBuild, until } from '../../e2e/processes.ts'
 import { DRAFT, draft, publish } from '../../e2e/town.ts'
-import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { withDirectoryAndClock } from '../../support/basics/shifted-clock.ts'
 import { anEnrolmentDesk, type TestDesk } from '../../support/enrolment/enrolment-desk.ts'
 import {
   anIdentityProvider,
@@ -22,6 +22,7 @@ import {
   type People,
 } from '../../support/enrolment/identity-provider.ts'
 import { requireChromium, startChromium } from '../chromium.ts'
+import { type SkipPagesTo, skippingPages } from '../clock.ts'
 import { aTownWithPages, freePorts, type PagesTown } from '../town.ts'
 
 /**
@@ -103,10 +104,12 @@ export function onEnrolmentStage(take: (stage: EnrolmentStage) => void): void {
 }
 
 /** Calls `use` with a new town, which has no earlier elections, and ends it afterwards. */
-export function withEnrolmentStage<T>(use: (stage: EnrolmentStage) => Promise<T>): Promise<T> {
-  return inTemporaryDirectory(async (directory) => {
+export function withEnrolmentStage<T>(
+  use: (stage: EnrolmentStage, skipTo: SkipPagesTo) => Promise<T>,
+): Promise<T> {
+  return withDirectoryAndClock(async (directory, skipTo) => {
     const stage = await start(directory)
-    return use(stage).finally(() => stage.close())
+    return use(stage, skippingPages(stage.browser, skipTo)).finally(() => stage.close())
   })
 }
 

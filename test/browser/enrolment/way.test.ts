@@ -4,9 +4,9 @@
  */
 import assert from 'node:assert/strict'
 import type { Page } from 'playwright-core'
-import { byDeadline, inTime } from '../../e2e/in-time.ts'
-import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
+import { skipToOpening } from '../../e2e/town.ts'
 import { requireChromium } from '../chromium.ts'
+import type { SkipPagesTo } from '../clock.ts'
 import { press, tabTo } from '../vote/keyboard.ts'
 import { assertScreen, assertTree, atHeading } from '../vote/screen.ts'
 import { aBrowser, savedWith } from '../vote/stage.ts'
@@ -32,30 +32,22 @@ function watched(page: Page): readonly string[] {
   return sent
 }
 
-/** Seconds until the vote, tried one after the other: a busy machine needs longer to enrol the voter. */
-const OPENS_IN = [90, 360]
-
 describe("the voters' page for elections with a log-in", () => {
   before(function () {
     requireChromium(this)
   })
 
   it('leads a voter without a mouse in a narrow window from "Log in" to "You have voted", and gives the key to nobody', () =>
-    inTime(OPENS_IN, (opensIn) => withEnrolmentStage((stage) => enrolAndVote(stage, opensIn))))
+    withEnrolmentStage(enrolAndVote))
 })
 
-async function enrolAndVote(stage: EnrolmentStage, opensIn: number): Promise<true> {
-  const opensAt = Date.now() + opensIn * 1000
-  const election = await stage.anElection('The bridge', `+${opensIn}s`)
+async function enrolAndVote(stage: EnrolmentStage, skipTo: SkipPagesTo): Promise<void> {
+  const election = await stage.anElection('The bridge', '+30m')
   const { page } = await aBrowser(stage, { viewport: { width: 320, height: 640 } })
   const complaints = complaintsOf(page, stage.town.pages[0]!)
   const sent = watched(page)
-  const { code, file } = await byDeadline(opensAt, () => getOnRoll(stage, election, page))
-  await stage.town.client.waitFor(
-    election.uuid,
-    ({ phase }) => phase === 'open',
-    opensIn * 1000 + MAX_WAIT_MS,
-  )
+  const { code, file } = await getOnRoll(stage, election, page)
+  await skipToOpening(stage.town, election.uuid, skipTo)
   await page.goto(election.address)
   await page.reload()
   await page.getByText('Your key is on this device').waitFor()
@@ -106,7 +98,6 @@ async function enrolAndVote(stage: EnrolmentStage, opensIn: number): Promise<tru
     [],
   )
   assert.deepEqual(complaints, [])
-  return true
 }
 
 /** Takes the steps that must end before the vote opens. Returns the key's code and file. */

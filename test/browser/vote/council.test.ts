@@ -7,11 +7,11 @@ import { letterLink, verifyChallenge } from '../../../client/index.ts'
 import { fromUtf8, unwrap } from '../../../core/base/index.ts'
 import { resultOf } from '../../../core/ledger/index.ts'
 import { psephosJson, requireBuild } from '../../e2e/processes.ts'
-import { anOpenElection, DRAFT } from '../../e2e/town.ts'
-import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
+import { anOpenElection, DRAFT, skipToResult } from '../../e2e/town.ts'
 import { withDirectoryAndClock } from '../../support/basics/shifted-clock.ts'
 import { aCouncil, aDocument, saveCouncilFiles } from '../../support/ledger/appearance.ts'
 import { requireChromium, startChromium } from '../chromium.ts'
+import { skippingPages } from '../clock.ts'
 import { aTownWithPages, type PagesTown } from '../town.ts'
 import { assertEveryLanguage, atHeading, faultsOf } from './screen.ts'
 import { aBrowser, savedWith } from './stage.ts'
@@ -31,23 +31,14 @@ describe('an election with 30 candidates in random order', () => {
       try {
         const council = aCouncil(CANDIDATES)
         saveCouncilFiles(council, town.directory)
-        const { uuid, credentials, closesAt } = await anOpenElection(
-          town,
-          2,
-          { ...DRAFT, ...council.fields },
-          3600,
-        )
+        const { uuid, credentials } = await anOpenElection(town, 2, { ...DRAFT, ...council.fields }, 3600)
         const { page, complaints } = await aBrowser({ browser }, { colorScheme: 'dark' })
         await page.goto(letterLink(town.pages[0]!, uuid, credentials[0]!))
         await assertLetterhead(page)
         const name = await choose(page)
         await testAndCast(page, town, name)
 
-        skipTo(closesAt)
-        await page.clock.setSystemTime(closesAt)
-        const { record } = unwrap(
-          await town.client.waitFor(uuid, ({ phase }) => phase === 'tallied', MAX_WAIT_MS),
-        )
+        const record = await skipToResult(town, uuid, skippingPages(browser, skipTo))
         // The blank votes come first.
         const votes = Array.from({ length: 1 + CANDIDATES }, (_, i) => (name === `Candidate ${i}` ? 1n : 0n))
         assert.deepEqual(resultOf(record), [votes])

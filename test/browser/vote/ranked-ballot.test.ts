@@ -6,8 +6,8 @@ import { letterLink, verifyChallenge } from '../../../client/index.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import { resultOf } from '../../../core/ledger/index.ts'
 import { requireBuild } from '../../e2e/processes.ts'
-import { anOpenElection, DRAFT } from '../../e2e/town.ts'
-import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { anOpenElection, DRAFT, skipToResult } from '../../e2e/town.ts'
+import { withDirectoryAndClock } from '../../support/basics/shifted-clock.ts'
 import { requireChromium, startChromium } from '../chromium.ts'
 import { aTownWithPages } from '../town.ts'
 import { atHeading } from './screen.ts'
@@ -28,9 +28,6 @@ const CLUB_VOTE = {
   ],
 }
 
-/** Enough to vote, even on a busy machine. */
-const OPEN_S = 90
-
 describe('a ballot with a ranking, grades and a list', () => {
   before(function () {
     requireChromium(this)
@@ -38,11 +35,11 @@ describe('a ballot with a ranking, grades and a list', () => {
   })
 
   it('is encrypted as the voter made it, and counts', () =>
-    inTemporaryDirectory(async (directory) => {
+    withDirectoryAndClock(async (directory, skipTo) => {
       const town = await aTownWithPages(join(directory, 'town'), 1)
       const browser = await startChromium()
       try {
-        const { uuid, credentials } = await anOpenElection(town, 1, CLUB_VOTE, OPEN_S)
+        const { uuid, credentials } = await anOpenElection(town, 1, CLUB_VOTE)
         const { page, complaints } = await aBrowser({ browser })
         await page.goto(letterLink(town.pages[0]!, uuid, credentials[0]!))
         await page.getByRole('button', { name: 'Start' }).click()
@@ -66,9 +63,7 @@ describe('a ballot with a ranking, grades and a list', () => {
         await page.getByRole('button', { name: 'Cast my ballot' }).click()
         await atHeading(page, 'You have voted')
         assert.deepEqual(complaints, [])
-        const { record } = unwrap(
-          await town.client.waitFor(uuid, ({ phase }) => phase === 'tallied', (OPEN_S + 90) * 1000),
-        )
+        const record = await skipToResult(town, uuid, skipTo)
         assert.deepEqual(resultOf(record), [[[2, 0, 1]], [[2, 1]], [0n, 0n, 0n, 1n, 0n, 1n]])
       } finally {
         await browser.close()

@@ -12,6 +12,7 @@ import { letterLink } from '../../../client/index.ts'
 import { requireBuild } from '../../e2e/processes.ts'
 import { anOpenElection, DRAFT, draft, type Prepared } from '../../e2e/town.ts'
 import { requireChromium, startChromium } from '../chromium.ts'
+import { aContext } from '../clock.ts'
 import { aTownWithPages, type PagesTown } from '../town.ts'
 import { assertScreen, atHeading } from './screen.ts'
 
@@ -120,7 +121,7 @@ export async function aBrowser(
   { browser }: Pick<Stage, 'browser'>,
   options: BrowserContextOptions = {},
 ): Promise<{ readonly page: Page; readonly complaints: readonly string[] }> {
-  const context = await browser.newContext({
+  const context = await aContext(browser, {
     viewport: { width: 390, height: 844 },
     locale: 'en-GB',
     timezoneId: 'Europe/Athens',

@@ -1,0 +1,36 @@
+/** Lets the pages of a browser follow the clock of `test/support/basics/shifted-clock.ts`. */
+import type { Browser, BrowserContext, BrowserContextOptions } from 'playwright-core'
+import type { SkipTo } from '../support/basics/shifted-clock.ts'
+
+/** Sets the clock of all processes and pages forward to a time in Unix milliseconds. */
+export type SkipPagesTo = (time: number) => Promise<void>
+
+/** How many milliseconds the pages of each browser are ahead of the real time. */
+const shifts = new WeakMap<Browser, number>()
+
+/** Extends `skipTo` to a browser's open pages, and to all that {@link aContext} opens later. */
+export function skippingPages(browser: Browser, skipTo: SkipTo): SkipPagesTo {
+  return async (time) => {
+    const stepMs = time - Date.now()
+    skipTo(time)
+    shifts.set(browser, (shifts.get(browser) ?? 0) + stepMs)
+    for (const context of browser.contexts()) {
+      await Promise.all(context.pages().map((page) => page.evaluate(shiftNow, stepMs)))
+      await context.addInitScript(shiftNow, stepMs)
+    }
+  }
+}
+
+/** Opens a context with nothing stored, whose pages have the test's clock. */
+export async function aContext(browser: Browser, options: BrowserContextOptions): Promise<BrowserContext> {
+  const context = await browser.newContext(options)
+  const shiftMs = shifts.get(browser)
+  if (shiftMs !== undefined) await context.addInitScript(shiftNow, shiftMs)
+  return context
+}
+
+/** Runs in a page. Our pages read the time only with `Date.now`. */
+function shiftNow(stepMs: number): void {
+  const { now } = Date
+  Date.now = () => now() + stepMs
+}

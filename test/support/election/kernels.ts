@@ -11,7 +11,7 @@ import { KERNEL_KINDS } from '../../../core/crypto/kernel/kinds.ts'
 import { loadWideKernel, type WideKernel } from '../../../core/crypto/kernel/wide-kernel.ts'
 import { ROOT } from '../../../scripts/build/settings.ts'
 import { compileWideKernel, type WideBuild } from '../../../scripts/build/wide-kernel.ts'
-import { has, type Need } from '../programs/needs.ts'
+import { has, type Need, reportSkipped } from '../programs/needs.ts'
 
 export const WIDE_COMPILER: Need = {
   name: 'Linux on x64 and GCC 12 or newer, to compile the wide kernel',
@@ -53,15 +53,21 @@ async function aWideKernel(build: WideBuild): Promise<WideKernel> {
   return wide
 }
 
+const REAL_BUILDS = [
+  { name: 'AVX-512 wide', build: 'AVX512', instructions: ['avx512ifma'] },
+  { name: 'AVX2 wide', build: 'AVX2', instructions: ['avx2', 'fma'] },
+] as const
+
 /**
  * Returns the wide builds by their names: the portable one, and each real one whose instructions the
- * processor has. Without a compiler there are none.
+ * processor has. The others are named on stderr. Without a compiler there are none.
  */
 export async function wideKernels(): Promise<ReadonlyMap<string, WideKernel>> {
   if (!has(WIDE_COMPILER)) return new Map()
   const kernels = new Map<string, WideKernel>()
-  if (hasInstructions('avx512ifma')) kernels.set('AVX-512 wide', await aWideKernel('AVX512'))
-  if (hasInstructions('avx2', 'fma')) kernels.set('AVX2 wide', await aWideKernel('AVX2'))
+  for (const { name, build, instructions } of REAL_BUILDS)
+    if (hasInstructions(...instructions)) kernels.set(name, await aWideKernel(build))
+    else reportSkipped(`a processor with ${instructions.join(' and ')}, to run the ${name} kernel`)
   return kernels.set('portable wide', await aWideKernel('PORTABLE'))
 }
 

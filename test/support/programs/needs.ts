@@ -30,14 +30,19 @@ export function program(name: string): Need {
 /** The needs that this process has reported as missing. */
 const reported = new Set<string>()
 
+/** Says once on stderr that tests are skipped because the machine lacks this. */
+export function reportSkipped(need: string): void {
+  if (!reported.has(need)) process.stderr.write(`\n*** SKIPPED: some tests need ${need}.\n\n`)
+  reported.add(need)
+}
+
 /** Whether all needs are met. Use it to skip only a part of a test. */
 export function has(...needs: readonly Need[]): boolean {
   const missing = needs.find(({ isMet }) => !isMet)
   if (missing === undefined) return true
   if (process.env.PSEPHOS_REQUIRE_INTEROP === '1')
     throw new Error(`this test needs ${missing.name}, and PSEPHOS_REQUIRE_INTEROP=1 forbids skipping it`)
-  if (!reported.has(missing.name)) process.stderr.write(`\n*** SKIPPED: some tests need ${missing.name}.\n\n`)
-  reported.add(missing.name)
+  reportSkipped(missing.name)
   return false
 }
 

@@ -106,7 +106,7 @@ describe('a sheet with other columns beside the votes', () => {
       assertRight(sheet, await count(sheet, [flagOf(sheet), `${headingsOf(sheet).join(';')};`]))
     })
     await fc.assert(property, RUNS)
-  }).timeout(60_000)
+  })
 
   it('is counted rightly, at once or with options copied from its refusals', async () => {
     const followed = new Set<string>()
@@ -122,5 +122,5 @@ describe('a sheet with other columns beside the votes', () => {
     })
     await fc.assert(property, RUNS)
     assert.deepEqual([...followed].sort(), ['--answers', '--leave-out', '--places', 'none'])
-  }).timeout(60_000)
+  })
 })

@@ -10,6 +10,7 @@ import { promisify } from 'node:util'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { LINUX, program, skipWithout } from '../support/programs/needs.ts'
 import { SERVER_CERTIFICATE, SERVER_KEY } from '../support/programs/pebble.ts'
+import { WITH_LOADER } from '../support/source/loader.ts'
 import { ROOT } from '../support/source/source-files.ts'
 import { reservePorts } from './ports.ts'
 import { until } from './processes.ts'
@@ -29,7 +30,7 @@ for (const variables of cases) {
 
 /** Asks the provider once for each set of variables. Node.js reads authorities only when a process starts. */
 async function outcomes(issuer: string, env: NodeJS.ProcessEnv, cases: readonly object[]): Promise<string> {
-  const args = ['--import', 'tsx/esm', '--input-type=module', '-e', ASKING, JSON.stringify([issuer, cases])]
+  const args = [WITH_LOADER, '--input-type=module', '-e', ASKING, JSON.stringify([issuer, cases])]
   const { stdout } = await promisify(execFile)(process.execPath, args, { cwd: ROOT, env })
   return stdout.trim().replaceAll('\n', ' ')
 }

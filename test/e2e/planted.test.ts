@@ -10,6 +10,7 @@ import { readdir } from 'node:fs/promises'
 import { setTimeout as pause } from 'node:timers/promises'
 import { runPlanted } from '../simulator/planted/run.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
+import { WITH_LOADER } from '../support/source/loader.ts'
 import { ROOT } from '../support/source/source-files.ts'
 
 describe('a planted bug @long', () => {
@@ -30,7 +31,7 @@ describe('a planted bug @long', () => {
 
   it('leaves nothing behind when it is interrupted', () =>
     inTemporaryDirectory(async (directory) => {
-      const args = ['--import', 'tsx', 'test/simulator/main.ts', '--planted', 'torn-end-is-damage']
+      const args = [WITH_LOADER, 'test/simulator/main.ts', '--planted', 'torn-end-is-damage']
       const env = { ...process.env, TMPDIR: directory }
       const child = spawn(process.execPath, args, { cwd: ROOT, env, stdio: 'ignore' })
       const exit = once(child, 'exit')

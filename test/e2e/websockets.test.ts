@@ -7,6 +7,7 @@ import { execFile } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
+import { WITH_LOADER } from '../support/source/loader.ts'
 
 const path = (specifier: string): string => fileURLToPath(import.meta.resolve(specifier))
 
@@ -14,7 +15,7 @@ describe('libp2p over WebSockets @long', () => {
   it('does all that the suite asks, in a Node.js that dials WebSockets', async () => {
     const args = [
       path('mocha/bin/mocha.js'),
-      '--import=tsx',
+      WITH_LOADER,
       '--no-config',
       `--timeout=${MAX_WAIT_MS}`,
       path('../contract/transport-websocket-suite.ts'),

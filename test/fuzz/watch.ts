@@ -7,6 +7,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
+import { WITH_LOADER } from '../support/source/loader.ts'
 import type { Fault, Plan, Verdict } from './types.ts'
 
 /**
@@ -71,7 +72,7 @@ function runChild(
 ): Promise<Fault | undefined> {
   return inTemporaryDirectory(async (directory) => {
     const progress = join(directory, 'progress')
-    const flags = ['--expose-gc', `--max-old-space-size=${HEAP_MIB}`, '--import', 'tsx']
+    const flags = ['--expose-gc', `--max-old-space-size=${HEAP_MIB}`, WITH_LOADER]
     const args = [...flags, child, progress, String(seed), String(inputs), ...names]
     const running = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'pipe'] })
     const died = new Promise<string>((resolve) => {

@@ -6,6 +6,7 @@ import { main } from '../simulator/cli.ts'
 import type { ElectionsReport } from '../simulator/elections/report.ts'
 import { runElection } from '../simulator/elections/run.ts'
 import { TRICKS } from '../simulator/elections/tricks/index.ts'
+import { WITH_LOADER } from '../support/source/loader.ts'
 import { ROOT } from '../support/source/source-files.ts'
 
 /** A run with this trick takes as long as dozens of others. */
@@ -50,7 +51,7 @@ describe('whole elections under attack @long', () => {
       profile,
       '--json',
     ]
-    const { stdout } = await promisify(execFile)(process.execPath, ['--import', 'tsx', ...words], {
+    const { stdout } = await promisify(execFile)(process.execPath, [WITH_LOADER, ...words], {
       cwd: ROOT,
     })
     const { hash } = JSON.parse(stdout) as ElectionsReport

@@ -11,6 +11,7 @@ import { CHECKERS } from '../simulator/checkers/index.ts'
 import { main } from '../simulator/cli.ts'
 import type { Report } from '../simulator/report.ts'
 import { livenessBound, run } from '../simulator/run.ts'
+import { WITH_LOADER } from '../support/source/loader.ts'
 import { ROOT } from '../support/source/source-files.ts'
 
 /** One with power cuts, in a small network; any other would do. */
@@ -75,7 +76,7 @@ describe('the simulator', () => {
     assert.equal(again.hash, once.hash)
     const other = await run({ seed: SEED + 1, checkers: {}, adversaries: ADVERSARIES })
     assert.notEqual(other.hash, once.hash)
-    const words = ['--import', 'tsx', 'test/simulator/main.ts', '--seed', `${SEED}`, '--json']
+    const words = [WITH_LOADER, 'test/simulator/main.ts', '--seed', `${SEED}`, '--json']
     const { stdout } = await promisify(execFile)(process.execPath, words, { cwd: join(ROOT) })
     assert.equal((JSON.parse(stdout) as Report).hash, once.hash)
   })

@@ -7,10 +7,17 @@ import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import fc from 'fast-check'
+import { collectWithoutHelpers } from '../../apps/cli/memory.ts'
+import { compileLate } from '../../node/compile-late.ts'
 import { buildLocales } from '../../scripts/build/locales.ts'
 
 // The source imports the compiled translations, which are not in git.
 await buildLocales()
+
+// Like a busy daemon, tests have no spare core for V8's helper threads. These settings and the larger young
+// generation in `.mocharc.json` save about a fifth of a scenario's processor time.
+compileLate('daemon')
+collectWithoutHelpers()
 
 // `psephos vote` stores a ballot until it is final, and sends it again before the voter's next one. Each test
 // process stores ballots in its own directory, because many tests use the same election and credential.

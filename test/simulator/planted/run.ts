@@ -10,6 +10,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { rm } from 'node:fs/promises'
 import { availableParallelism, tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { WITH_LOADER } from '../../support/source/loader.ts'
 import { CHECKERS } from '../checkers/index.ts'
 import { copyWith } from './copy.ts'
 import { PLANTED } from './index.ts'
@@ -198,7 +199,7 @@ function runIn(
   processes: Set<ChildProcess>,
 ): Promise<RunOutcome> {
   return new Promise((resolve, reject) => {
-    const args = ['--import', 'tsx', 'test/simulator/main.ts', ...options]
+    const args = [WITH_LOADER, 'test/simulator/main.ts', ...options]
     const child = spawn(process.execPath, args, {
       cwd: directory,
       stdio: ['ignore', 'pipe', 'pipe'],

@@ -1,6 +1,7 @@
 /** Runs a command line in this process, with its streams in memory. */
 import type { Terminal } from '../../../apps/cli/context.ts'
 import { runCommandLine } from '../../../apps/cli/run.ts'
+import { keepHeapSmall } from '../../../node/garbage.ts'
 import { MIN_SCRYPT_N } from '../../../node/keys/limits.ts'
 import { assertFields } from '../../promises/json-fields.ts'
 
@@ -32,6 +33,8 @@ export async function runCommand(
     self: ['psephos'],
     version: '1.2.3',
   })
+  // Some commands make V8 collect garbage sooner, which would slow down all later tests of this process.
+  keepHeapSmall(false)
   if (exitCode === 0 && args.includes('--json')) checkFields(args, stdout)
   return { exitCode, stdout, stderr }
 }

@@ -5,6 +5,7 @@ import { readdir, rm, truncate, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { type Database, openLevelDatabase } from '../../../storage/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { WITH_LOADER } from '../../support/source/loader.ts'
 
 const KEY: Uint8Array = Uint8Array.of(1)
 const VALUE: Uint8Array = Uint8Array.of(2)
@@ -98,7 +99,7 @@ async function killedWriter(path: string, batches: number): Promise<number> {
     }
     setInterval(() => undefined, 1000)
   `
-  const child = spawn(process.execPath, ['--import', 'tsx', '--input-type=module', '--eval', program], {
+  const child = spawn(process.execPath, [WITH_LOADER, '--input-type=module', '--eval', program], {
     stdio: ['ignore', 'pipe', 'inherit'],
   })
   let output = ''

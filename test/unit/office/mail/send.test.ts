@@ -13,6 +13,7 @@ import type { Recipient } from '../../../../apps/office/mail/recipients.ts'
 import { type Ends, type MailingJob, sendMailing } from '../../../../apps/office/mail/send.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { aMailServer, refusal, type TestMailServer } from '../../../support/office/mail-server.ts'
+import { WITH_LOADER } from '../../../support/source/loader.ts'
 
 const voters = (count: number): readonly Recipient[] =>
   Array.from({ length: count }, (_, i) => {
@@ -137,7 +138,7 @@ describe('a mailing', () => {
         const list = voters(12)
         const program = fileURLToPath(new URL('../../../support/office/mailing-process.ts', import.meta.url))
         const given = [program, path, JSON.stringify(server.settings), JSON.stringify(list)]
-        const child = spawn(process.execPath, ['--import', 'tsx', ...given], { stdio: 'inherit' })
+        const child = spawn(process.execPath, [WITH_LOADER, ...given], { stdio: 'inherit' })
         kill = () => child.kill('SIGKILL')
         assert.deepEqual(await once(child, 'exit'), [null, 'SIGKILL'])
         assert.deepEqual(await countsOf(path, list), { handed: 4, sending: 1, waiting: 7 })

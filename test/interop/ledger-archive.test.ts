@@ -14,7 +14,7 @@ import {
 import { archiveTimestamp, boardEntries } from '../../core/ledger/index.ts'
 import { refusedByTool } from '../support/election/oracle.ts'
 import { aCeremonyRun } from '../support/ledger/ceremony-builders.ts'
-import { passDeadline } from '../support/ledger/ceremony-stage.ts'
+import { LATE_OPENING, passDeadline } from '../support/ledger/ceremony-stage.ts'
 import { aRuledElection } from '../support/ledger/companions.ts'
 import {
   aBallot,
@@ -229,7 +229,7 @@ async function thresholdArchive(
   silent: readonly string[] = [],
 ): Promise<Uint8Array> {
   const chain = aChain()
-  const draft = aDraft(trustees)
+  const draft = aDraft({ ...trustees, ...LATE_OPENING })
   const { uuid } = draft
   const { draft: first, keys, chunks, signatures } = aPreparation(chain.networkId, draft, aRoll(2))
   extend(chain, [first])

@@ -96,8 +96,8 @@ async function anElection(network: NodeNetwork, names: readonly string[]): Promi
     mandatoryTrustees: [partyOf(mandatory)],
     trustees: others.map(partyOf),
     trusteeThreshold: 2,
-    opensAt: now + 60_000,
-    closesAt: now + 90_000,
+    opensAt: now + 80_000,
+    closesAt: now + 110_000,
   })
   const { uuid } = draft
   const preparation = aPreparation(network.networkId, draft, aRoll(2))

@@ -7,6 +7,8 @@ import {
   checkTransaction,
   genesisFile,
   governance,
+  NEWEST_VERSION,
+  OLDEST_VERSION,
   type RejectionCode,
   transactionId,
   verifyTransaction,
@@ -38,9 +40,9 @@ interface Town {
 }
 
 /** Four validators with homes, and two peers; what these take is in the next block. */
-function inTown(use: (town: Town) => Promise<void>): Promise<void> {
+function inTown(use: (town: Town) => Promise<void>, protocolVersion = NEWEST_VERSION): Promise<void> {
   return inTemporaryDirectory(async (directory) => {
-    const chain = aChain(aGenesis({ validators: 4, noticeBlocks: 10 }))
+    const chain = aChain(aGenesis({ validators: 4, noticeBlocks: 10, protocolVersion }))
     extend(chain, [])
     const { networkId } = chain
     const taking: Lies = {
@@ -173,7 +175,7 @@ describe('psephos governance', () => {
         (await run(undefined, 'list')).stdout,
         /Version 2 holds from height 500 on, in 496 blocks, 8 min at most; decided at height 4\.\n\nNothing waits/,
       )
-    }))
+    }, OLDEST_VERSION))
 
   it('refuses in one line whoever is no validator, what cannot be decided, and what is not there @long', () =>
     inTown(async ({ run }) => {
@@ -220,7 +222,7 @@ describe('psephos governance', () => {
         assert.notEqual(refused.exitCode, 0)
         assert.match(refused.stderr.replace(/^warning: .*\n/, ''), expected)
       }
-    }))
+    }, OLDEST_VERSION))
 
   it('takes in an institution by its card: proposed, compared, approved, and accepted by its own node @long', () =>
     inTown(async ({ chain, file, run }) => {

@@ -297,7 +297,8 @@ describe('psephos election paper', () => {
       assert.deepEqual([json.result, json.sum], [[[1, 0]], [[1, 1]]])
       const corrected = file('count.json', '{"ballots": 2, "result": [[0, 1]]}')
       await run(['election', 'paper', VOTERS_UUID, corrected], 2)
-      assert.match((await run(['election', 'show', VOTERS_UUID])).stdout, /2 registrars have stated totals/)
+      // One registrar cannot undo the agreed totals.
+      assert.match((await run(['election', 'show', VOTERS_UUID])).stdout, /1 paper ballots were counted/)
       const records = await run(['records', VOTERS_UUID])
       assert.match(records.stdout, /registrar 2 \(registrar\) struck off 1 voter who voted on paper/)
       assert.match(records.stdout, /registrar 1 \(registrar\) stated the count of 1 paper ballot\n/)

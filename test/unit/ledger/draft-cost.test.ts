@@ -8,8 +8,16 @@ import {
   encodeTransaction,
   type Transaction,
 } from '../../../core/ledger/index.ts'
-import { aChain, aDraft, extend, inputsOf, type TestChain } from '../../support/ledger/ledger-builders.ts'
-import { aChainOfVersion3, restart, upgradeToVersion4 } from '../../support/ledger/newest-chain.ts'
+import { upgradeToVersion4 } from '../../support/ledger/governance-builders.ts'
+import {
+  aChain,
+  aChainOfVersion,
+  aDraft,
+  extend,
+  inputsOf,
+  restart,
+  type TestChain,
+} from '../../support/ledger/ledger-builders.ts'
 import { draftBy } from '../../support/ledger/offices.ts'
 import { aNodeNetwork } from '../../support/node/node-network.ts'
 
@@ -27,7 +35,7 @@ function poolFault({ state }: TestChain, transaction: Transaction): string | und
 
 describe('a draft with a deeply nested extra', () => {
   it('is refused by the pool of every version from 33 levels on', () => {
-    for (const chain of [aChain(), aChainOfVersion3()]) {
+    for (const chain of [aChain(), aChainOfVersion(3)]) {
       const fault = (extra: string) => poolFault(chain, withExtra(chain, extra))
       const inText = JSON.stringify([`"${'['.repeat(40)}`])
       for (const extra of [nested(32), `[${nested(31)},${nested(31)}]`, inText])
@@ -46,7 +54,7 @@ describe('a draft with a deeply nested extra', () => {
   })
 
   it('stays valid in a block of version 3, and loads after the upgrade', () => {
-    const chain = aChainOfVersion3()
+    const chain = aChainOfVersion(3)
     extend(chain, [withExtra(chain, nested(1000))])
     upgradeToVersion4(chain)
     extend(chain, [])

@@ -16,6 +16,7 @@ import { aVoterOf } from '../../support/client/chain-voter.ts'
 import { createClient } from '../../support/client/client.ts'
 import {
   aChain,
+  aChainOfVersion,
   aDraft,
   aGenesis,
   anOpenElection,
@@ -23,7 +24,6 @@ import {
   keyOf,
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
-import { aChainOfVersion3 } from '../../support/ledger/newest-chain.ts'
 import { draftBy } from '../../support/ledger/offices.ts'
 import { assertRefused } from '../../support/ledger/refusals.ts'
 
@@ -40,7 +40,7 @@ const isTaken = (chain: TestChain, uuid: string): boolean =>
 
 describe('an election under the id of an exchange', () => {
   it('keeps out the draft of its administrator that would hide it', () => {
-    for (const chain of [aChainOfVersion3(), aChain()]) {
+    for (const chain of [aChainOfVersion(3), aChain()]) {
       extend(chain, [drafting(chain, HIDDEN)])
       assert.equal(isTaken(chain, LATER), false)
     }
@@ -67,7 +67,7 @@ describe('an election under the id of an exchange', () => {
 
 describe('an open election under the id of an exchange, before protocol version 4', () => {
   it('stays in the lists when its administrator drafts the election of that exchange', async () => {
-    const chain = aChainOfVersion3()
+    const chain = aChainOfVersion(3)
     const { time } = chain.state.head
     anOpenElection(chain, { draft: aDraft({ uuid: HIDDEN, opensAt: time + 100_000, closesAt: time + 9e7 }) })
     extend(chain, [drafting(chain, LATER)])

@@ -11,6 +11,7 @@ import {
 } from '../../../core/ledger/index.ts'
 import { findElection } from '../../../core/ledger/state/state.ts'
 import { checkTicketStrike } from '../../../core/ledger/tickets/tickets.ts'
+import { upgradeToVersion4 } from '../../support/ledger/governance-builders.ts'
 import {
   aChain,
   aGenesis,
@@ -19,7 +20,6 @@ import {
   recordOf,
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
-import { upgradeToVersion4 } from '../../support/ledger/newest-chain.ts'
 import { assertRefused } from '../../support/ledger/refusals.ts'
 import * as tickets from '../../support/ledger/ticket-builders.ts'
 import {

@@ -34,8 +34,10 @@ import {
   holdExchange,
   openExchange,
 } from '../../../support/ledger/exchanges.ts'
+import { upgradeToVersion4 } from '../../../support/ledger/governance-builders.ts'
 import {
   aChain,
+  aChainOfVersion,
   aDraft,
   aGenesis,
   aPreparation,
@@ -50,7 +52,6 @@ import {
   type TestChain,
   thresholdTrustees,
 } from '../../../support/ledger/ledger-builders.ts'
-import { aChainOfVersion3, upgradeToVersion4 } from '../../../support/ledger/newest-chain.ts'
 import { aTicketChain, ELECTION, openElection, openTickets } from '../../../support/ledger/ticket-builders.ts'
 import { aClientOf } from '../../../support/liars/scene.ts'
 
@@ -219,7 +220,7 @@ describe('the times and ballots of an exchange: an exchange that keeps the voter
   })
 
   it('still counts as a reserve if it was drafted before the upgrade to version 4', () => {
-    const chain = aChainOfVersion3()
+    const chain = aChainOfVersion(3)
     assert.equal(isCounting(chain, 0, 1000), true)
   })
 

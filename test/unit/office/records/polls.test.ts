@@ -24,6 +24,7 @@ import { drawnText } from '../../../support/client/drawn-text.ts'
 import {
   aBallot,
   aChain,
+  aChainOfVersion,
   aDecryption,
   aDraft,
   aPreparation,
@@ -36,7 +37,6 @@ import {
   signed,
   type TestChain,
 } from '../../../support/ledger/ledger-builders.ts'
-import { aChainOfVersion3 } from '../../../support/ledger/newest-chain.ts'
 import { aTalliedPoll } from '../../../support/ledger/polls.ts'
 import { assertRefused } from '../../../support/ledger/refusals.ts'
 
@@ -54,8 +54,18 @@ function rivals({ networkId }: TestChain): { id: string; drafts: Record<string, 
 describe('an id that an election and a poll both have', () => {
   const cases = [
     ['means the election if the poll is drafted later', aChain, 'election north south', false],
-    ['means the election if the poll is completed later', aChainOfVersion3, 'south election north', false],
-    ['means the poll if the election is drafted later', aChainOfVersion3, 'north south election', true],
+    [
+      'means the election if the poll is completed later',
+      () => aChainOfVersion(3),
+      'south election north',
+      false,
+    ],
+    [
+      'means the poll if the election is drafted later',
+      () => aChainOfVersion(3),
+      'north south election',
+      true,
+    ],
   ] as const
 
   for (const [title, begin, order, isPoll] of cases)

@@ -71,7 +71,7 @@ export async function waitFor(
       const { reason = 'no reason is given' } = read.record
       if (condition(read.record, read.ceremony)) return read
       if (isVoid(read.record)) throw new PsephosError('refused', `election ${uuid} was abandoned: ${reason}`)
-      last = `it is in phase ${statusOf(read.record)} at height ${read.height}`
+      last = `its status is ${statusOf(read.record)} at height ${read.height}`
     }
     if (reader.now() >= deadline)
       throw new PsephosError(

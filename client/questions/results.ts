@@ -11,6 +11,7 @@ import {
   givesPollId,
   isIdTaken,
   isPollId,
+  isVoid,
   MAX_ELECTORATES,
   recount,
   statusOf,
@@ -35,7 +36,8 @@ export async function readResult(
   const result = resultOf(read)
   if (result !== undefined) return { ...read, result }
   const { record, height } = read
-  const text = `election ${uuid} has no result yet: it is in phase ${statusOf(record)} at height ${height}`
+  const lack = isVoid(record) ? 'will have no result' : 'has no result yet'
+  const text = `election ${uuid} ${lack}: its status is ${statusOf(record)} at height ${height}`
   throw new PsephosError('not-tallied', text)
 }
 

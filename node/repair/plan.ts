@@ -224,8 +224,8 @@ export function stepText(step: RepairStep): string {
       )
     case 'mend-database':
       return (
-        'recover the database with LevelDB and check its chain; if the chain is not complete, set the ' +
-        'database aside, and the node fetches the chain again'
+        'recover the database with LevelDB and check its chain; if the chain is not complete and another node ' +
+        'has it, set the database aside, and the node fetches the chain again'
       )
   }
 }

@@ -90,7 +90,7 @@ function requirePurpose(
   if (statusOf(record) === 'frozen' && !record.course?.awaitsOpening)
     throw new OfficeError('not-open', `election ${uuid} opens on ${localTime(opensAt)}`)
   if (!takesBallots(record))
-    throw new OfficeError('not-open', `election ${uuid} is in phase ${statusOf(record)}`)
+    throw new OfficeError('not-open', `election ${uuid} has the status ${statusOf(record)}`)
   if (Date.now() + 1000 * (warmUp + seconds) >= closesAt)
     throw new OfficeError('closes-too-soon', `election ${uuid} already closes on ${localTime(closesAt)}`)
 }

@@ -308,8 +308,8 @@ export function requireOpen(record: ElectionRecord): void {
     'wrong-phase',
     isDraft(record)
       ? `election ${draft.uuid} is not ready; strike off voters once it has its key and its roll`
-      : `election ${draft.uuid} is in phase ${statusOf(record)}; ` +
-          'voters can only be struck off before it closes',
+      : `election ${draft.uuid} has the status ${statusOf(record)}; ` +
+          'voters can only be struck off before the count begins',
   )
 }
 

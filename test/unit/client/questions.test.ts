@@ -156,7 +156,7 @@ describe('a question of a client', () => {
     anOpenElection(open)
     const early = await (await aClient(open)).result(uuid)
     assert.ok(!early.ok && early.error.code === 'not-tallied')
-    assert.match(early.error.detail, /it is in phase open/)
+    assert.match(early.error.detail, /its status is open/)
   })
 
   it('T25 about the growth of a board is answered with the present one, which is the next to start from', async () => {

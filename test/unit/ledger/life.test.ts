@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import type { TransactionKind } from '../../../core/ledger/index.ts'
+import { kindOf } from '../../../core/ledger/kinds/kinds.ts'
 import { cutReason, joinedNames, SENTENCES, sentence } from '../../../core/ledger/reasons.ts'
 import { LIFE } from '../../../core/ledger/state/life.ts'
 import { ROOT } from '../../support/source/source-files.ts'
@@ -16,6 +18,14 @@ describe("an election's life", () => {
       from.map((one) => `${move}: ${one} to ${to}`),
     )
     assert.deepEqual(made.sort(), drawn.sort())
+  })
+
+  it('takes each kind of transaction in the phases that the protocol lists', () => {
+    const table = /^\| in the phases .*\n.*\n((?:\|.*\n)+)/m.exec(PROTOCOL)![1]!
+    for (const row of table.trim().split('\n')) {
+      const [, phases, kinds] = row.split('|').map((cell) => cell.match(/\w+/g))
+      for (const kind of kinds!) assert.deepEqual(kindOf(kind as TransactionKind).phases, phases, kind)
+    }
   })
 })
 

@@ -80,6 +80,8 @@ export class LightClient {
   readonly #staleAfterMs: number
   /** Verified headers, by block id, with their encoded certificates. The oldest are dropped first. */
   readonly #verified = new Map<string, { readonly whole: SignedHeader; readonly certificate: Uint8Array }>()
+  /** The peer whose answer to a read brought a block into the store. */
+  readonly #sources = new WeakMap<LightBlock, PeerName>()
   /** Number of requests answered so far, and the total bytes of the answers. */
   #requests = 0
   #bytes = 0
@@ -108,6 +110,7 @@ export class LightClient {
       {
         show: (peer, known) => this.#show(peer, known),
         link: (peer, lower, higher) => this.#link(peer, lower, higher),
+        retract: (peer, lower) => this.#retract(peer, lower),
       },
       () => this.#freshFrom(),
     )
@@ -165,7 +168,8 @@ export class LightClient {
   /**
    * Follows the chain to the newest head that the peers report, and stores that head. Asks at least two
    * peers. Fails with `fork` if the peers contradict each other or the store. Fails with `expired` if the
-   * trusted head is older than the trusting period. Rejects if the signal is aborted.
+   * trusted head is older than the trusting period. Fails with `untrusted-answer` if the stored head is above
+   * all peers' heads and does not follow from the highest. Rejects if the signal is aborted.
    */
   async sync({ signal }: { readonly signal?: AbortSignal } = {}): Promise<Result<Followed, ClientError>> {
     const trusted = this.#store.newest()
@@ -174,9 +178,10 @@ export class LightClient {
     const [requests, bytes] = [this.#requests, this.#bytes]
     let blocks = 0
     const request = { from: trusted.height, to: 0 }
+    const hasFresh = this.settlesIfFresh<Shown>(({ target }) => target)
     const question: Question<Shown> = {
       ...lightQuestion(request, signal),
-      settles: this.settlesIfFresh(({ target }) => target),
+      settles: (all) => hasFresh(all.filter(({ target }) => this.#leadsToHead(target))),
       check: async (chunks, peer) => {
         this.#count(chunks)
         const answer = lightBlocksOf(chunks, request)
@@ -186,15 +191,21 @@ export class LightClient {
       },
     }
     let found = await this.#peers.ask(question, READ_PEERS)
-    // If even the newest reported head is stale, the first two peers may be withholding blocks, so ask more
-    // peers.
-    if (this.#isStale(highestFirst(found)[0])) found = await this.#peers.ask(question, LIGHT_PEERS_MAX)
+    // The first two peers may be behind, or may be withholding blocks.
+    const [first] = highestFirst(found)
+    if (this.#isStale(first) || (first && !this.#leadsToHead(first.value.target)))
+      found = await this.#peers.ask(question, LIGHT_PEERS_MAX)
     signal?.throwIfAborted()
     const fork = this.fork()
     if (fork !== undefined) return { ok: false, error: forkError(fork) }
     const shown = highestFirst(found)
     const [best] = shown
     if (best === undefined) return { ok: false, error: unanswered(found) }
+    if (!this.#leadsToHead(best.value.target))
+      return refuse(
+        'untrusted-answer',
+        `the stored head of height ${this.head().height} does not follow from the peers' head of height ${best.value.target.header.height}; name other peers, or begin again with a new store`,
+      )
     await this.#keep(best.value.path)
     this.#warnOfStale(shown)
     return ok({
@@ -381,6 +392,7 @@ export class LightClient {
     const whole = { ...signed, validators: path.value.at(-1)!.validators }
     const own = verifyOwn(whole, networkId)
     if (!own.ok) return own
+    for (const block of path.value) this.#sources.set(block, peer)
     await this.#keep(path.value)
     return ok(whole)
   }
@@ -441,6 +453,35 @@ export class LightClient {
       if (known !== undefined && known.id !== block.id) return store.addFork({ first: known, second: block })
     }
     await store.add(path)
+  }
+
+  /** Returns the stored blocks above a verified block that the store cannot link to it. */
+  #unlinked(lower: LightBlock): readonly LightBlock[] {
+    const unlinked: LightBlock[] = []
+    let from = lower
+    for (const block of this.#store.blocks()) {
+      if (block.header.height <= lower.header.height) continue
+      if (verifyStep(trustedFrom(from), block).ok) from = block
+      else unlinked.push(block)
+    }
+    return unlinked
+  }
+
+  /** Whether the stored head follows from a verified block, or is not above it. */
+  #leadsToHead(lower: LightBlock): boolean {
+    return this.#unlinked(lower).at(-1)?.id !== this.head().blockId
+  }
+
+  /**
+   * Removes the blocks that a liar brought and that do not follow from `lower`. All others stay, because a
+   * peer could otherwise roll the client back by failing a comparison on purpose.
+   */
+  async #retract(peer: PeerName, lower: SignedHeader): Promise<void> {
+    const store = this.#store
+    if (store.fork() !== undefined) return
+    const nextValidators = store.keysOf(lower.header.nextValidatorsRoot) ?? lower.validators
+    const unlinked = this.#unlinked({ ...lower, nextValidators })
+    await store.remove(unlinked.filter((block) => this.#sources.get(block) === peer))
   }
 
   /** Whether a peer's head lags behind the clock by more than `#staleAfterMs`. False if there is no clock. */

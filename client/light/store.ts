@@ -71,6 +71,8 @@ export interface LightStore {
    * durable once the promise resolves.
    */
   add(blocks: readonly LightBlock[]): Promise<void>
+  /** Removes some of {@link blocks}. The change is durable once the promise resolves. */
+  remove(blocks: readonly LightBlock[]): Promise<void>
   fork(): Fork | undefined
   /** Stores the proof of a fork, unless a proof is already stored. */
   addFork(fork: Fork): Promise<void>
@@ -195,10 +197,12 @@ function storeOf(
         ...fresh
           .filter((block) => blocks.includes(block))
           .map((block) => put(keyAt(block.header.height), sentLightBlock(block))),
-        ...before
-          .filter((block) => !blocks.includes(block))
-          .map(({ header }): Operation => ({ type: 'remove', key: keyAt(header.height) })),
+        ...before.filter((block) => !blocks.includes(block)).map(removal),
       ])
+    },
+    remove: (removed) => {
+      blocks = blocks.filter((block) => !removed.includes(block))
+      return write(removed.map(removal))
     },
     fork: () => fork,
     addFork: async (found) => {
@@ -208,6 +212,10 @@ function storeOf(
       await write([put(FORK_FIRST, sentHeader(found.first)), put(FORK_SECOND, sentHeader(found.second))])
     },
   }
+}
+
+function removal({ header }: LightBlock): Operation {
+  return { type: 'remove', key: keyAt(header.height) }
 }
 
 function put(key: Uint8Array, sent: SentLightBlock): Operation {

@@ -48,13 +48,15 @@ interface Requests {
   show(peer: PeerName, known: SignedHeader): Promise<Result<SignedHeader, Refusal>>
   /** Verifies `higher` from `lower`. */
   link(peer: PeerName, lower: SignedHeader, higher: SignedHeader): Promise<Result<unknown, Refusal>>
+  /** Takes back the stored blocks of a peer that lied when its head was compared with `lower`. */
+  retract(peer: PeerName, lower: SignedHeader): Promise<void>
 }
 
 /** Creates the object that compares peers' heads. */
 export function createWitnesses(
   store: LightStore,
   peers: Pick<Peers, 'leaveOut' | 'doubt' | 'promptly'>,
-  { show, link }: Requests,
+  { show, link, retract }: Requests,
   freshFrom: () => number,
 ): Witnesses {
   /** The first head that was seen at each height. When the map is full, the lowest height is dropped. */
@@ -127,35 +129,28 @@ export function createWitnesses(
   /** Checks that a peer's head descends from `lower`. Reads that run at the same time share the check. */
   const descends = (lower: SignedHeader, higher: Seen): Promise<Result<void, Refusal>> => {
     const name = `${higher.peer} ${lower.id} ${higher.head.id}`
-    const check = running.get(name) ?? verifyDescent(lower, higher).finally(() => running.delete(name))
+    const check =
+      running.get(name) ??
+      verifyDescent(lower, higher)
+        .then(async (same) => {
+          if (!same.ok) await retract(higher.peer, lower)
+          return same
+        })
+        .finally(() => running.delete(name))
     running.set(name, check)
     return check
   }
 
-  /** Returns the highest head that another peer has shown. */
-  const highestOfOthers = (peer: PeerName): Seen | undefined =>
+  /** Returns the heads that other peers have shown, the highest first. */
+  const othersThan = (peer: PeerName): readonly Seen[] =>
     [...newest]
       .filter(([name]) => name !== peer)
       .map(([name, head]): Seen => ({ head, peer: name }))
-      .sort((a, b) => b.head.header.height - a.head.header.height)[0]
+      .sort((a, b) => b.head.header.height - a.head.header.height)
 
-  const hold = async (head: SignedHeader, peer: PeerName, asks = true): Promise<Result<void, Refusal>> => {
+  /** Whether another peer shows that its higher head descends from `head`. If not, its answers do not count. */
+  const confirms = async (other: Seen, head: SignedHeader): Promise<boolean> => {
     const { height } = head.header
-    remember(head, peer)
-    const own = newest.get(peer)
-    if (own === undefined || own.header.height < height) {
-      newest.delete(peer)
-      if (newest.size >= ADDRESSES_MAX) newest.delete(newest.keys().next().value!)
-      newest.set(peer, head)
-    }
-    if ((await note(head, peer)) || !asks) return ok(undefined)
-    const other = highestOfOthers(peer)
-    if (other === undefined || other.head.header.height === height) return ok(undefined)
-    if (other.head.header.height < height) {
-      const same = await descends(other.head, { head, peer })
-      if (!same.ok) newest.delete(peer)
-      return same
-    }
     const detail = `has a block of height ${other.head.header.height} and does not show that of ${height}`
     const isFresh = head.header.time >= freshFrom()
     const comparison = descends(head, other)
@@ -170,18 +165,54 @@ export function createWitnesses(
         undo()
         return late
       })
-      if (same.ok) return same
+      if (same.ok) return true
       peers.leaveOut(other.peer, same.error.detail)
     } catch {
       peers.doubt(other.peer, detail)
     }
     // Forget the other peer's head until it shows one again, so that it delays the client only once.
     newest.delete(other.peer)
-    return ok(undefined)
+    return false
+  }
+
+  /** Checks the other peers' heads from the highest down to this one. Returns true at the first that agrees. */
+  const sift = async ({ head, peer }: Seen): Promise<boolean> => {
+    for (const other of othersThan(peer)) {
+      const lead = other.head.header.height - head.header.height
+      if (lead === 0 || (lead > 0 && (await confirms(other, head)))) return true
+    }
+    return false
+  }
+
+  const hold = async (head: SignedHeader, peer: PeerName, asks = true): Promise<Result<void, Refusal>> => {
+    const { height } = head.header
+    remember(head, peer)
+    const own = newest.get(peer)
+    if (own === undefined || own.header.height < height) {
+      newest.delete(peer)
+      if (newest.size >= ADDRESSES_MAX) newest.delete(newest.keys().next().value!)
+      newest.set(peer, head)
+    }
+    if ((await note(head, peer)) || !asks) return ok(undefined)
+    const isHighest = othersThan(peer).every((one) => one.head.header.height < height)
+    if (!isHighest && (await sift({ head, peer }))) return ok(undefined)
+    const lower = othersThan(peer).find((one) => one.head.header.height < height)
+    if (lower === undefined) return ok(undefined)
+    let same: Result<void, Refusal> | undefined
+    try {
+      same = await descends(lower.head, { head, peer })
+      return same
+    } finally {
+      if (!same?.ok) {
+        newest.delete(peer)
+        // Meanwhile, other heads may have passed because they agree with this one.
+        await sift(lower)
+      }
+    }
   }
 
   const expect = (peer: PeerName): void => {
-    const other = highestOfOthers(peer)
+    const [other] = othersThan(peer)
     const name = `${peer} ${other?.head.id}`
     if (other === undefined || expected.has(name)) return
     const comparison = compare(other.head, peer).catch(() => undefined)

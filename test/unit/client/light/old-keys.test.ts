@@ -1,11 +1,13 @@
 /** A network began alone and has four validators. Its founder signs a second chain with invented validators. */
 import { strict as assert } from 'node:assert'
+import { orThrow } from '../../../../client/error.ts'
 import { certifiedHead } from '../../../../client/light/block.ts'
 import { LightClient } from '../../../../client/light/client.ts'
 import { lightQuestion } from '../../../../client/light/climb.ts'
 import { forkFile, verifyForkFile } from '../../../../client/light/fork-file.ts'
-import { type LightStore, memoryLightStore } from '../../../../client/light/store.ts'
+import { type LightStore, memoryLightStore, openLightStore } from '../../../../client/light/store.ts'
 import { createPeers, type Question } from '../../../../client/peers.ts'
+import { memoryDatabase } from '../../../../storage/memory-database.ts'
 import { aLightChain, type LightChain, validatorNames } from '../../../support/light/chain.ts'
 import {
   aLightTransport,
@@ -33,7 +35,7 @@ interface Source {
 const HONEST: Source = { chain }
 
 /** Returns a read that checks the answers in this order, and names the chains whose answers count. */
-function aRead(sources: readonly Source[], store: LightStore): () => Promise<string> {
+function aRead(sources: readonly Source[], store: LightStore, wanted = 2): () => Promise<string> {
   const byName = Object.fromEntries(sources.map((one, i) => [i, one.peer ?? honest(one.chain)]))
   const { transport } = aLightTransport(byName)
   const peers = createPeers(Object.keys(byName), transport, undefined, { setTimer: () => ({ cancel() {} }) })
@@ -46,7 +48,7 @@ function aRead(sources: readonly Source[], store: LightStore): () => Promise<str
       turn = verified.catch(() => undefined)
       return verified
     }
-    const { answers } = await peers.ask({ ...lightQuestion({ from: 0, to: 1 }), check }, 2)
+    const { answers } = await peers.ask({ ...lightQuestion({ from: 0, to: 1 }), check }, wanted)
     if (light.fork() !== undefined) return 'fork'
     return [...new Set(answers.map(({ value }) => value.id === chain.light(chain.height).id))].join()
   }
@@ -104,6 +106,52 @@ describe('a false chain that old keys have signed', () => {
         }
       }
     })
+})
+
+/** Returns the height at which a new client arrives beside these peers, or the code of its error. */
+async function synced(store: LightStore, ...all: readonly LightPeer[]): Promise<number | string> {
+  const byName = Object.fromEntries(all.entries())
+  const { transport } = aLightTransport(byName)
+  const light = new LightClient({ trust: chain.trust, peers: Object.keys(byName) }, { transport, store })
+  const followed = await light.sync()
+  return followed.ok ? followed.value.head.height : followed.error.code
+}
+
+describe('a forger who shows the true blocks up to the height of the honest peers', () => {
+  const own = aFalseChain(40, [35])
+  const peer = sending((request) => honestAnswer(request.to > chain.height ? own : chain, request))
+  const forger = { chain: own, peer }
+
+  for (const order of ['FH', 'HF', 'FFH', 'FHF', 'HFF', 'FFFH'])
+    it(`leaves neither an answer nor a stored block in the order ${order}`, async () => {
+      const database = memoryDatabase()
+      const opened = async (): Promise<LightStore> => orThrow(await openLightStore(chain.trust, database))
+      const sources = [...order].map((letter) => (letter === 'F' ? forger : HONEST))
+      assert.equal(await aRead(sources, await opened(), order.length)(), 'true')
+      assert.equal(await synced(await opened(), honest(chain)), 30)
+    })
+
+  it('is not followed beside honest peers after a visit without them', async () => {
+    const store = memoryLightStore(chain.trust)
+    await aRead([forger], store)()
+    assert.equal(await synced(store, honest(chain), honest(chain)), 'untrusted-answer')
+  })
+})
+
+describe('a true stored head', () => {
+  const early = aLightChain({ length: 5, sets: [FOUNDER] })
+
+  it('stays beside peers that lag behind a change of validators', async () => {
+    const store = memoryLightStore(chain.trust)
+    assert.deepEqual([await synced(store, honest(chain)), await synced(store, honest(early))], [30, 30])
+  })
+
+  it('stays if its peer fails a comparison on purpose', async () => {
+    const store = memoryLightStore(chain.trust)
+    const peer = sending((request) => honestAnswer(chain, { ...request, to: chain.height }))
+    await aRead([{ chain, peer }, { chain: early }], store)()
+    assert.deepEqual([store.newest().height, store.fork()], [30, undefined])
+  })
 })
 
 describe('a false chain that no key of the network has signed', () => {

@@ -23,6 +23,7 @@ function someWitnesses(): { witnesses: Witnesses; store: LightStore; asked: stri
         return ok(chain.light(header.height))
       },
       link: () => assert.fail('the validators never change'),
+      retract: () => assert.fail('no peer lies'),
     },
     () => 0,
   )

@@ -44,9 +44,9 @@ export async function readStatus(
   const standing = await readVoter(reader, uuid, credential)
   const mayBeInvalid = standing.isOnRoll && standing.tracker === undefined
   const read = mayBeInvalid ? await knownOrRead(reader, uuid, known) : known
-  const status = await electionStatusAt(reader, standing, read)
-  if (!standing.isOnRoll) return { ...standing, status }
-  const { weight, place, tracker, ...voter } = { ...standing, status }
+  const status = electionStatusAt(standing, read)
+  if (!standing.isOnRoll) return { ...standing, ...status }
+  const { weight, place, tracker, ...voter } = { ...standing, ...status }
   if (tracker !== undefined) return isVoid(voter) ? voter : { ...voter, tracker }
   const whyInvalid = await whyInvalidOf(reader, { ...standing, credential }, read)
   return whyInvalid === undefined ? voter : { ...voter, isOnRoll: false, isStruckOff: false, whyInvalid }
@@ -77,7 +77,7 @@ export function ballotIdOf(tracker: string): Uint8Array {
 
 /**
  * Reads the status of a ballot. `given` is the ballot's public credential. If `given` is missing, the client
- * fetches the ballot from peers to find the credential. Pass the election as `known` to save a read.
+ * fetches the ballot from peers to find the credential. Pass the election as `known` to get its status.
  */
 export async function readStanding(
   reader: Reader,
@@ -112,7 +112,7 @@ export async function readStanding(
   const about = { election: uuid, tracker: trackerOf(id), height, time, phase: election.phase }
   return {
     ...about,
-    status: await electionStatusAt(reader, about, known),
+    ...electionStatusAt(about, known),
     isOnBoard,
     counts: isLast && !isCancelled,
     isStruckOff: isStruckOff && whyInvalid === undefined,

@@ -1,7 +1,7 @@
 /**
  * Tells a revoked voting code from that of a voter on paper, an unused spare from a voter's code, and an
  * election's status from its phase. The proof about a credential shows none of these, so these functions also
- * read the election's record.
+ * need the election's record.
  */
 import {
   CLOSING_NOTICE_MS,
@@ -51,20 +51,18 @@ export async function whyInvalidOf(
   return isUnusedSpare(read.record, place) ? 'spare' : undefined
 }
 
-/** Returns an election's status at the block of a proof. Pass the election as `known` to save a read. */
-export async function electionStatusAt(
-  reader: Reader,
+/** Returns an election's status at the block of a proof, if the proof or `known` shows it. Reads nothing. */
+export function electionStatusAt(
   proved: Pick<VoterStatus, 'election' | 'phase' | 'height' | 'time'>,
   known?: CertifiedElection,
-): Promise<ElectionStatus> {
-  if (!isUnderWay(proved) && !isVoid(proved)) return statusOf(proved)
+): { readonly status?: ElectionStatus } {
+  if (!isUnderWay(proved) && !isVoid(proved)) return { status: statusOf(proved) }
   const { election, height, time } = proved
-  let read = await knownOrRead(reader, election, known)
-  const isInDoubt = isVoid(proved) ? !isVoid(read.record) : time >= earliestClosing(read)
-  if (isInDoubt && read.height < height) read = await electionSince(reader, election, height)
-  if (isVoid(proved)) return statusOf(read.record)
+  if (known?.record.draft.uuid !== election) return {}
+  if (isVoid(proved)) return isVoid(known.record) ? { status: statusOf(known.record) } : {}
+  if (known.height < height && time >= earliestClosing(known)) return {}
   // The record may be of another block than the proof, but only a hold delays the count past the closing.
-  return time < closingOf(read.record) ? 'open' : 'on-hold'
+  return { status: time < closingOf(known.record) ? 'open' : 'on-hold' }
 }
 
 /** Returns the earliest closing that changes after this read can give an election. */

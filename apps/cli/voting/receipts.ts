@@ -13,7 +13,14 @@ import {
   verifyReceipt,
 } from '../../../client/index.ts'
 import { fromBase64, isoTime, toHex } from '../../../core/base/index.ts'
-import { closingOf, type ElectionRecord, isVoid, provisionsOf } from '../../../core/ledger/index.ts'
+import {
+  closingOf,
+  type ElectionRecord,
+  type ElectionStatus,
+  isVoid,
+  provisionsOf,
+  statusOf,
+} from '../../../core/ledger/index.ts'
 import { OfficeError, ofFile, orFail } from '../../office/error.ts'
 import { readText } from '../../office/files.ts'
 import { localTime } from '../../office/local-time.ts'
@@ -35,7 +42,9 @@ export async function runReceiptCheck(
       client.standing(uuid, ballotId, receipt?.credential),
       client.election(uuid),
     ])
-    return { standing: orFail(standing), record: orFail(election).record, receipt }
+    const proved = orFail(standing)
+    const { record } = orFail(election)
+    return { standing: { status: statusOf({ ...record, phase: proved.phase }), ...proved }, record, receipt }
   })
   const failure = failureOf(standing, receipt, record)
   sayStanding(standing, record, context)
@@ -73,8 +82,10 @@ function ballotOf({ election, tracker }: ReceiptContent): Pick<BallotName, 'uuid
   return { uuid: election, ballotId: fromBase64(tracker, 32) ?? new Uint8Array(32) }
 }
 
+type FullStanding = Standing & { readonly status: ElectionStatus }
+
 function failureOf(
-  { isOnBoard, counts, isStruckOff, height, replacedBy, whyInvalid, status }: Standing,
+  { isOnBoard, counts, isStruckOff, height, replacedBy, whyInvalid, status }: FullStanding,
   receipt: ReceiptContent | undefined,
   record: ElectionRecord,
 ): OfficeError | undefined {
@@ -111,7 +122,7 @@ function failureOf(
   )
 }
 
-function sayStanding(standing: Standing, record: ElectionRecord, context: Context): void {
+function sayStanding(standing: FullStanding, record: ElectionRecord, context: Context): void {
   const { tracker, height, time, counts, isOnBoard, isStruckOff } = standing
   const where = isOnBoard ? 'is on the board' : 'is not on the board'
   const counting = counts ? ' and is the one that counts for its credential' : ''
@@ -124,7 +135,7 @@ function sayStanding(standing: Standing, record: ElectionRecord, context: Contex
   )
 }
 
-function statusText({ status, isStruckOff, whyInvalid }: Standing, record: ElectionRecord): string {
+function statusText({ status, isStruckOff, whyInvalid }: FullStanding, record: ElectionRecord): string {
   const closesAt = closingOf(record)
   switch (status) {
     case 'on-hold':

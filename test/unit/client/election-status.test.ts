@@ -1,16 +1,38 @@
 /** The status of an election in the answers of `psephos/client`. */
 import assert from 'node:assert/strict'
+import type { Lies } from '../../support/client/certified-peers.ts'
 import { ADA, aVoterOn, change, openWithCodes, SPARE } from '../../support/client/voters-with-codes.ts'
 import { atSecond, RANGE } from '../../support/ledger/changes.ts'
 import { aChain, extend } from '../../support/ledger/ledger-builders.ts'
 
 describe('each answer of the library with a phase', () => {
-  it('has the present status, although the election that was read last is older', async () => {
+  it('needs no read of the election if it is about a ballot or a stranger', async () => {
+    const chain = aChain()
+    const election = openWithCodes(chain, { provisions: { closing: RANGE } })
+    const first = await aVoterOn(chain)
+    const { receipt, tracker } = await first.cast({ election, credential: ADA, answers: [[1, 0]] })
+    let reads = 0
+    const counting: Lies = {
+      election: (answer) => {
+        reads++
+        return answer
+      },
+    }
+    const voter = await aVoterOn(chain, [counting, counting])
+    assert.ok((await voter.check(receipt)).counts)
+    assert.ok((await voter.find({ election, tracker })).counts)
+    assert.equal((await voter.ballotOf({ election, credential: ADA })).tracker, tracker)
+    assert.equal(await voter.isOnRoll({ election, credential: SPARE }), false)
+    assert.equal(reads, 0)
+    await Promise.all([first.close(), voter.close()])
+  })
+
+  it('has the present status, or none if the election that was read last is too old to show it', async () => {
     const chain = aChain()
     const election = openWithCodes(chain, { provisions: { closing: RANGE } })
     const voter = await aVoterOn(chain)
     const { receipt, tracker } = await voter.cast({ election, credential: ADA, answers: [[1, 0]] })
-    const said = async (): Promise<readonly string[]> => {
+    const answered = async (): Promise<readonly string[]> => {
       const answers = [
         await voter.check(receipt),
         await voter.find({ election, tracker }),
@@ -20,6 +42,14 @@ describe('each answer of the library with a phase', () => {
         await voter.election(election),
       ]
       return [...new Set(answers.map(({ phase, status }) => `${phase} ${status}`))]
+    }
+    const said = async (): Promise<readonly string[]> => {
+      const [before, after] = [await answered(), await answered()]
+      assert.deepEqual(
+        before.filter((one) => !one.endsWith('undefined')),
+        after,
+      )
+      return after
     }
     assert.deepEqual(await said(), ['open open'])
     extend(chain, [], atSecond(100))

@@ -113,6 +113,7 @@ describe('a voter of the library', () => {
   it('finds the ballot that counts by the credential alone, and any ballot by its tracker alone', async () => {
     const chain = aVotersElection()
     const voter = await aVoter(chain)
+    await voter.election(election)
     const credential = CREDENTIALS[0]!
     const at = () => ({
       election,

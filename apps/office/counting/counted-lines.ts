@@ -6,9 +6,15 @@ import { wholeNumberIn } from '../reading/numbers.ts'
 import { type NamedEntry, namedBallots } from './names.ts'
 import { fault, linesOf, lineText, type RankingOptions, type Rankings } from './rankings.ts'
 
-/** Any number, so that one such as 1,250 never becomes a part of a name. */
-const AMOUNT = String.raw`\p{Nd}{1,20}(?:(?:[.,．，'’٫٬\p{Zs}]|E[+-])\p{Nd}{1,20}){0,4}`
-const COUNT = new RegExp(String.raw`^(${AMOUNT}) ?:|\* ?(${AMOUNT}) ?$`, 'u')
+/** Any number, so that one such as 1,250, -3 or 1/2 never becomes a part of a name. */
+const AMOUNT = String.raw`[-+−–]?[.,．，٫]?\p{N}{1,20}(?:(?:[.,．，'’٫٬\p{Zs}]| ?[/⁄] ?|[Ee][+-]?)\p{N}{1,20}){0,4}(?:[.,'’]| ?%)?`
+/** The places of a line's count. The first match wins, so `2026/27: Plan > None * 3` has three ballots. */
+const COUNTS = [
+  /^(\d+) ?:/,
+  new RegExp(String.raw`\* ?(${AMOUNT}) ?$`, 'u'),
+  // A day and a time, such as 5/2 10:30, are a name.
+  new RegExp(String.raw`^(?!\S+ \d\d?:\d\d)(${AMOUNT}) ?:`, 'u'),
+]
 const COUNTED_LINE = new RegExp(
   String.raw`^[ \t]*(?:#/|${AMOUNT}[ \t]*:(?!\d\d).*>|[^>\n]*>.*\*[ \t]*${AMOUNT}[ \t]*$)`,
   'mu',
@@ -44,9 +50,9 @@ export function countedLinesRankings(text: string, options: RankingOptions): Ran
       const [, tags = '', ballot = ''] = /^(.*\|\|)?(.*)$/s.exec(content)!
       if (tags + comment !== '') leftOut.push(lineText({ ...line, text: tags + comment }))
       if (ballot.includes('^')) fault(`${lineText(line)} has a weight; write a number of ballots, as in * 3`)
-      const [written = '', before, after] = COUNT.exec(ballot) ?? []
+      const [written = '', amount = '1'] = countIn(ballot, answers) ?? []
       const count =
-        wholeNumberIn(before ?? after ?? '1') ??
+        wholeNumberIn(amount) ??
         fault(`${lineText(line)} has no clear number of ballots; write it with digits only`)
       const cells = ballot.replace(written, '').replace('/EMPTY_RANKING/', '').split('>')
       entries.push({ line: line.line, count: Number(count), cells })
@@ -65,6 +71,13 @@ export function countedLinesRankings(text: string, options: RankingOptions): Ran
     account: ['a line for each ranking, with its number of ballots', ...read.account],
     leftOut,
   }
+}
+
+/** Finds the count of a line. An unclear number that is a part of a known answer is no count. */
+function countIn(ballot: string, answers: readonly string[] = []): RegExpExecArray | undefined {
+  const found = COUNTS.map((pattern) => pattern.exec(ballot)).find((one) => one !== null)
+  if (found === undefined || wholeNumberIn(found[1]!) !== undefined) return found
+  return answers.some((name) => name.includes(found[0])) ? undefined : found
 }
 
 /** Cuts off the comment at the end of a line. If names have a #, only one that stands alone begins it. */

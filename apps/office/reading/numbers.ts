@@ -59,7 +59,7 @@ export function daysOf(iso: string, is1904: boolean): number {
 }
 
 /** Matches digits that are plain, in groups of three, or in the Indian groups of 1,04,200. */
-const GROUPED = /^(?:\d+|(?!0+\D)(?:\d{1,3}(?:(?:,\d\d)*(?:,\d{3})+|(?:\.\d{3})+)|\d+(?: \d{3})+))$/
+const GROUPED = /^(?:\d+|(?!0+\D)\d{1,3}(?:(?:,\d\d)*(?:,\d{3})+|(?:\.\d{3})+|(?: \d{3})+))$/
 
 /** Writes a number with the digits 0 to 9, and with only dots, commas and spaces between them. */
 export function plainSigns(text: string): string {
@@ -67,7 +67,7 @@ export function plainSigns(text: string): string {
   if (/\p{No}/u.test(text)) return text
   return asciiDigits(normalised(text, 'NFKC'))
     .trim()
-    .replace(/[\s'’٬]/g, ' ')
+    .replace(/(?<=\d)[\s'’٬](?=\d)/g, ' ')
     .replaceAll('٫', '.')
 }
 

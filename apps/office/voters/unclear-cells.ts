@@ -55,7 +55,8 @@ function disguisedWeights(voters: readonly Row[], column: number | undefined): r
 function showsNumber(text: string, number: bigint): boolean {
   const [first = ''] =
     /\d+(?:[\s.,'’٫٬]\d+)*/.exec(asciiDigits(withoutExponent(text) ?? String(Number(text)))) ?? []
-  return wholeReadings(first).includes(number)
+  // The format # ##0 shows only one space, as in 1234 567.
+  return wholeReadings(first.replace(/[\s'’](?=\d{3}\b)/g, '')).includes(number)
 }
 
 /** Returns a row's cells, with all digits in the `unclear` ones. Two voters' numbers can round alike. */

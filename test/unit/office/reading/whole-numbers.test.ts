@@ -16,6 +16,11 @@ const FRACTIONS = [
   "0'333",
   '0.333E+00',
   '0.5',
+  '.5',
+  '1/2',
+  '1 1/2',
+  '½',
+  '50%',
   '1 250,500',
 ]
 const DOUBTFUL = [
@@ -26,6 +31,10 @@ const DOUBTFUL = [
   '0 333',
   '1 250 5',
   '12 5',
+  '1234 567',
+  "5'",
+  '-3',
+  '1e3',
   "1'5",
   '0.333,0',
   '1.000.00',
@@ -80,6 +89,15 @@ describe('a whole number', () => {
 
   it('is not part of a name if every ranking has a doubtful count', () => {
     assert.equal(countIn('1.250: Ann > Bob\n2.500: Bob > Ann'), undefined)
+  })
+
+  it('is not looked for in a name that begins with a date', () => {
+    for (const text of [
+      '2026/27: Plan > None * 1\nNone * 3',
+      '5/2 10:30 > None\n3: None > 5/2 10:30',
+      '#/Candidates: 2026/27: Plan; None\n2026/27: Plan > None\nNone * 3',
+    ])
+      assert.equal(countIn(text), 1, text)
   })
 
   it('does not include the mark of a footnote', () => {

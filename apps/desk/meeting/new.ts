@@ -19,6 +19,7 @@ import { newId } from '../elections/new.ts'
 import { type Form, formOf, withFields } from '../forms.ts'
 import { actions, largePanel, panel, paragraph, remark } from '../frame/components.ts'
 import { button, checkbox, field, form, hidden, passphraseField } from '../frame/fields.ts'
+import { sawOther, seenField } from '../frame/seen.ts'
 import { timeFields, timeFrom } from '../frame/time-fields.ts'
 import { heldOffices, signingOptions } from '../keys/offices.ts'
 import { filesForForm } from '../look/files.ts'
@@ -77,6 +78,7 @@ async function screenOf(visit: Visit, sent: Form, mistakes: Mistakes = {}): Prom
   const files = await filesForForm({ organiser }, visit.folder.path)
   const fields = [
     organiserHtml(organiser, pictureIn(files.get(`logo ${organiser?.logo}`))),
+    seenField(organiser),
     isUuid(sent.text('election')) ? hidden('election', sent.text('election')) : newId(),
     field({ name: 'name', label: t.name, value: sent.text('name') }, mistakes),
     (['opens', 'closes'] as const).map((name) =>
@@ -112,7 +114,9 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
   }
   const ofDraft = Object.entries(mistakesOf({ ...NO_DRAFT, uuid: '', ...basics }, now, texts))
   const mistakes = Object.fromEntries(ofDraft.filter(([name]) => sent.names.includes(name)))
-  const file: Record<string, unknown> = { ...basics, oneBallot: sent.text('oneBallot') === 'yes' }
+  const look = await organiserFile(visit.folder).read()
+  if (sawOther(sent, look.organiser)) mistakes[''] = texts.plans.outdated
+  const file: Record<string, unknown> = { ...basics, ...look, oneBallot: sent.text('oneBallot') === 'yes' }
   for (const { name, min, max } of NUMBERS) {
     const number = wholeIn(sent.text(name)) ?? -1
     if (number < min || number > max) mistakes[name] = texts.meeting.range({ min, max })
@@ -130,8 +134,7 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
 }
 
 /** Publishes the roster and returns its uuid. The nonce comes from the form, so a second click adds nothing. */
-async function publish(visit: Visit, typed: object, sent: Form): Promise<string> {
-  const file = { ...typed, ...(await organiserFile(visit.folder).read()) }
+async function publish(visit: Visit, file: Record<string, unknown>, sent: Form): Promise<string> {
   const files = await loadDraftFiles(file, visit.folder.path)
   const around = { ...(await surroundingsOf(visit)), files, newUuid: () => sent.text('election') }
   const options = signingOptions(visit, 'administrator')

@@ -128,6 +128,18 @@ describe('the look of an election at the desk', () => {
       }, line)
     })
 
+  it('publishes no meeting with an organiser that its page did not show', () =>
+    atADesk(async ({ browser, chain }) => {
+      extend(chain, [], Date.now())
+      const typed = { ...WRITTEN, 'opens-date': dayIn(3), 'closes-date': dayIn(3), passphrase: PASSPHRASE }
+      const first = await browser.open('new-meeting')
+      await browser.send('look', TOWN)
+      const second = await browser.send('new-meeting', { ...formFields(first.text), ...typed })
+      assert.equal([...elections(chain.state)].length, 0)
+      await browser.send('new-meeting', { ...formFields(second.text), ...typed })
+      assert.equal([...elections(chain.state)].length, 1)
+    }))
+
   it('gives a meeting the organiser, even if its publication is interrupted @long', () => {
     const line = aBrokenLine()
     return atADesk(async ({ browser, chain }) => {

@@ -116,13 +116,19 @@ export function statedEligible({ rules, isPart }: Figures): Rules['eligible'] {
 /**
  * Whether paper and electronic ballots together exceed the voters, in number or in weight. `parts` is one
  * election, or all electorates of a poll. Abstentions in one electorate do not hide an excess in another.
+ *
+ * A roll may have only the voters who enrolled, and the others vote on paper with nothing to strike off. Rules
+ * without `eligible` declare the roll complete, unless voters outside it are struck off. If the number of
+ * voters is unknown, an excess counts only beside half-signed strikes, which allow a double vote.
  */
 export function hasExcessBallots(parts: readonly Figures[]): boolean {
   const people: Use[] = []
   const weights: Use[] = []
-  for (const { roll, voted, votedWeight = 0n, paper } of parts) {
+  for (const { roll, voted, votedWeight = 0n, paper, rules } of parts) {
     if (roll === undefined) continue
-    const { totals, offRoll = 0 } = paper ?? {}
+    const { totals, offRoll = 0, undecided = 0 } = paper ?? {}
+    const areAllKnown = rules !== undefined && (rules.eligible !== undefined || offRoll === 0)
+    if (!areAllKnown && undecided === 0) continue
     const onPaper = BigInt(totals?.ballots ?? 0)
     people.push({ known: BigInt(roll.voters + offRoll), cast: BigInt(voted) + onPaper })
     // The weight of voters who are not on the roll is unknown.

@@ -18,7 +18,6 @@ import { mistakeInTrustees } from '../digits/draft.ts'
 import { custodySection } from '../elections/custody.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
-import type { ElectionFolder } from '../folder/election.ts'
 import { formatOf } from '../format.ts'
 import type { Form } from '../forms.ts'
 import {
@@ -47,13 +46,13 @@ import { markedName } from '../practice/mark.ts'
 import { papersFile } from '../series/draft.ts'
 import { eachPaperHtml } from '../series/parts.ts'
 import { keepProofreader } from '../trial/record.ts'
-import { viewList } from '../voters/list.ts'
 import { accessFacts, planOf } from './access.ts'
-import { accessOf, type DraftContent, profilesOf } from './content.ts'
+import { type DraftContent, profilesOf } from './content.ts'
 import { groupNames, readFirst } from './groups.ts'
 import { mistakesOf } from './mistakes.ts'
 import { draftWords, questionsHtml, titleHtml, warningsHtml } from './preview.ts'
-import { type Publication, readPublication, sendDraft, surroundingsWithFiles } from './send.ts'
+import { lacksEligible } from './rule-mistakes.ts'
+import { listedWeights, readPublication, sendDraft, surroundingsWithFiles } from './send.ts'
 import { takesRules } from './surroundings.ts'
 import { warningsOf } from './warnings.ts'
 
@@ -81,6 +80,9 @@ async function checking(
   const address = linkTo('draft', { election: uuid })
   const faults = { ...mistakesOf(draft, now, texts), ...(await mistakeInTrustees(visit, draft)) }
   if (Object.keys(faults).length > 0) return { goTo: address }
+  const change = paragraph(linkButton(address, t.change))
+  if (lacksEligible(draft) && !journal.isPublishing)
+    return { title: t.title, body: [paragraph(texts.decision.mistakes.eligible), change] }
   const surroundings = await surroundingsWithFiles(visit, folder, publication)
   const read = planned(draft, surroundings, await listedWeights(folder, publication))
   if (!read.ok)
@@ -93,7 +95,7 @@ async function checking(
           paragraph(texts.reasons.draft[read.error.obstacle ?? 'other']),
           paragraph(read.error.detail, { lang: 'en', dir: 'ltr', class: 'exact' }),
         ),
-        paragraph(linkButton(address, t.change)),
+        change,
       ],
     }
   const warnings = warningsOf(draft, now)
@@ -170,21 +172,6 @@ interface Planned {
   readonly draft: AccompaniedDraft
   readonly plan: ExchangePlan | undefined
   readonly papers?: PlannedPapers
-}
-
-/**
- * Returns the weights of the voters on the imported list, to plan an exchange and to check the eligible
- * voters. Returns undefined if voters get letters, or there is no list. Also returns undefined for a poll,
- * because its groups get their lists later.
- */
-async function listedWeights(
-  folder: ElectionFolder,
-  { draft, voters }: Publication,
-): Promise<readonly bigint[] | undefined> {
-  if (accessOf(draft) === 'letters' || draft.electorates !== undefined || voters === undefined)
-    return undefined
-  const { list } = await viewList(folder, voters)
-  return list.ok ? list.value.voters.map(({ weight }) => weight) : undefined
 }
 
 /** Validates a draft as `psephos election draft` does, and plans its exchange. */

@@ -82,13 +82,18 @@ function budgetChecks(question: PlainQuestion, number: number, t: Messages): rea
   ]
 }
 
+/** Whether a draft has rules but no eligible voters, although its roll will only have those who log in. */
+export function lacksEligible(draft: DraftContent): boolean {
+  const { rules } = finishedQuestions(draft)
+  return accessOf(draft) !== 'letters' && rules !== undefined && rules.eligible === undefined
+}
+
 function quorumChecks(draft: DraftContent, t: Messages): readonly Check[] {
   const { ending } = phraseOf(draft.quorum)
   const isFixed = Object.values(QUORUM_WORDS.fixed).includes(ending)
   const quorum: Check = ['quorum', isReadable(draft.quorum, quorumOf), isFixed ? t.whole : t.share]
   if (draft.eligible === undefined) {
-    const { rules } = finishedQuestions(draft)
-    const isNeeded = accessOf(draft) !== 'letters' && rules !== undefined && dependsOnEligible(rules)
+    const isNeeded = lacksEligible(draft) && dependsOnEligible(finishedQuestions(draft).rules!)
     return [quorum, ['eligible', !isNeeded, t.eligible]]
   }
   const { people, weight } = eligibleIn(draft)

@@ -14,8 +14,10 @@ import type { ElectionFolder, StoredList } from '../folder/election.ts'
 import { signingOptions } from '../keys/offices.ts'
 import type { Visit } from '../page.ts'
 import { codeOf } from '../problem.ts'
-import type { DraftContent } from './content.ts'
+import { viewList } from '../voters/list.ts'
+import { accessOf, type DraftContent } from './content.ts'
 import { preparePapers, preparePoll, type ReadyPoll } from './groups.ts'
+import { lacksEligible } from './rule-mistakes.ts'
 import { surroundingsOf } from './surroundings.ts'
 
 /**
@@ -38,10 +40,32 @@ export interface Publication {
   readonly officers: Officers
 }
 
+/** Reads a publication. If its rules lack the eligible voters, they get those of the imported list. */
 export async function readPublication(visit: Visit, folder: ElectionFolder): Promise<Publication> {
   const { trustees, registrars } = (await surroundingsOf(visit)).genesis
-  const { voters } = await folder.journal.read()
-  return { draft: await folder.draft.read(), voters, officers: { trustees, registrars } }
+  const { voters, isPublishing } = await folder.journal.read()
+  const draft = await folder.draft.read()
+  const written = { draft, voters, officers: { trustees, registrars } }
+  // An interrupted publication must go on with the same draft.
+  const listed = lacksEligible(draft) && !isPublishing && (await listedWeights(folder, written))
+  if (!listed) return written
+  const eligible = { people: listed.length, weight: listed.reduce((sum, one) => sum + Number(one), 0) }
+  return { ...written, draft: { ...draft, eligible } }
+}
+
+/**
+ * Returns the weights of the voters on the imported list, to plan an exchange and to check the eligible
+ * voters. Returns undefined if voters get letters, or there is no list. Also returns undefined for a poll,
+ * because its groups get their lists later.
+ */
+export async function listedWeights(
+  folder: ElectionFolder,
+  { draft, voters }: Publication,
+): Promise<readonly bigint[] | undefined> {
+  if (accessOf(draft) === 'letters' || draft.electorates !== undefined || voters === undefined)
+    return undefined
+  const { list } = await viewList(folder, voters)
+  return list.ok ? list.value.voters.map(({ weight }) => weight) : undefined
 }
 
 /** Returns the surroundings of a publication, with the files that its draft names. */

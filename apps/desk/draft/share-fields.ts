@@ -99,7 +99,8 @@ export function quorumFields(texts: Texts, draft: DraftContent, mistakes: Mistak
     field({ name: 'eligible', label: t.eligible, hint: t.eligibleHint, value: people, more }, mistakes),
     field({ name: 'eligible-weight', label: t.weight, hint: t.weightHint, value: weight, more }, mistakes),
   ]
-  const isNeeded = draft.eligible !== undefined || mistakes.eligible !== undefined
+  const isNeeded =
+    draft.eligible !== undefined || mistakes.eligible !== undefined || draft.exchange !== undefined
   return stack([
     heading(t.turnout),
     shareFields(texts, { kind: 'quorum', name: 'quorum', label: t.quorum, written: draft.quorum }, mistakes),

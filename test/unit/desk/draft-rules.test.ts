@@ -12,9 +12,11 @@ import { mistakesInRules } from '../../../apps/desk/draft/rule-mistakes.ts'
 import type { Form } from '../../../apps/desk/forms.ts'
 import { trialElection } from '../../../apps/desk/trial/draft.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
+import { companionOf } from '../../../core/ledger/index.ts'
 import { atADesk, type Browser, PASSPHRASE } from '../../support/desk/desk.ts'
 import { beginDraft, DRAFT, formFields, WRITTEN } from '../../support/desk/desk-drafts.ts'
 import { allFields } from '../../support/desk/draft-editor.ts'
+import { recordOf } from '../../support/ledger/ledger-builders.ts'
 
 type Typed = Readonly<Record<string, string>>
 
@@ -146,6 +148,22 @@ describe("the rules in a draft's form", () => {
       }
       assert.match(await checked(''), /people: 2, weight: 7/)
       assert.match(await checked('7'), /name="passphrase"/)
+    }))
+
+  it('get the eligible voters from the list if voters log in, and wait without either', () =>
+    atADesk(async ({ browser, chain }) => {
+      const { election = '' } = await beginDraft(browser)
+      const address = `draft?election=${election}`
+      const fields = { ...allFields((await browser.open(address)).text), ...WRITTEN, access: 'log-in' }
+      const { text } = await browser.send('draft', { ...fields, does: 'check' })
+      assert.match(text, /Enter how many people may vote/)
+      assert.doesNotMatch(text, /name="passphrase"/)
+      const list = Buffer.from('name,weight\nAda,5\nBo,2')
+      const { seen = '' } = formFields((await browser.send('voters', { election, does: 'bring', list })).text)
+      await browser.send('voters', { election, does: 'take', seen })
+      const shown = formFields((await browser.open(`publish?election=${election}`)).text)
+      await browser.send('publish', { ...shown, name: WRITTEN.name, passphrase: PASSPHRASE })
+      assert.deepEqual(companionOf(recordOf(chain, election)).rules?.eligible, { people: 2, weight: 7 })
     }))
 
   it('are published with a poll, shown on the page of each group, and copied to a new draft @long', () =>

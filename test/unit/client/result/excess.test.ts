@@ -47,7 +47,7 @@ describe('a count with more ballots than voters', () => {
   /** Each row has as many ballots as voters. `others` are the further electorates of a poll. */
   const FULL: Readonly<Record<string, Count & { readonly others?: readonly Count[] }>> = {
     'on the roll': { voted: 4, onPaper: 3 },
-    'with those who did not exchange their tickets': { voted: 7, onPaper: 2, offRoll: 2 },
+    'with those who did not exchange their tickets': { voted: 7, onPaper: 2, offRoll: 2, stated: 8 },
     'that the rules state': { voted: 7, onPaper: 3, stated: 10 },
     'of one electorate': { voted: 4, onPaper: 3, others: [{ voted: 1, onPaper: 0 }] },
     'that a poll states beyond its rolls': {
@@ -73,9 +73,14 @@ describe('a count with more ballots than voters', () => {
       }
     })
 
-  it('has none without rules either, because a ranking needs none to name a winner', () => {
-    const { rules: _, ...figures } = aMotion({ voted: 7, onPaper: 3 })
-    assert.equal(outcomeOf(figures), 'paper-weight')
+  it('has none only beside half-signed strikes, if the roll may lack voters', () => {
+    const { rules: _, ...unruled } = aMotion({ voted: 6, onPaper: 2 })
+    for (const figures of [unruled, aMotion({ voted: 6, onPaper: 3, offRoll: 1 })])
+      for (const undecided of [0, 1]) {
+        const one = { ...figures, paper: { ...figures.paper!, undecided } }
+        for (const whole of [one, addFigures([one, one])!])
+          assert.equal(outcomeOf(whole) === 'paper-weight', undecided > 0)
+      }
   })
 
   it('says why without speaking of weights', () => {

@@ -84,6 +84,8 @@ function budgetChecks(question: PlainQuestion, number: number, t: Messages): rea
 
 /** Whether a draft has rules but no eligible voters, although its roll will only have those who log in. */
 export function lacksEligible(draft: DraftContent): boolean {
+  // Several ballot papers always need letters, and are refused for that reason.
+  if (draft.paperHeads !== undefined) return false
   const { rules } = finishedQuestions(draft)
   return accessOf(draft) !== 'letters' && rules !== undefined && rules.eligible === undefined
 }

@@ -1,0 +1,74 @@
+/** Mistakes in rules that are easy to leave untested. `npm run mutate -- --planted` makes each of them. */
+import type { Edit } from '../simulator/planted/types.ts'
+
+export interface Mistake extends Edit {
+  readonly id: string
+  /** The test file that must fail. */
+  readonly test: string
+}
+
+export const PLANTED: readonly Mistake[] = [
+  {
+    id: 'strikes-while-sorting',
+    file: 'core/ledger/paper/paper.ts',
+    find: "phases: ['frozen', 'open']",
+    replace: "phases: ['frozen', 'open', 'sorting']",
+    test: 'test/unit/ledger/kinds-by-phases.test.ts',
+  },
+  {
+    id: 'changes-while-sorting',
+    file: 'core/ledger/changes/allowed.ts',
+    find: "if (phase === 'sorting')",
+    replace: 'if (false)',
+    test: 'test/unit/ledger/kinds-by-phases.test.ts',
+  },
+  {
+    id: 'tickets-opened-after-cancellation',
+    file: 'core/ledger/tickets/ticket-batches.ts',
+    find: "Kind<'ticketDecryption'> = {\n  since: 3,\n  phases: [",
+    replace: "Kind<'ticketDecryption'> = {\n  since: 3,\n  phases: ['abandoned', ",
+    test: 'test/unit/ledger/kinds-by-phases.test.ts',
+  },
+  {
+    id: 'not-opened-reworded',
+    file: 'core/ledger/reasons.ts',
+    find: 'not opened before its closing',
+    replace: 'not opened in time',
+    test: 'test/vectors/chains.test.ts',
+  },
+  {
+    id: 'no-result-reworded',
+    file: 'core/ledger/reasons.ts',
+    find: "noCount: 'no result:",
+    replace: "noCount: 'without a result:",
+    test: 'test/vectors/chains.test.ts',
+  },
+  {
+    id: 'ticket-shuffle-is-free',
+    file: 'core/ledger/tickets/ticket-batches.ts',
+    find: '8 + Math.floor(shuffle.length / POINT_BYTES)',
+    replace: '0',
+    test: 'test/vectors/chains.test.ts',
+  },
+  {
+    id: 'ticket-shuffle-in-version-1',
+    file: 'core/ledger/tickets/ticket-batches.ts',
+    find: "Kind<'ticketShuffle'> = {\n  since: 3",
+    replace: "Kind<'ticketShuffle'> = {\n  since: 1",
+    test: 'test/unit/ledger/kinds-by-phases.test.ts',
+  },
+  {
+    id: 'exact-votes-miss-the-threshold',
+    file: 'core/election/verdict/lists.ts',
+    find: 'votes >= (hurdle?.needed ?? 1n)',
+    replace: 'votes > (hurdle?.needed ?? 0n)',
+    test: 'test/unit/client/result/verdict.test.ts',
+  },
+  {
+    id: 'stored-headers-ignored',
+    file: 'client/light/witnesses.ts',
+    find: 'const stored = store.at(height)',
+    replace: 'const stored = undefined',
+    test: 'test/unit/client/light/witnesses.test.ts',
+  },
+]

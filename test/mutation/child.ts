@@ -19,10 +19,17 @@ const deadline = new Float64Array(new SharedArrayBuffer(8)).fill(Number.POSITIVE
 new Worker(WATCHDOG, { eval: true, execArgv: [], workerData: deadline })
 
 const reached = new Set<string>()
+/** How often the expression of each mutant has begun without giving a value, because it threw. */
+const unfinished = new Map<string, number>()
 /** The object that `withSwitches` refers to. */
 const $mutation = {
   id: undefined as string | undefined,
+  isOn(id: string): boolean {
+    unfinished.set(id, (unfinished.get(id) ?? 0) + 1)
+    return this.id === id
+  },
   seen(id: string, value: unknown, differs: (value: unknown) => unknown): unknown {
+    unfinished.set(id, (unfinished.get(id) ?? 0) - 1)
     if (this.id === undefined && !reached.has(id) && differs(value)) reached.add(id)
     return value
   },
@@ -37,6 +44,8 @@ function processorMs(): number {
 let countedMs = 0
 /** Returns the time that was used, and the mutants that were reached, since the last call. */
 function lap(): Cost {
+  for (const [id, times] of unfinished) if (times > 0) reached.add(id)
+  unfinished.clear()
   const cost = { ms: processorMs() - countedMs, reached: [...reached] }
   countedMs += cost.ms
   reached.clear()

@@ -1,6 +1,6 @@
 /** Chooses the tests for a mutant, and finds one that fails with the mutant and passes without it. */
 import type { Mutant } from './mutants.ts'
-import { type Job, type Report, runAlone, Tester } from './tester.ts'
+import { type Cost, type Job, type Report, runAlone, Tester } from './tester.ts'
 
 /** Maximum processor time of the tests that a mutant gets in one round, as measured without the mutant. */
 const BUDGET_MS = 20_000
@@ -27,16 +27,15 @@ export interface Trial extends Job {
 }
 
 /** Returns the tests that may notice a mutant, by file. Cheap and near files come first. */
-export function trialsOf(
-  mutant: Mutant,
-  baselines: readonly Baseline[],
-  isInLoading: boolean,
-): readonly Trial[] {
+export function trialsOf(mutant: Mutant, baselines: readonly Baseline[]): readonly Trial[] {
   const words = mutant.file.split(/\W/).slice(1, -1)
+  const reaches = ({ reached }: Cost): boolean => reached.includes(mutant.id)
+  // A module loads once, so any test may depend on a value that was computed then.
+  const isConstant =
+    baselines.some(({ loading }) => reaches(loading)) && !baselines.some(({ tests }) => tests.some(reaches))
   const trials = baselines.flatMap(({ file, text, loading, tests }) => {
-    const direct = tests.filter(({ reached }) => reached.includes(mutant.id))
-    // A module loads once, so any test may depend on a value that was computed then.
-    const isAll = loading.reached.includes(mutant.id) || (isInLoading && direct.length === 0)
+    const direct = tests.filter(reaches)
+    const isAll = reaches(loading) || isConstant
     const chosen = isAll ? tests : direct
     if (chosen.length === 0) return []
     const ms = chosen.reduce((sum, test) => sum + test.ms, loading.ms)
@@ -45,7 +44,7 @@ export function trialsOf(
       words.filter((word) => file.includes(word)).length +
       Number(file.startsWith('test/vectors/')) +
       2 * Number(text.includes(mutant.declaration)) +
-      3 * Number(isDirect || loading.reached.includes(mutant.id))
+      3 * Number(isDirect || reaches(loading))
     const titles = chosen.map(({ title }) => title)
     return [{ file, titles, ms, isDirect, limitMs: 15_000 + 5 * ms, rank: (ms + 200) / 3 ** nearness }]
   })

@@ -120,14 +120,12 @@ async function runRandom(seed: number, count: number, only: Filter): Promise<num
 async function survivorsOf(mutants: readonly Mutant[], shared: Tester): Promise<readonly Mutant[]> {
   const version = versionOf(shared)
   const left = new Set(mutants)
-  const inLoading = new Set<string>()
   for (const [round, tests] of ROUNDS.entries()) {
     const isDue = ({ id }: Mutant): boolean => round === 0 || !(id in HARMLESS)
     if (![...left].some(isDue)) break
     // Mutants may have left wrong values in the caches of the process.
     shared.stop()
     const baselines = await baselinesOf(tests, version, shared)
-    for (const id of baselines.flatMap(({ loading }) => loading.reached)) inLoading.add(id)
     const hashes = new Map(baselines.map(({ file, text }) => [file, hash('sha256', text)]))
     for (const [pass, search] of Object.entries({ quick: quickCatchOf, thorough: catchOf })) {
       const due = [...left].filter(isDue)
@@ -137,7 +135,7 @@ async function survivorsOf(mutants: readonly Mutant[], shared: Tester): Promise<
         const keyOf = (file: string): string => `${version} ${stage} ${mutant.id} ${hashes.get(file)}`
         let caught = baselines.map(({ file }) => load<Catch | false>(keyOf(file))).find(Boolean)
         if (!caught) {
-          const trials = trialsOf(mutant, baselines, inLoading.has(mutant.id))
+          const trials = trialsOf(mutant, baselines)
           const untried = trials.filter(({ file }) => load(keyOf(file)) === undefined)
           caught = await search(mutant.id, untried, shared)
           for (const { file } of caught ? [caught] : untried) save(keyOf(file), caught ?? false)

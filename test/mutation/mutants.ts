@@ -178,7 +178,7 @@ export function withSwitches(sources: Sources, mutants: readonly Mutant[]): Sour
         file,
         at: start,
         rank,
-        text: ` $mutation.seen('${id}', $mutation.id === '${id}' ? (${replacement}) : (`,
+        text: ` $mutation.seen('${id}', $mutation.isOn('${id}') ? (${replacement}) : (`,
       },
       { file, at: end, rank: -rank, text: `), ($value) => ${differs})` },
     ])

@@ -9,7 +9,9 @@ import { compiled, drawn, type Mutant, mutantsOf, withSwitches } from './mutants
 import { PLANTED } from './planted.ts'
 import { runAlone, Tester } from './tester.ts'
 
-const RULE = 'const LEAST = 18\nexport const mayVote = (age: number) => age >= LEAST && age < 200\n'
+const RULE = `const LEAST = 18
+  export const mayVote = (age: number) => age >= LEAST && age < 200
+  export function check(age: string) { BigInt(age) }`
 const mutantsIn = (text: string): readonly Mutant[] => mutantsOf({ 'rule.ts': text })
 const changes = (mutants: readonly Mutant[]): string[] => mutants.map(({ replacement }) => replacement)
 
@@ -40,9 +42,10 @@ describe('the mutation tool', () => {
     inTemporaryDirectory(async (directory) => {
       const [rule, file] = [join(realpathSync(directory), 'rule.mjs'), join(directory, 'test.mjs')]
       const text = `import assert from 'node:assert'
-        import { mayVote } from './rule.mjs'
+        import { check, mayVote } from './rule.mjs'
         let isPrepared = false
         it('admits', () => assert(mayVote(18)))
+        it('throws', () => assert.throws(() => check('old')))
         it('prepares', () => { isPrepared = true })
         it('fails alone', () => { mayVote(200); assert(isPrepared) })`
       writeFileSync(rule, '')
@@ -51,14 +54,15 @@ describe('the mutation tool', () => {
       const shared = new Tester(compiled(withSwitches({ [rule]: RULE }, mutants)))
       try {
         const baseline = { ...(await shared.run({ file, limitMs: FILE_LIMIT_MS })), file, text }
-        assert.equal(baseline.tests.length, 3)
+        assert.equal(baseline.tests.length, 4)
         for (const [change, failure] of [
           ['(age) > (LEAST)', 'admits'],
           ['18 + 1', 'admits'],
+          ['undefined', 'throws'],
           ['(age) <= (200)', undefined],
         ]) {
           const mutant = mutants.find(({ replacement }) => replacement === change)!
-          const trials = trialsOf(mutant, [baseline], false)
+          const trials = trialsOf(mutant, [baseline])
           const caught =
             (await quickCatchOf(mutant.id, trials, shared)) ?? (await catchOf(mutant.id, trials, shared))
           assert.equal(caught?.failure, failure, change)

@@ -91,13 +91,18 @@ describe('a poll over several electorates', () => {
       assert.match(readFileSync(path('report.html'), 'utf8'), /Sum of the results that there are/)
       const exported = await run('export', cut.id, '--out', path('archives'))
       assert.match(exported.stderr, /warning: Piraeus has no archive: it is abandoned/)
-      assert.deepEqual(readdirSync(path('archives')), ['1-Athens.bel', '3-Marathon.bel'])
+      assert.deepEqual(readdirSync(path('archives')), [
+        '1-Athens.bel',
+        '1-Athens.proofs',
+        '3-Marathon.bel',
+        '3-Marathon.proofs',
+      ])
     }))
 
   it('has an archive for each electorate, which an audit accepts, and a report with the sum @long', () =>
     inCounty(whole, async ({ run, path }) => {
       assert.equal((await run('export', poll.id, '--out', path('archives'))).exitCode, 0)
-      const files = readdirSync(path('archives'))
+      const files = readdirSync(path('archives')).filter((file) => !file.endsWith('.proofs'))
       assert.deepEqual(files, ['1-Athens.bel', '2-Piraeus.bel', '3-Marathon.bel'])
       for (const file of files)
         assert.equal((await runCommand(['audit', path(`archives/${file}`)])).exitCode, 0)

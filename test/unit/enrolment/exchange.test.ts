@@ -150,6 +150,8 @@ describe('an enrolment desk for an election with exchanges', () => {
       const now = await readFacts(client, ENROLLED.uuid)
       assert.deepEqual(now?.exchanges, desk.terms.exchanges)
       const restarted = await open()
+      await until(async () => (await readCastStates(directory))[SINGLE.uuid]?.isOver === true)
+      extend(chain, [], DOUBLE_RESERVE.opensAt)
       await until(() => chain.ballots.size === 3)
       const out = [...chain.ballots.values()].map((ballot) => exchangedBy(chain, ballot))
       assert.deepEqual(out.toSorted(), devices.map(publicOf).toSorted())

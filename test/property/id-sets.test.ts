@@ -57,6 +57,13 @@ describe('a set of ids', () => {
     )
   })
 
+  it('proves an absence through several levels of branches', () => {
+    const [absent, ...ids] = Array.from({ length: 40 }, (_, i) => sha256(`id ${i}`).with(0, 0xab))
+    const proof = proveAbsence(trieOf(ids), absent!)
+    assert.equal(proof.siblings.length, 3 * 15)
+    assert.ok(isAbsent(plainRoot(ids.map(toHex)), absent!, proof))
+  })
+
   it('is the same of ids that were put in together, and every older version stays as it was', () => {
     fc.assert(
       fc.property(ANY_SET, fc.array(fc.nat(40), { maxLength: 8 }), fc.boolean(), (ids, counts, isAsked) => {

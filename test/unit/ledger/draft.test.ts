@@ -23,6 +23,7 @@ import {
   QUESTIONS,
   thresholdTrustees,
 } from '../../support/ledger/ledger-builders.ts'
+import { ALL_TYPES } from '../../support/ledger/mixing-builders.ts'
 
 const base = QUESTIONS[0]!
 const question = (changes: Partial<Question>): Partial<ElectionDraft> => ({
@@ -222,4 +223,23 @@ describe('a draft in JSON', () => {
       assert.equal(parsed.error.code, 'draft-invalid')
       assert.match(parsed.error.detail, detail)
     })
+})
+
+describe('the bytes of a question with lists', () => {
+  it('have only one form', () => {
+    const json = anyQuestionsJson([ALL_TYPES[1]!]).slice(1, -1)
+    const decoded = (changes: Partial<Question>) =>
+      draftCodec.decode(
+        draftCodec.encode(aDraft(question({ question: '', answers: [json], min: 1, max: 0, ...changes }))),
+      )
+    assert.deepEqual(unwrap(decoded({})).questions, [ALL_TYPES[1]])
+    for (const changes of [
+      { answers: [json, ''] },
+      { answers: [json.slice(0, 9), json.slice(9)] },
+      { answers: [` ${json}`] },
+      { question: '?' },
+      { blank: true },
+    ])
+      assert.equal(decoded(changes).ok, false, JSON.stringify(changes))
+  })
 })

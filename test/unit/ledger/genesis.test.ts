@@ -70,6 +70,27 @@ describe('a genesis file', () => {
     ])
   })
 
+  it('takes the least value of each time, and no lower one', () => {
+    const least = {
+      blockIntervalMs: 0,
+      heartbeatMs: 1,
+      roundTimeoutMs: 1,
+      roundTimeoutStepMs: 0,
+      roundTimeoutCapMs: 1,
+    }
+    const parsed = (parameters: Json) => parseGenesis(fileWith((json) => (json.parameters = parameters)))
+    assert.deepEqual(unwrap(parsed(least)).parameters, least)
+    for (const [name, value] of Object.entries(least))
+      assert.equal(parsed({ ...least, [name]: value - 1 }).ok, false, name)
+  })
+
+  it('is refused with a key that is no text', () => {
+    for (const publicKey of [null, 7, [...'0'.repeat(64)]]) {
+      const parsed = parseGenesis(fileWith((json) => (json.validators = [{ ...validator(1), publicKey }])))
+      assert.match(parsed.ok ? 'ok' : parsed.error.detail, /publicKey/)
+    }
+  })
+
   it('may say how many blocks lie between a decision and its effect, at least two', () => {
     const genesis = aGenesis({ noticeBlocks: MIN_NOTICE_BLOCKS })
     assert.deepEqual(unwrap(parseGenesis(genesisFile(genesis))), genesis)

@@ -1,6 +1,7 @@
 /** Limits that no test could reach by filling something: the state is given the size instead. */
 
 import { strict as assert } from 'node:assert'
+import { toHex } from '../../../core/base/index.ts'
 import {
   buildBlock,
   checkTransaction,
@@ -14,18 +15,24 @@ import {
   BOARD_DEPTH,
   MAX_BALLOT_BYTES,
   MAX_BALLOTS,
+  MAX_BALLOTS_PER_MINUTE,
   MAX_ELECTIONS,
   MAX_LIVE_ELECTIONS,
+  MAX_PLACES_EVER,
+  MAX_PLACES_PER_DAY,
   MAX_RECORD_BYTES,
   MAX_ROLL_CHUNKS,
 } from '../../../core/ledger/limits.ts'
+import { placesOf } from '../../../core/ledger/record/used-places.ts'
 import { withRecord } from '../../../core/ledger/state/election-state.ts'
 import { findElection, withElection } from '../../../core/ledger/state/state.ts'
 import { NO_VOTERS } from '../../../core/ledger/state/voter-places.ts'
 import { zeroList } from '../../../core/ledger/trees/list-tree.ts'
+import { draftBy } from '../../support/ledger/companions.ts'
 import {
   aBallot,
   aChain,
+  aChainOfVersion,
   aDraft,
   anOpenElection,
   aPreparation,
@@ -33,8 +40,12 @@ import {
   beleniosOf,
   cast,
   extend,
+  GENESIS_TIME,
   inputsOf,
+  keyOf,
+  restart,
 } from '../../support/ledger/ledger-builders.ts'
+import { assertLastRefused } from '../../support/ledger/refusals.ts'
 
 function codeOf(checked: ReturnType<typeof checkTransaction>): string {
   return checked.ok ? 'ok' : checked.error.code
@@ -106,6 +117,50 @@ describe('the ledger takes no more than its limit', () => {
     const closed = buildBlock(voted.execution.state, [], draft.closesAt, inputs)
     assert.equal(findElection(closed.execution.state, uuid)?.record.board?.height, MAX_BALLOTS + 2)
   })
+
+  it('of places that an administrator ever drafts', () => {
+    const chain = aChain()
+    const { state } = chain
+    const check = (total: number): string => {
+      const usedPlaces = new Map([[toHex(keyOf('administrator 1')), total - placesOf({ draft: aDraft() })]])
+      const sized = { ...state, inside: { ...state.inside, usedPlaces } }
+      return codeOf(checkTransaction(sized, draftBy(chain, aDraft()), state.head.time))
+    }
+    assert.equal(check(MAX_PLACES_EVER), 'ok')
+    assert.equal(check(MAX_PLACES_EVER + 1), 'draft-invalid')
+  })
+
+  it('of places that an administrator drafts in a day', () => {
+    const chain = aChain()
+    extend(chain, [draftBy(chain, aDraft())])
+    extend(chain, [], aDraft().opensAt)
+    const ended = findElection(chain.state, aDraft().uuid)!
+    const midnight = GENESIS_TIME + 86_400_000
+    const draft = aDraft({ uuid: 'Second1Bridge2', opensAt: midnight + 60_000, closesAt: midnight + 120_000 })
+    const check = (total: number, time: number, name = 'administrator 1'): string => {
+      const pieces = { ids: [], own: total - placesOf(ended.record) - placesOf({ draft }) }
+      const sized = withElection(chain.state, withRecord(ended, { pieces, administrator: keyOf(name) }))
+      return codeOf(checkTransaction(sized, draftBy(chain, draft), time))
+    }
+    assert.equal(check(MAX_PLACES_PER_DAY, midnight - 1), 'ok')
+    assert.equal(check(MAX_PLACES_PER_DAY + 1, midnight - 1), 'draft-invalid')
+    assert.equal(check(MAX_PLACES_PER_DAY + 1, midnight), 'ok')
+    assert.equal(check(MAX_PLACES_PER_DAY + 1, midnight - 1, 'administrator 2'), 'ok')
+  })
+
+  for (const version of [3, 4])
+    it(`of a voter's ballots in a minute: in version ${version}, ${version < 4 ? 'only in pools' : 'also in blocks'}`, () => {
+      const chain = aChainOfVersion(version)
+      const election = beleniosOf(chain, anOpenElection(chain))
+      const ballot = (number: number) => cast(aBallot(election, 0, undefined, `ballot ${number}`))
+      for (let i = 1; i <= MAX_BALLOTS_PER_MINUTE; i++) extend(chain, [ballot(i)])
+      assert.equal(codeOf(checkTransaction(chain.state, ballot(0), chain.state.head.time)), 'too-often')
+      if (version < 4) extend(chain, [ballot(0)])
+      else {
+        restart(chain)
+        assertLastRefused(chain, [ballot(0)], 'too-often')
+      }
+    })
 
   it('of chunks of one roll', () => {
     const chain = aChain()

@@ -4,6 +4,7 @@ import { sha256 } from '../../../core/crypto/index.ts'
 import {
   decodeRecord,
   type ElectionRecord,
+  electionCeremony,
   encodeRecord,
   loadState,
   splitRoll,
@@ -11,6 +12,17 @@ import {
   type Transaction,
   type Unsigned,
 } from '../../../core/ledger/index.ts'
+import { ceremonyRoot, encodeCeremony } from '../../../core/ledger/record/ceremony-ssz.ts'
+import {
+  boardEntries,
+  boardKey,
+  ceremonyKey,
+  headCodec,
+  headKey,
+  recordKey,
+  strikeKey,
+} from '../../../core/ledger/state/image.ts'
+import { agreed, replacing } from '../../support/ledger/changes.ts'
 import { evidenceAgainst } from '../../support/ledger/evidence-builders.ts'
 import {
   aBallot,
@@ -25,9 +37,11 @@ import {
   closeElection,
   extend,
   keyOf,
+  recordOf,
   signed,
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
+import { openWith } from './changes/stage.ts'
 
 /**
  * A chain with everything an image can hold: an open election with ballots, one with unfinished rolls, two
@@ -236,5 +250,76 @@ describe('a state loaded from its durable image', () => {
     extend(abandoned, [], aDraft().opensAt)
     assert.equal(abandoned.image.size, withChunks - 1)
     assert.ok(load(abandoned, entriesOf(abandoned)).ok)
+  })
+})
+
+describe('the refusal of a damaged image', () => {
+  type Entry = readonly [Uint8Array, Uint8Array]
+  const { chain, uuid } = openWith({ spares: 2 })
+  extend(chain, agreed(chain, uuid, replacing(0, 5)))
+  const record = recordOf(chain, uuid)
+  const head = unwrap(headCodec.decode(chain.image.get(toHex(headKey()))![1]))
+  const aHead = (fields: Partial<typeof head>): Entry => [headKey(), headCodec.encode({ ...head, ...fields })]
+  const aRecord = (fields: Partial<ElectionRecord>): Entry => [
+    recordKey(0),
+    encodeRecord({ ...record, ...fields }),
+  ]
+  const unfinished = { ...electionCeremony(chain.state, uuid)!, step: 'keys' } as const
+  const made = record.changes!.made.map((one) => ({
+    ...one,
+    request: { ...one.request, change: replacing(99, 5) },
+  }))
+
+  /** These entries replace the stored ones with the same keys. */
+  function refusalWith(...entries: readonly Entry[]): string {
+    const loaded = load(chain, [...entriesOf(chain), ...entries])
+    return loaded.ok ? 'ok' : loaded.error.detail
+  }
+
+  const DAMAGES: readonly (readonly [string, RegExp, ...Entry[]])[] = [
+    ['an unreadable head', /head is malformed/, [headKey(), new Uint8Array(1)]],
+    ['a head at height 0', /not after the genesis/, aHead({ height: 0 })],
+    ['a head at the time of the genesis', /not after the genesis/, aHead({ time: chain.genesis.time })],
+    ['a missing election', /election 1 is missing/, aHead({ elections: 2 })],
+    ['a surplus election', /1 elections, not 0/, aHead({ elections: 0 })],
+    ['another state root', /the state root is/, aHead({ stateRoot: sha256('other') })],
+    ['a gap in the board', /ballot 0 is missing/, [boardKey(0, 1), boardEntries([sha256('id')], [0])]],
+    [
+      'a ballot from beyond the roll',
+      /^election 0: a ballot is from nobody/,
+      [boardKey(0, 0), boardEntries([sha256('id')], [record.roll!.voters])],
+    ],
+    [
+      'a revoked credential that is not on the roll',
+      /does not fit the roll/,
+      aRecord({ changes: { ...record.changes!, made } }),
+    ],
+    ['another ceremony', /ceremony has another root/, [ceremonyKey(0), encodeCeremony(unfinished)]],
+    [
+      'a key without a finished ceremony',
+      /frozen without all keys/,
+      [ceremonyKey(0), encodeCeremony(unfinished)],
+      aRecord({ ceremonyRoot: ceremonyRoot(unfinished) }),
+    ],
+    ['another election hash', /another election hash/, aRecord({ electionHash: sha256('other') })],
+  ]
+  for (const [what, detail, ...entries] of DAMAGES)
+    it(`names ${what}`, () => assert.match(refusalWith(...entries), detail))
+
+  it('names a strike that the record does not count', () => {
+    const { paper: _, ...bare } = record
+    assert.match(
+      refusalWith([recordKey(0), encodeRecord(bare)], [strikeKey(0, 0), Uint8Array.of(1, 0, 0, 0)]),
+      /struck off by nobody/,
+    )
+  })
+
+  it('names a key of any kind that is a byte too short or too long', () => {
+    for (const [kinds, length] of Object.entries({ hga: 1, vrok: 5, bsntm: 9, p: 13, c: 41 }))
+      for (const kind of kinds)
+        for (const wrong of [length - 1, length + 1]) {
+          const key = new Uint8Array(wrong).fill(kind.charCodeAt(0), 0, 1)
+          assert.equal(refusalWith([key, new Uint8Array(4)]), `an unknown key ${toHex(key)}`)
+        }
   })
 })

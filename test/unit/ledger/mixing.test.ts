@@ -2,6 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { toHex, unwrap } from '../../../core/base/index.ts'
 import { type ArchiveEntry, auditArchive, writeArchive } from '../../../core/election/index.ts'
+import { shuffleBytes } from '../../../core/election/internal.ts'
 import {
   awaitedTrustees,
   boardEntries,
@@ -10,9 +11,13 @@ import {
   electionCeremony,
   loadState,
   resultOf,
+  rowsToShuffle,
+  splitMixing,
   stateRoot,
   type Transaction,
 } from '../../../core/ledger/index.ts'
+import { withRecord } from '../../../core/ledger/state/election-state.ts'
+import { findElection, withElection } from '../../../core/ledger/state/state.ts'
 import {
   aChain,
   aChainOfVersion,
@@ -36,7 +41,9 @@ import {
   anAnyBallot,
   answersOf,
   aShuffle,
+  signer,
 } from '../../support/ledger/mixing-builders.ts'
+import { assertRefused } from '../../support/ledger/refusals.ts'
 
 /** Any two of three trustees can decrypt. */
 const TWO_OF_THREE = thresholdTrustees(3, 2)
@@ -177,6 +184,33 @@ describe('an election with lists and rankings', () => {
     assert.throws(() => extend(chain, [later]), /wrong-step/)
     const short = signed(chain.networkId, { ...first, content: first.content.slice(1) }, 'trustee 1')
     assert.throws(() => extend(chain, [short]), /wrong-step/)
+  })
+
+  it('gives each trustee the output of the shuffle before', () => {
+    const { chain, uuid } = aClosedElection(thresholdTrustees(3, 3))
+    for (const name of ['trustee 1', 'trustee 2']) {
+      const before = rowsToShuffle(chain.state, uuid)
+      extend(chain, aShuffle(chain, uuid, name))
+      assert.notDeepEqual(rowsToShuffle(chain.state, uuid), before, name)
+    }
+  })
+
+  it('takes no part from a stranger', () => {
+    const { chain, uuid } = aClosedElection()
+    assertRefused(chain, aShuffle(chain, uuid, 'trustee 4')[0]!, 'unknown-trustee', 'check')
+  })
+
+  it('forgets the parts of a shuffle that its trustee begins again', () => {
+    const { chain, uuid, record } = aClosedElection()
+    // The size of a shuffle follows from this number alone, and now needs two parts.
+    const voted = 2000
+    chain.state = withElection(chain.state, withRecord(findElection(chain.state, uuid)!, { voted }))
+    for (const byte of [1, 2]) {
+      const [first] = splitMixing(uuid, keyOf('trustee 1'), new Uint8Array(shuffleBytes(1, voted)).fill(byte))
+      extend(chain, [signer(chain, uuid, 'trustee 1')(first!)])
+      const { publications, faults } = record().mixing!
+      assert.deepEqual([publications.map(({ parts }) => parts), faults], [[1], []])
+    }
   })
 
   it('needs protocol version 2, and a roll without weights', () => {

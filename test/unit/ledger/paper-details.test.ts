@@ -61,6 +61,22 @@ describe('the details of paper totals', () => {
     assert.deepEqual(states('registrar 2', BARE, 3), BARE)
   })
 
+  it('give no agreement if the registrars differ in one count alone', () => {
+    const chain = closed()
+    extend(chain, [
+      aPaperCount(chain, uuid, 'registrar 1', DETAILED_TOTALS),
+      aPaperCount(chain, uuid, 'registrar 2', withRow(0, [1n, 1n, 1n])),
+    ])
+    assert.equal(ledger.agreedTotals(recordOf(chain, uuid)), undefined)
+  })
+
+  it('have only whole numbers from 0 to 255 on a ballot', () => {
+    const record = recordOf(closed(), uuid)
+    const faultOf = (number: number) => ledger.faultOfTotals(record, withPiles(pile(3, 1, 0, number)))
+    for (const number of [0, 255]) assert.equal(faultOf(number), undefined)
+    for (const number of [-1, 0.5, 256]) assert.match(faultOf(number) ?? '', /from 0 to 255/)
+  })
+
   it('are signed, and stay out of the list of elections', () => {
     const chain = closed()
     const stated = aPaperCount(chain, uuid, 'registrar 1', DETAILED_TOTALS)

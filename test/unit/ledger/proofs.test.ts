@@ -12,20 +12,25 @@ import {
   NEWEST_VERSION,
   proveCounting,
   proveOnBoard,
+  proveOutline,
   proveRecord,
   type RecordProof,
   type State,
   stateRoot,
   validatorsRoot,
   verifyCounting,
+  verifyExtends,
   verifyOnBoard,
+  verifyOutline,
   verifyRecord,
 } from '../../../core/ledger/index.ts'
+import { proveNotOnRoll, verifyNotOnRoll } from '../../../core/ledger/proofs/absence.ts'
 import { recordRoot } from '../../../core/ledger/record/record.ts'
 import { evidenceAgainst } from '../../support/ledger/evidence-builders.ts'
 import {
   aBallot,
   aChain,
+  aChainOfVersion,
   aFrozenElection,
   aGenesis,
   anOpenElection,
@@ -251,5 +256,37 @@ describe('a proof', () => {
   it('of counting is refused for an election without a roll', () => {
     const { roll: _, ...without } = record
     assert.equal(verifyCounting(without, proveCounting(chain.state, uuid, roll[0]!.credential)!).ok, false)
+  })
+})
+
+describe('a proof that a credential is not on the roll', () => {
+  it('exists for strangers, and for no voter', () => {
+    const { chain, uuid } = votedChain()
+    for (const [voter, { credential }] of aRoll(9).entries()) {
+      const proof = proveNotOnRoll(chain.state, uuid, credential)
+      assert.equal(
+        proof && verifyNotOnRoll(recordOf(chain, uuid), credential, proof).ok,
+        voter < 3 ? undefined : true,
+      )
+    }
+  })
+})
+
+describe('an outline', () => {
+  it('is proved for a record of every protocol version', () => {
+    for (let version = 1; version <= NEWEST_VERSION; version++) {
+      const chain = aChainOfVersion(version)
+      const uuid = aFrozenElection(chain)
+      const proof = proveOutline(chain.state, uuid, ['phase'])!
+      assert.deepEqual(unwrap(verifyOutline(stateRoot(chain.state), proof, ['phase'])), { phase: 'frozen' })
+    }
+  })
+})
+
+describe('a board', () => {
+  it('does not extend one that claims more ballots under the same root', () => {
+    const board = { ballots: 2, ballotsRoot: sha256('root') }
+    assert.equal(unwrap(verifyExtends(board, board, undefined)), true)
+    assert.equal(unwrap(verifyExtends({ ...board, ballots: 3 }, board, undefined)), false)
   })
 })

@@ -18,7 +18,8 @@ import {
   rulesOf,
   verifyGovernance,
 } from '../../../core/ledger/index.ts'
-import { NEWEST_VERSION, OLDEST_VERSION } from '../../../core/ledger/protocol-version.ts'
+import { applies, NEWEST_VERSION, OLDEST_VERSION } from '../../../core/ledger/protocol-version.ts'
+import { draftBy } from '../../support/ledger/companions.ts'
 import { evidenceAgainst } from '../../support/ledger/evidence-builders.ts'
 import {
   aMotion,
@@ -26,8 +27,18 @@ import {
   LATER_RELEASE,
   NEXT_RELEASE,
   OLD_RELEASE,
+  upgradeToVersion4,
 } from '../../support/ledger/governance-builders.ts'
-import { aChain, aGenesis, extend, inputsOf, type TestChain } from '../../support/ledger/ledger-builders.ts'
+import {
+  aChain,
+  aChainOfVersion,
+  aDraft,
+  aGenesis,
+  extend,
+  inputsOf,
+  recordOf,
+  type TestChain,
+} from '../../support/ledger/ledger-builders.ts'
 import { assertRefused } from '../../support/ledger/refusals.ts'
 
 const FROM = 5
@@ -148,5 +159,18 @@ describe('the header of a later version', () => {
     }
     const { version: _, ...first } = block.header
     assert.notEqual(toHex(blockId(block.header)), toHex(blockId(first)))
+  })
+})
+
+describe('an election that was drafted before version 4', () => {
+  it('gets steps with the upgrade, but its plans can never change', () => {
+    const chain = aChainOfVersion(3)
+    const rules = () =>
+      (['steps', 'changes'] as const).filter((rule) => applies(rule, recordOf(chain, aDraft().uuid)))
+    extend(chain, [draftBy(chain, aDraft())])
+    assert.deepEqual(rules(), [])
+    upgradeToVersion4(chain)
+    extend(chain, [])
+    assert.deepEqual(rules(), ['steps'])
   })
 })

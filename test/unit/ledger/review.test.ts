@@ -1,7 +1,8 @@
 /** The rules V1 to V6 of a count that validators review. */
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../core/base/index.ts'
+import { concatAll, unwrap } from '../../../core/base/index.ts'
 import { auditArchive } from '../../../core/election/index.ts'
+import { shuffleBytes } from '../../../core/election/internal.ts'
 import {
   awaitedTrustees,
   checkTransaction,
@@ -11,11 +12,15 @@ import {
   mixingTurnMs,
   resultOf,
   type Transaction,
+  transactionId,
 } from '../../../core/ledger/index.ts'
+import { awaitsValidators, mixingPieces } from '../../../core/ledger/mixing/review.ts'
 import { allNumbers, NO_NUMBERS, numbersAt, withNumbersAt } from '../../../core/ledger/state/cast-numbers.ts'
+import { withRecord } from '../../../core/ledger/state/election-state.ts'
+import { findElection, withElection } from '../../../core/ledger/state/state.ts'
 import { aCopy } from '../../support/client/certified-peers.ts'
 import { aChange, aMotionFor, anApproval } from '../../support/ledger/governance-builders.ts'
-import { extend, recordOf } from '../../support/ledger/ledger-builders.ts'
+import { extend, recordOf, signed } from '../../support/ledger/ledger-builders.ts'
 import { askPeer } from '../../support/ledger/plain-evidence.ts'
 import {
   ALWAYS_REVIEWING,
@@ -177,6 +182,36 @@ describe('a count that validators review', () => {
     assert.equal(turnLength(count), turn)
     await workInTurn(count, [1, 2, 1, 2])
     assert.equal(recordIn(count).phase, 'tallied')
+  })
+
+  it('V3 waits for the validators only while work is in the queue', async () => {
+    const count = aCount()
+    assert.equal(awaitsValidators(recordIn(count)), true)
+    await reviewAll(count)
+    assert.equal(awaitsValidators(recordIn(count)), false)
+  })
+
+  it('V2 takes the pieces of long work in any order', async () => {
+    const count = await workInTurn(aCount(), [])
+    const { chain, uuid } = count
+    const [announcement] = await aWork(count, 1)
+    assert.ok(announcement.kind === 'mixingPart')
+    // The size of a shuffle follows from this number alone.
+    const voted = 3000
+    chain.state = withElection(chain.state, withRecord(findElection(chain.state, uuid)!, { voted }))
+    const pieces = mixingPieces(uuid, { owner: 1, step: 0 }, new Uint8Array(shuffleBytes(1, voted)))
+    extend(chain, [
+      signed(
+        chain.networkId,
+        { ...announcement, content: concatAll(pieces.map(transactionId)) },
+        'trustee 1',
+      ),
+    ])
+    const waiting = [2, 0, 1].map((index) => {
+      extend(chain, [pieces[index]!])
+      return recordIn(count).review!.waiting.length
+    })
+    assert.deepEqual(waiting, [0, 0, 1])
   })
 
   it('V2 refuses an announced piece that is a byte too short or too long', async () => {

@@ -8,6 +8,7 @@ import {
   ticketPosition,
   withTickets,
 } from '../../../core/ledger/state/ticket-book.ts'
+import { trieRoot } from '../../../core/ledger/trees/id-trie.ts'
 
 const ticket = (number: number): Uint8Array => sha256(`ticket ${number}`)
 
@@ -28,6 +29,14 @@ describe('the book of named tickets', () => {
     assert.deepEqual(waiting.waiting, [1, 2, 4, 6])
     assert.equal(ticketPosition(waiting, ticket(6)), 6)
     assert.deepEqual(withTickets(waiting, entries([4, 1], 'opened')).waiting, [2, 6])
+  })
+
+  it('indexes a ticket once, however often its entry changes', () => {
+    const named = withTickets(emptyBook(), entries([0, 1], 'named'))
+    assert.deepEqual(
+      trieRoot(withTickets(named, entries([1], 'waiting')).positions),
+      trieRoot(named.positions),
+    )
   })
 
   it('reads a long list of those who wait once for many tickets, not once for each', () => {

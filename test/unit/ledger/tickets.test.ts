@@ -349,6 +349,22 @@ describe('the trustees of an exchange', () => {
     assertRefused(chain, decryption, 'decryption-invalid', 'verify', /proof/)
   })
 
+  it('cannot have a shuffle or decryption of another length verified', () => {
+    const chain = beginning()
+    assertRefused(
+      chain,
+      aTicketShuffle(chain, 'trustee 1', undefined, (bytes) => bytes.slice(1)),
+      'malformed',
+      'check',
+    )
+    for (const name of ['trustee 1', 'trustee 2']) extend(chain, [aTicketShuffle(chain, name)])
+    const short = aTicketDecryption(chain, 'trustee 1', undefined, ({ decryption, credentials }) => ({
+      decryption: decryption.slice(1),
+      credentials,
+    }))
+    assertRefused(chain, short, 'malformed', 'check')
+  })
+
   it('cannot open a batch in which they swapped a ciphertext, or hid a credential', () => {
     const chain = beginning()
     const flipped = (bytes: Uint8Array): Uint8Array => bytes.with(bytes.length - 1, bytes.at(-1)! ^ 1)

@@ -348,6 +348,14 @@ describe('the time', () => {
     assert.equal((await followed(fresh)).head.height, 200)
   })
 
+  it('asks for no way to a head from the future, also if blocks are stored', async () => {
+    const setup = aLight({ a: honest(chain) }, { now: now - 3_600_000 })
+    await setup.store.add([chain.light(120)])
+    const verified = await setup.light.verify(sentHeader(chain.light(200)), 'a')
+    assert.match(verified.ok ? 'ok' : verified.error.detail, /clock here says/)
+    assert.deepEqual(setup.asked, [])
+  })
+
   it('refuses a head from the future', async () => {
     const { code, detail } = await failure(aLight({ a: honest(chain) }, { now: now - 3_600_000 }))
     assert.equal(code, 'untrusted-answer')

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { addFigures } from '../../../../client/records/figures.ts'
 import type { Figures } from '../../../../client/result/index.ts'
-import { decide, ENGLISH_VERDICTS, resultView } from '../../../../client/verdict/index.ts'
+import { decide, ENGLISH_VERDICTS, resultView, turnoutShare } from '../../../../client/verdict/index.ts'
 import type {
   BudgetRule,
   ListsRule,
@@ -115,6 +115,20 @@ describe('the verdict on a motion', () => {
     assert.equal(said(anElection(aMotion(TWO_THIRDS), [4, 2, 9])), 'The motion is carried.')
     const strict = anElection(aMotion({ ...TWO_THIRDS, comparison: 'more-than' }), [4, 2])
     assert.deepEqual([said(strict), rowsOf(strict)[0]], ['The motion has failed.', 'Ada 4 exactly 2/3'])
+  })
+
+  it('marks Yes as the winner only if the motion is carried', () => {
+    const winners = (votes: readonly number[]) =>
+      viewOf(anElection(aMotion(HALF), votes))
+        .table!.rows.filter(({ isWinner }) => isWinner)
+        .map(({ name }) => name)
+    assert.deepEqual([winners([2, 1]), winners([1, 2])], [['Ada'], []])
+  })
+
+  it('speaks of a tie only if both sides have votes', () => {
+    const isTie = (votes: readonly number[]) =>
+      /Tie:/.test(JSON.stringify(viewOf(anElection(aMotion(HALF), votes, { blank: 3 }))))
+    assert.deepEqual([isTie([1, 1]), isTie([0, 0]), isTie([2, 1])], [true, false, false])
   })
 
   it('draws a bar short of the line that it misses by one vote', () => {
@@ -345,5 +359,14 @@ describe('a verdict is withheld', () => {
     const whole = withPaper(ranked, 3, { ...totals, details })
     assert.equal(said(whole), 'Winner: Ben')
     assert.match(JSON.stringify(viewOf(whole).details), /4 ballots: 3 valid, 0 blank, 1 invalid/)
+  })
+})
+
+describe('the share of the turnout', () => {
+  it('is empty if the roll is unknown', () => {
+    const figures = anElection(ONE_SEAT, [600, 400])
+    const { roll: _, ...withoutRoll } = figures
+    const shareOf = (of: Figures) => turnoutShare(decide(of), ENGLISH_VERDICTS.format).share
+    assert.deepEqual([shareOf(figures), shareOf(withoutRoll)], ['25.0%', ''])
   })
 })

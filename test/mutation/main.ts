@@ -198,7 +198,7 @@ function save(key: string, value: unknown): void {
 }
 
 function described({ id, file, line, original, replacement }: Mutant): string {
-  const short = (code: string): string => code.replace(/\s+/g, ' ').replace(/(?<=^.{100}).+/, '…')
+  const short = (code: string): string => code.replace(/\s+/g, ' ').replace(/(?<=^.{50}).+(?=.{50}$)/, '…')
   return `${id} ${file}:${line}: \`${short(original)}\` becomes \`${short(replacement)}\``
 }
 

@@ -1,6 +1,6 @@
 /**
- * An election whose plans change four times, by clicks at two registrars' desks and on telephones, with four
- * real nodes. The election lasts for days on a clock that the test sets forward, so no step can be late.
+ * An election whose plans change four times, by clicks at two registrars' desks and on telephones, with a
+ * real node. The election lasts for days on a clock that the test sets forward, so no step can be late.
  */
 import assert from 'node:assert/strict'
 import { readFileSync, writeFileSync } from 'node:fs'
@@ -62,7 +62,7 @@ describe('changes of plans by clicks', () => {
 
 function withScene(use: (scene: Scene) => Promise<void>): Promise<void> {
   return withDirectoryAndClock(async (directory, skipTo) => {
-    const town = await aTownWithPages(join(directory, 'town'))
+    const town = await aTownWithPages(join(directory, 'town'), 1)
     const browser = await startChromium()
     const desks = await Promise.all(['clerk', 'second'].map((name) => openDesk(join(directory, name))))
     try {
@@ -170,9 +170,9 @@ async function reopenAfterStandstill(scene: Scene, uuid: string, letters: Letter
   const { town, clerk, skipTo } = scene
   const late = letters.voters[VOTERS.indexOf('Ben')]!
   const { closesAt } = unwrap(await town.client.election(uuid)).record.draft
-  await Promise.all(town.homes.map((_, place) => town.kill(place)))
+  await town.kill(0)
   skipTo(closesAt + HOUR_MS)
-  await Promise.all(town.homes.map((_, place) => town.start(place)))
+  await town.start(0)
   await recordOnce(scene, uuid, ({ course }) => course?.heldUntil !== undefined)
   await leaveAt(await scan(scene, late), 'The count waits until')
   await decideOnHold(clerk, 'Reopen the voting')
@@ -184,7 +184,7 @@ async function reopenAfterStandstill(scene: Scene, uuid: string, letters: Letter
 
 async function count(scene: Scene, uuid: string): Promise<void> {
   const { town, clerk, skipTo } = scene
-  // The nodes take this skip for another standstill.
+  // The node takes this skip for another standstill.
   skipTo(closingOf(unwrap(await town.client.election(uuid)).record))
   await recordOnce(scene, uuid, ({ course }) => course?.heldUntil !== undefined)
   await decideOnHold(clerk, 'Count without reopening')

@@ -53,7 +53,8 @@ async function readFiles(stage: Stage): Promise<void> {
     await stage.run(`enrolment roll ./${name}.evidence --voters ./voters.csv --out ./tickets-${name}`)
 }
 
-async function openTheDesk(browser: Browser, { plain, unpublished }: Ids): Promise<void> {
+/** Checks that the desk still has its keys, draft, list and letters. */
+export async function openTheDesk(browser: Browser, { plain, unpublished }: Ids): Promise<void> {
   for (const [page, text] of [
     ['keys', /You hold this role/],
     [`draft?election=${unpublished}`, /value="unpublished"/],
@@ -102,12 +103,6 @@ async function count(stage: Stage, ids: Ids): Promise<void> {
 /** Runs the commands and requests the routes that only read, so that the observer sees their answers. */
 async function askEverything(stage: Stage, ids: Ids): Promise<void> {
   for (const line of [
-    'status',
-    'top --once',
-    'config show',
-    'governance show',
-    'governance list',
-    'election list',
     `election show ${ids.paper}`,
     `records ${ids.paper}`,
     `export ${ids.ranked} --out ./ranked.bel`,
@@ -116,8 +111,6 @@ async function askEverything(stage: Stage, ids: Ids): Promise<void> {
   ])
     await stage.run(`${line} ${HOME}`)
   for (const line of [
-    'genesis show ./town/genesis.json',
-    `pages check ${addressOf('pages')}`,
     'count ./ranked.bel',
     'print ./ranked.bel --out ./ranked.html',
     'trustee allow --home ./notary',
@@ -125,12 +118,7 @@ async function askEverything(stage: Stage, ids: Ids): Promise<void> {
   ])
     await stage.run(line)
 
-  // A busy machine can make a node unready for a moment.
-  const readiness = (): Promise<string | undefined> =>
-    stage.get('node /readyz', `${addressOf('http')}readyz`).catch(() => undefined)
-  await until('the node is ready', readiness)
-  for (const route of ['livez', 'status', 'consensus', 'metrics'])
-    await stage.get(`node /${route}`, addressOf('http') + route)
+  await askTheNode(stage)
   const [translations = ''] = readdirSync(stage.path('town/node-1/translations'))
   assert.match(
     await stage.get('pages /translations', `${addressOf('pages')}translations/${translations}`),
@@ -147,6 +135,32 @@ async function askEverything(stage: Stage, ids: Ids): Promise<void> {
   await stage.get('enrolment /logged-in', `${desk}logged-in?state=none`, 401)
   for (const route of ['entries', 'standing'])
     await stage.get(`enrolment /${route}`, desk + route, 400, { method: 'POST', body: 'no JSON' })
+}
+
+/** Runs the commands and requests the routes that are about the node and its network. */
+export async function askTheNode(stage: Stage): Promise<void> {
+  for (const line of [
+    'status',
+    'top --once',
+    'config show',
+    'governance show',
+    'governance list',
+    'election list',
+  ])
+    await stage.run(`${line} ${HOME}`)
+  await stage.run('genesis show ./town/genesis.json')
+  await stage.run(`pages check ${addressOf('pages')}`)
+  // A busy machine can make a node unready for a moment.
+  await untilReady(stage)
+  for (const route of ['livez', 'status', 'consensus', 'metrics'])
+    await stage.get(`node /${route}`, addressOf('http') + route)
+}
+
+/** Waits until the node calls itself ready. */
+export async function untilReady(stage: Stage): Promise<void> {
+  const readiness = (): Promise<string | undefined> =>
+    stage.get('node /readyz', `${addressOf('http')}readyz`).catch(() => undefined)
+  await until('the node is ready', readiness)
 }
 
 const PAGES: readonly string[] = [

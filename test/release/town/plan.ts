@@ -12,6 +12,10 @@ export const PORTS = {
   enrolment: 9373,
   metrics: 9374,
   provider: 9375,
+  village: 9376,
+  villagePages: 9377,
+  school: 9378,
+  schoolPages: 9379,
 } as const
 
 /** Returns the web address of a server of the town. */

@@ -1,7 +1,7 @@
 /** Founds the town of `plan.ts`, and leads it from hour 0 to hour 4. */
 import { strict as assert } from 'node:assert'
 import { mkdirSync, readFileSync } from 'node:fs'
-import { psephos } from '../../e2e/processes.ts'
+import { psephos, until } from '../../e2e/processes.ts'
 import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
 import { atHour, type SetHour } from '../../support/basics/shifted-clock.ts'
 import { aBrowser, type Browser } from '../../support/desk/desk.ts'
@@ -34,9 +34,9 @@ export function theProvider(): Promise<IdentityProvider> {
   return anIdentityProvider(Object.fromEntries(people), ['desk-1'], PORTS.provider)
 }
 
-/** Starts the clerk's desk of the town, and opens it. */
-export async function theDesk(stage: Stage): Promise<Browser> {
-  return aBrowser(JSON.parse((await stage.start('desk ./desk')).ready).url)
+/** Starts a clerk's desk, and opens it. */
+export async function theDesk(stage: Stage, folder = 'desk'): Promise<Browser> {
+  return aBrowser(JSON.parse((await stage.start(`desk ./${folder}`)).ready).url)
 }
 
 /** Leaves the town's processes running. */
@@ -117,10 +117,13 @@ async function draftAll(stage: Stage, notary: object): Promise<Partial<Ids>> {
 }
 
 /** The clerk holds the plain election, and begins to write another one. */
-async function workAtTheDesk(stage: Stage, network: string): Promise<Partial<Ids>> {
+export async function workAtTheDesk(stage: Stage, network: string): Promise<Partial<Ids>> {
   const browser = await theDesk(stage)
   const send = async (...form: Parameters<Browser['send']>): Promise<string> => {
-    const { status, text } = await browser.send(...form)
+    const { status, text } = await until('the desk reaches the network', async () => {
+      const reply = await browser.send(...form)
+      return reply.status !== 200 && reply.text.includes('The network does not answer') ? undefined : reply
+    })
     assert.equal(status, 200, text)
     return text
   }

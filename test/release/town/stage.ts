@@ -5,7 +5,7 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { MAIN, type NodeProcess, psephosJson, startProcess, until } from '../../e2e/processes.ts'
+import { MAIN, type NodeProcess, psephos, psephosJson, startProcess, until } from '../../e2e/processes.ts'
 import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
 
 /** Gets the name of a command or a route, and its answer: an object for JSON, otherwise the text. */
@@ -55,9 +55,11 @@ export class Stage {
     writeFileSync(this.path(name), text, { mode: 0o600 })
   }
 
-  /** Splits a command line, in which `./` begins the paths of the directory. */
+  /** Splits a command line, in which `./` begins the paths of the directory, and quotes join words. */
   words(line: string): readonly string[] {
-    return line.split(' ').map((word) => word.replace(/^\.\//, `${this.directory}/`))
+    return (line.match(/"[^"]*"|\S+/g) ?? []).map((word) =>
+      word.replace(/^"(.*)"$/, '$1').replace(/^\.\//, `${this.directory}/`),
+    )
   }
 
   /**
@@ -66,7 +68,10 @@ export class Stage {
    */
   async run<T>(line: string, variant?: string): Promise<T> {
     const options = this.program === MAIN ? {} : { program: this.program, limitMs: MAX_WAIT_MS }
-    const printed = await psephosJson<T>(this.words(line), options)
+    // Not `psephosJson`, which expects the fields of a plain election. The observer knows each variant's.
+    const { exitCode, stdout, stderr } = await psephos([...this.words(line), '--json'], options)
+    assert.equal(exitCode, 0, `psephos ${line}: ${stderr}${stdout}`)
+    const printed = JSON.parse(stdout) as T
     this.#observe(variant === undefined ? nameOf(line) : `${nameOf(line)}: ${variant}`, printed)
     return printed
   }
@@ -115,5 +120,5 @@ export class Stage {
 
 /** The words of a command before its first argument or option. */
 function nameOf(line: string): string {
-  return /^[a-z]+(?: [a-z]+(?= |$))*/.exec(line)?.[0] ?? line
+  return /^[a-z]+(?: [a-z][a-z-]*(?= |$))*/.exec(line)?.[0] ?? line
 }

@@ -1,0 +1,27 @@
+/** What each release did in the town before its files were packed, and how a later release goes on. */
+import type { SetHour } from '../../support/basics/shifted-clock.ts'
+import { carryOn } from './carry-on.ts'
+import { prepare } from './prepare.ts'
+import type { Stage } from './stage.ts'
+import { carryOnVersion4, prepareVersion4 } from './version-4.ts'
+import { carryOnVillage, prepareVillage } from './village.ts'
+
+export type Part = (stage: Stage, setHour: SetHour) => Promise<void>
+
+export interface Story {
+  readonly before: readonly Part[]
+  /** The hour at which the packed files are opened. */
+  readonly hour: number
+  readonly after: readonly Part[]
+}
+
+export type TownRelease = '30508cf' | '48e3addb'
+
+export const STORIES: Readonly<Record<TownRelease, Story>> = {
+  '30508cf': { before: [prepare], hour: 4.5, after: [carryOn] },
+  '48e3addb': {
+    before: [prepareVersion4, prepareVillage],
+    hour: 6,
+    after: [carryOnVersion4, carryOnVillage],
+  },
+}

@@ -6,7 +6,7 @@ import { isThere } from './json-fields.ts'
 
 /** Fields that depend on the moment, and keys that are data. */
 const PASSING =
-  /(?:^|\.)(?:consensus|lastHeight|lastHeard|standsAt|waiting|rounds|advice|peers\[\]|checks\[\]\.value)(?:$|[.[])|[ :/]|\w{22}|(?:^|\.)\d/
+  /(?:^|\.)(?:consensus|lastHeight|lastHeard|standsAt|waiting|rounds|advice|ceremony\.deadline|peers\[\]|checks\[\]\.value)(?:$|[.[])|[ :/]|\w{22}|(?:^|\.)\d/
 
 /** Returns the parts of an answer, which is an object for JSON and a text otherwise. */
 export function partsOf(answer: unknown): readonly string[] {

@@ -14,6 +14,8 @@ export function assertFields(args: readonly string[], printed: unknown): void {
   const words = args.filter((word) => word !== '--json')
   const command = [3, 2, 1].map((count) => words.slice(0, count).join(' ')).find((name) => name in FIELDS)
   if (command === undefined) return
+  // This option came later. If its draft has return codes, the command writes no `letters`.
+  if (command === 'credentials generate' && words.includes('--draft')) return
   // Series came later. `verify` prints the fields of an election for each of their members.
   const { members } = printed as { readonly members?: readonly unknown[] }
   const answers = command === 'verify' && members !== undefined ? members : [printed]

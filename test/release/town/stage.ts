@@ -5,7 +5,7 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { MAIN, type NodeProcess, psephos, psephosJson, startProcess, until } from '../../e2e/processes.ts'
+import { MAIN, type NodeProcess, psephosJson, startProcess, until } from '../../e2e/processes.ts'
 import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
 
 /** Gets the name of a command or a route, and its answer: an object for JSON, otherwise the text. */
@@ -68,10 +68,7 @@ export class Stage {
    */
   async run<T>(line: string, variant?: string): Promise<T> {
     const options = this.program === MAIN ? {} : { program: this.program, limitMs: MAX_WAIT_MS }
-    // Not `psephosJson`, which expects the fields of a plain election. The observer knows each variant's.
-    const { exitCode, stdout, stderr } = await psephos([...this.words(line), '--json'], options)
-    assert.equal(exitCode, 0, `psephos ${line}: ${stderr}${stdout}`)
-    const printed = JSON.parse(stdout) as T
+    const printed = await psephosJson<T>(this.words(line), options)
     this.#observe(variant === undefined ? nameOf(line) : `${nameOf(line)}: ${variant}`, printed)
     return printed
   }

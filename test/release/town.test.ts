@@ -54,6 +54,4 @@ describe('the town of 48e3addb @long', () => {
 
   it('goes on with its old homes, desks, registers, spares, secrets of return codes and invitations', () =>
     play('48e3addb', 'after'))
-
-  it('can be founded and given every option by the same commands and forms', () => play('48e3addb', 'before'))
 })

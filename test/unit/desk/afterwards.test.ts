@@ -64,7 +64,7 @@ describe('the typed totals of paper ballots', () => {
   })
 
   it('are whole numbers, as people write them', () => {
-    assert.deepEqual(['12', '1 204', '1’204', '٣'].map(numberIn), [12, 1204, 1204, undefined])
+    assert.deepEqual(['12', '1 204', '1’204', '٣'].map(numberIn), [12, 1204, 1204, 3])
     assert.deepEqual(['', '-1', '1.204', '1e3', '12345678901'].map(numberIn), new Array(5).fill(undefined))
   })
 })

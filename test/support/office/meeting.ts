@@ -68,7 +68,7 @@ export function inAMeeting(chain: TestChain, use: (meeting: TestMeeting) => Prom
     assert.equal(drafted.exitCode, 0, drafted.stderr)
     const { meeting: id, roster } = JSON.parse(drafted.stdout) as { meeting: string; roster: string }
     const codes = await signedCodes(chain, roster, commands)
-    const prepared = await run('meeting', 'prepare', id, path('letters'))
+    const prepared = await run('meeting', 'prepare', id, path('letters'), '--json')
     assert.equal(prepared.exitCode, 0, prepared.stderr)
     const motions = path('letters/motions.json')
     const record = (motion: number): ElectionRecord => recordOf(chain, memberUuid(id, motion))

@@ -126,7 +126,7 @@ describe('a draft with files', () => {
       const { election } = done(
         await draft({ ...COMMON, questions: [...questions, { question: 'Which?', lists }] }),
       )
-      done(await act('election', 'withdraw', election, '--reason', 'Typo', '--yes'))
+      done(await act('election', 'withdraw', election, '--reason', 'Typo', '--yes', '--json'))
       done(await run('election', 'copy', election, '--out', path('copy.yaml'), '--json'))
       const copy = done(await act('election', 'draft', path('copy.yaml'))).election
       const { appearance } = companionOf(recordOf(chain, copy))

@@ -104,8 +104,7 @@ export function decryptTally(
     const counts: bigint[] = []
     for (const [choice, point] of row.entries()) {
       const votes = logarithms.find(point)
-      if (votes === undefined)
-        return refuse('logarithm-not-found', noCount(at + 1, choice + 1))
+      if (votes === undefined) return refuse('logarithm-not-found', noCount(at + 1, choice + 1))
       counts.push(votes)
     }
     result.push(counts)

@@ -103,10 +103,12 @@ function votersOf(list: List, options: VoterOptions): Result<VoterList, VoterRef
     )
   if (!rows.ok) return rows
   const cellsOf = withoutRounding(vital)
+  // A list in use may have been accepted with a number such as 1.250 under no heading.
+  const mayBeVotes = (cell: string): boolean =>
+    heading !== undefined && (readVotes(cell).ok || (!options.isInUse && hasDoubtfulSign(cell)))
   const voters: Voter[] = []
   for (const row of rows.value) {
-    const read = (cells: readonly string[]) =>
-      voterOf(cells, row.stored ?? row.cells, columns, heading !== undefined)
+    const read = (cells: readonly string[]) => voterOf(cells, row.stored ?? row.cells, columns, mayBeVotes)
     const voter = read(cellsOf(row))
     if (!voter.ok) {
       const fault = { kind: voter.error.code, lines: [row.number], name: nameIn(row.cells, columns) }
@@ -245,7 +247,7 @@ function voterOf(
   cells: readonly string[],
   stored: readonly string[],
   columns: Columns,
-  hasHeading: boolean,
+  mayBeVotes: (cell: string) => boolean,
 ): Result<Voter, Refusal<LineFault['kind']>> {
   const { weight, id, email, others } = columns
   const name = nameIn(cells, columns)
@@ -255,8 +257,8 @@ function voterOf(
   if (fault !== undefined) return refuse('cell-unclear', fault)
   if (name.indexOf('@') !== name.lastIndexOf('@'))
     return refuse('cell-unclear', `"${name}" has several e-mail addresses; write one voter on each line`)
-  const unnamed = stored.slice(last + 1).findIndex((cell) => readVotes(cell).ok || hasDoubtfulSign(cell))
-  if (hasHeading && unnamed !== -1)
+  const unnamed = stored.slice(last + 1).findIndex(mayBeVotes)
+  if (unnamed !== -1)
     return refuse(
       'cell-unclear',
       `nothing says what the number "${cells[last + 1 + unnamed]}" in column ${last + 2 + unnamed} is; ` +

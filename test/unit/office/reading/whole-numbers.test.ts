@@ -123,5 +123,6 @@ describe('a whole number', () => {
 
   it('needs a heading, even if it can be a fraction', () => {
     for (const text of ['0.333', '1.250']) assert.equal(weightIn(utf8(`name;\nAda;${text}`)), undefined, text)
+    assert.ok(readVoterList(utf8('name;\nAda;1.250'), { isInUse: true }).ok, 'a running election goes on')
   })
 })

@@ -5,6 +5,7 @@ export const HARMLESS: Readonly<Record<string, string>> = {
   '022d8b74ef': 'stepOf: each registrar has a step, and the ledger refuses other signers before this.',
   f2ef2b5270: 'structureFault: each owner is a trustee of the draft, so the name is never missing.',
   d4691687d8: 'loadBoard: an undefined minute matches no block, like minute 0, and an upgrade resets it.',
+  '8deb0583ad': 'isRecord: the shortest record ends with `reason`, whose root is a hash and never zero.',
   '551dce24ef': 'votesTable: the maximum of two equal numbers is the same either way.',
   '732d4dfb44': 'verifyNoElections: every uuid is absent from the empty set.',
   e395a4564d: 'openingOf: a batch is formed only for an exchange that exists, and none is ever removed.',

@@ -6,6 +6,9 @@ import { findProgram, skipWithout } from '../support/programs/needs.ts'
 const NAMES = ['chromium', 'chromium-browser', 'google-chrome']
 const NEEDED = "Debian's package chromium, or the path of another Chromium in CHROMIUM"
 
+/** No page uses WebGL, so Chromium need not imitate a graphics card. */
+const WITHOUT_GPU = ['--disable-gpu', '--disable-software-rasterizer']
+
 /** Returns the path in `CHROMIUM`, or else one on PATH; undefined if the program is missing. */
 export function findChromium(): string | undefined {
   const named = process.env.CHROMIUM
@@ -27,5 +30,5 @@ export async function startChromium(args: readonly string[] = []): Promise<Brows
   const executablePath = shell ?? findChromium()
   if (executablePath === undefined) throw new Error(`this needs ${NEEDED}`)
   const isRoot = process.getuid?.() === 0
-  return chromium.launch({ executablePath, chromiumSandbox: !isRoot, args: [...args] })
+  return chromium.launch({ executablePath, chromiumSandbox: !isRoot, args: [...WITHOUT_GPU, ...args] })
 }

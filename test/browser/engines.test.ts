@@ -2,18 +2,19 @@
  * The web pages in the browsers that people have: from a voter's letter to the recount, served by four real
  * nodes, of which one lies and one dies. Other tests try the rest of the pages, in today's Chromium.
  */
+
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { letterLink } from '../../client/index.ts'
 import { Voter } from '../../client/programs.ts'
 import { requireBuild } from '../e2e/processes.ts'
-import { anOpenElection, DRAFT, type Prepared } from '../e2e/town.ts'
-import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
+import { aRoll, DRAFT, draft, type Prepared, skipToOpening, skipToResult } from '../e2e/town.ts'
 import { program, skipWithout } from '../support/programs/needs.ts'
 import { requireChromium } from './chromium.ts'
 import { type Engine, firefox, olderChromium, webKit } from './engines.ts'
 import { aLiar, type Liar } from './liar.ts'
+import { anHourAgo, openAtPresent } from './past.ts'
 import { aTownWithPages, type PagesTown } from './town.ts'
 import type { Visitor } from './web-driver.ts'
 
@@ -22,8 +23,6 @@ const ENGINES: Readonly<Record<string, Engine>> = {
   WebKit: webKit,
   'older Chromium': olderChromium,
 }
-/** An election with this duration ends while the next one is prepared. */
-const SHORT_S = 25
 const LIAR = 1
 const DYING = 2
 
@@ -35,7 +34,7 @@ describe('the web pages in Firefox, in WebKit, and in a Chromium as old as Safar
   })
 
   it('let people vote, check their ballots, change their votes and recount results, although one node lies and one dies', () =>
-    inTemporaryDirectory(async (directory) => {
+    anHourAgo(async (directory, skipTo) => {
       const liars: Liar[] = []
       const town = await aTownWithPages(join(directory, 'town'), 4, async (page, place) => {
         if (place !== LIAR) return page
@@ -43,13 +42,16 @@ describe('the web pages in Firefox, in WebKit, and in a Chromium as old as Safar
         return liars[0]!.address
       })
       try {
-        const ended = await anOpenElection(town, 3, { ...DRAFT, name: 'The park' }, SHORT_S)
+        const park = await draft(town, { ...DRAFT, name: 'The park', opensAt: '+15m', closesAt: '+30m' })
+        const ended = await aRoll(town, park, 3)
+        await skipToOpening(town, park, skipTo)
         await castAll(town, ended, [
           [1, 0],
           [0, 1],
           [1, 0],
         ])
-        const { uuid, credentials } = await anOpenElection(town, Object.keys(ENGINES).length)
+        await skipToResult(town, park, skipTo)
+        const { uuid, credentials } = await openAtPresent(town, skipTo, Object.keys(ENGINES).length)
         const address = town.pages[0]!
         let death: Promise<void> | undefined
         const visits = Object.entries(ENGINES).map(([name, engine], place) =>

@@ -37,6 +37,11 @@ const FIREFOX_SETTINGS = {
   'network.dns.disabled': true,
   'browser.startup.page': 0,
   'datareporting.policy.dataSubmissionEnabled': false,
+  // Spare processes and moving pictures only take processor time.
+  'dom.ipc.processPrelaunch.enabled': false,
+  'browser.newtab.preload': false,
+  'ui.prefersReducedMotion': 1,
+  'layout.frame_rate': 10,
 }
 
 /** Opens Firefox with a new profile. */
@@ -56,7 +61,9 @@ export const webKit: Engine = (use) =>
     const screen = start('Xvfb', 'xvfb', options.split(' '))
     const display = await printed(screen.stderr, /^(\d+)\n/m)
     const [port] = await freePorts(1)
-    start('WebKitWebDriver', 'webkit2gtk-driver', [`--port=${port}`], { DISPLAY: `:${display}` })
+    // Without a graphics card, plain painting is cheaper than layers.
+    const environment = { DISPLAY: `:${display}`, WEBKIT_DISABLE_COMPOSITING_MODE: '1' }
+    start('WebKitWebDriver', 'webkit2gtk-driver', [`--port=${port}`], environment)
     return use(createVisitor(await overHttp(`http://127.0.0.1:${port}/session`)))
   })
 
@@ -67,7 +74,7 @@ export const webKit: Engine = (use) =>
 export const olderChromium: Engine = async (use) => {
   const browser = await startChromium()
   try {
-    const page = await browser.newPage()
+    const page = await browser.newPage({ reducedMotion: 'reduce' })
     page.setDefaultTimeout(LIMIT_MS)
     await page.route(/\.js$/, async (route) => {
       // Like a browser, tries again if the server closes an idle connection at that moment.

@@ -2,6 +2,7 @@
  * Two registrars at their desks while people vote: help on the telephone, and voters on paper whom both
  * strike off. By keyboard, in Chromium, with a real node.
  */
+
 import assert from 'node:assert/strict'
 import { cpSync, mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -11,9 +12,9 @@ import { saveOfficeKey } from '../../apps/office/keys.ts'
 import { unwrap } from '../../core/base/index.ts'
 import { loadKey } from '../../node/keys/keys.ts'
 import { requireBuild } from '../e2e/processes.ts'
-import { anOpenElection, type Prepared } from '../e2e/town.ts'
-import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
+import type { Prepared } from '../e2e/town.ts'
 import { requireChromium, startChromium } from './chromium.ts'
+import { anHourAgo, openAtPresent } from './past.ts'
 import { aTownWithPages, type PagesTown } from './town.ts'
 import { faultsOf } from './vote/screen.ts'
 
@@ -74,12 +75,12 @@ describe('two registrars while people vote', () => {
   })
 
   it('help a voter on the telephone, and strike off voters on paper, one of whom had voted electronically', () =>
-    inTemporaryDirectory(async (directory) => {
+    anHourAgo(async (directory, skipTo) => {
       const town = await aTownWithPages(join(directory, 'town'), 1)
       const browser = await startChromium()
       const desks: RunningDesk[] = []
       try {
-        const election = await anOpenElection(town, 5)
+        const election = await openAtPresent(town, skipTo, 5)
         const { uuid, credentials } = election
         for (const credential of credentials.slice(0, 2))
           unwrap(await town.client.vote(uuid, credential, [[1, 0]]))

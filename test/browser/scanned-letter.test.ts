@@ -2,14 +2,14 @@
  * From a printed letter to the questions: the QR code opens the page of a real node, which finds the voter on
  * the roll.
  */
+
 import assert from 'node:assert/strict'
 import { writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { psephosJson, requireBuild } from '../e2e/processes.ts'
-import { anOpenElection } from '../e2e/town.ts'
-import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { requireChromium, startChromium } from './chromium.ts'
+import { anHourAgo, openAtPresent } from './past.ts'
 import { codesOf } from './scanner.ts'
 import { aTownWithPages } from './town.ts'
 
@@ -20,11 +20,11 @@ describe('a scanned letter', () => {
   })
 
   it("opens the voters' page with the voting code, which leaves no trace in the address", () =>
-    inTemporaryDirectory(async (directory) => {
+    anHourAgo(async (directory, skipTo) => {
       const town = await aTownWithPages(directory, 1)
       const browser = await startChromium()
       try {
-        const { uuid, credentials, roll } = await anOpenElection(town, 1)
+        const { uuid, credentials, roll } = await openAtPresent(town, skipTo, 1)
         const [draft, out] = [join(directory, 'show.json'), join(directory, 'letters.html')]
         const shown = await psephosJson<object>(['election', 'show', uuid, '--home', town.homes[0] ?? ''])
         writeFileSync(draft, JSON.stringify(shown))

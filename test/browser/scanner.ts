@@ -28,9 +28,8 @@ export async function codesOf(
       for (let i = 0; i < data.length; i += 4) dots += (data[i] ?? 0) < 128 ? '#' : ' '
       return { width, height, dots }
     }, picture)
-    const data = Uint8Array.from({ length: dots.length * 3 }, (_, i) =>
-      dots[Math.floor(i / 3)] === '#' ? 0 : 255,
-    )
+    const data = new Uint8Array(dots.length * 3).fill(255)
+    for (const { 0: dark, index } of dots.matchAll(/#+/g)) data.fill(0, 3 * index, 3 * (index + dark.length))
     codes.push(decodeQR({ width, height, data }))
   }
   return codes

@@ -2,18 +2,19 @@
  * A voter in a browser: headless Chromium, a page under a strict policy, real daemons that it dials over
  * WebSockets.
  */
+
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import type { Browser, Page } from 'playwright-core'
 import { verifyChallenge, verifyReceipt } from '../../client/index.ts'
 import { toHex, unwrap } from '../../core/base/index.ts'
 import { isWebSocket } from '../../network/multiaddrs.ts'
-import { requireBuild } from '../e2e/processes.ts'
-import { anOpenElection, aTown, DRAFT, type Prepared, type Town } from '../e2e/town.ts'
-import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
-import { requireChromium, startChromium } from './chromium.ts'
+import { aTown, DRAFT, type Prepared, type Town } from '../e2e/town.ts'
+import { startChromium } from './chromium.ts'
 import { callsOf, filesOf } from './pages.ts'
+import { anHourAgo, openAtPresent } from './past.ts'
 import { policyOf, type Site, serve } from './site.ts'
+import { aroundTests } from './suite.ts'
 import type { VotingPage } from './voting-page.ts'
 
 /** What a page of the site asked of the world. */
@@ -40,27 +41,13 @@ interface Stage {
 
 describe('a voter in a browser', () => {
   let stage: Stage
-  let finish: () => void = () => {}
-  let stopped: Promise<void> | undefined
 
-  before(async function () {
-    requireChromium(this)
-    requireBuild()
-    stage = await new Promise<Stage>((resolve, reject) => {
-      stopped = onStage(async (made) => {
-        resolve(made)
-        await new Promise<void>((done) => {
-          finish = done
-        })
-      })
-      stopped.catch(reject)
-    })
-  })
-
-  after(async () => {
-    finish()
-    await stopped
-  })
+  aroundTests((runTests) =>
+    onStage((made) => {
+      stage = made
+      return runTests()
+    }),
+  )
 
   it('casts a ballot through two daemons, waits until it is final, and verifies its receipt in the page', async () => {
     const { town, prepared, network, peers } = stage
@@ -170,11 +157,11 @@ describe('a voter in a browser', () => {
 
 /** A town whose election is open, a site with the page, and a browser, as long as `use` takes. */
 async function onStage(use: (stage: Stage) => Promise<void>): Promise<void> {
-  await inTemporaryDirectory(async (directory) => {
+  await anHourAgo(async (directory, skipTo) => {
     const town = await aTown(`${directory}/town`, 3, ['--websockets'])
     const closings: (() => Promise<void>)[] = [() => town.close()]
     try {
-      const prepared = await anOpenElection(town, 3)
+      const prepared = await openAtPresent(town, skipTo, 3)
       const peers = town.trust.genesis.validators
         .slice(0, 2)
         .flatMap(({ addresses }) => addresses.filter(isWebSocket))

@@ -66,7 +66,7 @@ export interface Visitor {
 
 /** How long a page on a busy machine may take until it shows what a test waits for. */
 export const LIMIT_MS: number = 60_000
-const PAUSE_MS = 50
+const PAUSE_MS = 250
 /** The page drew itself again between two commands. */
 const REDRAWN: readonly string[] = ['stale element reference', 'no such element', 'element not interactable']
 

@@ -2,18 +2,19 @@
  * A whole election in the pages, on four real nodes of which one lies and one dies: from the letter's address
  * to the recounted result. What the page stores and sends is watched all the time.
  */
+
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { letterLink } from '../../client/index.ts'
 import { requireBuild } from '../e2e/processes.ts'
-import { anOpenElection, DRAFT } from '../e2e/town.ts'
+import { DRAFT } from '../e2e/town.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
-import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { requireChromium, startChromium } from './chromium.ts'
 import { skippingPages } from './clock.ts'
 import { aLiar, type Liar } from './liar.ts'
+import { anHourAgo, openAtPresent } from './past.ts'
 import { aTownWithPages } from './town.ts'
 
 /** Words that are nowhere else, so that a choice can be found in what the page sends and stores. */
@@ -32,7 +33,7 @@ describe('a whole election in the pages', () => {
   })
 
   it('gets every vote counted although one node lies and one dies, and gives nothing away', () =>
-    withDirectoryAndClock(async (directory, skipTo) => {
+    anHourAgo(async (directory, skipTo) => {
       const liars: Liar[] = []
       const town = await aTownWithPages(join(directory, 'town'), 4, async (page, place) => {
         if (place !== LIAR) return page
@@ -41,7 +42,7 @@ describe('a whole election in the pages', () => {
       })
       const browser = await startChromium()
       try {
-        const { uuid, credentials, closesAt } = await anOpenElection(town, 3, {
+        const { uuid, credentials, closesAt } = await openAtPresent(town, skipTo, 3, {
           ...DRAFT,
           questions: [QUESTION],
         })

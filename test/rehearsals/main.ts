@@ -60,7 +60,7 @@ const SCENARIOS: Readonly<Record<string, Scenario>> = {
   },
   meeting: {
     what: '500 members vote on ten motions, which a chair and a second registrar open and close',
-    options: ['scale', 'out'],
+    options: ['scale', 'validators', 'out'],
     hold: meeting,
   },
   verneuil: {

@@ -29,6 +29,7 @@ const LOOKS = { polling: 50 }
 export interface Size {
   /** A part of the members and motions. */
   readonly scale: number
+  readonly validators: number
   /** A directory for pictures of the screens. */
   readonly out?: string | undefined
 }
@@ -72,7 +73,7 @@ const AGENDA: readonly Item[] = [
 
 export function meeting(size: Size): Promise<void> {
   return inTemporaryDirectory(async (directory) => {
-    const network = await aTownWithPages(join(directory, 'town'))
+    const network = await aTownWithPages(join(directory, 'town'), size.validators)
     const browser = await startChromium()
     const desks = await Promise.all(['chair', 'second'].map((name) => openDesk(join(directory, name))))
     try {
@@ -100,9 +101,9 @@ async function hold(scene: Scene): Promise<void> {
   const { network, chair, second, hall } = scene
   const codes = await setUp(scene, Math.max(10, Math.round(500 * scene.scale)))
   const id = seriesIdIn(new URL(chair.page.url()).searchParams.get('election') ?? '')!
-  await hall.goto(`${network.pages[1]}results.html#${id}/hall`)
+  await hall.goto(`${network.pages[1 % scene.validators]}results.html#${id}/hall`)
   await hall.getByText('The first motion will appear here').waitFor()
-  await scene.telephone.goto(letterLink(network.pages[2]!, memberUuid(id, 0), codes[1]!))
+  await scene.telephone.goto(letterLink(network.pages[2 % scene.validators]!, memberUuid(id, 0), codes[1]!))
   await press(scene.telephone, 'Start', 'Continue')
   await chair.click('New motion')
   await word(scene, { ...AGENDA[0]!, question: 'Shall the club build a new bathhouse?' })

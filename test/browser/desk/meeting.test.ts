@@ -10,6 +10,6 @@ describe('a meeting by clicks', () => {
     requireChromium(this)
     requireBeleniosTool(this)
     requireBuild()
-    await inTemporaryDirectory((out) => meeting({ scale: 0.02, out }))
+    await inTemporaryDirectory((out) => meeting({ scale: 0.02, validators: 1, out }))
   })
 })

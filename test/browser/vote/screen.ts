@@ -4,15 +4,17 @@
  */
 import assert from 'node:assert/strict'
 import { readFileSync, writeFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
 import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
-import axe from 'axe-core'
+import type axe from 'axe-core'
 import type { Page } from 'playwright-core'
 import { LANGUAGES } from '../../../apps/locales/index.ts'
 import { htmlFaults } from '../../support/desk/html.ts'
 import { kindsIn } from '../../support/desk/kept-pages.ts'
 
 const TREES = join(import.meta.dirname, '../trees')
+const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
 
 const TREE_LIMIT_MS = 10_000
 const TREE_PAUSE_MS = 50
@@ -80,15 +82,9 @@ export async function assertEveryLanguage(page: Page, state: string): Promise<vo
   const others = Object.keys(LANGUAGES).filter((other) => other !== own)
   const second = others[Buffer.from(state).reduce((sum, byte) => sum + byte, 0) % others.length]
   for (const language of [...others, own]) {
-    await page.evaluate((tag) => {
-      const list = document.querySelector<HTMLSelectElement>('#language')!
-      list.value = tag
-      list.dispatchEvent(new Event('change'))
-    }, language)
-    await page.locator(`html[lang=${language}]`).waitFor()
+    const width = await page.evaluate(overflowIn, language)
     if (language === own || language === second || process.env.PSEPHOS_EVERY_LANGUAGE === '1')
       assert.deepEqual(await faultsOf(page), [], `${state} in ${language}: faults that axe finds`)
-    const width = await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth)
     assert.ok(width <= 0, `${state} in ${language} is ${width} px wider than the window`)
   }
   await page.evaluate(() => {
@@ -97,6 +93,20 @@ export async function assertEveryLanguage(page: Page, state: string): Promise<vo
     heading?.setAttribute('tabindex', '-1')
     heading?.focus({ preventScroll: true })
   })
+}
+
+/** Runs in a page. Chooses a language, and returns by how many pixels the page is then too wide. */
+async function overflowIn(language: string): Promise<number> {
+  const root = document.documentElement
+  const list = document.querySelector<HTMLSelectElement>('#language')!
+  list.value = language
+  list.dispatchEvent(new Event('change'))
+  const end = performance.now() + 30_000
+  do {
+    if (performance.now() > end) throw new Error(`the page does not change to ${language}`)
+    await new Promise((resolve) => window.setTimeout(resolve, 4))
+  } while (root.lang !== language)
+  return root.scrollWidth - window.innerWidth
 }
 
 /** Waits until a screen with this heading is there, and has the focus for people who listen to it. */
@@ -109,17 +119,27 @@ export async function atHeading(page: Page, heading: string): Promise<void> {
  */
 const accessible = new Set<string>()
 
-/** Returns what axe finds in the current state of the page, for WCAG 2.2 AA and good practice. */
-export async function faultsOf(page: Page): Promise<readonly string[]> {
-  const language = await page.locator('html').getAttribute('lang')
-  const form = [new URL(page.url()).host, language, ...kindsIn(await page.content())].join('\n')
+/**
+ * Returns what axe finds in the current state of the page, for WCAG 2.2 AA and good practice. Servers with
+ * the same pages and styles can share a name.
+ */
+export async function faultsOf(
+  page: Page,
+  server: string = new URL(page.url()).host,
+): Promise<readonly string[]> {
+  const { language, html, hasAxe } = await page.evaluate(() => ({
+    language: document.documentElement.lang,
+    html: document.documentElement.outerHTML,
+    hasAxe: 'axe' in globalThis,
+  }))
+  const form = [server, language, ...kindsIn(html)].join('\n')
   if (accessible.has(form)) return []
   // The policy of the page allows no foreign script, but the debugger may run one.
-  if (!(await page.evaluate(() => 'axe' in globalThis))) await page.evaluate(axe.source)
+  if (!hasAxe) await page.evaluate(AXE)
   const faults = await page.evaluate(async () => {
     const { axe: inPage } = globalThis as unknown as { readonly axe: typeof axe }
-    const { violations } = await inPage.run()
-    return violations.flatMap(({ id, nodes }) => nodes.map(({ html }) => `${id}: ${html}`))
+    const { violations } = await inPage.run({ resultTypes: ['violations'] })
+    return violations.flatMap(({ id, nodes }) => nodes.map((node) => `${id}: ${node.html}`))
   })
   if (faults.length === 0) accessible.add(form)
   return faults

@@ -3,16 +3,17 @@
  * it, because it takes long to start. One node is enough to test the page; `test/e2e` has networks of
  * several.
  */
+
 import assert from 'node:assert/strict'
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core'
 import { letterLink } from '../../../client/index.ts'
-import { requireBuild } from '../../e2e/processes.ts'
 import { anOpenElection, DRAFT, draft, type Prepared } from '../../e2e/town.ts'
-import { requireChromium, startChromium } from '../chromium.ts'
+import { startChromium } from '../chromium.ts'
 import { aContext } from '../clock.ts'
+import { anHourAgo, openAtPresent } from '../past.ts'
+import { aroundTests } from '../suite.ts'
 import { aTownWithPages, type PagesTown } from '../town.ts'
 import { assertScreen, atHeading } from './screen.ts'
 
@@ -70,26 +71,20 @@ const SHORT_S = 60
 
 /** For a `describe`: starts a town before its tests, hands it over, and ends it afterwards. */
 export function onStage(take: (stage: Stage) => void): void {
-  const directory = mkdtempSync(join(tmpdir(), 'psephos-test-vote-'))
-  let stage: Stage | undefined
-  before(async function () {
-    requireChromium(this)
-    stage = await start(directory)
-    take(stage)
-  })
-  after(async () => {
-    await stage?.browser.close()
-    await stage?.town.close()
-    rmSync(directory, { recursive: true, force: true })
-  })
-}
-
-async function start(directory: string): Promise<Stage> {
-  requireBuild()
-  const [browser, town] = await Promise.all([startChromium(), aTownWithPages(join(directory, 'town'), 1)])
-  const open = await anOpenElection(town, 40, TOWN_VOTE)
-  const codes = [...open.credentials]
-  return { town, browser, open, code: () => codes.pop() ?? '' }
+  aroundTests((runTests) =>
+    anHourAgo(async (directory, skipTo) => {
+      const [browser, town] = await Promise.all([startChromium(), aTownWithPages(join(directory, 'town'), 1)])
+      try {
+        const open = await openAtPresent(town, skipTo, 40, TOWN_VOTE)
+        const codes = [...open.credentials]
+        take({ town, browser, open, code: () => codes.pop() ?? '' })
+        await runTests()
+      } finally {
+        await browser.close()
+        await town.close()
+      }
+    }),
+  )
 }
 
 /** Makes the other elections, in the same town. */

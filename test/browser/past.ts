@@ -1,0 +1,30 @@
+/** Prepares elections an hour ago. No office is late, nobody waits, and browsers keep their own clock. */
+import { aRoll, DRAFT, draft, type Offices, type OpenElection, skipToOpening } from '../e2e/town.ts'
+import { type SkipTo, withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
+
+const HOUR_MS = 3_600_000
+
+const realNow = (): number => Math.round(performance.timeOrigin + performance.now())
+
+/** Calls `use` with a temporary directory, and with a clock that begins an hour ago. */
+export function anHourAgo<T>(use: (directory: string, skipTo: SkipTo) => Promise<T>): Promise<T> {
+  return withDirectoryAndClock((directory, skipTo) => {
+    skipTo(realNow() - HOUR_MS)
+    return use(directory, skipTo)
+  })
+}
+
+/** Within {@link anHourAgo}: prepares an election and skips to the real time, when it is open for an hour. */
+export async function openAtPresent(
+  town: Offices,
+  skipTo: SkipTo,
+  voters: number,
+  file: object = DRAFT,
+): Promise<OpenElection> {
+  const opensAt = new Date(realNow()).setMilliseconds(0)
+  const closesAt = opensAt + HOUR_MS
+  const uuid = await draft(town, { ...file, opensAt: new Date(opensAt), closesAt: new Date(closesAt) })
+  const prepared = await aRoll(town, uuid, voters)
+  await skipToOpening(town, uuid, () => skipTo(realNow()))
+  return { ...prepared, closesAt }
+}

@@ -1,0 +1,164 @@
+/** The loader names the part of a stored state that is damaged, before it compares any root. */
+import { strict as assert } from 'node:assert'
+import { toHex } from '../../../core/base/index.ts'
+import { sha256 } from '../../../core/crypto/index.ts'
+import { MAX_COMPANION_BYTES } from '../../../core/election/rules/index.ts'
+import { type ElectionRecord, encodeRecord, loadState } from '../../../core/ledger/index.ts'
+import { CHUNK_ENTRIES } from '../../../core/ledger/limits.ts'
+import { BoardParts } from '../../../core/ledger/loading/image-parts.ts'
+import { nextDigest } from '../../../core/ledger/mixing/mixing.ts'
+import * as image from '../../../core/ledger/state/image.ts'
+import { ENTRY_BYTES } from '../../../core/ledger/state/roll.ts'
+import { encodeNamedTicket } from '../../../core/ledger/state/ticket-book.ts'
+import {
+  aChain,
+  anOpenElection,
+  aStrike,
+  cast,
+  closeElection,
+  extend,
+  keyOf,
+  recordOf,
+} from '../../support/ledger/ledger-builders.ts'
+import { ALL_TYPES, anAnyBallot } from '../../support/ledger/mixing-builders.ts'
+
+/** An entry without a value is deleted. */
+type Edit = readonly [key: Uint8Array, value?: Uint8Array]
+
+const zeros = (length: number): Uint8Array => new Uint8Array(length)
+
+describe('the image of an election that is being mixed', () => {
+  const chain = aChain()
+  const uuid = anOpenElection(chain, { draft: { questions: ALL_TYPES } })
+  extend(chain, [
+    aStrike(chain, uuid, 'registrar 1', [2]),
+    ...[0, 1].map((voter) => cast(anAnyBallot(chain, uuid, voter))),
+  ])
+  const whileOpen = new Map(chain.image)
+  closeElection(chain, uuid)
+  const record = recordOf(chain, uuid)
+
+  function outcomeOf(edits: readonly Edit[], stored = chain.image): string {
+    const entries = new Map(stored)
+    for (const [key, value] of edits)
+      if (value === undefined) entries.delete(toHex(key))
+      else entries.set(toHex(key), [key, value])
+    const loaded = loadState(chain.genesis, chain.networkId, entries.values())
+    return loaded.ok ? 'ok' : loaded.error.detail
+  }
+
+  const junk = Uint8Array.of(255)
+  const hash = sha256(junk)
+  const chunk = (index: number, registrar = 1): Uint8Array =>
+    image.chunkKey(0, keyOf(`registrar ${registrar}`), index)
+  const roll = chain.image.get(toHex(chunk(0)))![1]
+  const ticket = encodeNamedTicket({ ticket: hash, exchange: 0, standing: 'named', by: [] })
+  const aRecord = (fields: Partial<ElectionRecord>): Edit => [
+    image.recordKey(0),
+    encodeRecord({ ...record, ...fields }),
+  ]
+  const shuffled = aRecord({
+    mixing: { ...record.mixing!, shuffles: [{ owner: 1, hash, signature: zeros(64) }] },
+  })
+  const digest = nextDigest(nextDigest(undefined, junk), junk)
+  const twoParts = aRecord({
+    mixing: { ...record.mixing!, publications: [{ owner: 1, hash, parts: 2, digest }] },
+  })
+  const part = (index: number, bytes: Uint8Array = junk): Edit => [image.partKey(0, 1, index), bytes]
+
+  const DAMAGES: Readonly<Record<string, readonly [RegExp, ...Edit[]]>> = {
+    'unreadable amendments': [/^amendments: /, [image.amendmentsKey(), junk]],
+    'unreadable motions': [/^governance: /, [image.governanceKey(), junk]],
+    'an unreadable conviction': [/^conviction 0: /, [image.convictionKey(0), junk]],
+    'a gap in the convictions': [/^conviction 0 is missing/, [image.convictionKey(1), junk]],
+    'no record': [/no record/, [image.recordKey(0)]],
+    'an unreadable record': [/: record: /, [image.recordKey(0), junk]],
+    'a draft without questions': [/the draft: /, aRecord({ draft: { ...record.draft, questions: [] } })],
+    'an unreadable tally': [/the tally: /, aRecord({ tally: zeros(64) })],
+    'another number of ballots': [/does not follow from the lists/, aRecord({ ballots: 3 })],
+    'no ceremony': [/no ceremony/, [image.ceremonyKey(0)]],
+    'an unreadable ceremony': [/the ceremony: /, [image.ceremonyKey(0), junk]],
+    'a companion that is no text': [
+      /not UTF-8/,
+      [image.companionKey(0), zeros(MAX_COMPANION_BYTES).fill(255)],
+    ],
+    'too long a companion': [/unknown key/, [image.companionKey(0), zeros(MAX_COMPANION_BYTES + 1)]],
+    'no roll': [/0 rolls, not 1/, [chunk(0)]],
+    'a second roll': [/2 rolls, not 1/, [chunk(0, 2), roll]],
+    'the roll of another registrar': [/: the roll is missing/, [chunk(0)], [chunk(0, 2), roll]],
+    'a gap in the roll': [/chunk 1 of the roll is missing/, [chunk(2), roll]],
+    'a short chunk before the last': [/chunk 0 of 2 of a roll/, [chunk(1), roll]],
+    'an empty chunk': [/has 0 bytes/, [chunk(0), zeros(0)]],
+    'a part of a voter': [/chunk 0 of 1 of a roll/, [chunk(0), roll.slice(1)]],
+    'an overfull chunk': [/chunk 0 of 1 of a roll/, [chunk(0), zeros((CHUNK_ENTRIES + 1) * ENTRY_BYTES)]],
+    'a full chunk without weights': [/a weight of 0 /, [chunk(0), zeros(CHUNK_ENTRIES * ENTRY_BYTES)]],
+    'a heavy first voter': [/a weight of 2 /, [chunk(0), roll.with(32, 2)]],
+    'a heavy last voter': [/a weight of 2 /, [chunk(0), roll.with(2 * ENTRY_BYTES + 32, 2)]],
+    'a lost voter': [/the roll has another root/, [chunk(0), roll.slice(ENTRY_BYTES)]],
+    'an empty entry of the board': [/board of 0 bytes/, [image.boardKey(0, 2), zeros(0)]],
+    'a part of a ballot': [/board of 37 bytes/, [image.boardKey(0, 2), zeros(37)]],
+    'overlapping ballots': [/two ballots at position 1/, [image.boardKey(0, 1), zeros(36)]],
+    'a strike beyond the roll': [/nobody on the roll is struck/, [image.strikeKey(0, 3), zeros(4)]],
+    'too long a strike': [/unknown key/, [image.strikeKey(0, 0), zeros(5)]],
+    'a ranking beyond the roll': [/nobody on the roll has ranked/, [image.numbersKey(0, 3), junk]],
+    'a short ranking': [/differ in size/, [image.numbersKey(0, 0), junk]],
+    'an unreadable ticket': [/named ticket 0: /, [image.ticketKey(0, 0), junk]],
+    'a gap in the tickets': [/named ticket 0 is missing/, [image.ticketKey(0, 1), ticket]],
+    'an uncounted ticket': [/named by nobody/, [image.ticketKey(0, 0), ticket]],
+    'a ticket twice': [
+      /ticket 1 is there twice/,
+      [image.ticketKey(0, 0), ticket],
+      [image.ticketKey(0, 1), ticket],
+    ],
+    'a lost shuffle': [/0 is missing or changed/, shuffled],
+    'a changed shuffle': [/0 is missing or changed/, shuffled, [image.mixedKey(0, 0), hash]],
+    'an unreadable shuffle': [/a shuffle: /, shuffled, [image.mixedKey(0, 0), junk]],
+    'an unreadable decryption': [
+      /a decryption: /,
+      aRecord({ decryptions: [{ owner: 1, decryption: hash }] }),
+      [image.mixedKey(0, 0), junk],
+    ],
+    'an unannounced part': [/parts of no shuffle/, part(0)],
+    'a lost part': [/a part is missing/, twoParts, part(0)],
+    'the part of another trustee': [/a part is missing/, twoParts, [image.partKey(0, 2, 0), junk]],
+    'a changed part': [/another digest/, twoParts, part(0, hash), part(1)],
+    'a surplus part': [/another digest/, twoParts, part(0), part(1), part(2)],
+    'sound parts that the head does not cover': [/^the state root is/, twoParts, part(0), part(1)],
+  }
+
+  it('loads without damage', () => assert.deepEqual([outcomeOf([]), outcomeOf([], whileOpen)], ['ok', 'ok']))
+
+  for (const [what, [detail, ...edits]] of Object.entries(DAMAGES))
+    it(`is refused with ${what}`, () => assert.match(outcomeOf(edits), detail))
+
+  it('has no shuffle and no part before the closing', () => {
+    for (const key of [image.mixedKey(0, 0), image.partKey(0, 1, 0)])
+      assert.match(outcomeOf([[key, junk]], whileOpen), /shuffles of no mixnet/)
+  })
+
+  it('has no entry of any kind without a head', () => {
+    for (const key of [
+      image.recordKey(0),
+      image.convictionKey(0),
+      image.governanceKey(),
+      image.amendmentsKey(),
+    ])
+      assert.match(outcomeOf([[key, junk]], new Map()), /no head/)
+  })
+})
+
+describe('a board that is being loaded', () => {
+  it('keeps ballots on both sides of the end of a page, and knows its gaps', () => {
+    const board = new BoardParts()
+    const ids = [zeros(32).fill(1), zeros(32).fill(2)]
+    board.put(1023, image.boardEntries(ids, [70_000, 0]))
+    assert.deepEqual(
+      [board.at(1023), board.at(1024)],
+      [
+        { id: ids[0], place: 70_000 },
+        { id: ids[1], place: 0 },
+      ],
+    )
+    for (const position of [0, 1022, 1025, 2048]) assert.equal(board.at(position), undefined)
+  })
+})

@@ -1,4 +1,4 @@
-/** The check of a batch of tickets by trustees and auditors, with one piece of its evidence wrong at a time. */
+/** The check of a batch of tickets, with one piece of its evidence wrong at a time. */
 import { strict as assert } from 'node:assert'
 import { type Refusal, type Result, toHex, unwrap } from '../../../core/base/index.ts'
 import { exchangeUuid } from '../../../core/election/internal.ts'

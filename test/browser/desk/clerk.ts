@@ -65,7 +65,8 @@ export async function aClerk(browser: Browser, url: string, isInHurry = false): 
       effort.clicks++
       const target = page.getByRole('button', { name }).or(page.getByRole('link', { name })).first()
       await target.waitFor()
-      if (!isInHurry) assert.deepEqual(await faultsOf(page), [], `${page.url()}: faults that axe finds`)
+      if (!isInHurry)
+        assert.deepEqual(await faultsOf(page, 'desk'), [], `${page.url()}: faults that axe finds`)
       await target.click()
     },
     type: async (label, text) => {

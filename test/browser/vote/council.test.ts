@@ -1,4 +1,5 @@
 /** An election with 30 candidates, pictures and statements, from a draft file to the report of a real node. */
+
 import assert from 'node:assert/strict'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
@@ -7,11 +8,11 @@ import { letterLink, verifyChallenge } from '../../../client/index.ts'
 import { fromUtf8, unwrap } from '../../../core/base/index.ts'
 import { resultOf } from '../../../core/ledger/index.ts'
 import { psephosJson, requireBuild } from '../../e2e/processes.ts'
-import { anOpenElection, DRAFT, skipToResult } from '../../e2e/town.ts'
-import { withDirectoryAndClock } from '../../support/basics/shifted-clock.ts'
+import { DRAFT, skipToResult } from '../../e2e/town.ts'
 import { aCouncil, aDocument, saveCouncilFiles } from '../../support/ledger/appearance.ts'
 import { requireChromium, startChromium } from '../chromium.ts'
 import { skippingPages } from '../clock.ts'
+import { anHourAgo, openAtPresent } from '../past.ts'
 import { aTownWithPages, type PagesTown } from '../town.ts'
 import { assertEveryLanguage, atHeading, faultsOf } from './screen.ts'
 import { aBrowser, savedWith } from './stage.ts'
@@ -25,13 +26,13 @@ describe('an election with 30 candidates in random order', () => {
   })
 
   it("looks like the town's own, and counts the candidate who was clicked", () =>
-    withDirectoryAndClock(async (directory, skipTo) => {
+    anHourAgo(async (directory, skipTo) => {
       const town = await aTownWithPages(join(directory, 'town'), 1)
       const browser = await startChromium()
       try {
         const council = aCouncil(CANDIDATES)
         saveCouncilFiles(council, town.directory)
-        const { uuid, credentials } = await anOpenElection(town, 2, { ...DRAFT, ...council.fields }, 3600)
+        const { uuid, credentials } = await openAtPresent(town, skipTo, 2, { ...DRAFT, ...council.fields })
         const { page, complaints } = await aBrowser({ browser }, { colorScheme: 'dark' })
         await page.goto(letterLink(town.pages[0]!, uuid, credentials[0]!))
         await assertLetterhead(page)

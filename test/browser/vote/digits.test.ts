@@ -1,4 +1,5 @@
 /** Check numbers on a telephone, against four daemons of which one lies about its envelopes. */
+
 import assert from 'node:assert/strict'
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -6,7 +7,8 @@ import type { Browser, Page } from 'playwright-core'
 import { DIGITS_WAIT_MS } from '../../../apps/pages/vote/digits/digits.ts'
 import { psephos, psephosJson, until } from '../../e2e/processes.ts'
 import { DRAFT } from '../../e2e/town.ts'
-import { requireChromium, startChromium } from '../chromium.ts'
+import { startChromium } from '../chromium.ts'
+import { aroundTests } from '../suite.ts'
 import { CLUB, LETTER } from './club.ts'
 import { type DigitsTown, ENVELOPES, type Letter, type Plan, withDigitsTown } from './digits-town.ts'
 import { assertEveryLanguage, atHeading } from './screen.ts'
@@ -134,32 +136,18 @@ function claiming(opening: string, ...answers: readonly (readonly number[])[]): 
 }
 
 describe('check numbers', () => {
-  let browser: Browser | undefined
+  let browser: Browser
   let stage: DigitsTown
-  let close: (() => Promise<void>) | undefined
-  before(async function () {
-    requireChromium(this)
-    stage = await new Promise((resolve, reject) => {
-      const held = withDigitsTown(PLANS, (town) => {
-        resolve(town)
-        return new Promise<void>((end) => {
-          close = () => {
-            end()
-            return held
-          }
-        })
-      })
-      held.catch(reject)
-    })
-    browser = await startChromium()
-  })
-  after(async () => {
-    await browser?.close()
-    await close?.()
-  })
+  aroundTests((runTests) =>
+    withDigitsTown(PLANS, async (town) => {
+      stage = town
+      browser = await startChromium()
+      await runTests().finally(() => browser.close())
+    }),
+  )
 
   async function voting(vote: (page: Page, letter: Letter) => Promise<void>, place = 0): Promise<void> {
-    const { page } = await aBrowser({ browser: browser! })
+    const { page } = await aBrowser({ browser })
     const errors: Error[] = []
     page.on('pageerror', (error) => errors.push(error))
     try {
@@ -356,7 +344,7 @@ describe('check numbers', () => {
     const provisions = { oneBallot: true, returnCodes: true } as const
     const questions = [{ ...PROJECTS, blank: false }]
     const site = await serveTrial({ ...CLUB, elections: [{ ...CLUB.elections[0]!, questions, provisions }] })
-    const { page } = await aBrowser({ browser: browser! })
+    const { page } = await aBrowser({ browser })
     try {
       await enter(page, { link: site.origin + LETTER })
       await choose(page, 'Park')

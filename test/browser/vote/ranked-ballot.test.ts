@@ -1,4 +1,5 @@
 /** A ballot with a ranking, grades and a list, from the voters' page to the result of a real node. */
+
 import assert from 'node:assert/strict'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
@@ -6,9 +7,9 @@ import { letterLink, verifyChallenge } from '../../../client/index.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import { resultOf } from '../../../core/ledger/index.ts'
 import { requireBuild } from '../../e2e/processes.ts'
-import { anOpenElection, DRAFT, skipToResult } from '../../e2e/town.ts'
-import { withDirectoryAndClock } from '../../support/basics/shifted-clock.ts'
+import { DRAFT, skipToResult } from '../../e2e/town.ts'
 import { requireChromium, startChromium } from '../chromium.ts'
+import { anHourAgo, openAtPresent } from '../past.ts'
 import { aTownWithPages } from '../town.ts'
 import { atHeading } from './screen.ts'
 import { aBrowser, savedWith } from './stage.ts'
@@ -35,11 +36,11 @@ describe('a ballot with a ranking, grades and a list', () => {
   })
 
   it('is encrypted as the voter made it, and counts', () =>
-    withDirectoryAndClock(async (directory, skipTo) => {
+    anHourAgo(async (directory, skipTo) => {
       const town = await aTownWithPages(join(directory, 'town'), 1)
       const browser = await startChromium()
       try {
-        const { uuid, credentials } = await anOpenElection(town, 1, CLUB_VOTE)
+        const { uuid, credentials } = await openAtPresent(town, skipTo, 1, CLUB_VOTE)
         const { page, complaints } = await aBrowser({ browser })
         await page.goto(letterLink(town.pages[0]!, uuid, credentials[0]!))
         await page.getByRole('button', { name: 'Start' }).click()

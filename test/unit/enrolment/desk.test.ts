@@ -31,6 +31,8 @@ const BACK = 'http://127.0.0.1:4711/done?election=1'
 describe('an enrolment desk', () => {
   let provider: IdentityProvider
   let desk: TestDesk
+  /** The second at which the test's desk had started. Enrolment began at least a minute before. */
+  let now: number
   before(async () => {
     provider = await anIdentityProvider({
       ada: { email: 'Ada@Athens.example', name: 'Ada' },
@@ -40,6 +42,7 @@ describe('an enrolment desk', () => {
   after(() => provider.stop())
   beforeEach(async () => {
     desk = await anEnrolmentDesk({ provider, voters: VOTERS, pages: ['https://vote.athens.example/'] })
+    now = Math.floor(Date.now() / 1000)
   })
   afterEach(() => desk.stop())
 
@@ -64,7 +67,6 @@ describe('an enrolment desk', () => {
     const open = anOpenEntry(desk.terms, credential)
     return open.with(await provider.token({ sub: email, email, aud: 'desk-1', nonce: open.nonce, ...claims }))
   }
-  const now = Math.floor(Date.now() / 1000)
   /** The time of a log-in that is made after the entries of a test have arrived. */
   const soon = (): number => Math.floor(Date.now() / 1000) + 30
 

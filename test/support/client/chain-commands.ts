@@ -1,4 +1,4 @@
-/** Runs commands against two peers that serve the test's chain and add the commands' transactions to it. */
+/** Runs commands against a peer that serves the test's chain and adds the commands' transactions to it. */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Terminal } from '../../../apps/cli/context.ts'
@@ -10,7 +10,7 @@ import { type CommandRun, runCommand } from '../../unit/cli/command-line.ts'
 import { inTemporaryDirectory } from '../basics/temporary-directory.ts'
 import { extend, privateKeyOf, type TestChain } from '../ledger/ledger-builders.ts'
 import { viewOf } from './certified-peers.ts'
-import { peersOfCommands } from './web-peers.ts'
+import { aWebPeer } from './web-peers.ts'
 
 export interface ChainCommands {
   /** Runs a command in the network of the chain. */
@@ -25,8 +25,8 @@ export interface ChainCommands {
 }
 
 /**
- * Calls `use` with the commands. `refuses` selects transactions that the peers reject as if they were busy.
- * If it returns `accepted`, the peers accept the transaction and then lose it.
+ * Calls `use` with the commands. `refuses` selects transactions that the peer rejects as if it were busy.
+ * If it returns `accepted`, the peer accepts the transaction and then loses it.
  */
 export function withChainCommands(
   chain: TestChain,
@@ -55,8 +55,8 @@ export function withChainCommands(
     write('genesis.json', genesisFile(chain.genesis))
     if (chain.blocks.length === 0) extend(chain, [])
     const submit = (batch: readonly Transaction[]): readonly SubmitOutcome[] => batch.map(take)
-    const peers = await peersOfCommands(chain.networkId, () => viewOf(chain), { submit })
-    const network = ['--genesis', path('genesis.json'), ...peers.options]
+    const peer = await aWebPeer(chain.networkId, () => viewOf(chain), { submit })
+    const network = ['--genesis', path('genesis.json'), '--peer', peer.address]
     const key: ChainCommands['key'] = async (name) => {
       const office = name.startsWith('registrar') ? 'registrar' : 'administrator'
       await saveOfficeKey(path(`${name}.key`), privateKeyOf(name), { office, name })
@@ -66,7 +66,7 @@ export function withChainCommands(
       const runAt: ChainCommands['runAt'] = (person, ...args) => runCommand([...args, ...network], '', person)
       await use({ run: (...args) => runCommand([...args, ...network]), runAt, path, write, key })
     } finally {
-      await peers.stop()
+      await peer.stop()
     }
   })
 }

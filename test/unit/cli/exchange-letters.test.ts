@@ -13,9 +13,9 @@ import { toHex, unwrap, utf8 } from '../../../core/base/index.ts'
 import { credentialSecret, parseRoll, placeOnRoll, publicCredential } from '../../../core/election/index.ts'
 import { exchangeUuid, groupOf } from '../../../core/election/internal.ts'
 import { genesisFile } from '../../../core/ledger/index.ts'
-import { createLibp2pTransport } from '../../../network/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
-import { type Lies, startPeer, viewOf } from '../../support/client/certified-peers.ts'
+import { type Lies, viewOf } from '../../support/client/certified-peers.ts'
+import { aWebPeer } from '../../support/client/web-peers.ts'
 import {
   aChainWithExchanges,
   anExchangeDraft,
@@ -165,17 +165,15 @@ describe('letters for an exchange', () => {
       extend(chain, [...chunks, ...signatures])
       extend(chain, [], FIRST.opensAt)
       const { networkId } = chain
-      const listen = ['/ip4/127.0.0.1/tcp/0']
-      const transport = await createLibp2pTransport({ networkId, listen, bootstrap: [], gossip: false })
       const taking: Lies = {
         submit: (batch) => {
           extend(chain, batch)
           return batch.map(() => ({ code: 'accepted', detail: '' }))
         },
       }
-      const { address } = await startPeer(transport, () => viewOf(chain), taking)
+      const peer = await aWebPeer(networkId, () => viewOf(chain), taking)
       writeFileSync(path('genesis.json'), genesisFile(chain.genesis))
-      const network = ['--genesis', path('genesis.json'), '--peer', address]
+      const network = ['--genesis', path('genesis.json'), '--peer', peer.address]
       try {
         const given = [FIRST.uuid, '--letter', path('letter.txt'), '--out', path('mine.txt')]
         const exchange = ['credentials', 'exchange', ...given, '--keep', path('kept'), ...network]
@@ -188,7 +186,7 @@ describe('letters for an exchange', () => {
         assert.equal(exchangedBy(chain, [...chain.ballots.values()][0]!), toHex(own))
         assert.match((await runCommand(exchange)).stderr, /file-exists/)
       } finally {
-        await transport.stop()
+        await peer.stop()
       }
     }))
 })

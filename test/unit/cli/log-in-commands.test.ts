@@ -12,9 +12,9 @@ import type { Entry } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { credentialSecret, publicCredential, type RollEntry } from '../../../core/election/index.ts'
 import { type ElectionDraft, genesisFile } from '../../../core/ledger/index.ts'
-import { createLibp2pTransport } from '../../../network/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
-import { startPeer, viewOf } from '../../support/client/certified-peers.ts'
+import { viewOf } from '../../support/client/certified-peers.ts'
+import { aWebPeer } from '../../support/client/web-peers.ts'
 import {
   aNotice,
   aReceipt,
@@ -59,13 +59,11 @@ async function inTown(
 ): Promise<void> {
   const chain = aChainWithExchanges(exchanges)
   const { networkId } = chain
-  const listen = ['/ip4/127.0.0.1/tcp/0']
-  const transport = await createLibp2pTransport({ networkId, listen, bootstrap: [], gossip: false })
-  const { address } = await startPeer(transport, () => viewOf(chain))
+  const peer = await aWebPeer(networkId, () => viewOf(chain))
   await inTemporaryDirectory(async (directory) => {
     const path = (name: string): string => join(directory, name)
     writeFileSync(path('genesis.json'), genesisFile(chain.genesis))
-    const network = ['--genesis', path('genesis.json'), '--peer', address]
+    const network = ['--genesis', path('genesis.json'), '--peer', peer.address]
     await use({
       chain,
       network: toHex(networkId),
@@ -85,7 +83,7 @@ async function inTown(
       },
       check: () => runCommand(['credentials', 'check', uuid, '--credential', path('mine.txt'), ...network]),
     })
-  }).finally(() => transport.stop())
+  }).finally(() => peer.stop())
 }
 
 /** Runs a command, and shows its address to the browser as soon as it is printed. */

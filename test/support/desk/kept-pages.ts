@@ -11,6 +11,9 @@ import { tagsOf } from './html.ts'
 
 const DIRECTORY = process.env.PSEPHOS_KEEP_PAGES
 
+/** The browser opens only the longest pages in other languages, and those have more characters than this. */
+const TRANSLATED_FROM = 8000
+
 /**
  * Saves a page unless a similar one is saved already. `translated` reloads it in another language; pages that
  * answer a form cannot be reloaded.
@@ -25,7 +28,7 @@ export async function keepPage(
   const name = join(DIRECTORY, `${path}-${stateOf(html)}`)
   if (existsSync(`${name}.en.html`)) return
   await writeFile(`${name}.en.html`, html)
-  if (translated === undefined) return
+  if (translated === undefined || html.length < TRANSLATED_FROM) return
   for (const language of Object.keys(LANGUAGES)) {
     const text = language === 'en' ? undefined : await translated(language)
     if (text?.includes(`<html lang="${language}"`)) await writeFile(`${name}.${language}.html`, text)

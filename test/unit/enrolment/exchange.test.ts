@@ -74,7 +74,7 @@ function withExchanges(
     const { exchanges } = facts
     const casting = {
       directory,
-      pauseMs: 10,
+      pauseMs: 250,
       withNetwork: (ask: (one: Client) => Promise<void>) => ask(client),
     }
     const open = async (): Promise<TestDesk> =>
@@ -129,7 +129,7 @@ const publicOf = ({ credential }: PreparedLogIn): string =>
   toHex(publicCredential(credentialSecret(ENROLLED.uuid, credential)))
 
 async function until(isTrue: () => Promise<boolean> | boolean): Promise<void> {
-  while (!(await isTrue())) await wait(5)
+  while (!(await isTrue())) await wait(50)
 }
 
 describe('an enrolment desk for an election with exchanges', () => {

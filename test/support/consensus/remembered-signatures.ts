@@ -1,8 +1,8 @@
 /**
- * Caches verified signatures, because n validators in one process verify each statement n times. The cache
- * replaces OpenSSL's `verify` in this process. A verdict depends only on the arguments, so the cache changes
- * only the speed of a test. The product's code still decides which key and bytes are verified, and after
- * which checks.
+ * Caches Ed25519 keys and signatures, because n validators in one process verify each statement n times, and
+ * most tests use the same keys. The caches replace functions of `node:crypto` in this process. Each result
+ * depends only on the arguments, so they change only the speed of a test. The product's code still decides
+ * which key and bytes are signed or verified, and after which checks.
  */
 import type { KeyObject } from 'node:crypto'
 import { syncBuiltinESMExports } from 'node:module'
@@ -10,6 +10,8 @@ import { assert } from '../../../core/base/index.ts'
 
 /** Enough for a few runs of the simulator. */
 const MAX_REMEMBERED = 20_000
+/** The length of an Ed25519 private key in PKCS #8 (RFC 8410). */
+const PRIVATE_KEY_DER_BYTES = 48
 
 interface Known {
   readonly message: Buffer
@@ -18,42 +20,64 @@ interface Known {
   readonly isGood: boolean
 }
 
-type Verify = (algorithm: null, message: Uint8Array, key: KeyObject, signature: Uint8Array) => boolean
+interface Functions {
+  createPrivateKey(input: { readonly key?: unknown }): KeyObject
+  sign(algorithm: string | null, message: Uint8Array, key: KeyObject): Uint8Array
+  verify(algorithm: string | null, message: Uint8Array, key: KeyObject, signature: Uint8Array): boolean
+}
 
 const known = new Map<string, Known>()
+const privateKeys = new Map<string, KeyObject>()
+const imported = new WeakSet<KeyObject>()
 const publicKeys = new WeakMap<KeyObject, string>()
 let isPrepared = false
 
-/** Turns the cache on. Later calls do nothing. */
+/** Turns the caches on. Later calls do nothing. */
 export function rememberSignatures(): void {
   if (isPrepared) return
   isPrepared = true
   const crypto = process.getBuiltinModule('node:crypto')
-  const verify = crypto.verify as Verify
-  const remembering: Verify = (algorithm, message, key, signature) => {
-    const found = known.get(nameOf(signature))
-    const publicKey = publicKeyOf(key)
-    if (found?.publicKey === publicKey && found.message.equals(message)) return found.isGood
-    const isGood = verify(algorithm, message, key, signature)
-    remember(signature, { message: Buffer.from(message), publicKey, isGood })
-    return isGood
+  const { createPrivateKey, sign, verify } = crypto as unknown as Functions
+  const remembering: Functions = {
+    createPrivateKey: (input) => {
+      const { key } = input
+      if (!(key instanceof Uint8Array) || key.length !== PRIVATE_KEY_DER_BYTES) return createPrivateKey(input)
+      const found = privateKeys.get(nameOf(key)) ?? remember(privateKeys, key, createPrivateKey(input))
+      imported.add(found)
+      return found
+    },
+    sign: (algorithm, message, key) => {
+      const signature = sign(algorithm, message, key)
+      if (imported.has(key))
+        remember(known, signature, {
+          message: Buffer.from(message),
+          publicKey: publicKeyOf(key),
+          isGood: true,
+        })
+      return signature
+    },
+    verify: (algorithm, message, key, signature) => {
+      if (key.asymmetricKeyType !== 'ed25519') return verify(algorithm, message, key, signature)
+      const found = known.get(nameOf(signature))
+      const publicKey = publicKeyOf(key)
+      if (found?.publicKey === publicKey && found.message.equals(message)) return found.isGood
+      const isGood = verify(algorithm, message, key, signature)
+      remember(known, signature, { message: Buffer.from(message), publicKey, isGood })
+      return isGood
+    },
   }
-  Object.assign(crypto, { verify: remembering })
+  Object.assign(crypto, remembering)
   syncBuiltinESMExports()
 }
 
-/** Adds a signature that this process has just made to the cache. */
-export function rememberSigned(message: Uint8Array, key: KeyObject, signature: Uint8Array): void {
-  remember(signature, { message: Buffer.from(message), publicKey: publicKeyOf(key), isGood: true })
+function remember<T>(cache: Map<string, T>, bytes: Uint8Array, value: T): T {
+  if (cache.size >= MAX_REMEMBERED) cache.clear()
+  cache.set(nameOf(bytes), value)
+  return value
 }
 
-function remember(signature: Uint8Array, one: Known): void {
-  if (known.size >= MAX_REMEMBERED) known.clear()
-  known.set(nameOf(signature), one)
-}
-
-function nameOf(signature: Uint8Array): string {
-  return Buffer.from(signature.buffer, signature.byteOffset, signature.length).toString('latin1')
+function nameOf(bytes: Uint8Array): string {
+  return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString('latin1')
 }
 
 function publicKeyOf(key: KeyObject): string {

@@ -29,6 +29,7 @@ export function createMemoryHub(
   const cuts = new Set<string>()
   const requests = new Map<AbortController, string>()
   const link = (a: string, b: string): string => JSON.stringify([a, b].sort())
+  const isCut = (a: string, b: string): boolean => cuts.size > 0 && cuts.has(link(a, b))
   const wires: Wires = {
     join: (transport) => started.set(transport.self, transport),
     leave: (transport) => {
@@ -36,7 +37,7 @@ export function createMemoryHub(
     },
     reach: (from, to) => {
       const other = started.get(to)
-      const isOpen = other !== undefined && from !== other && !cuts.has(link(from.self, to))
+      const isOpen = other !== undefined && from !== other && !isCut(from.self, to)
       return isOpen && !from.refuses(to) && !other.refuses(from.self) ? other : undefined
     },
     names: () => [...started.keys()],

@@ -133,7 +133,7 @@ function comparePaths(election: Election, dice: number, plain: Arithmetic): void
 }
 
 describe('all paths that verify a ballot', () => {
-  it('T43 give the same verdicts and ids, whatever the administrator and the voters choose', () => {
+  it('T43 give the same verdicts and ids, whatever the administrator and the voters choose @long', () => {
     const property = fc.property(aHostileElection, fc.nat(), (election, dice) =>
       comparePaths(election, dice, PLAIN),
     )

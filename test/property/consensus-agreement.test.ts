@@ -63,16 +63,17 @@ const seeds = (count: number): readonly number[] => Array.from({ length: count }
 describe('agreement and progress of the whole network', () => {
   for (const n of [1, 4, 5, 6, 7, 10]) {
     const count = n > 6 ? 8 : 16
+    const tag = n > 4 ? ' @long' : ''
     it(`n = ${n}: loss, delay, duplicates, splits and crashes @long`, () => {
       for (const seed of seeds(count)) agreesAndProceeds({ n, seed })
     })
     if (n === 1) continue
-    it(`n = ${n}: T30 with f silent validators besides`, () => {
+    it(`n = ${n}: T30 with f silent validators besides${tag}`, () => {
       for (const seed of seeds(count)) {
         agreesAndProceeds({ n, seed, adversaries: adversaries(n, maxFaulty(n), seed, silent) })
       }
     })
-    it(`n = ${n}: T30 with f equivocating validators besides`, () => {
+    it(`n = ${n}: T30 with f equivocating validators besides${tag}`, () => {
       for (const seed of seeds(count)) {
         const camps: SharedMemory = new Map()
         agreesAndProceeds({
@@ -82,7 +83,7 @@ describe('agreement and progress of the whole network', () => {
         })
       }
     })
-    it(`n = ${n}: T30 with f usurping validators besides`, () => {
+    it(`n = ${n}: T30 with f usurping validators besides${tag}`, () => {
       for (const seed of seeds(count)) {
         agreesAndProceeds({ n, seed, adversaries: adversaries(n, maxFaulty(n), seed, usurper) })
       }

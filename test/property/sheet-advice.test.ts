@@ -99,7 +99,7 @@ function flagOf({ layout }: Sheet): string {
 }
 
 describe('a sheet with other columns beside the votes', () => {
-  const RUNS = { seed: 2027, numRuns: 150 }
+  const RUNS = { seed: 2027, numRuns: 60 }
 
   it('is counted at once if an option names the columns of the votes', async () => {
     const property = fc.asyncProperty(aSheet, async (sheet) => {

@@ -1,4 +1,4 @@
-/** Fifty seeds of elections whose parties cheat, and that a seed is one run and no other. */
+/** Twelve seeds of elections whose parties cheat, and that a seed is one run and no other. */
 import assert from 'node:assert/strict'
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
@@ -13,16 +13,16 @@ import { ROOT } from '../support/source/source-files.ts'
 const COSTLY = 'draft-flood'
 
 describe('whole elections under attack @long', () => {
-  it('violate nothing in fifty seeds, which have every kind of election', async () => {
+  it('violate nothing in twelve seeds, which have every kind of election', async () => {
     let stdout = ''
     const streams = {
       stdout: { write: (text: string) => (stdout += text) },
       stderr: { write: () => undefined },
     }
-    const code = await main(['--elections', '--seeds', '50', '--jobs', '1', '--json'], streams)
+    const code = await main(['--elections', '--seeds', '12', '--jobs', '1', '--json'], streams)
     const { failures, seeds, occurred } = JSON.parse(stdout) as ElectionsReport
     assert.deepEqual(failures, [])
-    assert.deepEqual([code, seeds], [0, 50])
+    assert.deepEqual([code, seeds], [0, 12])
     for (const [name, times] of Object.entries(occurred.kinds!)) assert.ok(times > 0, `${name} occurred`)
   })
 

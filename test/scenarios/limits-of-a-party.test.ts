@@ -31,6 +31,7 @@ import {
   signed,
   type TestChain,
 } from '../support/ledger/ledger-builders.ts'
+import { fill, numberedDrafts } from '../support/ledger/many-drafts.ts'
 import { assertLastRefused, assertRefused, executeForged } from '../support/ledger/refusals.ts'
 import { rollChunksBy, rollSignatureBy } from '../support/ledger/roll-builders.ts'
 
@@ -42,15 +43,13 @@ function draftBy(chain: TestChain, name: string, changes: Partial<ElectionDraft>
 
 /** Adds so many drafts of the first administrator, which open `waitMs` after their block. */
 function addDrafts(chain: TestChain, count: number, waitMs: number): void {
-  const signature = new Uint8Array(64)
-  const example = aDraft()
-  for (let from = 0; from < count; from += 1024) {
+  const perBlock = 128
+  for (let from = 0; from < count; from += perBlock) {
     const opensAt = chain.state.head.time + 100 + waitMs
-    const drafts = Array.from({ length: Math.min(1024, count - from) }, (_, i): Transaction => {
-      const draft = { ...example, uuid: base58Digits(BigInt(from + i), 14), opensAt, closesAt: opensAt + 1 }
-      return { kind: 'draft', draft, administrator: keyOf('administrator 1'), signature }
-    })
-    extend(chain, drafts, undefined, () => true)
+    const drafts = numberedDrafts(from, Math.min(perBlock, count - from), { opensAt, closesAt: opensAt + 1 })
+    // A validator has to accept the block that reaches the limit, too.
+    if (from + perBlock >= count) extend(chain, drafts, undefined, () => true)
+    else fill(chain, drafts)
   }
 }
 

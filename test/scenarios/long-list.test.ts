@@ -2,24 +2,20 @@ import { strict as assert } from 'node:assert'
 import { createClientBoard } from '../../apps/office/trustee/client-board.ts'
 import type { Client } from '../../client/index.ts'
 import { unwrap } from '../../core/base/index.ts'
-import { base58Digits } from '../../core/election/index.ts'
-import type { ElectionDraft } from '../../core/ledger/index.ts'
 import { NetworkError } from '../../network/index.ts'
 import { type Lies, startPeer, viewOf } from '../support/client/certified-peers.ts'
 import { createClient } from '../support/client/client.ts'
 import {
   aChain,
-  aDraft,
   aGenesis,
   anOpenElection,
   closeElection,
-  extend,
   GENESIS_TIME,
   keyOf,
   seededRandom,
-  signed,
   type TestChain,
 } from '../support/ledger/ledger-builders.ts'
+import { fill, numberedDrafts } from '../support/ledger/many-drafts.ts'
 import { createMemoryHub } from '../support/network/memory-hub.ts'
 
 /** A place from here on asks for the live elections. */
@@ -35,21 +31,6 @@ const EARLIER: Lies = {
 }
 const HIDING: Lies = {
   elections: (answer, from) => (from >= LIVE ? { ...answer, proofs: answer.proofs.slice(-1) } : answer),
-}
-
-function addDrafts(
-  chain: TestChain,
-  first: number,
-  count: number,
-  changes: Partial<ElectionDraft>,
-  by = 1,
-): void {
-  const name = `administrator ${by}`
-  const drafts = Array.from({ length: count }, (_, i) => {
-    const draft = aDraft({ uuid: base58Digits(BigInt(first + i), 14), ...changes })
-    return signed(chain.networkId, { kind: 'draft', draft, administrator: keyOf(name) }, name)
-  })
-  extend(chain, drafts, undefined, () => true)
 }
 
 /** A client, and the places from which it has asked its first peer for the list. */
@@ -94,7 +75,7 @@ describe('a list with more ended elections than a client reads @long', () => {
     uuid = anOpenElection(chain, { draft: { closesAt: GENESIS_TIME + 100_000 } })
     for (let first = 0; first < ENDED; first += 775) {
       const { time } = chain.state.head
-      addDrafts(chain, first, 775, { opensAt: time + 101, closesAt: time + 102 })
+      fill(chain, numberedDrafts(first, 775, { opensAt: time + 101, closesAt: time + 102 }))
     }
     closeElection(chain, uuid)
   })
@@ -129,8 +110,8 @@ describe('the many drafts of one administrator', () => {
     const genesis = aGenesis({ protocolVersion: 3 })
     const second = { name: 'administrator 2', publicKey: keyOf('administrator 2') }
     const chain = aChain({ ...genesis, administrators: [genesis.administrators[0]!, second] })
-    addDrafts(chain, 0, 100, {})
-    addDrafts(chain, 100, 1, { name: 'wanted' }, 2)
+    fill(chain, numberedDrafts(0, 100))
+    fill(chain, numberedDrafts(100, 1, { name: 'wanted' }, second.name))
     const board = aBoard(chain, (await aClient(chain, [{}])).client)
     assert.ok((await board.elections()).some(({ record }) => record.draft.name === 'wanted'))
   })

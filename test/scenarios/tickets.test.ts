@@ -59,8 +59,8 @@ async function open(
   return draft
 }
 
-/** Holds an exchange and opens its election for two minutes. The first two voters vote. */
-async function vote(network: NodeNetwork): Promise<ElectionDraft> {
+/** Holds an exchange and opens its election for `openMs`. The first two voters vote. */
+async function vote(network: NodeNetwork, openMs: number): Promise<ElectionDraft> {
   await network.runUntil(() => leastHeight(network) > 0, 10_000, 'the first block')
   const stated = { election: ELECTION, weight: 1n, group: 0, groups: 1, isReserve: false }
   const questions = [exchangeQuestion(stated)]
@@ -74,7 +74,7 @@ async function vote(network: NodeNetwork): Promise<ElectionDraft> {
   await untilPhase(network, exchange, 'tallied', 120_000)
   const credentials = VOTERS.map(credentialOf).sort(compareCredentials)
   const roll = credentials.map((credential) => ({ credential, weight: 1n }))
-  const draft = await open(network, { uuid: ELECTION }, roll, 120_000)
+  const draft = await open(network, { uuid: ELECTION }, roll, openMs)
   for (const voter of [0, 1]) await castThrough(network, 0, ELECTION, credentialNumber(voter), YES)
   await network.runUntil(() => network.record(0, ELECTION)?.voted === 2, 20_000, 'the ballots')
   return draft
@@ -87,11 +87,11 @@ async function strike(network: NodeNetwork, expected = 'accepted'): Promise<void
 }
 
 describe('voters struck off by their tickets, in a network', () => {
-  it('need protocol version 3, on which the validators decide while people vote', async () => {
+  it('need protocol version 3, on which the validators decide while people vote @long', async () => {
     const network = aNodeNetwork(4, SILENT, undefined, { protocolVersion: 2, noticeBlocks: 5 })
     for (const index of [0, 1, 2]) await network.start(index)
     await network.start(3, {}, OLD)
-    const draft = await vote(network)
+    const draft = await vote(network, 40_000)
     await strike(network, 'wrong-version')
     const from = network.height(0) + 20
     const place = { networkId: network.networkId, state: network.running.get(0)!.node.chain.state() }
@@ -119,7 +119,7 @@ describe('voters struck off by their tickets, in a network', () => {
   it('are struck off without the trustees of a node that has died @long', async () => {
     const network = aNodeNetwork(4)
     for (const index of [0, 1, 2, 3]) await network.start(index)
-    const draft = await vote(network)
+    const draft = await vote(network, 10_000)
     await strike(network)
     await network.stop(2)
     await untilPhase(network, draft, 'tallied', 300_000)

@@ -52,7 +52,7 @@ function withShortLists(page: string): string {
  * quotes and character references.
  */
 function withoutWords(page: string): string {
-  return page.replace(/(?<=>)[^<]+|(?<= (?:value|href|action|data-[a-z]+)=")[^"#]+/g, (text) =>
+  return page.replace(/(?<=>)[^<]+|(?<= (?:value|href|action|data-[a-z]+)="|\?election=)[^"#]+/g, (text) =>
     [text.trim() === '' ? '' : 'a', ...(text.match(/&[#\w]*;?|['">]/g) ?? [])].join(''),
   )
 }

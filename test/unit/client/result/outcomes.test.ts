@@ -130,7 +130,7 @@ const OUTCOMES: Readonly<Record<string, Outcome>> = {
     columns: ['Votes'],
   },
   'a seat whose strongest candidate has withdrawn': {
-    of: voted(SEAT, [5, 3, 2], { withdrawn: [{ question: 0, answer: 0 }] }),
+    of: voted(SEAT, [5, 3, 2], { withdrawn: [{ kind: 'withdraw', question: 0, answer: 0 }] }),
     status: 'elected',
     winners: [B],
     withdrawn: ['A'],
@@ -188,7 +188,7 @@ const OUTCOMES: Readonly<Record<string, Outcome>> = {
           ],
         },
       ],
-      withdrawn: [{ question: 0, answer: 1, candidate: 2 }],
+      withdrawn: [{ kind: 'withdraw', question: 0, answer: 1, candidate: 2 }],
     }),
     winners: [
       { number: 0, name: 'X' },

@@ -110,7 +110,8 @@ export class Stage {
         assert.notEqual(shown.phase, 'abandoned', JSON.stringify(shown))
         return (goal === 'key' ? shown.ceremony?.step === 'done' : shown.phase === goal) || undefined
       }
-      await until(`${uuid} reaches "${goal}"`, isThere, MAX_WAIT_MS, 500)
+      // Each look makes a new client and a new connection.
+      await until(`${uuid} reaches "${goal}"`, isThere, MAX_WAIT_MS, 1500)
     }
   }
 }

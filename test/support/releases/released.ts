@@ -47,7 +47,11 @@ const RECIPES: Readonly<Record<ReleaseName, Recipe>> = {
     commit: '30508cf01e845464402f048199b69da67da7254c',
     parts: ['.', ':!test', ':!bench'],
     install: [],
-    script: ['scripts/build.ts'],
+    script: [
+      '--input-type=module',
+      '--eval',
+      "await (await import('./scripts/build/program.ts')).buildProgram()",
+    ],
   },
   '48e3addb': {
     commit: '48e3addb8958bbd7156dc9cb4add63eba662907e',
@@ -119,7 +123,8 @@ function build({ commit, parts, install, script }: Recipe, directory: string): v
     const run = (command: string, args: readonly string[], input?: Buffer): void =>
       void execFileSync(command, args, { cwd: unfinished, timeout: LIMIT_MS, stdio: 'pipe', input })
     run('tar', ['-x'], execFileSync('git', ['archive', commit, ...parts], { cwd: ROOT, maxBuffer: 2 ** 28 }))
-    if (lockedIn(unfinished) === lockedIn(ROOT))
+    const installed = new Set(lockedIn(ROOT))
+    if (lockedIn(unfinished).every((one) => installed.has(one)))
       symlinkSync(join(ROOT, 'node_modules'), join(unfinished, 'node_modules'))
     else run('npm', ['ci', ...install, '--ignore-scripts', '--no-audit', '--no-fund', '--silent'])
     run(process.execPath, ['--import', 'tsx/esm', ...script])
@@ -130,7 +135,9 @@ function build({ commit, parts, install, script }: Recipe, directory: string): v
 }
 
 /** The packages in the lock file of a checkout, without psephos itself. */
-function lockedIn(directory: string): string {
+function lockedIn(directory: string): readonly string[] {
   const { packages } = JSON.parse(readFileSync(join(directory, 'package-lock.json'), 'utf8'))
-  return JSON.stringify({ ...packages, '': undefined })
+  return Object.entries(packages)
+    .filter(([path]) => path !== '')
+    .map((entry) => JSON.stringify(entry))
 }

@@ -11,18 +11,26 @@ import { fromHex, unwrap } from '../../core/base/index.ts'
 import { auditArchive } from '../../core/election/index.ts'
 import { allTrustees, type Ceremony, type CeremonyStep, networkIdOf } from '../../core/ledger/index.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
-import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
+import { type SkipTo, withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { BELENIOS_TOOL } from '../support/programs/belenios-tool.ts'
 import { has } from '../support/programs/needs.ts'
 import { materialFromSeeds, materialOnChain } from '../support/trustees/material.ts'
-import { inTime } from './in-time.ts'
 import { officialRefusals } from './official-tool.ts'
 import { type NodeProcess, requireBuild, startTrustee, until } from './processes.ts'
-import { aRoll, aTown, aTrusteeHome, DRAFT, draft, type Prepared, statusOf, type Town } from './town.ts'
+import {
+  aRoll,
+  aTown,
+  aTrusteeHome,
+  DRAFT,
+  draft,
+  type Prepared,
+  skipToOpening,
+  skipToResult,
+  statusOf,
+  type Town,
+} from './town.ts'
 
 const VALIDATORS = 4
-/** Factors for the times of the election. */
-const PATIENCE: readonly number[] = [1, 3]
 const STEPS: readonly CeremonyStep[] = ['certificates', 'commitments', 'dealings', 'keys', 'done']
 
 interface Kill {
@@ -34,15 +42,11 @@ describe('a key ceremony whose daemons are killed @long', () => {
   before(requireBuild)
 
   it('T23 completes with all of them, or without exactly those that returned too late', () =>
-    inTime(PATIENCE, (patience) => inTemporaryDirectory((directory) => holdElection(directory, patience))))
+    withDirectoryAndClock(holdElection))
 })
 
-async function holdElection(directory: string, patience: number): Promise<boolean> {
-  const start = Date.now()
+async function holdElection(directory: string, skipTo: SkipTo): Promise<void> {
   const town = await aTown(directory, VALIDATORS)
-  // The times of an election are fixed beforehand: a machine that starts slowly gets more of it. The last
-  // step may take a third of what is left then, and a round whose proposer was killed takes three seconds.
-  const opensIn = patience * Math.max(30, Math.ceil((8 * (Date.now() - start)) / 1000))
   const notary = await aTrusteeHome(town, 'Notary')
   const court = await aTrusteeHome(town, 'Court')
   const alone = [notary.home, court.home].map(aloneAt)
@@ -55,16 +59,16 @@ async function holdElection(directory: string, patience: number): Promise<boolea
       trustees: [...nodes, notary.card],
       trusteeThreshold: 3,
       mandatoryTrustees: [court.card],
-      opensAt: `+${opensIn}s`,
-      closesAt: `+${opensIn + 6 * patience}s`,
+      opensAt: '+1h',
+      closesAt: '+2h',
     })
     const [prepared, kills] = await Promise.all([aRoll(town, uuid, 2), killAtEachStep(town, uuid, alone)])
     await check(town, uuid, kills)
     await compareWithSeeds(town, uuid, { Notary: notary.home, Court: court.home })
+    await skipToOpening(town, uuid, skipTo)
     await vote(town, prepared)
-    await finish(town, uuid)
+    await finish(town, uuid, skipTo)
     for (const one of alone) assert.equal(await one.stop(), 0)
-    return true
   } finally {
     for (const one of alone) await one.kill()
     await town.close()
@@ -191,15 +195,13 @@ async function check(town: Town, uuid: string, kills: readonly Kill[]): Promise<
 }
 
 async function vote(town: Town, { uuid, credentials }: Prepared): Promise<void> {
-  unwrap(await town.client.waitFor(uuid, ({ phase }) => phase !== 'frozen', MAX_WAIT_MS))
-  const casts = credentials.map((credential) => town.client.vote(uuid, credential, [[1, 0]], 6000))
+  const casts = credentials.map((credential) => town.client.vote(uuid, credential, [[1, 0]], MAX_WAIT_MS))
   for (const cast of await Promise.all(casts)) unwrap(cast)
 }
 
 /** The result comes by itself; our audit and the official tool accept the archive. */
-async function finish(town: Town, uuid: string): Promise<void> {
-  const isTallied = ({ phase }: { readonly phase: string }): boolean => phase === 'tallied'
-  const { record } = unwrap(await town.client.waitFor(uuid, isTallied, MAX_WAIT_MS))
+async function finish(town: Town, uuid: string, skipTo: SkipTo): Promise<void> {
+  const record = await skipToResult(town, uuid, skipTo)
   assert.deepEqual(record.result, [[2n, 0n]])
   const { archive } = unwrap(await town.client.export(uuid))
   const audit = auditArchive(archive)

@@ -1,25 +1,23 @@
 /**
- * Founding a network as operators do: docs/operating.md as written, but for the ports, and the script of the
- * containers.
+ * Founding a network as operators do: docs/operating.md as written, but for ports and times, and the script
+ * of the containers.
  */
 import { strict as assert } from 'node:assert'
 import { spawn } from 'node:child_process'
 import { chmodSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { type SkipTo, withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { program, skipWithout } from '../support/programs/needs.ts'
 import { commandsOf } from '../support/source/document-commands.ts'
 import { ROOT } from '../support/source/source-files.ts'
-import { inTime } from './in-time.ts'
 import { reservePorts } from './ports.ts'
-import { type CommandRun, MAIN, requireBuild } from './processes.ts'
+import { type CommandRun, MAIN, psephosJson, requireBuild, until } from './processes.ts'
 
-/** Maximum time for one script. It takes about two minutes on a quiet machine. */
+/** Maximum time for one script. */
 const LIMIT_MS = 600_000
-/** Factors for the times of the election, which are fixed before it begins. */
-const PATIENCE: readonly number[] = [1, 3]
-/** What the commands say if the machine was too busy for those times. */
-const TOO_LATE = /not ready at its opening|opensAt|closed at/
+/** What the script prints before each of its loops that wait for a time of the election. */
+const WAITING = 'waiting for the clock'
 
 describe('founding a network @long', () => {
   before(function () {
@@ -28,7 +26,7 @@ describe('founding a network @long', () => {
   })
 
   it('as the manual says leads from empty directories to an election that is counted and audited', () =>
-    inTime(PATIENCE, (patience) => inTemporaryDirectory((directory) => followManual(directory, patience))))
+    withDirectoryAndClock(followManual))
 
   it('in containers is done by one script, which leaves what is there as it is', () =>
     inTemporaryDirectory(async (directory) => {
@@ -40,8 +38,8 @@ describe('founding a network @long', () => {
     }))
 })
 
-/** Runs the manual's commands with longer times. Returns false if the election did not wait for them. */
-async function followManual(directory: string, patience: number): Promise<boolean> {
+/** Runs the manual's commands with minutes for the election's seconds, and skips to these times. */
+async function followManual(directory: string, skipTo: SkipTo): Promise<void> {
   const document = readFileSync(join(ROOT, 'docs/operating.md'), 'utf8')
   const commands = commandsOf(document, 'Four institutions found a network')
   const documented = [...new Set(commands.match(/(?<=\/tcp\/)\d+/g))]
@@ -49,21 +47,28 @@ async function followManual(directory: string, patience: number): Promise<boolea
   const port = await reservePorts(documented.length)
   const script = commands
     .replace(/(?<=\/tcp\/)\d+/g, (written) => String(port + documented.indexOf(written)))
-    .replace(/(?<="\+)\d+(?=s")/g, (seconds) => String(Number(seconds) * patience))
-  const { exitCode, stdout, stderr } = await runScript(script, directory)
-  if (TOO_LATE.test(stderr)) return false
+    .replace(/(?<="\+\d+)s"/g, 'm"')
+    .replace(/^until psephos (?:vote|election result) /gm, `echo ${WAITING}; read -r; $&`)
+  const [opens = 0, closes = 0] = (script.match(/(?<="\+)\d+(?=m")/g) ?? []).map(Number)
+  const skips = [opens, closes - opens]
+  const show = ['election', 'show', 'TheBridgeVote27', '--genesis', join(directory, 'work/genesis.json')]
+  const hasKey = async (): Promise<true | undefined> =>
+    (await psephosJson<{ phase: string }>(show)).phase !== 'draft' || undefined
+  const { exitCode, stdout, stderr } = await runScript(script, directory, async () => {
+    await until('the trustees have made the key', hasKey)
+    skipTo(Date.now() + (skips.shift() ?? 0) * 60_000)
+  })
   assert.equal(exitCode, 0, `${exitCode}: ${stderr.slice(-4000)}\n${stdout.slice(-4000)}`)
   assert.match(stdout, /^validators +4, of which 3 decide/m)
   assert.match(stdout, /Shall the bridge be rebuilt\?\n\n.*\n.*\n +Yes +2 .*\n +No +1 /)
   assert.match(stdout, /^All checks passed: 3 ballots, 3 counted;/m)
-  return true
 }
 
 /**
- * Runs a script with the built `psephos` on its path; it and all it started end with the time limit, or when
- * it is too late.
+ * Runs a script with the built `psephos` on its path; it and all it started end with the time limit. When it
+ * prints {@link WAITING}, it gets a line of input after `skip`.
  */
-function runScript(script: string, directory: string): Promise<CommandRun> {
+function runScript(script: string, directory: string, skip?: () => Promise<void>): Promise<CommandRun> {
   const bin = join(directory, 'bin')
   mkdirSync(bin)
   writeFileSync(join(bin, 'psephos'), `#!/bin/sh\nexec '${process.execPath}' '${MAIN}' "$@"\n`)
@@ -77,10 +82,20 @@ function runScript(script: string, directory: string): Promise<CommandRun> {
       cwd: work,
       env,
       detached: true,
-      stdio: ['ignore', 'pipe', 'pipe'],
+      stdio: 'pipe',
     })
     let [stdout, stderr] = ['', '']
-    child.stdout.setEncoding('utf8').on('data', (text: string) => (stdout += text))
+    child.stdout.setEncoding('utf8').on('data', (text: string) => {
+      stdout += text
+      if (text.includes(WAITING))
+        skip?.().then(
+          () => child.stdin.write('\n'),
+          (error: unknown) => {
+            end()
+            reject(error)
+          },
+        )
+    })
     const end = (): void => {
       try {
         process.kill(-(child.pid ?? 0), 'SIGKILL')
@@ -88,11 +103,7 @@ function runScript(script: string, directory: string): Promise<CommandRun> {
         // Nothing of it is left.
       }
     }
-    child.stderr.setEncoding('utf8').on('data', (text: string) => {
-      stderr += text
-      // The manual's loops would wait for good.
-      if (TOO_LATE.test(stderr)) end()
-    })
+    child.stderr.setEncoding('utf8').on('data', (text: string) => (stderr += text))
     const timer = setTimeout(end, LIMIT_MS)
     process.once('exit', end)
     child.once('error', reject)

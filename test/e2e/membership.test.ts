@@ -4,10 +4,10 @@
  */
 import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
-import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
+import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { reservePorts } from './ports.ts'
 import { type NodeProcess, psephosJson, requireBuild, startNode, until } from './processes.ts'
-import { anOpenElection, aTown, DRAFT, statusOf } from './town.ts'
+import { anElectionOpenAtOnce, aTown, statusOf } from './town.ts'
 
 /**
  * Blocks between a proposal and its effect, tried one after the other: ten of them are the notice, in the
@@ -46,7 +46,7 @@ describe('institutions that join and leave @long', () => {
   before(requireBuild)
 
   it('do so by their cards while ballots are cast, and clients follow from the genesis file', () =>
-    inTemporaryDirectory(async (directory) => {
+    withDirectoryAndClock(async (directory, skipTo) => {
       const town = await aTown(join(directory, 'town'), 4)
       const home = join(directory, 'theatre')
       const store = join(directory, 'light')
@@ -56,7 +56,7 @@ describe('institutions that join and leave @long', () => {
         return (await psephosJson<{ head: { validators: readonly string[] } }>(sync)).head.validators
       }
       try {
-        const { uuid, letters } = await anOpenElection(town, 4, { ...DRAFT, closesAt: '+4h' })
+        const { uuid, letters } = await anElectionOpenAtOnce(town, 4, skipTo)
         const vote = async (voter: number): Promise<void> => {
           const answers = ['--credential', letters[voter] ?? '', '--answers', '[[1,0]]']
           await psephosJson(['vote', uuid, ...answers, '--genesis', town.genesis])

@@ -14,7 +14,6 @@ import { createLibp2pTransport, type Transport } from '../../network/index.ts'
 import { type Diagnostics, readHome } from '../../node/index.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { createClient } from '../support/client/client.ts'
-import { LATE } from './in-time.ts'
 import { reservePorts } from './ports.ts'
 import { type NodeProcess, psephosJson, type RunOptions, startNode, until } from './processes.ts'
 
@@ -229,6 +228,9 @@ export async function draft(town: Offices, file: object = DRAFT): Promise<string
  * longer, and it is abandoned.
  */
 const OPENS_IN: readonly number[] = [10, 40, 120, 360]
+/** Errors of commands that ran too late. */
+const LATE =
+  /too late|not ready at its opening|not-open|not-enrolling|not-final-in-time|wrong-phase|abandoned/
 
 /**
  * Drafts an election, makes credentials, publishes the roll with the commands, and waits until it is open: as
@@ -250,7 +252,7 @@ export async function anOpenElection(
       const { record } = unwrap(await town.client.waitFor(uuid, isSettled, seconds * 1000 + MAX_WAIT_MS))
       if (record.phase === 'open') return { ...prepared, closesAt: record.draft.closesAt }
     } catch (error) {
-      if (!LATE.test(String(error)) && !/abandoned/.test(String(error))) throw error
+      if (!LATE.test(String(error))) throw error
     }
   return assert.fail('this machine is too busy for an election')
 }
@@ -296,6 +298,18 @@ export async function skipToOpening(
   await untilFrozen(town, uuid)
   await skipTo(unwrap(await town.client.election(uuid)).record.draft.opensAt)
   unwrap(await town.client.waitFor(uuid, ({ phase }) => phase === 'open', MAX_WAIT_MS))
+}
+
+/** Like {@link anOpenElection}, but skips to the opening, so that nobody waits or is late. */
+export async function anElectionOpenAtOnce(
+  town: Offices,
+  voters: number,
+  skipTo: (time: number) => unknown,
+): Promise<OpenElection> {
+  const uuid = await draft(town, { ...DRAFT, opensAt: '+1h', closesAt: '+2h' })
+  const prepared = await aRoll(town, uuid, voters)
+  await skipToOpening(town, uuid, skipTo)
+  return { ...prepared, closesAt: unwrap(await town.client.election(uuid)).record.draft.closesAt }
 }
 
 /** Skips to the closing of an election, and returns its record as soon as it has a result. */

@@ -11,7 +11,7 @@ import { auditArchive } from '../../core/election/index.ts'
 import { readHome } from '../../node/index.ts'
 import { openLevelDatabase } from '../../storage/index.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
-import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
+import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { requireBeleniosTool } from '../support/programs/belenios-tool.ts'
 import { officialRefusals } from './official-tool.ts'
 import {
@@ -30,15 +30,13 @@ import {
   DRAFT,
   draft,
   type Prepared,
+  skipToOpening,
   statusOf,
   type Town,
   type TrusteeHome,
+  untilFrozen,
 } from './town.ts'
 
-/**
- * Seconds until the election opens, tried one after the other: on a busy machine its ceremony takes longer.
- */
-const OPENS_IN: readonly number[] = [16, 80, 240]
 const NAMES = ['City', 'Bar', 'Paper', 'Notary'] as const
 type Name = (typeof NAMES)[number]
 
@@ -72,15 +70,17 @@ describe('an election whose trustees die @long', () => {
   })
 
   it('T20 waits for a threshold of them, says for whom, and is tallied when one of two returns', () =>
-    inTemporaryDirectory(async (directory) => {
+    withDirectoryAndClock(async (directory, skipTo) => {
       const town = await aTown(directory, 2)
       const trustees = await startAll(town)
       try {
         await refuseTwice(trustees.homes.City)
         const election = await makeKey(town, trustees)
         const { uuid } = election
+        await skipToOpening(town, uuid, skipTo)
         await vote(town, election)
         await kill(trustees, 'Paper')
+        skipTo(unwrap(await town.client.election(uuid)).record.draft.closesAt)
         await waitForThreshold(town, trustees, uuid)
         await trustees.start('Paper')
         await tally(town, uuid)
@@ -143,31 +143,21 @@ async function refuseTwice({ home }: TrusteeHome): Promise<void> {
 
 /** Four trustees and a mandatory validator make a key; one share is lost for good as soon as it is there. */
 async function makeKey(town: Town, trustees: Trustees): Promise<Prepared> {
-  for (const opensIn of OPENS_IN) {
-    const uuid = await draft(town, {
-      ...DRAFT,
-      mandatoryTrustees: ['node-2'],
-      trustees: NAMES.map((name) => trustees.homes[name].card),
-      opensAt: `+${opensIn}s`,
-      closesAt: `+${1.5 * opensIn}s`,
-    })
-    const prepared = await aRoll(town, uuid, 2).catch((error: unknown) => {
-      if (!/abandoned/.test(String(error))) throw error
-    })
-    const isSettled = ({ phase }: { readonly phase: string }): boolean => phase !== 'draft'
-    const { record, ceremony } = unwrap(await town.client.waitFor(uuid, isSettled, 1000 * (opensIn + 60)))
-    // Nobody may be left out.
-    if (prepared === undefined || record.phase === 'abandoned' || ceremony.faults.length > 0) continue
-    await kill(trustees, 'Notary')
-    return prepared
-  }
-  return assert.fail('this machine is too busy for a ceremony of five')
+  const uuid = await draft(town, {
+    ...DRAFT,
+    mandatoryTrustees: ['node-2'],
+    trustees: NAMES.map((name) => trustees.homes[name].card),
+    opensAt: '+1h',
+    closesAt: '+2h',
+  })
+  const prepared = await aRoll(town, uuid, 2)
+  await untilFrozen(town, uuid)
+  assert.deepEqual(unwrap(await town.client.election(uuid)).ceremony.faults, [], 'nobody is left out')
+  await kill(trustees, 'Notary')
+  return prepared
 }
 
 async function vote(town: Town, { uuid, credentials }: Prepared): Promise<void> {
-  // Its key may be there long before it opens.
-  const openMs = 1000 * (Math.max(...OPENS_IN) + 60)
-  unwrap(await town.client.waitFor(uuid, ({ phase }) => phase === 'open', openMs))
   const casts = credentials.map((credential) => town.client.vote(uuid, credential, [[1, 0]], MAX_WAIT_MS))
   for (const cast of await Promise.all(casts)) unwrap(cast)
 }

@@ -7,9 +7,9 @@ import { join } from 'node:path'
 import { judgeStatements } from '../chaos/judges/statements.ts'
 import { Statements, startEavesdropper } from '../chaos/statements.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
-import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
+import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { psephosJson, requireBuild, startNode, until } from './processes.ts'
-import { anOpenElection, aTown, statusOf, untilBlocksOrRest } from './town.ts'
+import { anElectionOpenAtOnce, aTown, statusOf, untilBlocksOrRest } from './town.ts'
 
 const LOST = 3
 const VOTERS = 64
@@ -18,12 +18,12 @@ describe('a backup under load @long', () => {
   before(requireBuild)
 
   it('T31 becomes a validator that votes again, contradicts nothing, and has every final ballot', () =>
-    inTemporaryDirectory(async (directory) => {
+    withDirectoryAndClock(async (directory, skipTo) => {
       const town = await aTown(join(directory, 'town'), 4)
       const statements = new Statements()
       const eavesdropper = await startEavesdropper(town.trust, town.addresses, statements)
       try {
-        const { uuid } = await anOpenElection(town, VOTERS)
+        const { uuid } = await anElectionOpenAtOnce(town, VOTERS, skipTo)
         const [home, lost] = [town.homes[0] ?? '', town.homes[LOST] ?? '']
         const ballots = join(directory, 'load.ballots')
         const credentials = join(town.directory, `letters-${uuid}`, 'credentials.csv')

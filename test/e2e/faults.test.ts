@@ -11,7 +11,7 @@ import { BELENIOS_TOOL } from '../support/programs/belenios-tool.ts'
 import { has } from '../support/programs/needs.ts'
 import { officialRefusals } from './official-tool.ts'
 import { requireBuild, until } from './processes.ts'
-import { anOpenElection, aTown, type Prepared, statusOf, type Town } from './town.ts'
+import { anElectionOpenAtOnce, aTown, type Prepared, statusOf, type Town } from './town.ts'
 
 const VALIDATORS = 4
 /** Longer than a height takes with every round's timer running out once. */
@@ -27,7 +27,7 @@ describe('an election whose daemons die @long', () => {
     withDirectoryAndClock(async (directory, skipTo) => {
       const town = await aTown(directory, VALIDATORS)
       try {
-        const election = await anOpenElection(town, 8)
+        const election = await anElectionOpenAtOnce(town, 8, skipTo)
         const reported: Reported = new Map()
         const victim = await killOneWhileVoting(town, election, reported)
         await catchUp(town, victim)

@@ -15,7 +15,7 @@ import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { ROOT } from '../support/source/source-files.ts'
 import { expectRefusal, requireBuild, until } from './processes.ts'
-import { anOpenElection, someOffices } from './town.ts'
+import { anElectionOpenAtOnce, someOffices } from './town.ts'
 
 const run = promisify(execFile)
 
@@ -38,7 +38,7 @@ describe('the web pages of a node @long', () => {
       const town = await aTownWithPages(join(directory, 'town'), 1)
       try {
         const [site = ''] = town.pages
-        const { uuid, credentials, closesAt } = await anOpenElection(town, 1)
+        const { uuid, credentials, closesAt } = await anElectionOpenAtOnce(town, 1, skipTo)
         unwrap(await town.client.vote(uuid, credentials[0] ?? '', [[1, 0]], MAX_WAIT_MS))
         skipTo(closesAt)
         const result = await until('the result', async () => {

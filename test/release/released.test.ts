@@ -8,7 +8,7 @@ import { join } from 'node:path'
 import { unwrap } from '../../core/base/index.ts'
 import { MAIN, psephosJson, requireBuild } from '../e2e/processes.ts'
 import {
-  anOpenElection,
+  anElectionOpenAtOnce,
   aStartedTown,
   type OpenElection,
   type Prepared,
@@ -37,7 +37,7 @@ describe('a released version and this one @long', () => {
         const old: Caller = { program: released, peers: town.addresses.slice(1) }
         const young: Caller = { program: MAIN, peers: town.addresses.slice(0, 1) }
         try {
-          const election = await anOpenElection(town, 2)
+          const election = await anElectionOpenAtOnce(town, 2, skipTo)
           const receipts = await Promise.all([vote(town, election, 0, old), vote(town, election, 1, young)])
           const verify = ['receipt', 'verify', '--genesis', town.genesis]
           await Promise.all([
@@ -65,7 +65,7 @@ describe('a released version and this one @long', () => {
       const before = await aStartedTown(offices, [released])
       let election: OpenElection
       try {
-        election = await anOpenElection(before, 2)
+        election = await anElectionOpenAtOnce(before, 2, skipTo)
         await vote(before, election, 0, { program: released, peers: before.addresses })
       } finally {
         assert.equal(await before.nodes.get(0)?.stop(), 0)

@@ -24,7 +24,7 @@ export const addressOf = (server: keyof typeof PORTS): string => `http://127.0.0
 export const HOME = '--home ./town/node-1'
 export const REGISTRAR: string = `--key ./town/registrar-1.key ${HOME}`
 export const PASSPHRASE = 'a passphrase for tests'
-export const START_NOTARY = 'trustee run --home ./notary --poll 1'
+export const START_NOTARY = 'trustee run --home ./notary --poll 3'
 export const VOTERS = ['Ada', 'Ben', 'Cy'] as const
 
 const YES_OR_NO = [{ question: 'Shall it be built?', answers: ['Yes', 'No'], blank: false, min: 1, max: 1 }]

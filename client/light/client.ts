@@ -204,7 +204,8 @@ export class LightClient {
     if (!this.#leadsToHead(best.value.target))
       return refuse(
         'untrusted-answer',
-        `the stored head of height ${this.head().height} does not follow from the peers' head of height ${best.value.target.header.height}; name other peers, or begin again with a new store`,
+        `the stored head of height ${this.head().height} does not follow from the peers' head of height ` +
+          `${best.value.target.header.height}; name other peers, or begin again with a new store`,
       )
     await this.#keep(best.value.path)
     this.#warnOfStale(shown)

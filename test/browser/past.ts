@@ -1,4 +1,4 @@
-/** Prepares elections an hour ago. No office is late, nobody waits, and browsers keep their own clock. */
+/** Prepares elections an hour ago. No step is late, no test waits, and browsers keep their own clock. */
 import { aRoll, DRAFT, draft, type Offices, type OpenElection, skipToOpening } from '../e2e/town.ts'
 import { type SkipTo, withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 

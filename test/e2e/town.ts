@@ -300,7 +300,7 @@ export async function skipToOpening(
   unwrap(await town.client.waitFor(uuid, ({ phase }) => phase === 'open', MAX_WAIT_MS))
 }
 
-/** Like {@link anOpenElection}, but skips to the opening, so that nobody waits or is late. */
+/** Like {@link anOpenElection}, but skips to the opening, so that the test need not wait. */
 export async function anElectionOpenAtOnce(
   town: Offices,
   voters: number,

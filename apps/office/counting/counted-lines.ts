@@ -6,8 +6,10 @@ import { wholeNumberIn } from '../reading/numbers.ts'
 import { type NamedEntry, namedBallots } from './names.ts'
 import { fault, linesOf, lineText, type RankingOptions, type Rankings } from './rankings.ts'
 
+/** A sign between the digits of a number: a separator, a fraction bar or an exponent. */
+const INNER_SIGN = String.raw`(?:[.,．，'’٫٬\p{Zs}]| ?[/⁄] ?|[Ee][+-]?)`
 /** Any number, so that one such as 1,250, -3 or 1/2 never becomes a part of a name. */
-const AMOUNT = String.raw`[-+−–]?[.,．，٫]?\p{N}{1,20}(?:(?:[.,．，'’٫٬\p{Zs}]| ?[/⁄] ?|[Ee][+-]?)\p{N}{1,20}){0,4}(?:[.,'’]| ?%)?`
+const AMOUNT = String.raw`[-+−–]?[.,．，٫]?\p{N}{1,20}(?:${INNER_SIGN}\p{N}{1,20}){0,4}(?:[.,'’]| ?%)?`
 /** The places of a line's count. The first match wins, so `2026/27: Plan > None * 3` has three ballots. */
 const COUNTS = [
   /^(\d+) ?:/,

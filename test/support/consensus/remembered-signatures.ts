@@ -20,10 +20,14 @@ interface Known {
   readonly isGood: boolean
 }
 
+type Signed = [algorithm: string | null, message: Uint8Array, key: KeyObject]
+/** Libraries in the same process pass a callback. Their calls are not cached. */
+type Callback = unknown[]
+
 interface Functions {
   createPrivateKey(input: { readonly key?: unknown }): KeyObject
-  sign(algorithm: string | null, message: Uint8Array, key: KeyObject): Uint8Array
-  verify(algorithm: string | null, message: Uint8Array, key: KeyObject, signature: Uint8Array): boolean
+  sign(...given: [...Signed, ...Callback]): Uint8Array
+  verify(...given: [...Signed, signature: Uint8Array, ...Callback]): boolean
 }
 
 const known = new Map<string, Known>()
@@ -46,7 +50,8 @@ export function rememberSignatures(): void {
       imported.add(found)
       return found
     },
-    sign: (algorithm, message, key) => {
+    sign: (algorithm, message, key, ...callback) => {
+      if (callback.length > 0) return sign(algorithm, message, key, ...callback)
       const signature = sign(algorithm, message, key)
       if (imported.has(key))
         remember(known, signature, {
@@ -56,8 +61,9 @@ export function rememberSignatures(): void {
         })
       return signature
     },
-    verify: (algorithm, message, key, signature) => {
-      if (key.asymmetricKeyType !== 'ed25519') return verify(algorithm, message, key, signature)
+    verify: (algorithm, message, key, signature, ...callback) => {
+      if (callback.length > 0 || key.asymmetricKeyType !== 'ed25519')
+        return verify(algorithm, message, key, signature, ...callback)
       const found = known.get(nameOf(signature))
       const publicKey = publicKeyOf(key)
       if (found?.publicKey === publicKey && found.message.equals(message)) return found.isGood
